@@ -1,5 +1,4 @@
 import { defineConfig, mergeConfig } from 'vite';
-import { withoutNotes } from './scripts/support/without-notes.ts';
 import pages from './vite.config.ts';
 
 /**
@@ -9,7 +8,6 @@ import pages from './vite.config.ts';
 export default mergeConfig(
   pages,
   defineConfig({
-    plugins: [withoutNotes()],
     build: {
       emptyOutDir: false,
       rolldownOptions: {

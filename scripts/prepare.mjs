@@ -82,7 +82,6 @@ const sourceFiles = [
   'svelte.config.js',
   'tsconfig.json',
   'scripts/support/loaders.ts',
-  'scripts/support/without-notes.ts',
   ...builds,
 ];
 

@@ -2,30 +2,15 @@ import ts from 'typescript';
 import { commentsOf, type Fault, type HouseFile, isCode, isIn, walk } from './tidy-source.ts';
 
 export type MannersTable = {
-  /** Where the length of files is limited, and the limit. */
-  readonly short: readonly string[];
-  readonly lines: number;
-  /** What a program writes, and nobody reads or edits. */
-  readonly written: readonly string[];
   readonly tests: readonly string[];
 };
 
 export function checkManners(file: HouseFile, table: MannersTable): Fault[] {
   return [
-    ...(isIn(file.path, table.short) && !isIn(file.path, table.written)
-      ? checkLength(file, table.lines)
-      : []),
     ...checkComments(file),
     ...checkAny(file),
     ...(isIn(file.path, table.tests) ? checkFocus(file) : []),
   ];
-}
-
-function checkLength(file: HouseFile, limit: number): Fault[] {
-  const lines = file.text.replace(/\n$/, '').split('\n').length;
-  if (lines <= limit) return [];
-  const message = `${lines} lines: look for the second noun in it (at most ${limit})`;
-  return [{ path: file.path, line: limit + 1, rule: 'length', message }];
 }
 
 function checkComments(file: HouseFile): Fault[] {

@@ -7,17 +7,17 @@ import { RELEASED } from '../../shared/engine/released.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
-const digests = JSON.parse(read('test/engines/released.json')) as Readonly<Record<string, string>>;
+const registry = JSON.parse(read('shared/engine/released/registry.json'));
 
 test.each(RELEASED)('nobody has edited engine %i since it was released', (number) => {
   const text = read(`client/public/engines/${number}.js`);
-  expect(createHash('sha256').update(text).digest('hex')).toBe(digests[number]);
+  expect(createHash('sha256').update(text).digest('hex')).toBe(registry[number].sha256);
 });
 
 test('every released engine is there, and no other', () => {
   const files = readdirSync(path.join(root, 'client/public/engines'));
   expect(files.sort()).toEqual(RELEASED.map((number) => `${number}.js`).sort());
-  expect(Object.keys(digests).map(Number)).toEqual(RELEASED);
+  expect(Object.keys(registry).map(Number)).toEqual(RELEASED);
 });
 
 test('a version that is no development version has released its engine', () => {

@@ -1,0 +1,9 @@
+// Generated from registry.json by `npm run release`. Do not edit.
+import type { Engine as Engine5 } from './5.d.ts';
+import type { Engine as Engine6 } from './6.d.ts';
+
+/** The released engines. Each is frozen as `client/public/engines/NUMBER.js`. */
+export const RELEASED: readonly number[] = [5, 6];
+
+/** A released engine, as its file exports it. */
+export type Released = Engine5 | Engine6;

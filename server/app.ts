@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import express from 'express';
-import type { Registry } from './classrooms/registry.ts';
+import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
 import type { Config } from './config.ts';
 import { classroomRoutes } from './http/api.ts';

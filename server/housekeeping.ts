@@ -1,5 +1,5 @@
-import { AskAgain } from './classrooms/not-now.ts';
-import type { Registry } from './classrooms/registry.ts';
+import { AskAgain } from './registry/not-now.ts';
+import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
 import { describeError, type Log } from './log.ts';
 import { Retention } from './retention.ts';

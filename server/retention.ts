@@ -1,9 +1,9 @@
 import { classroomOf } from '../shared/classroom/recording-id.ts';
 import { Calendar } from './calendar.ts';
-import { PeopleFile } from './classrooms/people-file.ts';
-import type { PeopleList } from './classrooms/people-format.ts';
-import { Draining, ServedElsewhere } from './classrooms/not-now.ts';
-import type { Registry } from './classrooms/registry.ts';
+import { PeopleFile } from './classrooms/state/classroom-file.ts';
+import type { PeopleList } from './classrooms/state/file-format.ts';
+import { Draining, ServedElsewhere } from './registry/not-now.ts';
+import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
 import { describeError, type Log } from './log.ts';
 import type { StoredRecording } from './stores/store.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { hashBy } from '../shared/recording/chain.ts';
-import { Registry } from './classrooms/registry.ts';
-import type { ClassroomParts } from './classrooms/part.ts';
+import { Registry } from './registry/registry.ts';
+import type { ClassroomParts } from './classrooms/acts/seated-cluster.ts';
 import type { ClusterGauge } from './clusters/cluster-parts.ts';
 import type { Clock } from './clock.ts';
 import { troubleOf } from './clusters/recording/health.ts';

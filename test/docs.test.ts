@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openingOf } from '../server/classrooms/opening-lesson.ts';
+import { openingOf } from '../server/classrooms/setup/opening-lesson.ts';
 import { readConfig } from '../server/config.ts';
 import { CHAIN_START, decodeLine } from '../shared/recording/codec.ts';
 import { compileScript } from '../shared/simulate/compile.ts';

@@ -5,19 +5,19 @@ import type { Opened } from '../clusters/opening.ts';
 import { refusal, type Answer } from '../clusters/recording/answer.ts';
 import type { Connection, GoneReason, PersonId } from '../clusters/seats/audience.ts';
 import type { Resume } from '../clusters/seats/seats.ts';
-import { Acts } from './acts.ts';
-import { Consoles } from './consoles.ts';
-import { Entrance, type Joined } from './entrance.ts';
-import { Goals } from './goals.ts';
-import { Grader } from './grader.ts';
-import { LessonRun } from './lesson-run.ts';
-import { News } from './news.ts';
-import { openingOf } from './opening-lesson.ts';
-import { Onlookers, type OnlookerRole } from './onlookers.ts';
-import type { ClassroomParts, Part } from './part.ts';
-import type { People } from './people.ts';
-import { Present } from './present.ts';
-import { Questions } from './questions.ts';
+import { Acts } from './acts/acts.ts';
+import { Consoles } from './views/consoles.ts';
+import { Entrance, type Joined } from './acts/entrance.ts';
+import { Goals } from './teaching/goals.ts';
+import { Grader } from './teaching/grader.ts';
+import { LessonRun } from './teaching/lesson-driver.ts';
+import { News } from './views/news.ts';
+import { openingOf } from './setup/opening-lesson.ts';
+import { Onlookers, type OnlookerRole } from './views/onlookers.ts';
+import type { ClassroomParts, Part } from './acts/seated-cluster.ts';
+import type { People } from './state/people.ts';
+import { Present } from './acts/current-act.ts';
+import { Questions } from './teaching/questions.ts';
 
 /** One live class: its people, its code, and all that they play. */
 export class Classroom {

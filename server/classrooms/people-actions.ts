@@ -3,7 +3,7 @@ import type { PeopleAction } from '../../shared/wire/watch.ts';
 import { refusal, type Answer } from '../clusters/recording/answer.ts';
 import type { Connection, PersonId } from '../clusters/seats/audience.ts';
 import type { Classroom } from './classroom.ts';
-import type { Part } from './part.ts';
+import type { Part } from './acts/seated-cluster.ts';
 
 /** What an instructor does to people of the cluster that their console looks at. Throws StoreError. */
 export async function actOnPeople(

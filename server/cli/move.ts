@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { codeIn } from '../classrooms/people-format.ts';
+import { codeIn } from '../classrooms/state/file-format.ts';
 import { ConfigError } from '../config.ts';
 import { moveAll, type Place } from '../stores/move.ts';
 import { placeInFolder, placeInRedis } from '../stores/move-places.ts';

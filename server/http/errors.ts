@@ -1,5 +1,5 @@
 import type { ErrorRequestHandler, RequestHandler, Response } from 'express';
-import { AskAgain } from '../classrooms/not-now.ts';
+import { AskAgain } from '../registry/not-now.ts';
 import { describeError, type Log } from '../log.ts';
 import { StoreError } from '../stores/store.ts';
 

@@ -1,5 +1,5 @@
 import { belongingOf, classroomOf } from '../../shared/classroom/recording-id.ts';
-import type { Registry } from '../classrooms/registry.ts';
+import type { Registry } from '../registry/registry.ts';
 import type { SharedOwners } from '../owners/owners.ts';
 
 /**

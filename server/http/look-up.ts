@@ -2,7 +2,7 @@ import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { ActResult } from '../../shared/wire/act-result.ts';
 import type { Obstacle } from '../../shared/wire/obstacle.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { Registry } from '../classrooms/registry.ts';
+import type { Registry } from '../registry/registry.ts';
 import { StoreError } from '../stores/store.ts';
 
 export type Found = {

@@ -1,4 +1,4 @@
-import type { Codes } from '../classrooms/codes.ts';
+import type { Codes } from './codes.ts';
 
 /**
  * Which process serves a class: its *owner*. There is one at a time, and only it writes to the class's recordings, its

@@ -1,6 +1,6 @@
 import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
-import type { Codes, Known } from '../classrooms/codes.ts';
-import { People } from '../classrooms/people.ts';
+import type { Codes, Known } from './codes.ts';
+import { People } from '../classrooms/state/people.ts';
 import { drawBelow } from '../secrets.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';

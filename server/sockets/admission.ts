@@ -6,8 +6,8 @@ import { Hello } from '../../shared/wire/events.ts';
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/audience.ts';
-import { AskAgain, TooManyClassrooms } from '../classrooms/not-now.ts';
-import type { Registry } from '../classrooms/registry.ts';
+import { AskAgain, TooManyClassrooms } from '../registry/not-now.ts';
+import type { Registry } from '../registry/registry.ts';
 import type { CodeGuard } from '../guard.ts';
 import { StoreError } from '../stores/store.ts';
 

@@ -1,4 +1,4 @@
-import { isFault } from '../../shared/classroom/grading.ts';
+import { isFault } from '../../shared/teaching/grading.ts';
 import { isAdministration } from '../../shared/sim/operation.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
 import { actOnPeople } from '../classrooms/people-actions.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type ServerOptions, type Socket } from 'socket.io';
-import type { Registry } from '../classrooms/registry.ts';
+import type { Registry } from '../registry/registry.ts';
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import type { Config } from '../config.ts';
 import { addressOf, type CodeGuard } from '../guard.ts';

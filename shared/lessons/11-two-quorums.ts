@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 export const twoQuorums: LessonFacts = {
   id: '11-two-quorums',

@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 export const pressPayAgain: LessonFacts = {
   id: '13-press-pay-again',

@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 export const oneShopTwoStores: LessonFacts = {
   id: '23-one-shop-two-stores',

@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 export const noCableIsCut: LessonFacts = {
   id: '26-no-cable-is-cut',

@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 export const cableIsMended: LessonFacts = {
   id: '28-cable-is-mended',

@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../classroom/lesson.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 import { whoMayWrite } from './01-who-may-write.ts';
 import { fourthServer } from './02-fourth-server.ts';
 import { everythingIsUp } from './03-everything-is-up.ts';

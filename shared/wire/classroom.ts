@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { Question } from '../classroom/question.ts';
-import type { Headline } from '../classroom/situation.ts';
+import { Question } from '../teaching/question.ts';
+import type { Headline } from '../analysis/situation.ts';
 import { Reference } from '../engine/reference.ts';
 import { OpeningForm } from '../recording/opening-form.ts';
 import { Name } from '../sim/operation.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LiveRun } from '../../client/src/judge/live-run.ts';
-import { judge, type JudgedRun } from '../../shared/classroom/judge.ts';
+import { judge, type JudgedRun } from '../../shared/analysis/judge.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Stretch } from '../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, servedAs, type Asked } from '../../shared/checker/served.ts';
-import { judge, type RunJudgement } from '../../shared/classroom/judge.ts';
-import { heldBy, observe } from '../../shared/classroom/observation.ts';
+import { judge, type RunJudgement } from '../../shared/analysis/judge.ts';
+import { heldBy, observe } from '../../shared/analysis/observation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 

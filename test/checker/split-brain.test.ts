@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { score, type Scorecard } from '../../shared/checker/scorecard.ts';
-import { Observation } from '../../shared/classroom/observation.ts';
-import { acceptsWrites, assess, type Situation } from '../../shared/classroom/situation.ts';
+import { Observation } from '../../shared/analysis/observation.ts';
+import { acceptsWrites, assess, type Situation } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import type { Header } from '../../shared/engine/header.ts';

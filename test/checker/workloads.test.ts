@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Mishap, type RunJudgement, type Verdict } from '../../shared/classroom/judge.ts';
+import { judge, type Mishap, type RunJudgement, type Verdict } from '../../shared/analysis/judge.ts';
 import type { Stretch } from '../../shared/checker/scorecard.ts';
-import { heldBy } from '../../shared/classroom/observation.ts';
+import { heldBy } from '../../shared/analysis/observation.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 

@@ -5,7 +5,7 @@ import { whyOf } from '../../client/src/cluster/late.ts';
 import { InFlight } from '../../client/src/cluster/in-flight.ts';
 import { pictureOf, type Picture } from '../../client/src/cluster/picture.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Announcer, type News } from '../../client/src/console/announcer.ts';
 import { FaultList } from '../../client/src/run/faults.ts';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import { CUT_AB, Run } from './console-support.ts';
 
 /** Everything that is told while a run goes on to a time, looked at ten times a virtual second. */

@@ -11,7 +11,7 @@ import { carryOut, type Order } from '../../client/src/judge/orders.ts';
 import JudgePanel from '../../client/src/judge/JudgePanel.svelte';
 import WhatIf from '../../client/src/judge/WhatIf.svelte';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import type { Header } from '../../shared/engine/header.ts';

@@ -5,7 +5,7 @@ import BlocCard from '../../client/src/wall/BlocCard.svelte';
 import { holdingsOf, type Holdings } from '../../client/src/cluster/holdings.ts';
 import { clusterWords } from '../../client/src/cluster/words.ts';
 import { signOf } from '../../client/src/cluster/roles.ts';
-import { assess, type Situation } from '../../shared/classroom/situation.ts';
+import { assess, type Situation } from '../../shared/analysis/situation.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { CUT_AB, HEADER } from './console-support.ts';

@@ -6,7 +6,7 @@ import {
   questionFrom,
   type QuestionDraft,
 } from '../../client/src/console/lesson/own-question.ts';
-import { Question } from '../../shared/classroom/question.ts';
+import { Question } from '../../shared/teaching/question.ts';
 
 const draft: QuestionDraft = {
   kind: 'choice',

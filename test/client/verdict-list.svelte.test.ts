@@ -1,6 +1,6 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { Verdict } from '../../shared/classroom/judge.ts';
+import type { Verdict } from '../../shared/analysis/judge.ts';
 import VerdictList from '../../client/src/judge/VerdictList.svelte';
 
 afterEach(cleanup);

@@ -13,7 +13,7 @@ import { Narrator } from '../../client/src/wall/narrator.ts';
 import { NewAddress } from '../../client/src/wall/new-address.svelte.ts';
 import { standingOf, type Standing } from '../../client/src/wall/standing.ts';
 import { withStranded } from '../../client/src/wall/stranded.ts';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { Played, SIDES } from './wall-support.ts';
 

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { LiveFold } from '../../client/src/live/live-fold.ts';
 import { carryOut, type Order, type Report } from '../../client/src/judge/orders.ts';
 import { bringEngine } from '../../server/engines.ts';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import { engineOf, foldOf } from '../../shared/engine/engines.ts';
 import { HeaderError } from '../../shared/engine/header.ts';
 import { RELEASED } from '../../shared/engine/released.ts';

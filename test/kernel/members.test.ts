@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assess } from '../../shared/classroom/situation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript, type Script } from '../../shared/simulate/script.ts';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { find, type Evidence, type Runs } from '../../shared/classroom/facts.ts';
-import { grade } from '../../shared/classroom/grading.ts';
-import { Lesson, type LessonFacts } from '../../shared/classroom/lesson.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/classroom/rehearsal.ts';
+import { find, type Evidence, type Runs } from '../../shared/teaching/facts.ts';
+import { grade } from '../../shared/teaching/grading.ts';
+import { Lesson, type LessonFacts } from '../../shared/teaching/lesson.ts';
+import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/rehearsal.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 import type { Script } from '../../shared/simulate/script.ts';

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { openingOf } from '../../server/classrooms/opening-lesson.ts';
-import type { Evidence } from '../../shared/classroom/facts.ts';
-import { grade } from '../../shared/classroom/grading.ts';
-import { Lesson } from '../../shared/classroom/lesson.ts';
-import { pointsOf } from '../../shared/classroom/points.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/classroom/rehearsal.ts';
+import { openingOf } from '../../server/classrooms/setup/opening-lesson.ts';
+import type { Evidence } from '../../shared/teaching/facts.ts';
+import { grade } from '../../shared/teaching/grading.ts';
+import { Lesson } from '../../shared/teaching/lesson.ts';
+import { pointsOf } from '../../shared/teaching/points.ts';
+import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/rehearsal.ts';
 
 const page = readFileSync(path.join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
 const [, shown = ''] = /```json\n(.*?)\n```/s.exec(page) ?? [];

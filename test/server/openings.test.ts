@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Openings } from '../../server/classrooms/openings.ts';
+import { Openings } from '../../server/registry/openings.ts';
 import type { Pause } from '../../server/stores/store.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openClass, startApp } from '../support/app.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { People } from '../../server/classrooms/people.ts';
+import { People } from '../../server/classrooms/state/people.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { BrowserLine, connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';

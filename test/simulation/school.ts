@@ -1,6 +1,6 @@
-import { TooManyClassrooms } from '../../server/classrooms/not-now.ts';
-import type { Registry } from '../../server/classrooms/registry.ts';
-import { openingFrom } from '../../server/classrooms/opening-form.ts';
+import { TooManyClassrooms } from '../../server/registry/not-now.ts';
+import type { Registry } from '../../server/registry/registry.ts';
+import { openingFrom } from '../../server/classrooms/setup/opening-form.ts';
 import { formatRoomCode } from '../../shared/classroom/room-code.ts';
 import { Colleague } from './colleague.ts';
 import { drawForm } from './forms.ts';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Codes, Known } from '../../server/classrooms/codes.ts';
+import type { Codes, Known } from '../../server/owners/codes.ts';
 import type { Owner, Sharing } from '../../server/owners/owners.ts';
 import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import { drawBelow } from '../../server/secrets.ts';

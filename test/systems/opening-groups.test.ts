@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { observe } from '../../shared/classroom/observation.ts';
+import { observe } from '../../shared/analysis/observation.ts';
 import { engine } from '../../shared/engine/engine.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { openingGroups } from '../../shared/workloads/opening-groups.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Situation } from '../../../shared/classroom/situation.ts';
+  import type { Situation } from '../../../shared/analysis/situation.ts';
   import type { NodeId } from '../../../shared/sim/operation.ts';
   import { clusterWords as words } from './words.ts';
   import BundleButton from './BundleButton.svelte';

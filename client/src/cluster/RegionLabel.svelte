@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SideReport } from '../../../shared/classroom/situation.ts';
+  import type { SideReport } from '../../../shared/analysis/situation.ts';
   import { clusterWords as words } from './words.ts';
   import { shapePath } from '../ui/groups.ts';
   import { NO_GROUP, type GroupPicture } from './groups.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SideReport } from '../../../shared/classroom/situation.ts';
+  import type { SideReport } from '../../../shared/analysis/situation.ts';
   import { NO_GROUP, type GroupPicture } from './groups.ts';
   import type { Region } from './layout.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SideReport } from '../../../shared/classroom/situation.ts';
+  import type { SideReport } from '../../../shared/analysis/situation.ts';
   import type { NodeId } from '../../../shared/sim/operation.ts';
   import { clusterWords as words } from './words.ts';
   import { describeBundle, describeState } from './describe.ts';

@@ -1,6 +1,6 @@
 import { keysOf, lookUp, type Table } from '../../../shared/base/table.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { SideReport } from '../../../shared/classroom/situation.ts';
+import type { SideReport } from '../../../shared/analysis/situation.ts';
 import { groupLook, type GroupLook } from '../ui/groups.ts';
 
 /** A group as it is drawn. */

@@ -1,4 +1,4 @@
-import type { Situation } from '../../../shared/classroom/situation.ts';
+import type { Situation } from '../../../shared/analysis/situation.ts';
 import { sentence } from '../ui/format.ts';
 import { clusterWords as words } from './words.ts';
 

@@ -1,6 +1,6 @@
 import { common } from '../ui/words.ts';
 import { counted } from '../ui/format.ts';
-import type { Headline } from '../../../shared/classroom/situation.ts';
+import type { Headline } from '../../../shared/analysis/situation.ts';
 import type { KeyService } from '../../../shared/systems/system.ts';
 
 const NODES = { one: 'node', other: 'nodes' };

@@ -7,7 +7,7 @@
   import PowerOff from '@lucide/svelte/icons/power-off';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
-  import type { Headline, SideReport, Situation } from '../../../shared/classroom/situation.ts';
+  import type { Headline, SideReport, Situation } from '../../../shared/analysis/situation.ts';
   import KeyServices from '../cluster/KeyServices.svelte';
   import { headlineTones as tones } from '../cluster/tones.ts';
   import { whyOf } from '../cluster/late.ts';

@@ -1,4 +1,4 @@
-import type { Headline, SideReport, Situation } from '../../../shared/classroom/situation.ts';
+import type { Headline, SideReport, Situation } from '../../../shared/analysis/situation.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { StandingFault } from '../run/faults.ts';
 

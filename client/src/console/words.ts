@@ -2,7 +2,7 @@ import { unreachable } from '../../../shared/base/assert.ts';
 import type { Obstacle } from '../../../shared/wire/obstacle.ts';
 import type { LossPolicy } from '../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../shared/wire/watch.ts';
-import type { Headline } from '../../../shared/classroom/situation.ts';
+import type { Headline } from '../../../shared/analysis/situation.ts';
 import type { News } from './announcer.ts';
 import { clusterWords } from '../cluster/words.ts';
 import { counted } from '../ui/format.ts';

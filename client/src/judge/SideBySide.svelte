@@ -1,6 +1,6 @@
 <script lang="ts">
   import { timeOf } from '../../../shared/checker/scorecard.ts';
-  import type { RunJudgement } from '../../../shared/classroom/judge.ts';
+  import type { RunJudgement } from '../../../shared/analysis/judge.ts';
   import type { Judged } from './judged-run.ts';
   import type { OtherRun } from './other-runs.ts';
   import { clockTime, duration } from '../ui/format.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OperationRecord } from '../../../shared/sim/operation.ts';
-  import type { Verdict } from '../../../shared/classroom/judge.ts';
+  import type { Verdict } from '../../../shared/analysis/judge.ts';
   import { clockTime } from '../ui/format.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';

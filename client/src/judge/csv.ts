@@ -1,7 +1,7 @@
 import { isAdministration, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { judgeWords as words } from './words.ts';
 import { answerText, operationText, standingOf } from '../run/operation-words.ts';
-import type { RunJudgement } from '../../../shared/classroom/judge.ts';
+import type { RunJudgement } from '../../../shared/analysis/judge.ts';
 
 /** People's names by node, where they are to be told. */
 export type Names = Readonly<Record<string, string>>;

@@ -2,7 +2,7 @@ import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { System } from '../../../shared/systems/system.ts';
 import { systemFor } from '../../../shared/systems/system.ts';
 import { judgeWords as words } from './words.ts';
-import type { RunJudgement } from '../../../shared/classroom/judge.ts';
+import type { RunJudgement } from '../../../shared/analysis/judge.ts';
 
 /** The true end of an operation. */
 type Fate = keyof typeof words.fates;

@@ -1,5 +1,5 @@
-import { heldBy, Observation } from '../../../shared/classroom/observation.ts';
-import type { Situation } from '../../../shared/classroom/situation.ts';
+import { heldBy, Observation } from '../../../shared/analysis/observation.ts';
+import type { Situation } from '../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import { Judging, type Bench } from './judging.svelte.ts';

@@ -1,4 +1,4 @@
-import { cutsOf } from '../../../shared/classroom/observation.ts';
+import { cutsOf } from '../../../shared/analysis/observation.ts';
 import type { Promises, Stretch } from '../../../shared/checker/scorecard.ts';
 import { tell } from '../../../shared/checker/tell.ts';
 import { planOf } from '../../../shared/engine/engines.ts';
@@ -12,7 +12,7 @@ import {
   type JudgedRun,
   type RunJudgement,
   type Verdict,
-} from '../../../shared/classroom/judge.ts';
+} from '../../../shared/analysis/judge.ts';
 
 /** News of a class since the last time. `at`: the place of an operation among all of the class. */
 export type LiveNews = Omit<JudgedRun, 'operations' | 'stretches'> & {

@@ -1,6 +1,6 @@
 import { assert } from '../../../shared/base/assert.ts';
 import type { Promises, Stretch } from '../../../shared/checker/scorecard.ts';
-import { observe } from '../../../shared/classroom/observation.ts';
+import { observe } from '../../../shared/analysis/observation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { engineOf } from '../../../shared/engine/engines.ts';
 import type { Header } from '../../../shared/engine/header.ts';

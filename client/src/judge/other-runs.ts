@@ -1,8 +1,8 @@
 import type { Promises, Scorecard, Stretch } from '../../../shared/checker/scorecard.ts';
-import { firstFault, withBots } from '../../../shared/classroom/asking-bots.ts';
-import { judge, type RunJudgement, type Verdict } from '../../../shared/classroom/judge.ts';
-import { Observation, observe } from '../../../shared/classroom/observation.ts';
-import { assess } from '../../../shared/classroom/situation.ts';
+import { firstFault, withBots } from '../../../shared/analysis/asking-bots.ts';
+import { judge, type RunJudgement, type Verdict } from '../../../shared/analysis/judge.ts';
+import { Observation, observe } from '../../../shared/analysis/observation.ts';
+import { assess } from '../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { Skipped } from '../../../shared/recording/changed-run.ts';

@@ -1,7 +1,7 @@
 import type { Consistency } from '../../../shared/checker/check.ts';
 import type { Kept } from '../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../shared/checker/served.ts';
-import type { Mishap, Verdict } from '../../../shared/classroom/judge.ts';
+import type { Mishap, Verdict } from '../../../shared/analysis/judge.ts';
 import { outcomeWords } from '../run/operation-words.ts';
 import { clockTime, counted, duration } from '../ui/format.ts';
 

@@ -1,4 +1,4 @@
-import { assess, type Situation } from '../../../shared/classroom/situation.ts';
+import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';

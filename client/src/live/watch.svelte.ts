@@ -1,4 +1,4 @@
-import { assess, type Situation } from '../../../shared/classroom/situation.ts';
+import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Fold, World } from '../../../shared/engine/door.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';

@@ -1,4 +1,4 @@
-import { assess, type Situation } from '../../../shared/classroom/situation.ts';
+import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '../../../shared/recording/replay.ts';

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../shared/base/assert.ts';
-import type { SideReport } from '../../../shared/classroom/situation.ts';
+import type { SideReport } from '../../../shared/analysis/situation.ts';
 import type { Flap, Side, Traffic } from '../../../shared/sim/command.ts';
 import type { Links, Quality } from '../../../shared/sim/faults.ts';
 import type { ShapeName } from '../../../shared/sim/shapes.ts';

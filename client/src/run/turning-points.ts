@@ -1,4 +1,4 @@
-import { assess, type SideReport, type Situation } from '../../../shared/classroom/situation.ts';
+import { assess, type SideReport, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import { sideName } from './fault-words.ts';
 import { turningWords as words } from './moment-words.ts';

@@ -1,4 +1,4 @@
-import type { Headline } from '../../../shared/classroom/situation.ts';
+import type { Headline } from '../../../shared/analysis/situation.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import { clusterWords } from '../cluster/words.ts';
 import { outcomeWords } from '../run/operation-words.ts';

@@ -1,4 +1,4 @@
-import type { Headline } from '../../../shared/classroom/situation.ts';
+import type { Headline } from '../../../shared/analysis/situation.ts';
 
 /**
  * What a wall says of one cluster among many: how its writes have ended where that tells something, the worst first,

@@ -1,5 +1,5 @@
 import { lostWrites } from '../../../shared/checker/losses.ts';
-import { heldBy } from '../../../shared/classroom/observation.ts';
+import { heldBy } from '../../../shared/analysis/observation.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import { keptForOthers } from '../cluster/holdings.ts';
 import { judgeableOf } from '../../../shared/histories/judgeable.ts';

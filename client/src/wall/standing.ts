@@ -1,4 +1,4 @@
-import type { Headline } from '../../../shared/classroom/situation.ts';
+import type { Headline } from '../../../shared/analysis/situation.ts';
 import type { GroupPicture } from '../cluster/groups.ts';
 import { headlineTones } from '../cluster/tones.ts';
 import { clusterWords } from '../cluster/words.ts';

@@ -1,4 +1,4 @@
-import type { SideReport, Situation } from '../../../shared/classroom/situation.ts';
+import type { SideReport, Situation } from '../../../shared/analysis/situation.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import { wallWords as words } from './words.ts';
 

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
   title: 'We cut the class in two. Which side can still save something?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const fourthServer: LessonWords = {
   title: 'Is a cluster of four nodes safer than one of three?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const everythingIsUp: LessonWords = {
   title: 'All nodes run, and each request gets a quick reply. Can the service still be useless?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneCopy: LessonWords = {
   title: 'A single copy can never contradict itself. Does that save us from a cut?',

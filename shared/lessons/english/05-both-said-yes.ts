@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bothSaidYes: LessonWords = {
   title: 'Two different values were accepted during a cut. Which one survives?',

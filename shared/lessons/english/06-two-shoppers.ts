@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const twoShoppers: LessonWords = {
   title: 'Bread was added on one side of a cut, cheese on the other. What is in the cart?',

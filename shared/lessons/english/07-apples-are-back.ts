@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const applesAreBack: LessonWords = {
   title: 'This time the two carts are merged, and no item gets lost. Is everything right now?',

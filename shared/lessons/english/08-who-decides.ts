@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoDecides: LessonWords = {
   title: 'Two values were written during a cut. Can the system know which one is right?',

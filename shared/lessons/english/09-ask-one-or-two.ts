@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const askOneOrTwo: LessonWords = {
   title: 'Three nodes have a copy of the data. How many of them should you ask?',

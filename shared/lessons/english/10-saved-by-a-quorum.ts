@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const savedByAQuorum: LessonWords = {
   title: 'No link is cut and no node has crashed. Can a confirmed value get lost?',

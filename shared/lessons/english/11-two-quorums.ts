@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const twoQuorums: LessonWords = {
   title: 'Each write needs two nodes that confirm it. Can both sides of a cut find two?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const pressLikeTogether: LessonWords = {
   title: 'Can a counter lose likes although everybody was told ok?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const pressPayAgain: LessonWords = {
   title: 'You press Pay, and no answer comes. Is it safe to press again?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oldFlag: LessonWords = {
   title: 'A feature was switched off for everybody. Can a node still say that it is on?',

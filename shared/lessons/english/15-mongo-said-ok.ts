@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const mongoSaidOk: LessonWords = {
   title: 'The database has said ok. Can it take that back?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Some databases refuse writes during a cut, others accept all of them. What does Redis do?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const sixApDatabases: LessonWords = {
   title: 'Some databases accept writes on both sides of a cut. Do they keep both?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneServerDies: LessonWords = {
   title: 'A node has crashed. Is the database down, or only a part of it?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const spendItTwice: LessonWords = {
   title: 'A bank is cut in two, and both sides know the same account. How much can its owner spend?',

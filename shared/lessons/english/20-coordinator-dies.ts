@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two nodes have promised to do their part, and nobody tells them to begin. What now?',

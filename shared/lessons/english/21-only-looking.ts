@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const onlyLooking: LessonWords = {
   title: 'We only want to look at an account. What harm can an old answer do?',

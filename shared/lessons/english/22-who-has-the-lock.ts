@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoHasTheLock: LessonWords = {
   title: 'Ana has the lock, and her computer freezes. Is her page still safe?',

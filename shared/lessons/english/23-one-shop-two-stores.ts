@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneShopTwoStores: LessonWords = {
   title: 'A shop is cut in two. What can it go on selling?',

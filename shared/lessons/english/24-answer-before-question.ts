@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const answerBeforeQuestion: LessonWords = {
   title: 'No message gets lost in this chat. Can people still misunderstand it?',

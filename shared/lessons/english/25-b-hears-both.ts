@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bHearsBoth: LessonWords = {
   title: 'Three nodes, and one of the links between them is cut. Who has to stop?',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const noCableIsCut: LessonWords = {
   title: 'All cables are fine. Can a group be cut off all the same?',

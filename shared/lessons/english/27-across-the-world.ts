@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const acrossTheWorld: LessonWords = {
   title: 'Copies on three continents, and nothing is broken. How long do they differ?',

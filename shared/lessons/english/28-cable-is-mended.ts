@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const cableIsMended: LessonWords = {
   title: 'All links work again, and nobody gets an error. Is everything as it should be?',

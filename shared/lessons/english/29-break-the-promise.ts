@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const breakThePromise: LessonWords = {
   title: 'We promise that nine of ten requests succeed. Which accident breaks the promise?',

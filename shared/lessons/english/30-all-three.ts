@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const allThree: LessonWords = {
   title: 'Is there a system that always answers and is never wrong?',

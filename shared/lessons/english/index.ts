@@ -28,7 +28,7 @@ import { acrossTheWorld } from './27-across-the-world.ts';
 import { cableIsMended } from './28-cable-is-mended.ts';
 import { breakThePromise } from './29-break-the-promise.ts';
 import { allThree } from './30-all-three.ts';
-import type { LessonWords } from '../../classroom/lesson.ts';
+import type { LessonWords } from '../../teaching/lesson.ts';
 
 /** The lessons in English, by their names. A translation is another such folder. */
 export const english: Readonly<Record<string, LessonWords>> = {

@@ -1,6 +1,6 @@
 import { contentOf } from '../../../shared/recording/codec.ts';
 import { entryLine } from '../../../shared/recording/recording.ts';
-import { Turns } from '../../../server/classrooms/turns.ts';
+import { Turns } from '../../../server/registry/turns.ts';
 import type { Clock } from '../../../server/clock.ts';
 import { Recorder } from '../../../server/clusters/recording/recorder.ts';
 import { RedisOwners } from '../../../server/owners/redis-owners.ts';

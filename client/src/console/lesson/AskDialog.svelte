@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHOICE_MAX, CHOICES_MAX, TEXT_MAX } from '../../../../shared/classroom/question.ts';
+  import { CHOICE_MAX, CHOICES_MAX, TEXT_MAX } from '../../../../shared/teaching/question.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';

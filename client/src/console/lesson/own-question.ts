@@ -1,6 +1,6 @@
-import type { Fact } from '../../../../shared/classroom/fact.ts';
-import type { Measure } from '../../../../shared/classroom/measure.ts';
-import type { Question } from '../../../../shared/classroom/question.ts';
+import type { Fact } from '../../../../shared/teaching/fact.ts';
+import type { Measure } from '../../../../shared/teaching/measure.ts';
+import type { Question } from '../../../../shared/teaching/question.ts';
 
 /** What a class can be asked to make happen, in any system and with any workload. */
 export const GOALS = {

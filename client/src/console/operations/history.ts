@@ -1,4 +1,4 @@
-import type { SideReport } from '../../../../shared/classroom/situation.ts';
+import type { SideReport } from '../../../../shared/analysis/situation.ts';
 import type { Fold } from '../../../../shared/engine/door.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import { sideName } from '../../run/fault-words.ts';

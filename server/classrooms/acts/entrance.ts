@@ -1,0 +1,158 @@
+import { isReserved } from '../../../shared/classroom/lookalikes.ts';
+import { cleanName } from '../../../shared/classroom/names.ts';
+import { offerName } from '../../../shared/classroom/names-offered.ts';
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import { drawBelow } from '../../secrets.ts';
+import type { Acts } from './acts.ts';
+import type { Part } from './seated-cluster.ts';
+import type { People } from '../state/people.ts';
+
+export type Joined = Answer<{ person: PersonId; token: string; node: NodeId; name: string }>;
+
+/** A seat that was found for somebody. `shares`: others sit there as well. */
+type Seat = { readonly part: Part; readonly node: NodeId; readonly shares: boolean };
+
+const GONE = refusal('no-seat', 'the browser went away meanwhile');
+const TAKEN_AWAY = refusal('no-seat', 'the seat was taken away meanwhile');
+
+/** Where students come in and are given a seat: that of a bot, or what the instructor has chosen where there is none. */
+export class Entrance {
+  readonly #people: People;
+  readonly #acts: Acts;
+  readonly #present: () => readonly Part[];
+  /** Joins that are being written down, by their references. */
+  readonly #underWay = new Map<string, Promise<unknown>>();
+  readonly #giving = new Set<Seat>();
+  readonly #waiting = new Set<Connection>();
+
+  /** `present`: the clusters that are played now. */
+  constructor(people: People, acts: Acts, present: () => readonly Part[]) {
+    this.#people = people;
+    this.#acts = acts;
+    this.#present = present;
+  }
+
+  /** How many are here and have found no free node. */
+  get waiting(): number {
+    for (const connection of this.#waiting) if (!connection.open) this.#waiting.delete(connection);
+    return this.#waiting.size;
+  }
+
+  /** Gives somebody a seat. Asked again with the same reference after a lost answer, it is the same seat. */
+  join(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
+    const before = this.#underWay.get(ref) ?? Promise.resolve();
+    const joined = before.then(() => {
+      const own = this.#findJoin(ref);
+      return own === null ? this.#seat(connection, ref, asked) : this.#seatAgain(own, connection);
+    });
+    const settled = joined.catch(() => undefined);
+    this.#underWay.set(ref, settled);
+    void settled.then(() => {
+      if (this.#underWay.get(ref) === settled) this.#underWay.delete(ref);
+    });
+    return joined;
+  }
+
+  async #seat(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
+    for (;;) {
+      while (this.#acts.isChanging) await this.#acts.settled();
+      const going = this.#present().filter(({ cluster }) => !cluster.ended);
+      if (going.length === 0) return refusal('ended', 'the classroom has ended');
+      const open = going.filter(({ cluster }) => !cluster.sequencer.fold.class.locked);
+      if (open.length === 0) return refusal('locked', 'the instructor lets nobody new in');
+      const wanted = asked === null ? '' : cleanName(asked);
+      if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
+      const free = findFree(open);
+      if (free === null && this.#people.played.act.overflow === 'grow' && (await this.#acts.grow())) continue;
+      if (free === null && this.#people.played.act.overflow === 'refuse') {
+        this.#waiting.add(connection);
+        return refusal('full', 'every node has its student');
+      }
+      const seat = free ?? this.#leastCrowded(open);
+      return this.#acts.seat(() => this.#give(seat, connection, ref, wanted));
+    }
+  }
+
+  async #give(seat: Seat, connection: Connection, ref: string, wanted: string): Promise<Joined> {
+    const { part, node, shares } = seat;
+    this.#giving.add(seat);
+    try {
+      const name = wanted === '' ? offerName(drawBelow(2 ** 32 - 1)) : wanted;
+      const given = await part.grants.give(node, name, ref, shares);
+      return given.ok ? this.#welcome(given.person, connection, given.token) : given;
+    } finally {
+      this.#giving.delete(seat);
+      if (!shares) part.seating.release(node);
+    }
+  }
+
+  /** Nobody knows the token of a lost answer: the seat gets a new one. */
+  async #seatAgain(person: PersonId, connection: Connection): Promise<Joined> {
+    const token = await this.#people.renew(person);
+    return token === null ? TAKEN_AWAY : this.#welcome(person, connection, token);
+  }
+
+  #welcome(person: PersonId, connection: Connection, token: string): Joined {
+    const name = this.#people.nameOf(person);
+    const part = this.#partOf(person);
+    const node = part?.grants.nodeOf(person) ?? null;
+    if (part === null || node === null || name === null || this.#people.find(token) !== person)
+      return TAKEN_AWAY;
+    if (!connection.open) {
+      part.roll.expect(person, node);
+      return GONE;
+    }
+    this.#waiting.delete(connection);
+    part.roll.welcome(person, node, connection);
+    return { ok: true, person, token, node, name };
+  }
+
+  /** Whoever was given a seat for the `join` of this reference. */
+  #findJoin(ref: string): PersonId | null {
+    const person = this.#people.findJoin(ref);
+    if (person === null) return null;
+    return (this.#partOf(person)?.grants.nodeOf(person) ?? null) === null ? null : person;
+  }
+
+  #partOf(person: PersonId): Part | null {
+    const place = this.#people.placeOf(person);
+    return this.#present().find(({ cluster }) => cluster.id === place?.cluster) ?? null;
+  }
+
+  /** The node where the fewest sit, in the emptiest cluster; those who are about to sit down count as well. */
+  #leastCrowded(open: readonly Part[]): Seat {
+    const places = this.#people.all.map((person) => this.#people.placeOf(person));
+    const coming = [...this.#giving].map(({ part, node }) => ({ cluster: part.cluster.id, node }));
+    const crowds = new Map<string, number>();
+    for (const place of [...places, ...coming]) {
+      for (const key of [`${place?.cluster}`, `${place?.cluster} ${place?.node}`])
+        crowds.set(key, (crowds.get(key) ?? 0) + 1);
+    }
+    const seats = open.flatMap((part) => {
+      const { id, nodes } = part.cluster.sequencer.fold.header;
+      const fill = (crowds.get(id) ?? 0) / nodes.length;
+      return nodes.map((node) => ({
+        part,
+        node,
+        shares: true,
+        crowd: crowds.get(`${id} ${node}`) ?? 0,
+        fill,
+      }));
+    });
+    const isEmptier = (a: (typeof seats)[number], b: (typeof seats)[number]) =>
+      a.crowd === b.crowd ? a.fill < b.fill : a.crowd < b.crowd;
+    return seats.reduce((least, seat) => (isEmptier(seat, least) ? seat : least));
+  }
+}
+
+/** A bot's node in the cluster that has most of them. */
+function findFree(open: readonly Part[]): Seat | null {
+  const emptiest = [...open].sort((a, b) => b.seating.free - a.seating.free);
+  for (const part of emptiest) {
+    const node = part.seating.reserve();
+    if (node !== null) return { part, node, shares: false };
+  }
+  return null;
+}

@@ -1,0 +1,84 @@
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+
+/** A cluster of the act that begins: its nodes in their order, and the group of each. */
+export type Table = { readonly nodes: readonly NodeId[]; readonly groupOf: (node: NodeId) => string | null };
+
+/** Somebody to be seated, and where they sit now: the number of their cluster in the act, from 0; null for nowhere. */
+export type Guest = {
+  readonly person: PersonId;
+  readonly cluster: number | null;
+  readonly node: NodeId;
+  readonly isAway: boolean;
+};
+
+export type Dealt = { readonly person: PersonId; readonly cluster: number; readonly node: NodeId };
+
+/**
+ * Says who sits where in the next act. Where it has as many clusters as the one before, everybody keeps cluster and node,
+ * and with them their neighbours. All others are dealt to the emptiest cluster, its smallest group first, so that
+ * neighbours get different clusters; whoever is away comes last. Nobody shares a node while another is free.
+ */
+export function deal(guests: readonly Guest[], tables: readonly Table[], clustersBefore: number): Dealt[] {
+  const seats = new Seats(tables);
+  const dealt: Dealt[] = [];
+  const others: Guest[] = [];
+  for (const guest of [...guests].sort((a, b) => Number(a.isAway) - Number(b.isAway))) {
+    const { person, cluster, node } = guest;
+    const keeps = clustersBefore === tables.length && cluster !== null && seats.isFree(cluster, node);
+    if (keeps) dealt.push({ person, ...seats.take(cluster, node) });
+    else others.push(guest);
+  }
+  for (const { person } of others) {
+    const [cluster, node] = seats.next();
+    dealt.push({ person, ...seats.take(cluster, node) });
+  }
+  return dealt;
+}
+
+/** How many sit at each node. */
+class Seats {
+  readonly #tables: readonly Table[];
+  readonly #counts: readonly Map<NodeId, number>[];
+
+  constructor(tables: readonly Table[]) {
+    this.#tables = tables;
+    this.#counts = tables.map(({ nodes }) => new Map(nodes.map((node) => [node, 0])));
+  }
+
+  isFree(cluster: number, node: NodeId): boolean {
+    return this.#counts[cluster]?.get(node) === 0;
+  }
+
+  take(cluster: number, node: NodeId): { cluster: number; node: NodeId } {
+    const counts = this.#counts[cluster];
+    counts?.set(node, (counts.get(node) ?? 0) + 1);
+    return { cluster, node };
+  }
+
+  /** The node with the fewest people in the emptiest cluster, in its smallest group. */
+  next(): [cluster: number, node: NodeId] {
+    let best: { rank: readonly number[]; seat: [number, NodeId] } | null = null;
+    this.#tables.forEach(({ nodes, groupOf }, cluster) => {
+      const counts = this.#counts[cluster] ?? new Map<NodeId, number>();
+      const people = [...counts.values()].reduce((sum, count) => sum + count, 0);
+      const groups = new Map<string | null, number>();
+      for (const node of nodes)
+        groups.set(groupOf(node), (groups.get(groupOf(node)) ?? 0) + (counts.get(node) ?? 0));
+      for (const node of nodes) {
+        const rank = [counts.get(node) ?? 0, people / nodes.length, groups.get(groupOf(node)) ?? 0];
+        if (best === null || isLess(rank, best.rank)) best = { rank, seat: [cluster, node] };
+      }
+    });
+    if (best === null) throw new RangeError('an act without a node');
+    return (best as { seat: [number, NodeId] }).seat;
+  }
+}
+
+function isLess(a: readonly number[], b: readonly number[]): boolean {
+  for (let i = 0; i < a.length; i++) {
+    const difference = (a[i] ?? 0) - (b[i] ?? 0);
+    if (difference !== 0) return difference < 0;
+  }
+  return false;
+}

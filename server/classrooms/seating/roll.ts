@@ -1,0 +1,166 @@
+import { isReserved } from '../../../shared/classroom/lookalikes.ts';
+import { cleanName } from '../../../shared/classroom/names.ts';
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Person } from '../../../shared/wire/watch.ts';
+import type { Clock } from '../../clock.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { Connection, GoneReason, PersonId } from '../../clusters/seats/audience.ts';
+import type { Resume } from '../../clusters/seats/seats.ts';
+import type { People } from '../state/people.ts';
+import type { SeatGrants } from './seat-grants.ts';
+import { Unconfirmed } from './unconfirmed.ts';
+
+/** So long browsers may take to come back to a server that was started again. */
+const RETURN_MS = 10_000;
+
+/** The students at one cluster: they come in, come back, are renamed, go, and are sent away by the instructor. */
+export class Roll {
+  readonly #cluster: Cluster;
+  readonly #people: People;
+  readonly #grants: SeatGrants;
+  readonly #unconfirmed: Unconfirmed;
+  readonly #onChange: () => void;
+
+  constructor(parts: {
+    cluster: Cluster;
+    people: People;
+    grants: SeatGrants;
+    clock: Clock;
+    unconfirmedAfterMs: number;
+    onChange: () => void;
+  }) {
+    this.#cluster = parts.cluster;
+    this.#people = parts.people;
+    this.#grants = parts.grants;
+    this.#onChange = parts.onChange;
+    this.#unconfirmed = new Unconfirmed(parts.people, parts.clock, parts.unconfirmedAfterMs, (person) =>
+      this.#giveUp(person),
+    );
+  }
+
+  /** After the server started again: the browsers of those who have a seat are expected back. */
+  recover(): void {
+    for (const person of this.#grants.recover()) {
+      const node = this.#grants.nodeOf(person);
+      if (node !== null) this.#cluster.presence.departed(node, undefined, RETURN_MS);
+      this.#unconfirmed.departed(person);
+    }
+  }
+
+  /** The browser at this seat has stored its token. Throws StoreError when that cannot be written down yet. */
+  confirm(person: PersonId): Promise<void> {
+    return this.#unconfirmed.confirm(person);
+  }
+
+  /** A browser comes back that has proved whose it is. */
+  attach(person: PersonId, node: NodeId, connection: Connection, resume: Resume): 'tail' | 'snapshot' {
+    this.#unconfirmed.confirm(person).catch(() => undefined);
+    return this.#cluster.seats.attach({ person, node, connection }, resume);
+  }
+
+  /** Somebody has just been given a seat, and has yet to hear it. */
+  welcome(person: PersonId, node: NodeId, connection: Connection): void {
+    this.#unconfirmed.seated(person);
+    this.#cluster.seats.welcome({ person, node, connection });
+  }
+
+  /** Somebody comes over from the act before. */
+  bringOver(person: PersonId, node: NodeId, connection: Connection): void {
+    this.#unconfirmed.seated(person);
+    this.#cluster.seats.bringOver({ person, node, connection });
+  }
+
+  /** The browser of somebody who sits there may be gone now, but should be there. */
+  expect(person: PersonId, node: NodeId): void {
+    const { seats, presence } = this.#cluster;
+    if (seats.has(person)) return;
+    this.#unconfirmed.departed(person);
+    if (!seats.isAttended(node)) presence.departed(node, () => this.#onChange());
+    this.#onChange();
+  }
+
+  leave(person: PersonId): Promise<Answer<object>> {
+    return this.vacate(person, false, null);
+  }
+
+  async rename(person: PersonId, asked: string): Promise<Answer<{ name: string }>> {
+    const wanted = cleanName(asked);
+    if (wanted === '') return refusal('refused', 'name: nothing is left of it');
+    if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
+    const name = await this.#people.rename(person, wanted);
+    if (name === null) return refusal('refused', 'node: no student sits there any more');
+    this.#onChange();
+    return { ok: true, name };
+  }
+
+  /** Takes somebody's seat. `reason`: told to their browser; null when it knows. */
+  async vacate(person: PersonId, blocked: boolean, reason: GoneReason | null): Promise<Answer<object>> {
+    const node = this.#people.placeOf(person)?.node;
+    if (node === undefined) return refusal('refused', 'node: no student sits there any more');
+    const taken = await this.#grants.take(person, blocked);
+    if (!taken.ok) return taken;
+    this.#clear(person, node, reason);
+    await this.#grants.free(node);
+    return taken;
+  }
+
+  /** Everybody who sits at the cluster, node by node. */
+  persons(): Person[] {
+    const { seats, presence, sequencer } = this.#cluster;
+    const { header, class: state } = sequencer.fold;
+    const sitting = new Map<NodeId, PersonId[]>();
+    for (const person of this.#people.at(header.id)) {
+      const node = this.#people.placeOf(person)?.node ?? '';
+      sitting.set(node, [...(sitting.get(node) ?? []), person]);
+    }
+    return header.nodes.map((node) => {
+      const seat = state.seats[node];
+      const taken = seat?.by === 'student';
+      const here = sitting.get(node) ?? [];
+      const agree = here.map((person) => seats.agrees(person)).filter((agrees) => agrees !== null);
+      return {
+        node,
+        name: taken && here.length > 0 ? here.map((person) => this.#people.nameOf(person)).join(', ') : null,
+        presence: taken ? seat.is : 'bot',
+        awayMs: taken ? presence.goneMs(node) : 0,
+        agrees: agree.length === 0 ? null : agree.every(Boolean),
+      };
+    });
+  }
+
+  /** Nodes whose browsers do not keep up, have no WebSocket, or will not find their seat after a reload. */
+  readiness(): { slow: NodeId[]; polls: NodeId[]; forgets: NodeId[] } {
+    const { seats } = this.#cluster;
+    const found = { slow: new Set<NodeId>(), polls: new Set<NodeId>(), forgets: new Set<NodeId>() };
+    seats.tell(({ person, node }) => {
+      if (seats.lags(person)) found.slow.add(node);
+      if (seats.polls(person)) found.polls.add(node);
+      if (this.#unconfirmed.forgets(person)) found.forgets.add(node);
+    });
+    return { slow: [...found.slow], polls: [...found.polls], forgets: [...found.forgets] };
+  }
+
+  close(): void {
+    this.#unconfirmed.close();
+  }
+
+  /** Whoever the seat was given to has never come. */
+  async #giveUp(person: PersonId): Promise<void> {
+    const node = this.#people.placeOf(person)?.node;
+    if (node === undefined || this.#cluster.seats.has(person)) return;
+    if (!(await this.#people.giveUp(person))) return;
+    // Whoever came while it was written down comes again, and hears that the seat is gone.
+    this.#clear(person, node, 'draining', 0);
+    await this.#grants.free(node);
+  }
+
+  #clear(person: PersonId, node: NodeId, reason: GoneReason | null, retryAfterMs?: number): void {
+    const { seats, presence } = this.#cluster;
+    const wasHere = seats.has(person);
+    const isLast = this.#people.at(this.#cluster.id, node).length === 0;
+    this.#unconfirmed.vacated(person);
+    seats.clear(person, node, isLast, reason, retryAfterMs);
+    if (wasHere && !isLast && !seats.isAttended(node)) presence.departed(node, () => this.#onChange());
+  }
+}

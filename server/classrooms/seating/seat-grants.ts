@@ -1,0 +1,87 @@
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { Sequencer } from '../../clusters/recording/sequencer.ts';
+import type { People } from '../state/people.ts';
+
+/**
+ * Whose seat is whose in one cluster. The recording says which seats are students', the list of people says whose they
+ * are, and a server can die between the two. So the list is always written first: a seat that the recording gives to a
+ * student has somebody there, or is nobody's at all and is freed.
+ */
+export class SeatGrants {
+  readonly #people: People;
+  readonly #sequencer: Sequencer;
+
+  constructor(people: People, sequencer: Sequencer) {
+    this.#people = people;
+    this.#sequencer = sequencer;
+  }
+
+  /** The node that is somebody's by both; null when they have none here. */
+  nodeOf(person: PersonId): NodeId | null {
+    const place = this.#people.placeOf(person);
+    return place?.cluster === this.#cluster && this.#isTaken(place.node) ? place.node : null;
+  }
+
+  /**
+   * Gives a seat to whoever asked for one with that reference. `shares`: others may sit there as well. Throws StoreError.
+   */
+  async give(
+    node: NodeId,
+    name: string,
+    ref: string,
+    shares: boolean,
+  ): Promise<Answer<{ person: PersonId; token: string }>> {
+    const given = await this.#people.sit({ cluster: this.#cluster, node }, name, ref, shares);
+    const seat = { kind: 'seat', node, by: 'student' } as const;
+    const answer = await this.#sequencer.ask(seat, { ref: null, durable: true });
+    if (answer.ok) return { ok: true, ...given };
+    this.#people.stand(given.person).catch(() => undefined);
+    return answer;
+  }
+
+  /** Takes a seat from its student. The caller lets go of the browser, and frees the seat. Throws StoreError. */
+  async take(person: PersonId, blocked: boolean): Promise<Answer<object>> {
+    const { refused } = this.#sequencer;
+    if (refused !== null) return refused;
+    const stood = await this.#people.stand(person, blocked);
+    return stood ? { ok: true } : refusal('refused', 'node: no student sits there any more');
+  }
+
+  /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is done by `freeUnclaimed`. */
+  async free(node: NodeId): Promise<void> {
+    if (this.#people.at(this.#cluster, node).length > 0) return;
+    const seat = { kind: 'seat', node, by: 'bot' } as const;
+    await this.#sequencer.ask(seat, { ref: null, durable: true }).catch(() => undefined);
+  }
+
+  /** Puts right what a server that died left half done, and gives those who have their seats. */
+  recover(): PersonId[] {
+    this.freeUnclaimed();
+    return this.#people.at(this.#cluster).filter((person) => {
+      if (this.nodeOf(person) !== null) return true;
+      // Nobody was told of this seat.
+      this.#people.stand(person).catch(() => undefined);
+      return false;
+    });
+  }
+
+  freeUnclaimed(): void {
+    const claimed = new Set(
+      this.#people.at(this.#cluster).map((person) => this.#people.placeOf(person)?.node),
+    );
+    for (const node of this.#sequencer.fold.header.nodes) {
+      if (this.#isTaken(node) && !claimed.has(node)) void this.free(node);
+    }
+  }
+
+  get #cluster(): string {
+    return this.#sequencer.fold.header.id;
+  }
+
+  /** Whether the recording gives the seat to a student. */
+  #isTaken(node: NodeId): boolean {
+    return this.#sequencer.fold.class.seats[node]?.by === 'student';
+  }
+}

@@ -1,0 +1,95 @@
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { Clock } from '../../clock.ts';
+import type { People } from '../state/people.ts';
+
+/** A browser says within this time that it holds its token, milliseconds; otherwise it cannot keep it. */
+const SAYS_SO_MS = 3000;
+
+/**
+ * Seats whose browser has not yet said that it holds their token. The answer to `join` may be lost on its way,
+ * and then nobody could ever come back: such a seat is kept for a while, for the token or for whoever asks to
+ * join again with the same reference, and then given up. Which seats these are is in the list of people, so
+ * that a server that starts again knows them.
+ */
+export class Unconfirmed {
+  readonly #people: People;
+  readonly #clock: Clock;
+  readonly #keptMs: number;
+  readonly #giveUp: (person: PersonId) => Promise<void>;
+  readonly #timers = new Map<PersonId, () => void>();
+  /** Seats that were confirmed while it could not be written down. */
+  readonly #heard = new Set<PersonId>();
+  /** When browsers took their seats, real milliseconds; until they have said that they hold the token. */
+  readonly #seatedAt = new Map<PersonId, number>();
+  #closed = false;
+
+  /** `keptMs`: how long a seat waits without its browser, real milliseconds. */
+  constructor(people: People, clock: Clock, keptMs: number, giveUp: (person: PersonId) => Promise<void>) {
+    this.#people = people;
+    this.#clock = clock;
+    this.#keptMs = keptMs;
+    this.#giveUp = giveUp;
+  }
+
+  /** Its browser is gone: the time begins to run. */
+  departed(person: PersonId): void {
+    if (this.#people.isUnconfirmed(person)) this.#wait(person);
+  }
+
+  /** A browser has just been given the seat. */
+  seated(person: PersonId): void {
+    this.returned(person);
+    this.#seatedAt.set(person, this.#clock.now());
+  }
+
+  /** Whether a browser stores nothing: after a reload it will not find its seat. */
+  forgets(person: PersonId): boolean {
+    const at = this.#seatedAt.get(person);
+    if (at === undefined || this.#clock.now() - at < SAYS_SO_MS) return false;
+    return this.#people.isUnconfirmed(person);
+  }
+
+  /** Somebody is there again, or the seat is nobody's any more. */
+  returned(person: PersonId): void {
+    this.#timers.get(person)?.();
+    this.#timers.delete(person);
+  }
+
+  /** The browser has the token. Throws StoreError when that cannot be written down yet. */
+  async confirm(person: PersonId): Promise<void> {
+    this.returned(person);
+    this.#seatedAt.delete(person);
+    if (!this.#people.isUnconfirmed(person)) return;
+    this.#heard.add(person);
+    try {
+      await this.#people.confirm(person);
+      this.#heard.delete(person);
+    } catch (error) {
+      this.#wait(person);
+      throw error;
+    }
+  }
+
+  vacated(person: PersonId): void {
+    this.returned(person);
+    this.#heard.delete(person);
+    this.#seatedAt.delete(person);
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const cancel of this.#timers.values()) cancel();
+    this.#timers.clear();
+  }
+
+  #wait(person: PersonId): void {
+    this.returned(person);
+    if (this.#closed) return;
+    const cancel = this.#clock.after(this.#keptMs, () => {
+      this.#timers.delete(person);
+      const settled = this.#heard.has(person) ? this.confirm(person) : this.#giveUp(person);
+      settled.catch(() => this.#wait(person));
+    });
+    this.#timers.set(person, cancel);
+  }
+}

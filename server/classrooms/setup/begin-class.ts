@@ -1,0 +1,34 @@
+import type { Header } from '../../../shared/engine/header.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import type { Command } from '../../../shared/engine/command.ts';
+import type { Overflow } from '../../../shared/wire/classroom.ts';
+import { createRecording, type Opened } from '../../clusters/opening.ts';
+import type { Store } from '../../stores/store.ts';
+import { People } from '../state/people.ts';
+
+/** What a class begins with, besides its first cluster. */
+export type Beginning = {
+  readonly overflow?: Overflow | undefined;
+  readonly lesson?: Lesson | undefined;
+  /** What holds in the cluster from its first moment. */
+  readonly commands?: readonly Command[];
+};
+
+/** Begins a class: its recording and its list of people, both or none. Throws StoreError. */
+export async function beginClass(
+  store: Store,
+  header: Header,
+  code: string,
+  { overflow, lesson, commands }: Beginning = {},
+): Promise<{ people: People; opened: Opened; secret: string }> {
+  const { people, secret } = People.create(store, header.id, code, overflow, lesson);
+  const opened = await createRecording(store, header, commands);
+  try {
+    await people.save();
+  } catch (error) {
+    await opened.log.close().catch(() => undefined);
+    await store.remove(header.id, true).catch(() => undefined);
+    throw error;
+  }
+  return { people, opened, secret };
+}

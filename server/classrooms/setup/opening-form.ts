@@ -1,0 +1,139 @@
+import * as v from 'valibot';
+import { complaint } from '../../../shared/base/complaint.ts';
+import { currentEngine } from '../../../shared/engine/engines.ts';
+import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
+import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
+import { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import { membersOf } from '../../../shared/sim/members.ts';
+import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
+import { openingGroups } from '../../../shared/workloads/opening-groups.ts';
+import { Overflow } from '../../../shared/wire/classroom.ts';
+import { isoTime } from '../../clock.ts';
+import type { Beginning } from './begin-class.ts';
+import { openingOf } from './opening-lesson.ts';
+import { OpeningError } from './opening-error.ts';
+import { drawBelow } from '../../secrets.ts';
+
+/** What a new recording has that is in no form. */
+export type Drawn = { readonly id: string; readonly seed: number };
+
+/** The form of a classroom's first cluster, and what concerns the classroom itself. */
+const Opening = v.strictObject({ ...OpeningForm.entries, overflow: v.optional(Overflow) });
+/** A lesson of ours by its name, or somebody's own. */
+const Given = v.strictObject({ lesson: v.unknown() });
+
+/** The recording that a new classroom begins, and what else it begins with. Throws OpeningError. */
+export function openingFrom(
+  body: unknown,
+  nodesMax: number,
+  wall: number,
+): { readonly header: Header; readonly beginning: Beginning } {
+  const drawn = { id: newId(wall), seed: drawSeed() };
+  const given = v.safeParse(Given, body);
+  if (given.success) {
+    const { form, ...beginning } = openingOf(given.output.lesson);
+    return { header: headerOf(form, nodesMax, wall, drawn), beginning };
+  }
+  const parsed = v.safeParse(Opening, body ?? {});
+  if (!parsed.success) throw new OpeningError(complaint(parsed.issues));
+  const { overflow, ...form } = parsed.output;
+  return { header: headerOf(form, nodesMax, wall, drawn), beginning: { overflow } };
+}
+
+export function drawSeed(): number {
+  return drawBelow(2 ** 32 - 1);
+}
+
+/** The header of a recording that begins now, `wall` by the calendar. Throws OpeningError. */
+export function headerOf(form: OpeningForm, nodesMax: number, wall: number, drawn: Drawn): Header {
+  const { system, workload, nodes: count, spares, groups, knobs, stores } = form;
+  const { seed = drawn.seed, network = DEFAULT_NETWORK } = form;
+  if (count > nodesMax)
+    throw new OpeningError(`nodes: ${count} is more than the ${nodesMax} that are allowed here`);
+  if (count + spares > nodesMax) {
+    throw new OpeningError(
+      `spares: with ${count} nodes ${count + spares} are more than the ${nodesMax} that are allowed here`,
+    );
+  }
+  if (typeof groups === 'number' && groups > count)
+    throw new OpeningError(`groups: ${groups} groups need as many nodes, and there are ${count}`);
+  const nodes = Array.from({ length: count + spares }, (_, i) => `n${i + 1}`);
+  try {
+    // Kept whole, with the defaults: a later version of this program may have others.
+    const setup = {
+      format: 'quorum-call',
+      version: FORMAT_VERSION,
+      engine: currentEngine.number,
+      id: drawn.id,
+      opened: isoTime(wall),
+      system,
+      knobs: settingsOf('', system, knobs, count),
+      ...(stores === undefined ? {} : { stores: storesFrom(stores, count) }),
+      workload,
+      seed,
+      nodes,
+      ...(spares === 0 ? {} : { spares: nodes.slice(count) }),
+      groups: {},
+      network,
+    } as const satisfies Header;
+    const header = v.parse(Header, { ...setup, groups: groupsFrom(groups, setup) });
+    currentEngine.plan(header);
+    return header;
+  } catch (error) {
+    if (error instanceof HeaderError) throw new OpeningError(error.message);
+    if (error instanceof v.ValiError) throw new OpeningError(complaint(error.issues));
+    throw error;
+  }
+}
+
+function storesFrom(
+  given: Readonly<Record<string, { readonly system: string; readonly knobs: unknown }>>,
+  nodes: number,
+): NonNullable<Header['stores']> {
+  const stores: NonNullable<Header['stores']> = {};
+  for (const [name, { system, knobs }] of Object.entries(given)) {
+    stores[name] = { system, knobs: settingsOf(`stores.${name}.`, system, knobs, nodes) };
+  }
+  return stores;
+}
+
+/** All settings of a system, given or not. `place`: where in the form they are. Throws OpeningError. */
+function settingsOf(place: string, id: string, knobs: unknown, nodes: number): Knobs {
+  const system = currentEngine.systems.find((known) => known.id === id);
+  if (system === undefined) throw new OpeningError(`${place}system: there is no system ${id}`);
+  try {
+    return resolveKnobs(system, knobs, nodes);
+  } catch (error) {
+    if (error instanceof KnobError) throw new OpeningError(`${place}${error.message}`);
+    throw error;
+  }
+}
+
+function groupsFrom(given: OpeningForm['groups'], header: Header): Header['groups'] {
+  if (given !== undefined && typeof given !== 'number') return given;
+  if (given !== undefined) return named(split(header.nodes, given));
+  const { system, workload, knobs } = currentEngine.plan(header);
+  const groups = openingGroups(system, workload, membersOf(header), knobs);
+  const spares = split(header.spares ?? [], groups.length);
+  return named(groups.map((nodes, i) => [...nodes, ...(spares[i] ?? [])]));
+}
+
+/** As many parts, of as equal size as can be, each of neighbours. */
+function split(nodes: readonly string[], count: number): string[][] {
+  return Array.from({ length: count }, (_, i) => {
+    const [from, to] = [i, i + 1].map((n) => Math.floor((n * nodes.length) / count));
+    return nodes.slice(from, to);
+  });
+}
+
+function named(groups: readonly (readonly string[])[]): Header['groups'] {
+  return Object.fromEntries(groups.map((nodes, i) => [String.fromCharCode(65 + i), [...nodes]]));
+}
+
+const LETTERS = 'abcdefghjkmnpqrstuvwxyz23456789';
+
+/** Day and eight letters: recordings sort by age, and none can be guessed from another. */
+function newId(wall: number): string {
+  const letters = Array.from({ length: 8 }, () => LETTERS.charAt(drawBelow(LETTERS.length)));
+  return `${isoTime(wall).slice(0, 10)}-${letters.join('')}`;
+}

@@ -1,0 +1,80 @@
+import type { Clock } from '../../clock.ts';
+import type { Connection } from '../../clusters/seats/audience.ts';
+import { isLoopback } from '../../network/addresses.ts';
+import type { People } from '../state/people.ts';
+import type { Onlookers } from './onlookers.ts';
+
+const AGAIN_MS = 2000;
+
+/** The instructor's consoles, and the secret that each of them has. */
+export class Consoles {
+  readonly #people: People;
+  readonly #onlookers: Onlookers;
+  readonly #clock: Clock;
+  readonly #secrets = new WeakMap<Connection, string>();
+  readonly #addresses = new Map<Connection, string>();
+  #openedAt: string | null = null;
+  #cancelRetry: (() => void) | null = null;
+  #closed = false;
+
+  constructor(people: People, onlookers: Onlookers, clock: Clock) {
+    this.#people = people;
+    this.#onlookers = onlookers;
+    this.#clock = clock;
+  }
+
+  /** A console has come in with this secret. A new one has thereby arrived, and the consoles without it must go. */
+  attach(connection: Connection, secret: string): void {
+    this.#secrets.set(connection, secret);
+    void this.#use(secret);
+  }
+
+  /**
+   * Notes the address at which a console was opened, null where it does not say. One that is in use stays, so that a
+   * second console, or a reload, changes nothing on the wall.
+   */
+  arrive(connection: Connection, address: string | null): void {
+    if (address === null) return;
+    const before = this.#openedAt;
+    const isUsed = before !== null && [...this.#addresses.values()].includes(before) && !isLoopback(before);
+    this.#addresses.set(connection, address);
+    if (!isUsed) this.#openedAt = address;
+  }
+
+  leave(connection: Connection): void {
+    this.#addresses.delete(connection);
+  }
+
+  /** The address at which the instructor has opened the console; null before anybody has. */
+  get openedAt(): string | null {
+    return this.#openedAt;
+  }
+
+  /** A new secret for the console that asks. Throws StoreError, and then there is none. */
+  async rotate(asking: Connection): Promise<string> {
+    const secret = await this.#people.offerSecret();
+    this.#secrets.set(asking, secret);
+    return secret;
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancelRetry?.();
+  }
+
+  async #use(secret: string): Promise<void> {
+    try {
+      await this.#people.useSecret(secret);
+    } catch {
+      // Until it can be written down, the secret before stays good.
+      this.#cancelRetry?.();
+      if (!this.#closed) this.#cancelRetry = this.#clock.after(AGAIN_MS, () => void this.#use(secret));
+      return;
+    }
+    this.#onlookers.tell((connection, role) => {
+      if (role !== 'instructor') return;
+      const own = this.#secrets.get(connection);
+      if (own === undefined || !this.#people.isInstructor(own)) connection.sendAway('rotated');
+    });
+  }
+}

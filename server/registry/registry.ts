@@ -1,0 +1,299 @@
+import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import type { RoomCode } from '../../shared/classroom/room-code.ts';
+import type { Header } from '../../shared/engine/header.ts';
+import type { Opened } from '../clusters/opening.ts';
+import { describeError } from '../log.ts';
+import { drawBelow } from '../secrets.ts';
+import { alone } from '../owners/alone.ts';
+import type { Owners, Sharing } from '../owners/owners.ts';
+import { StoreError, type Pause, type Store } from '../stores/store.ts';
+import { beginClass, type Beginning } from '../classrooms/setup/begin-class.ts';
+import { Classroom } from '../classrooms/classroom.ts';
+import { CodeIndex } from './code-index.ts';
+import type { Codes } from '../owners/codes.ts';
+import { DamagedRecordings } from './damaged.ts';
+import { Draining, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
+import { Openings } from './openings.ts';
+import type { ClassroomParts } from '../classrooms/acts/seated-cluster.ts';
+import { People } from '../classrooms/state/people.ts';
+import { Reopener } from './reopener.ts';
+import { Turns } from './turns.ts';
+
+/** Browsers come back within this time, not all at once: to a server that has to start first, or to one that is there. */
+const RETURN_MS = { alone: 3000, shared: 300 };
+
+export type RegistrySettings = { readonly roomsMax: number; readonly unloadAfterMs: number };
+
+/**
+ * Every classroom of this server: made, found by its code, brought back from the disk, and let go when idle.
+ *
+ * A class is opened, closed and removed in turns, so that nobody opens what another classroom still writes to a slow
+ * disk; and by its owner alone.
+ */
+export class Registry {
+  readonly store: Store;
+  readonly damaged: DamagedRecordings;
+  readonly #parts: ClassroomParts;
+  readonly #settings: RegistrySettings;
+  readonly #owners: Owners;
+  readonly #open = new Map<RoomCode, Classroom>();
+  readonly #opening = new Map<string, Promise<Classroom | null>>();
+  readonly #codes: Codes;
+  readonly #openings: Openings;
+  readonly #reopener: Reopener;
+  readonly #turns = new Turns();
+  #isDraining = false;
+  readonly #isShared: boolean;
+  /** When a browser that is sent away comes back, milliseconds from now. */
+  readonly #spread = () => drawBelow(this.#isShared ? RETURN_MS.shared : RETURN_MS.alone);
+
+  constructor(store: Store, parts: ClassroomParts, settings: RegistrySettings, sharing: Sharing | null) {
+    this.store = store;
+    this.damaged = new DamagedRecordings(store, parts.log);
+    this.#parts = parts;
+    this.#settings = settings;
+    this.#owners = sharing?.owners ?? alone;
+    this.#codes = sharing?.codes ?? new CodeIndex(store, (id) => this.damaged.loadPeople(id, false));
+    this.#isShared = sharing !== null;
+    this.#openings = new Openings(parts.clock);
+    this.#reopener = new Reopener(store, this.damaged, parts.log);
+  }
+
+  /** Whether it opens classes no more. */
+  get isDraining(): boolean {
+    return this.#isDraining;
+  }
+
+  get classrooms(): readonly Classroom[] {
+    return [...this.#open.values()];
+  }
+
+  /** Begins to look for the codes of the classes that are there. Each is opened when somebody comes for it. */
+  start(): void {
+    this.#codes.read().catch((error: unknown) => {
+      this.#parts.log.error(describeError(error), 'the codes of the classes could not be read');
+    });
+  }
+
+  /** Throws TooManyClassrooms, StoreError, Draining. */
+  async create(header: Header, beginning?: Beginning): Promise<{ code: RoomCode; secret: string }> {
+    this.#refuseWhenDraining();
+    await this.#makeRoom();
+    const code = await this.#codes.take(header.id);
+    try {
+      return await this.#asOwner(header.id, async () => {
+        const { people, opened, secret } = await beginClass(this.store, header, code, beginning);
+        // Shared, it is opened where its people come to, so that none of them has to be passed on.
+        if (this.#isShared) await opened.log.close();
+        else this.#open.set(code, new Classroom(people, [opened], this.#parts));
+        this.#parts.log.info({ recording: header.id, system: header.system }, 'a classroom was opened');
+        return { code, secret };
+      });
+    } catch (error) {
+      this.#codes.remove(header.id);
+      throw error;
+    }
+  }
+
+  /**
+   * The classroom of a code, from memory or from the disk; ended ones only as long as somebody is there. Throws
+   * TooManyClassrooms, AskAgain.
+   */
+  async find(code: RoomCode): Promise<Classroom | null> {
+    this.#refuseWhenDraining();
+    const open = this.#open.get(code);
+    if (open !== undefined) return open;
+    const known = await this.#codes.find(code);
+    return known === undefined ? null : this.#load(known);
+  }
+
+  /** The class that a code stands for, also after it has ended. */
+  async idOf(code: RoomCode): Promise<string | undefined> {
+    return this.#open.get(code)?.id ?? (await this.#codes.find(code))?.id;
+  }
+
+  /** The people of a code's classroom, also after that has ended; null when they cannot be read. Undefined: no such code. */
+  async peopleOf(code: RoomCode): Promise<{ id: string; people: People | null } | undefined> {
+    const known = await this.#codes.find(code);
+    if (known === undefined) return undefined;
+    const people = this.classroomOf(known.id)?.people ?? (await People.load(this.store, known.id));
+    return { id: known.id, people };
+  }
+
+  /** The classroom in memory that a recording belongs to. */
+  classroomOf(recording: string): Classroom | undefined {
+    const id = classroomOf(recording);
+    return this.classrooms.find((classroom) => classroom.id === id);
+  }
+
+  /** Whether this very classroom is still served here: one that was let go, or is another process's, tells nobody anything. */
+  serves(classroom: Classroom): boolean {
+    return this.#open.get(classroom.code) === classroom && this.#owners.holds(classroom.id);
+  }
+
+  /** Lets go of a class that another process has, or may have. Its people come back by the front door. */
+  async giveUp(id: string): Promise<void> {
+    const classroom = this.classroomOf(id);
+    if (classroom === undefined) return;
+    classroom.sendAllAway('draining', this.#spread);
+    await this.#letGo(classroom);
+  }
+
+  /**
+   * Removes a recording and whatever belongs to it, also while its cluster goes on: its people are sent away. The last
+   * recording of a classroom takes the list of people along. `take` does it on the disk. Throws AskAgain.
+   */
+  async remove(
+    recording: string,
+    take = (one: string, withPeople: boolean) => this.store.remove(one, withPeople),
+  ): Promise<void> {
+    const id = classroomOf(recording);
+    await this.#asOwner(id, async () => {
+      const classroom = this.classroomOf(id);
+      if (classroom !== undefined && classroom.present.find(recording) !== null) {
+        const isOnly = classroom.clusters.length === 1;
+        classroom.sendAllAway(isOnly ? 'ended' : 'draining', isOnly ? () => undefined : this.#spread);
+        this.#open.delete(classroom.code);
+        await this.#close(classroom);
+      }
+      const isLast = !(await this.#hasOthers(id, recording));
+      await take(recording, isLast);
+      if (isLast) this.#codes.remove(id);
+      this.damaged.forget(recording);
+    });
+    this.#parts.log.info({ recording }, 'a recording was taken away');
+  }
+
+  /** Whether a classroom has recordings besides this one. */
+  async #hasOthers(id: string, recording: string): Promise<boolean> {
+    const people = await People.load(this.store, id);
+    const others =
+      people?.played.acts.flatMap(({ clusters }) => clusters).filter((one) => one !== recording) ?? [];
+    for (const other of others) if ((await this.store.firstLine(other)) !== undefined) return true;
+    return false;
+  }
+
+  /** Lets go of classrooms that nobody has looked at for a while. Their codes bring them back. */
+  async sweep(): Promise<void> {
+    for (const classroom of this.classrooms) {
+      const { idleMs, ended } = classroom;
+      if (classroom.connected > 0) continue;
+      if (ended || idleMs >= this.#settings.unloadAfterMs) await this.#letGo(classroom);
+    }
+  }
+
+  /** Opens classes anew whose disk has failed them: from what it has kept they go on. */
+  async reopenStopped(): Promise<void> {
+    for (const classroom of this.classrooms) {
+      const healths = classroom.clusters.map(({ sequencer }) => sequencer.health);
+      if (!healths.some((health) => health.kind === 'stopped' && health.byDisk)) continue;
+      classroom.sendAllAway('draining', this.#spread);
+      await this.#letGo(classroom);
+    }
+  }
+
+  /** Writes everything down, and tells everybody to come back later. Nothing is opened from now on. */
+  async close(): Promise<void> {
+    this.#isDraining = true;
+    do {
+      await Promise.all(this.classrooms.map((classroom) => this.#handOver(classroom)));
+      // One may have been on its way into memory.
+      await this.#turns.over();
+    } while (this.#open.size > 0);
+  }
+
+  /** Sends people to the next server only when that can have the class: earlier they would find nobody who may open it. */
+  async #handOver(classroom: Classroom): Promise<void> {
+    await this.#letGo(classroom);
+    classroom.sendAllAway('draining', this.#spread);
+  }
+
+  #refuseWhenDraining(): void {
+    if (this.#isDraining) throw new Draining();
+  }
+
+  /**
+   * Does something to a class when it is its turn and no other process has it. Unless the class is in memory then,
+   * everybody may have it. Throws AskAgain.
+   */
+  #asOwner<T>(id: string, task: () => Promise<T>): Promise<T> {
+    return this.#turns.take(id, async () => {
+      this.#refuseWhenDraining();
+      if (!(await this.#owners.take(id))) throw new ServedElsewhere();
+      try {
+        return await task();
+      } finally {
+        if (this.classroomOf(id) === undefined) await this.#owners.leave(id);
+      }
+    });
+  }
+
+  #load({ id, lastUsed }: { id: string; lastUsed: number }): Promise<Classroom | null> {
+    const under = this.#opening.get(id);
+    if (under !== undefined) return under;
+    const open = (pause: Pause) => {
+      const goOn = async () => {
+        this.#refuseWhenDraining();
+        await pause();
+      };
+      return this.#asOwner(id, () => this.#openNow(id, goOn));
+    };
+    const opening = this.#openings.do(lastUsed, open).finally(() => this.#opening.delete(id));
+    this.#opening.set(id, opening);
+    return opening;
+  }
+
+  async #openNow(id: string, pause: Pause): Promise<Classroom | null> {
+    const known = this.classroomOf(id);
+    if (known !== undefined) return known;
+    if (await this.damaged.isLasting(id)) return null;
+    const people = await this.damaged.loadPeople(id, true);
+    if (people === null) return null;
+    // All that it played is over, and written down.
+    if (people.played.act.results !== null) return null;
+    const opened: Opened[] = [];
+    try {
+      for (const cluster of people.played.act.clusters) {
+        const one = await this.#reopener.open(cluster, pause, () => this.#makeRoom());
+        if (one !== null) opened.push(one);
+      }
+      if (opened.length === 0) return null;
+      // Others may have taken the place meanwhile.
+      await this.#makeRoom();
+    } catch (error) {
+      for (const { log } of opened) await log.close().catch(() => undefined);
+      throw error;
+    }
+    const classroom = new Classroom(people, opened, this.#parts);
+    this.#open.set(classroom.code, classroom);
+    this.#codes.add(classroom.code, id);
+    return classroom;
+  }
+
+  /** A place in memory, if need be that of the classroom that has been idle for longest. */
+  async #makeRoom(): Promise<void> {
+    if (this.#open.size < this.#settings.roomsMax) return;
+    const idle = this.classrooms.filter(({ connected }) => connected === 0);
+    const longest = idle.sort((a, b) => b.idleMs - a.idleMs)[0];
+    if (longest === undefined) throw new TooManyClassrooms('every classroom in memory is in use');
+    await this.#letGo(longest);
+  }
+
+  /** Nobody finds the classroom from now on; its recording can be opened again when all of it is written. */
+  #letGo(classroom: Classroom): Promise<void> {
+    this.#open.delete(classroom.code);
+    return this.#turns.take(classroom.id, async () => {
+      await this.#close(classroom);
+      await this.#owners.leave(classroom.id);
+    });
+  }
+
+  async #close(classroom: Classroom): Promise<void> {
+    try {
+      await classroom.close();
+    } catch (error) {
+      const reason = error instanceof StoreError ? error.message : describeError(error).error;
+      this.#parts.log.error({ recording: classroom.id, reason }, 'a recording could not be closed properly');
+    }
+  }
+}

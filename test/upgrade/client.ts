@@ -1,0 +1,124 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { io, type Socket } from 'socket.io-client';
+
+/*
+ * A client as a third party would have written it against version 0.2.0: HTTP and socket contract 4. It imports
+ * nothing from the product, so it cannot follow a breaking change by accident.
+ */
+const WIRE = 4;
+const TIMEOUT_MS = 120_000;
+
+export type Room = { code: string; id: string; secret: string };
+
+export class Client {
+  /** The latest payload of each event. */
+  readonly latest = {};
+  readonly socket: Socket;
+
+  constructor(url: string, code: string, auth: object) {
+    const options = { transports: ['websocket'], forceNew: true, reconnection: false };
+    this.socket = io(url, { ...options, query: { room: code }, auth: { wire: WIRE, ...auth } });
+    this.socket.onAny((event, payload) => (this.latest[event] = payload));
+    this.socket.on('connect_error', (error) => (this.latest['connect_error'] = error.message));
+  }
+
+  /** Sends an event, retrying while it is rate-limited. Throws on any other refusal. */
+  async send(event: string, payload: object) {
+    for (;;) {
+      const reply = await this.socket.timeout(TIMEOUT_MS).emitWithAck(event, payload);
+      if (reply.ok) return reply;
+      if (reply.code !== 'too-fast') throw new Error(`${event} ${JSON.stringify(payload)}: ${reply.message}`);
+      await sleep(500);
+    }
+  }
+
+  /** Waits until the latest payload of an event matches, and returns it. */
+  async waitFor(event: string, matches = (_payload) => true) {
+    const deadline = performance.now() + TIMEOUT_MS;
+    while (!(event in this.latest && matches(this.latest[event]))) {
+      if ('connect_error' in this.latest) throw new Error(`refused: ${this.latest['connect_error']}`);
+      if (performance.now() > deadline) {
+        throw new Error(`timed out waiting for ${event}; the last was ${JSON.stringify(this.latest[event])}`);
+      }
+      await sleep(20);
+    }
+    return this.latest[event];
+  }
+
+  close(): void {
+    this.socket.disconnect();
+  }
+}
+
+export class Student extends Client {
+  /** Whether the student sends the request on each card as soon as it arrives. */
+  playsCards = true;
+  token: string | null;
+
+  constructor(url: string, code: string, token: string | null = null) {
+    super(url, code, { role: 'student', token, resume: null });
+    this.token = token;
+    this.socket.on('card', ({ request }) => {
+      if (request !== null && this.playsCards) this.socket.emit('operate', { ref: randomUUID(), request });
+    });
+  }
+
+  async join(name: string): Promise<this> {
+    this.token = (await this.send('join', { ref: randomUUID(), name })).token;
+    await this.send('confirm', {});
+    await this.waitFor('seat');
+    return this;
+  }
+
+  operate(request: object) {
+    return this.send('operate', { ref: randomUUID(), request });
+  }
+
+  async vote(choice: number): Promise<void> {
+    const { question } = await this.waitFor('question', ({ question }) => question?.is === 'open');
+    await this.send('answer', { question: question.number, choice });
+  }
+}
+
+export class Instructor extends Client {
+  constructor(url: string, { code, secret }: Room) {
+    super(url, code, { role: 'instructor', secret });
+  }
+
+  cue(cue: object) {
+    return this.send('cue', { ref: randomUUID(), cue });
+  }
+
+  commandAll(command: object) {
+    return this.send('everywhere', { ref: randomUUID(), command });
+  }
+
+  /** Plays the lesson's remaining points, up to and including the one of this kind. */
+  async playThrough(kind: 'before' | 'ask' | 'during' | 'after' | 'grade'): Promise<void> {
+    const { lesson } = await this.waitFor('lesson', ({ lesson }) => lesson?.done === null);
+    const last = lesson.points.findIndex((point) => point.kind === kind);
+    if (last < 0) throw new Error(`the lesson has no point "${kind}"`);
+    for (let point = lesson.point + 1; point <= last; point++) {
+      await this.cue({ kind: 'point', point });
+      await this.waitFor('lesson', ({ lesson }) => lesson.point === point && lesson.done === null);
+    }
+  }
+}
+
+export async function openRoom(url: string, form: object): Promise<Room> {
+  const response = await fetch(`${url}/api/classrooms`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(form),
+  });
+  if (response.status !== 201) throw new Error(`${response.status}: ${await response.text()}`);
+  const { code, id, secret } = await response.json();
+  return { code, id, secret };
+}
+
+export async function get(url: string, bearer?: string): Promise<Response> {
+  const response = await fetch(url, { headers: bearer ? { authorization: `Bearer ${bearer}` } : {} });
+  if (!response.ok) throw new Error(`GET ${url}: ${response.status}`);
+  return response;
+}

@@ -1,0 +1,131 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { get, Instructor, Student, type Client } from './client.ts';
+
+export const FIXTURES = path.join(import.meta.dirname, '../fixtures/releases/0.2.0');
+
+export const readJson = (...segments: string[]) => JSON.parse(readFileSync(path.join(...segments), 'utf8'));
+
+function closedAfterTest<T extends Client>(client: T): T {
+  onTestFinished(() => client.close());
+  return client;
+}
+
+/**
+ * Tests that the classes which version 0.2.0 left in a store open whole and can be finished.
+ * `serve` starts today's server on a copy of one fixture and returns its URL.
+ */
+export function testStoredClasses(
+  store: 'folder' | 'redis',
+  serve: (fixture: string) => Promise<string>,
+): void {
+  /** Reconnects everybody, and checks that they find the class as they left it. */
+  async function resume(name: string) {
+    const fixture = path.join(FIXTURES, store, name);
+    const saved = readJson(fixture, 'class.json');
+    const url = await serve(fixture);
+    const instructor = closedAfterTest(new Instructor(url, saved));
+    const students: Student[] = [];
+    for (const { token, name, part, vote } of saved.students) {
+      const student = closedAfterTest(new Student(url, saved.code, token));
+      expect((await student.waitFor('seat')).class.name).toBe(name);
+      expect(await student.waitFor('part')).toMatchObject(part);
+      if (vote !== null) expect((await student.waitFor('question')).question.mine).toBe(vote);
+      students.push(student);
+    }
+
+    const { act, overflow, clusters, past } = saved.instructor.classroom;
+    expect(await instructor.waitFor('classroom')).toMatchObject({
+      act,
+      overflow,
+      past,
+      clusters: clusters.map(({ id, system, workload, nodes }) => ({ id, system, workload, nodes })),
+    });
+    const questions = async () =>
+      (await (await get(`${url}/api/classrooms/${saved.code}/questions`, saved.secret)).json()).questions;
+    expect(await questions()).toMatchObject(saved.questions);
+
+    if (saved.instructor.lesson !== null) {
+      const { id, words, points, point } = saved.instructor.lesson;
+      expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
+      const { text, choices, counts } = saved.instructor.question;
+      expect((await instructor.waitFor('question')).question).toMatchObject({ text, choices, counts });
+    }
+    return { url, saved, instructor, students, questions };
+  }
+
+  async function finishLesson(instructor: Instructor, students: Student[]) {
+    await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
+    await instructor.playThrough('grade');
+    const graded = async (client: Client) =>
+      (await client.waitFor('question', ({ question }) => question?.is === 'graded')).question;
+    const grades = await Promise.all(students.map(graded));
+    return { ...(await graded(instructor)), studentsRight: grades.map(({ isRight }) => isRight) };
+  }
+
+  test('a class in its third act keeps its past, and resumes in both clusters', async () => {
+    const { url, saved, instructor, students, questions } = await resume('several-acts');
+    const { past, clusters } = saved.instructor.classroom;
+    const recordings = [...past.flat().map(({ recording }) => recording), ...clusters.map(({ id }) => id)];
+    expect(past).toHaveLength(2);
+    for (const id of recordings) {
+      const [header] = (await (await get(`${url}/api/recordings/${id}`, saved.secret)).text()).split('\n');
+      expect(JSON.parse(header)).toMatchObject({ id, engine: 6, version: 3 });
+    }
+
+    const acknowledged = ({ clusters }) => clusters.map(({ summary }) => summary?.writes.ok ?? 0);
+    const before = acknowledged(saved.instructor.classroom);
+    await instructor.commandAll({ kind: 'heal', between: null });
+    await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
+    await expect
+      .poll(
+        async () => {
+          for (const student of students)
+            await student.operate({ kind: 'write', key: 'size', value: 'small' });
+          return acknowledged(instructor.latest['classroom']).map((count, i) => count > before[i]);
+        },
+        { interval: 500, timeout: 60_000 },
+      )
+      .toEqual([true, true]);
+
+    await instructor.cue({ kind: 'act', forms: [{ system: 'etcd', nodes: 7 }], overflow: 'refuse' });
+    for (const student of students) await student.waitFor('part', ({ act }) => act === 4);
+    expect(await questions()).toMatchObject([{ right: [1, 0], votes: [{ counts: [4, 3] }] }]);
+  });
+
+  test('a lesson killed in mid-vote takes the missing votes and is graded', async () => {
+    const { instructor, students } = await resume('mid-vote');
+    for (const student of students.slice(4)) await student.vote(1);
+    expect(await finishLesson(instructor, students)).toMatchObject({
+      counts: [[1, 5, 1, 0]],
+      right: [0, 2, 0, 0],
+      studentsRight: [false, true, false, true, true, true, true],
+    });
+  });
+
+  // Version 0.2.0 did not store how far a scene had got, and lost the rest of it. Any outcome is therefore accepted.
+  test('a lesson killed while a card was waiting keeps its votes and reaches grading', async () => {
+    const { instructor, students } = await resume('card-waiting');
+    expect(await finishLesson(instructor, students)).toMatchObject({ counts: [[2, 1, 1, 3]] });
+  });
+
+  test('a lesson stopped after its last scene is graded by what happened before the stop', async () => {
+    const { instructor, students } = await resume('before-grading');
+    expect(await finishLesson(instructor, students)).toMatchObject({
+      counts: [[2, 1, 1, 3]],
+      right: [0, 0, 0, 2],
+      studentsRight: [true, false, false, true, false, true, false],
+    });
+  });
+
+  test('a teacher’s own lesson, stopped during the partition, plays its last scene and is graded', async () => {
+    const { instructor, students } = await resume('teacher-lesson');
+    expect(await finishLesson(instructor, students)).toMatchObject({
+      counts: [[1, 4, 1]],
+      right: [0, 3, 0],
+      why: readJson(FIXTURES, 'teacher-lesson.json').words.explains,
+      studentsRight: [true, false, true, false, true, true, null],
+    });
+  });
+}

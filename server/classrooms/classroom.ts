@@ -256,6 +256,8 @@ export class Classroom {
         return { ok: true };
       case 'ask':
         return this.questions.ask(cue.question, ref);
+      case 'slide':
+        return refusal('refused', 'kind: this server has no slides');
       case 'point':
         return this.lesson.begin(cue.point);
       default:

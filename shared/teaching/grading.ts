@@ -1,7 +1,7 @@
 import { keysOf } from '../base/table.ts';
-import type { Stretch } from '../checker/scorecard.ts';
+import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Fold, World } from '../engine/door.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { find, type Evidence, type Runs } from './facts.ts';
 import { judge, type RunJudgement } from '../analysis/judge.ts';
@@ -9,14 +9,14 @@ import { measure } from './measuring.ts';
 import { heldBy } from '../analysis/observation.ts';
 import type { Question } from './question.ts';
 
-/** What a run says to a question, and the operation that decided it. */
+/** What a run says to a question, and the operations that decided it, the latest last. */
 export type Grade = {
   /**
    * The place of the choice that came true, the number that came out, or 0 for a goal that was reached; null where nobody
    * tried, or where several choices came true.
    */
   readonly right: number | null;
-  readonly by: OperationRecord | null;
+  readonly by: readonly OperationRecord[];
 };
 
 const FAULTS: ReadonlySet<string> = new Set([
@@ -30,10 +30,29 @@ export function isFault({ kind }: { readonly kind: string }): boolean {
   return FAULTS.has(kind);
 }
 
-/** When the first fault after a moment came, and when the last one ended; infinite where it has not. Virtual milliseconds. */
-export function faultsAfter(entries: readonly Entry[], since: number): Evidence['faults'] {
+/** Whether something is broken now. A slow link alone does not count: it may be the distance between two sites. */
+export function hasStandingFault(world: World): boolean {
+  const isLinkBroken = world.faults.some((fault) => fault.kind !== 'link' || (fault.quality.loss ?? 0) > 0);
+  return (
+    isLinkBroken ||
+    world.nodes.some((id) => {
+      const { up, paused, clockOffset, drift } = world.node(id);
+      return !up || paused || clockOffset !== 0 || drift !== 0;
+    })
+  );
+}
+
+/**
+ * When the first fault after a moment came and when the last one ended, in virtual milliseconds; infinite if it has not.
+ * `isBroken`: a fault already stood at that moment.
+ */
+export function faultsAfter(
+  entries: readonly Pick<Entry, 'at' | 'command'>[],
+  since: number,
+  isBroken = false,
+): Evidence['faults'] {
   const later = entries.filter(({ at }) => at >= since);
-  const from = later.find(({ command }) => isFault(command))?.at ?? Infinity;
+  const from = isBroken ? since : (later.find(({ command }) => isFault(command))?.at ?? Infinity);
   // Where an operation itself has brought a machine down, its restart is all that can be seen.
   const ends = later.filter(({ at, command }) => ENDS.has(command.kind) && (from === Infinity || at > from));
   return { from, until: ends.at(-1)?.at ?? Infinity };
@@ -57,35 +76,50 @@ export function evidenceOf(fold: Fold, faults: Evidence['faults'], stretches: re
   };
 }
 
-/** A run as far as a goal is about it: what was asked since a moment, in virtual milliseconds, and has its answer. */
-export function since(run: Evidence, at: number): Evidence {
+/** A run restricted to what happened since a moment. `answeredOnly`: requests that still wait do not count yet. */
+export function since(
+  run: Evidence,
+  stretches: readonly Stretch[],
+  at: number,
+  answeredOnly: boolean,
+): Evidence {
   const { groups, faults, held } = run;
+  const recent = stretches
+    .filter(({ until }) => until > at)
+    .map((one) => ({ ...one, from: Math.max(one.from, at) }));
   return {
-    operations: run.operations.filter(({ invoked, returned }) => invoked >= at && returned !== null),
+    operations: run.operations.filter(
+      ({ invoked, returned }) => invoked >= at && !(answeredOnly && returned === null),
+    ),
     groups,
     faults,
     held,
     get judgement() {
-      const { mishaps, ...judgement } = run.judgement;
-      return { ...judgement, mishaps: mishaps.filter((mishap) => mishap.at >= at) };
+      const { mishaps, scorecard, ...judgement } = run.judgement;
+      const { longestDivergence, splitBrain } = score({ operations: [], stretches: recent, groups: [] });
+      return {
+        ...judgement,
+        mishaps: mishaps.filter((mishap) => mishap.at >= at),
+        scorecard: { ...scorecard, longestDivergence, splitBrain },
+      };
     },
   };
 }
 
 /** Finds what is right: the one choice that came true, the number that came out, or whether the goal was reached. */
 export function grade({ choices = [], number, goal, needs }: Gradable, runs: Runs): Grade {
-  const nothing = { right: null, by: null };
+  const nothing = { right: null, by: [] };
   if (needs !== undefined && find(needs, runs).is !== true) return nothing;
   if (number !== undefined) {
     const { is, by } = number.of === undefined ? { is: null, by: [] } : measure(number.of, runs);
-    return { right: is, by: is === null ? null : (by.at(-1) ?? null) };
+    return { right: is, by: is === null ? [] : by };
   }
   const facts = goal === undefined ? choices.map(({ when }) => when) : [goal];
   const found = facts.map((when) => (when === undefined ? null : find(when, runs)));
   const right = found.flatMap((finding, i) => (finding?.is === true ? [i] : []));
   const [only] = right;
   if (only === undefined || right.length > 1) return nothing;
-  return { right: only, by: found[only]?.by.at(-1) ?? null };
+  return { right: only, by: found[only]?.by ?? [] };
 }
 
 type Gradable = Pick<Question, 'choices' | 'number' | 'goal' | 'needs'>;

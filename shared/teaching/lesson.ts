@@ -3,6 +3,7 @@ import { Name } from '../sim/operation.ts';
 import { Script } from '../simulate/script.ts';
 import { Fact } from './fact.ts';
 import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, NO_SPAN, NUMBER, TEXT_MAX, Unit, words } from './question.ts';
+import { STAGING_FACTS, STAGING_WORDS } from './slide-spec.ts';
 
 /** The facts of a lesson: what happens in it, and what comes true. It reads the same in every language. */
 const FACTS = {
@@ -12,7 +13,7 @@ const FACTS = {
   claims: v.optional(v.array(v.string()), []),
   /** Everything that happens, in the order and at the distances that it needs. */
   script: Script,
-  /** Virtual time of the script before which the question is asked; else it is the first fault. */
+  /** Without `slides`: the virtual time at which the question is asked. Default: just before the first fault. */
   asks: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** For each choice, when it comes true. */
   choices: v.optional(v.pipe(v.array(Fact), v.minLength(2), v.maxLength(CHOICES_MAX))),
@@ -28,12 +29,13 @@ const FACTS = {
   ),
   /** In place of choices: what the class is to make happen. The script then shows one way. */
   goal: v.optional(Fact),
-  /** What is right when the script is played: the place of a choice from 0, or a number. Nobody is graded by it. */
+  /** The answer that the author expects: the index of a choice, or a number. Grades come from the run. */
   expected: v.optional(v.pipe(v.number(), v.minValue(0))),
   /** Something else that the lesson promises of the run. */
   also: v.optional(Fact),
   /** Runs beside that of the class, which facts may name: what differs in their scripts. */
   runs: v.optional(v.record(Name, v.partial(Script))),
+  ...STAGING_FACTS,
 };
 
 /** The words of a lesson in one language. */
@@ -52,6 +54,7 @@ const WORDS = {
   /** What somebody may be asked about it one day, and a good answer. */
   interview: words(500),
   answer: words(500),
+  ...STAGING_WORDS,
 };
 
 export const LessonFacts = v.strictObject(FACTS);

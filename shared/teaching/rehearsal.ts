@@ -1,65 +1,149 @@
-import * as v from 'valibot';
-import { keysOf, lookUp } from '../base/table.ts';
-import { isAdministration } from '../sim/operation.ts';
-import { compileScript } from '../simulate/compile.ts';
-import { Script } from '../simulate/script.ts';
-import type { Fact } from './fact.ts';
-import type { Evidence } from './facts.ts';
-import { evidenceOf, faultsAfter } from './grading.ts';
-import type { Lesson, LessonFacts } from './lesson.ts';
-import { observing } from '../analysis/observation.ts';
-import type { Question } from './question.ts';
+import { Observation } from '../analysis/observation.ts';
+import { assess } from '../analysis/situation.ts';
+import { keysOf, type Table } from '../base/table.ts';
+import type { Fold } from '../engine/door.ts';
+import { currentEngine, foldOf } from '../engine/engines.ts';
+import { looksAt } from '../recording/looks.ts';
+import { sceneOf, type Scene } from '../scene/scene.ts';
+import type { OperationRecord } from '../sim/operation.ts';
+import { find, type Evidence, type Runs, type Truth } from './facts.ts';
+import { evidenceOf, faultsAfter, grade } from './grading.ts';
+import { LessonError } from './lesson-error.ts';
+import { predictionOf } from './lesson-questions.ts';
+import type { LessonPlan, PlannedSlide } from './plan.ts';
+import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
+import { stepsOf } from './steps.ts';
 
-/** The scripts of a lesson: what the class lives through, and what is played beside it. Throws ScriptError. */
-export function scriptsOf({
-  script,
-  runs = {},
-}: Pick<LessonFacts, 'script' | 'runs'>): Record<string, Script> {
-  const scripts: Record<string, Script> = { main: v.parse(Script, script) };
-  for (const name of keysOf(runs)) scripts[name] = v.parse(Script, { ...script, ...runs[name] });
-  return scripts;
-}
+/** A comparison of more runs than this is a table without pictures. */
+const PICTURED_RUNS_MAX = 3;
+/** Simulation events that one run may take. The busiest built-in run needs under a twentieth of this. */
+const EVENTS_MAX = 3_000_000;
+/** Virtual milliseconds simulated between two yields. */
+const STRIDE = 20;
+
+/** How a slide looks when nobody disturbs the script. */
+export type Still = {
+  /** By run: one for a scene, several for a comparison. */
+  readonly scenes: ReadonlyMap<string, Scene>;
+  /** Whether the slide's `when` is true. */
+  readonly holds: boolean;
+  /** For a comparison: the result of each check, by run. */
+  readonly checks: ReadonlyMap<string, readonly Truth[]>;
+};
+
+/** A lesson played by bots. The simulator is deterministic, so this is also the run of every undisturbed cluster. */
+export type Rehearsal = {
+  readonly runs: Runs;
+  /** The right choice or number; null where the run does not decide it. */
+  readonly answer: number | null;
+  readonly evidence: readonly { readonly run: string; readonly operation: OperationRecord }[];
+  /** One for each slide. */
+  readonly stills: readonly Still[];
+};
+
+type Draft = { readonly scenes: Map<string, Scene>; holds: boolean; readonly checks: Map<string, Truth[]> };
 
 /**
- * Everything that somebody asks in a script: without it the run does not say who was right. Null where bots ask it all.
- * Throws ScriptError.
+ * Plays every run of a lesson, yielding often so that a server can do other work. `engine`: that of the class's
+ * clusters, which must be loaded. Throws LessonError.
  */
-export function needsOf(script: Script): Fact | null {
-  const { header, entries, places } = compileScript(script);
-  const { from, until } = faultsAfter(entries, 0);
-  const asked = entries.flatMap(({ at, command }, i): Fact[] => {
-    if (command.kind !== 'operate' || places[i] === 'load') return [];
-    if (isAdministration(command.operation.kind)) return [];
-    const { node, operation } = command;
-    const { kind, key, value } = operation;
-    const phase = at >= until ? 'after' : at >= from ? 'during' : 'before';
-    const group = keysOf(header.groups).find((name) => lookUp(header.groups, name)?.includes(node) === true);
-    return [{ ops: { at: group ?? node, phase, kind, key, ...(value === undefined ? {} : { value }) } }];
-  });
-  const distinct = new Map(asked.map((fact) => [JSON.stringify(fact), fact]));
-  return distinct.size === 0 ? null : { all: [...distinct.values()] };
-}
-
-/** The question of a lesson, as a class is asked it. Throws ScriptError. */
-export function questionOf({ id, choices, number, goal, script, expected, words }: Lesson): Question {
-  const { question: text, choices: texts, unit, explains } = words;
-  // Whoever is to make something happen need not do it as the script does.
-  const needs = goal === undefined ? needsOf(script) : null;
+export function* rehearse(
+  plan: LessonPlan,
+  engine = currentEngine.number,
+  names = runNames(plan.lesson),
+): Generator<void, Rehearsal> {
+  const stills = plan.slides.map((): Draft => ({ scenes: new Map(), holds: false, checks: new Map() }));
+  const played: Table<Evidence> = {};
+  for (const name of names) played[name] = yield* playRun(plan, name, engine, stills);
+  const runs = played as Runs;
+  for (const [i, { spec }] of plan.slides.entries()) {
+    const still = stills[i];
+    if (spec.kind !== 'compare' || still === undefined) continue;
+    for (const name of spec.runs) {
+      const main = played[name];
+      const results = spec.checks.map(({ when }) => (main === undefined ? null : find(when, { main }).is));
+      still.checks.set(name, results);
+      yield;
+    }
+    still.holds = spec.when !== undefined && find(spec.when, runs).is === true;
+  }
+  const { right, by } = grade(predictionOf(plan.lesson), runs);
+  const runOf = (operation: OperationRecord): string =>
+    keysOf(runs).find((name) => runs[name]?.operations.includes(operation)) ?? MAIN;
   return {
-    text,
-    ...(choices === undefined ? {} : { choices: texts.map((one, i) => ({ text: one, when: choices[i] })) }),
-    ...(number === undefined ? {} : { number: { ...number, ...(unit === undefined ? {} : { unit }) } }),
-    ...(goal === undefined ? {} : { goal }),
-    ...(needs === null ? {} : { needs }),
-    ...(expected === undefined ? {} : { expected }),
-    explains,
-    lesson: id,
+    runs,
+    answer: right,
+    evidence: by.map((operation) => ({ run: runOf(operation), operation })),
+    stills,
   };
 }
 
-/** Plays a script with bots bit by bit, and gives what facts can be found in. Throws ScriptError. */
-export function* rehearsing(script: Script): Generator<unknown, Evidence> {
-  const { header, entries } = compileScript(script);
-  const { fold, observation } = yield* observing({ header, entries }, script.until);
-  return evidenceOf(fold, faultsAfter(entries, 0), observation.stretches);
+/** The period that facts call `during`: from the first fault after the question, or else from the first of all. */
+export function faultPeriod(plan: LessonPlan, run: string): Evidence['faults'] {
+  const steps = run === MAIN ? plan.steps : stepsOf(compileRun(plan.lesson, run));
+  const later = faultsAfter(steps, run === MAIN ? plan.askedAt : 0);
+  return later.from === Infinity ? faultsAfter(steps, 0) : later;
+}
+
+function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]): Generator<void, Evidence> {
+  const { header, entries, places } = compileRun(plan.lesson, run);
+  const end = scriptOf(plan.lesson, run).until;
+  const faults = faultPeriod(plan, run);
+  const pictured = plan.slides.flatMap((slide, i) => {
+    const at = pictureTime(slide, run, end);
+    return at === null ? [] : [{ slide, at, still: stills[i] }];
+  });
+  const fold = foldOf({ ...header, engine });
+  const observation = new Observation();
+  const capture = (now: number): void => {
+    for (const { slide, at, still } of pictured) {
+      if (at !== now || still === undefined) continue;
+      still.scenes.set(run, sceneOf(fold, pictureOptions(plan, slide, run)));
+      if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
+      still.holds =
+        find(slide.spec.when, { main: evidenceOf(fold, faults, observation.stretches) }).is === true;
+    }
+  };
+  const looks = new Set(looksAt(entries, end));
+  const stops = new Set([...looks, ...entries.map(({ at }) => at), ...pictured.map(({ at }) => at)]);
+  let next = 0;
+  for (const now of [...stops].sort((a, b) => a - b)) {
+    yield* advance(fold, now, run);
+    // A scene ends just before the steps at its `until`. The last one includes them.
+    if (now < end) capture(now);
+    for (let entry = entries[next]; entry?.at === now; entry = entries[++next]) {
+      const refusal = fold.refuse(entry.command);
+      if (refusal !== null) throw errorInRun(run, `${places[next]}.${refusal}`);
+      fold.apply(entry);
+      yield;
+    }
+    if (looks.has(now)) observation.look(now, assess(fold));
+  }
+  capture(end);
+  return evidenceOf(fold, faults, observation.stretches);
+}
+
+function* advance(fold: Fold, until: number, run: string): Generator<void> {
+  while (fold.now < until) {
+    fold.advance(Math.min(until, fold.now + STRIDE));
+    if (fold.world.counts.events > EVENTS_MAX) {
+      const advice = 'use fewer nodes or an earlier `until`';
+      throw new LessonError(placeOfRun(run), `takes more than ${EVENTS_MAX} simulation events: ${advice}`);
+    }
+    yield;
+  }
+}
+
+/** When a slide needs a picture of a run; null if it needs none. */
+function pictureTime({ spec, run: own, pictureAt }: PlannedSlide, run: string, end: number): number | null {
+  if (spec.kind === 'compare')
+    return spec.runs.length <= PICTURED_RUNS_MAX && spec.runs.includes(run) ? end : null;
+  return own === run && ['lobby', 'scene', 'question', 'result'].includes(spec.kind) ? pictureAt : null;
+}
+
+/** In a comparison each run keeps the request labels of its own scenes. */
+function pictureOptions(plan: LessonPlan, slide: PlannedSlide, run: string): PlannedSlide['picture'] {
+  if (slide.run === run) return slide.picture;
+  const own = plan.slides.findLast((other) => other.run === run)?.picture.requests ?? [];
+  return { ...slide.picture, requests: [...slide.picture.requests, ...own] };
 }

@@ -10,6 +10,7 @@ import { Count, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
+import { SLIDE_EVENT, SlideCue } from './slides.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 
 /**
@@ -45,6 +46,7 @@ export const Cue = v.variant('kind', [
   v.strictObject({ kind: v.literal('dismiss') }),
   /** Goes on with the lesson: to this point, from 0. While one is played: bots ask what people have not. */
   v.strictObject({ kind: v.literal('point'), point: Count }),
+  SlideCue,
   /** The clusters that the wall shows large; none: all of them, as there is room. */
   v.strictObject({ kind: v.literal('wall'), clusters: v.pipe(v.array(RecordingId), v.maxLength(2)) }),
 ]);
@@ -123,6 +125,7 @@ const CLASSROOM_EVENTS = {
   server: {
     question: QUESTION_EVENT,
     lesson: LESSON_EVENT,
+    slide: SLIDE_EVENT,
     owner: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ name: v.string(), killable: v.boolean() }),

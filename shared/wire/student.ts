@@ -6,6 +6,7 @@ import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from 
 import type { FlatInputs } from './frame.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
+import { ACTIVITY_EVENT } from './slides.ts';
 import type { PackedSeat } from '../engine/door.ts';
 
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
@@ -136,6 +137,7 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({ request: v.nullable(Request) }),
       text: 'What the lesson wants this student to ask now, as an `operate` of just this request; null: nothing any more.',
     },
+    activity: ACTIVITY_EVENT,
     class: { roles: ['student'], schema: ClassNews, text: 'The state of the class, whole.' },
     gone: GONE,
   },

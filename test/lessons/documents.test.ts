@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { Evidence } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
 import { Lesson } from '../../shared/teaching/lesson.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/rehearsal.ts';
+import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/scripted-runs.ts';
 import { COURSES, SEMESTER } from '../../shared/lessons/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';

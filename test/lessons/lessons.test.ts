@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { find, type Evidence, type Runs } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
 import { Lesson, type LessonFacts } from '../../shared/teaching/lesson.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/rehearsal.ts';
+import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/scripted-runs.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 import type { Script } from '../../shared/simulate/script.ts';

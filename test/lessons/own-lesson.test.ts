@@ -7,7 +7,7 @@ import type { Evidence } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
 import { Lesson } from '../../shared/teaching/lesson.ts';
 import { pointsOf } from '../../shared/teaching/points.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/rehearsal.ts';
+import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/scripted-runs.ts';
 
 const page = readFileSync(path.join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
 const [, shown = ''] = /```json\n(.*?)\n```/s.exec(page) ?? [];

@@ -1,3 +1,4 @@
+import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
@@ -17,6 +18,10 @@ export class ClassroomState {
   question: ToldQuestion | null = $state.raw(null);
   /** The lesson that is given; consoles alone are told. */
   lesson: ToldLesson | null = $state.raw(null);
+  /** The lesson's slide; null without a lesson. */
+  slide: Slide | null = $state.raw(null);
+  /** Sent to consoles only. */
+  notes: PresenterNotes | null = $state.raw(null);
   /** Null where there is only one server. */
   owner: Owner | null = $state.raw(null);
   /** More than one cluster is played. */
@@ -36,6 +41,10 @@ export class ClassroomState {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
       connection.on('question', ({ question }) => (this.question = question)),
+      connection.on('slide', ({ slide, notes }) => {
+        this.slide = slide;
+        this.notes = notes;
+      }),
       connection.on('lesson', ({ lesson }) => (this.lesson = lesson)),
     ];
     return () => ends.forEach((end) => end());

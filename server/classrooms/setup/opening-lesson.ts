@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { complaint } from '../../../shared/base/complaint.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
 import { pointsOf } from '../../../shared/teaching/points.ts';
-import { scriptsOf } from '../../../shared/teaching/rehearsal.ts';
+import { scriptsOf } from '../../../shared/teaching/scripted-runs.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import { english } from '../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../shared/lessons/index.ts';

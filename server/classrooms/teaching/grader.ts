@@ -3,7 +3,7 @@ import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts
 import { evidenceOf, faultsAfter, grade, since } from '../../../shared/teaching/grading.ts';
 import { observing } from '../../../shared/analysis/observation.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { rehearsing, scriptsOf } from '../../../shared/teaching/rehearsal.ts';
+import { rehearsing, scriptsOf } from '../../../shared/teaching/scripted-runs.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
 import { readInPieces } from '../../../shared/recording/read.ts';
@@ -40,9 +40,10 @@ export class Grader {
     const stretches =
       isWatched(question) && recording !== null ? await this.#observe(recording, fold.now) : [];
     const run = evidenceOf(fold, faults, stretches);
-    const main = question.goal === undefined ? run : since(run, from);
+    const main = question.goal === undefined ? run : since(run, stretches, from, true);
     const { right, by } = grade(question, { ...beside, main });
-    return { right, by: by === null ? null : describe(by) };
+    const last = by.at(-1);
+    return { right, by: last === undefined ? null : describe(last) };
   }
 
   /** The runs that a lesson has beside that of the class, played by bots. */

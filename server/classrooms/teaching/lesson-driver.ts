@@ -1,6 +1,6 @@
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { pointsOf, type Point, type Scene } from '../../../shared/teaching/points.ts';
-import { questionOf } from '../../../shared/teaching/rehearsal.ts';
+import { questionOf } from '../../../shared/teaching/scripted-runs.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { sleep, type Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';

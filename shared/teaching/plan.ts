@@ -1,0 +1,235 @@
+import { lookUp, type Table } from '../base/table.ts';
+import type { SceneOptions } from '../scene/scene.ts';
+import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
+import type { Lesson } from './lesson.ts';
+import { compileRun, MAIN, scriptOf } from './scripts.ts';
+import type { SlideSpec, SlideWords } from './slide-spec.ts';
+import type { Section } from './slide.ts';
+import { stepsOf, type Step } from './steps.ts';
+import { requestLabel } from './words.ts';
+
+/** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
+const PREVIEW_MAX = 3;
+
+/** A request that a student sends, in the words of the story. */
+export type Card = {
+  /** Index into the plan's steps. */
+  readonly step: number;
+  readonly node: NodeId;
+  readonly request: OperationRequest;
+  readonly button: string;
+  readonly prompt: string | null;
+};
+
+export type PlannedSlide = {
+  readonly spec: SlideSpec | { readonly kind: 'lobby' | 'apply' | 'apply-result' | 'summary' };
+  readonly section: Section;
+  readonly words: SlideWords;
+  /** When the slide is over, the class's clusters stand at this script time, with the steps before `stepsEnd` done. */
+  readonly until: number;
+  readonly stepsEnd: number;
+  /** Time then runs on without a limit, for a goal or for free play. */
+  readonly isFree: boolean;
+  /** The run that the picture shows, and the script time at which it shows it. */
+  readonly run: string;
+  readonly pictureAt: number;
+  readonly picture: SceneOptions;
+};
+
+/** Everything that follows from a lesson file without running it. */
+export type LessonPlan = {
+  readonly lesson: Lesson;
+  /** The steps of the class's own run. */
+  readonly steps: readonly Step[];
+  readonly cards: ReadonlyMap<number, Card>;
+  readonly slides: readonly PlannedSlide[];
+  readonly questionSlide: number;
+  readonly resultSlide: number;
+  readonly askedAt: number;
+  readonly recoveredAt: number;
+};
+
+const plans = new WeakMap<Lesson, LessonPlan>();
+
+/** Throws LessonError for a script that does not compile. */
+export function planOf(lesson: Lesson): LessonPlan {
+  const plan = plans.get(lesson) ?? createPlan(lesson);
+  plans.set(lesson, plan);
+  return plan;
+}
+
+/** How many cards each node gets. */
+export function cardCounts({ cards }: LessonPlan): Table<number> {
+  const counts: Table<number> = {};
+  for (const { node } of cards.values()) counts[node] = (lookUp(counts, node) ?? 0) + 1;
+  return counts;
+}
+
+function createPlan(lesson: Lesson): LessonPlan {
+  const all = stepsOf(compileRun(lesson, MAIN));
+  const askedAt =
+    lesson.slides === undefined ? defaultQuestionTime(lesson, all) : questionTime(lesson.slides);
+  // Students find their own way to a goal. The script's later requests only prove that there is one.
+  const steps = all.filter(({ at, kind }) => lesson.goal === undefined || at < askedAt || kind !== 'card');
+  const staging: Staging =
+    lesson.slides === undefined
+      ? defaultStaging(lesson, steps, askedAt)
+      : { slides: lesson.slides, words: lesson.words.slides ?? {} };
+  const builder = new SlideBuilder(lesson, steps, askedAt, staging);
+  const slides = builder.build();
+  return {
+    lesson,
+    steps,
+    cards: builder.cards,
+    slides,
+    questionSlide: slides.findIndex(({ spec }) => spec.kind === 'question'),
+    resultSlide: slides.findIndex(({ spec }) => spec.kind === 'result'),
+    askedAt,
+    recoveredAt: recoveryTime(lesson, steps, askedAt),
+  };
+}
+
+function isOwnScene(spec: PlannedSlide['spec']): spec is Extract<SlideSpec, { kind: 'scene' }> {
+  return spec.kind === 'scene' && (spec.run ?? MAIN) === MAIN;
+}
+
+function questionTime(slides: readonly SlideSpec[]): number {
+  const question = slides.findIndex(({ kind }) => kind === 'question');
+  return slides.slice(0, question).findLast(isOwnScene)?.until ?? 0;
+}
+
+/** Walks through the slides in order, and keeps track of how far each run has been shown. */
+class SlideBuilder {
+  readonly cards = new Map<number, Card>();
+  readonly #lesson: Lesson;
+  readonly #steps: readonly Step[];
+  readonly #askedAt: number;
+  readonly #staging: Staging;
+  readonly #shownUntil = new Map<string, number>();
+  readonly #requests = new Map<string, SceneOptions['requests']>();
+  #section: Section = 'setup';
+  #until = 0;
+  #stepsEnd = 0;
+
+  constructor(lesson: Lesson, steps: readonly Step[], askedAt: number, staging: Staging) {
+    this.#lesson = lesson;
+    this.#steps = steps;
+    this.#askedAt = askedAt;
+    this.#staging = staging;
+  }
+
+  build(): PlannedSlide[] {
+    const apply = this.#lesson.apply === undefined ? [] : (['apply', 'apply-result'] as const);
+    return [
+      this.#slide({ kind: 'lobby' }, 'lobby'),
+      ...this.#staging.slides.map((spec) => this.#staged(spec)),
+      ...apply.map((kind) => this.#slide({ kind }, 'apply')),
+      this.#slide({ kind: 'summary' }, 'summary'),
+    ];
+  }
+
+  #staged(spec: SlideSpec): PlannedSlide {
+    switch (spec.kind) {
+      case 'scene':
+        return this.#scene(spec);
+      case 'question': {
+        this.#section = 'run';
+        this.#until = Math.min(this.#askedAt, this.#lesson.script.until);
+        const slide = this.#slide(spec, 'predict');
+        const planned = this.#preview(spec.preview).map(({ command }) => command);
+        return { ...slide, picture: { ...slide.picture, since: this.#until, planned } };
+      }
+      case 'result':
+        this.#section = 'fix';
+        this.#stepsEnd = this.#steps.length;
+        if (this.#lesson.goal === undefined) this.#until = this.#lesson.script.until;
+        return this.#slide(spec, 'result');
+      case 'compare':
+        return this.#slide(spec, this.#section);
+    }
+  }
+
+  #scene(spec: Extract<SlideSpec, { kind: 'scene' }>): PlannedSlide {
+    const run = spec.run ?? MAIN;
+    const end = scriptOf(this.#lesson, run).until;
+    const isLast = this.#section === 'run' && spec === this.#staging.slides.findLast(isOwnScene);
+    const since = this.#shownUntil.get(run) ?? 0;
+    const until = isLast ? end : Math.min(spec.until, end);
+    const includesEnd = isLast || spec.until > end;
+    this.#shownUntil.set(run, until);
+    const steps = run === MAIN ? this.#steps : stepsOf(compileRun(this.#lesson, run));
+    const first = run === MAIN ? this.#stepsEnd : steps.filter(({ at }) => at < since).length;
+    const stepsEnd = steps.filter(({ at }) => includesEnd || at < until).length;
+    const own = steps.slice(first, stepsEnd);
+    const cards = own.flatMap((step, i) => cardOf(step, first + i, this.#wordsOf(spec)));
+    const labelled = cards.map(({ node, request, button }) => ({ node, request, label: button }));
+    this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...labelled]);
+    if (run === MAIN) {
+      for (const card of cards) this.cards.set(card.step, card);
+      this.#stepsEnd = stepsEnd;
+      this.#until = this.#isFree() ? Math.max(this.#until, own.at(-1)?.at ?? 0) : until;
+    }
+    const slide = this.#slide(spec, this.#section, run);
+    const acting = own.flatMap(({ command, kind }) =>
+      kind !== 'load' && 'node' in command ? [command.node] : [],
+    );
+    const focus = spec.focus ?? [...new Set(acting)];
+    return { ...slide, pictureAt: until, picture: { ...slide.picture, since, focus } };
+  }
+
+  #slide(spec: PlannedSlide['spec'], section: Section, run = MAIN): PlannedSlide {
+    const requests = (): SceneOptions['requests'] => this.#requests.get(run) ?? [];
+    const staged = spec as Partial<Extract<SlideSpec, { kind: 'result' }>>;
+    return {
+      spec,
+      section,
+      words: this.#wordsOf(spec),
+      until: this.#until,
+      stepsEnd: this.#stepsEnd,
+      isFree: this.#isFree(),
+      run,
+      pictureAt: this.#section === 'fix' ? this.#lesson.script.until : this.#until,
+      picture: {
+        view: staged.view ?? this.#lesson.view ?? null,
+        focus: staged.focus ?? [],
+        since: this.#askedAt,
+        labels: this.#lesson.words.labels ?? {},
+        requests: spec.kind === 'question' ? this.#allRequests() : requests(),
+        planned: [],
+      },
+    };
+  }
+
+  /** The picture of the question labels requests that no slide has reached yet. */
+  #allRequests(): SceneOptions['requests'] {
+    const scenes = this.#staging.slides.filter(isOwnScene);
+    return this.#steps.flatMap((step, index) => {
+      const scene = scenes.find(({ until }) => step.at < until) ?? scenes.at(-1);
+      const cards = cardOf(step, index, scene === undefined ? {} : this.#wordsOf(scene));
+      return cards.map(({ node, request, button }) => ({ node, request, label: button }));
+    });
+  }
+
+  #isFree(): boolean {
+    return this.#section === 'fix' || (this.#section === 'run' && this.#lesson.goal !== undefined);
+  }
+
+  #wordsOf(spec: PlannedSlide['spec']): SlideWords {
+    return lookUp(this.#staging.words, 'id' in spec ? spec.id : spec.kind) ?? {};
+  }
+
+  #preview(times: readonly number[] | undefined): Step[] {
+    const coming = this.#steps.slice(this.#stepsEnd).filter(({ kind }) => kind !== 'load');
+    if (times !== undefined) return coming.filter(({ at }) => times.includes(at));
+    const recoveredAt = recoveryTime(this.#lesson, this.#steps, this.#askedAt);
+    return coming.filter(({ at }) => at < recoveredAt).slice(0, PREVIEW_MAX);
+  }
+}
+
+function cardOf({ command, kind }: Step, step: number, words: SlideWords): Card[] {
+  if (kind !== 'card' || command.kind !== 'operate') return [];
+  const { node, operation: request } = command;
+  const { button = requestLabel(request), prompt = null } = lookUp(words.cards ?? {}, node) ?? {};
+  return [{ step, node, request, button, prompt }];
+}

@@ -1,0 +1,39 @@
+import { keysOf, lookUp } from '../base/table.ts';
+import { compileScript, type Compiled } from '../simulate/compile.ts';
+import { ScriptError, type Script } from '../simulate/script.ts';
+import { LessonError } from './lesson-error.ts';
+import type { Lesson } from './lesson.ts';
+
+/** The name of the run that the class plays. */
+export const MAIN = 'main';
+
+export function runNames({ runs = {} }: Pick<Lesson, 'runs'>): string[] {
+  return [MAIN, ...keysOf(runs).filter((name) => name !== MAIN)];
+}
+
+/** A comparison run is the lesson's script with some fields replaced. */
+export function scriptOf({ script, runs = {} }: Pick<Lesson, 'script' | 'runs'>, run: string): Script {
+  return run === MAIN ? script : ({ ...script, ...lookUp(runs, run) } as Script);
+}
+
+/** Where a run is defined in the lesson file. */
+export function placeOfRun(run: string): string {
+  return run === MAIN ? 'script' : `runs.${run}`;
+}
+
+/** Throws LessonError. */
+export function compileRun(lesson: Pick<Lesson, 'script' | 'runs'>, run: string): Compiled {
+  try {
+    return compileScript(scriptOf(lesson, run));
+  } catch (error) {
+    throw error instanceof ScriptError ? errorInRun(run, error.message) : error;
+  }
+}
+
+/** `message`: as scripts report it, `steps[0].node: n1 is up already`. */
+export function errorInRun(run: string, message: string): LessonError {
+  const [field = '', ...problem] = message.split(': ');
+  return problem.length === 0
+    ? new LessonError(placeOfRun(run), message)
+    : new LessonError(`${placeOfRun(run)}.${field}`, problem.join(': '));
+}

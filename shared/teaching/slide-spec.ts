@@ -1,0 +1,102 @@
+import * as v from 'valibot';
+import { View } from '../scene/view.ts';
+import { Name } from '../sim/operation.ts';
+import { Fact } from './fact.ts';
+import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './question.ts';
+
+const SLIDES_MAX = 40;
+const CHECKS_MAX = 4;
+const CAPTION_MAX = 160;
+const LABEL_MAX = 40;
+
+const Id = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,30}$/, 'must be lower-case letters, digits and hyphens'));
+const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const PICTURE = {
+  /** Default: the lesson's `view`. */
+  view: v.optional(View),
+  /** Nodes to emphasise. Default: those that act in the slide. */
+  focus: v.optional(v.array(Name)),
+};
+
+/** One press of Next, as a lesson file describes it. */
+const SlideSpec = v.variant('kind', [
+  /** Plays the steps of a run from the end of its previous scene to just before `until`. */
+  v.strictObject({
+    kind: v.literal('scene'),
+    id: Id,
+    until: Time,
+    /** One of the lesson's `runs`, which the class watches. Default: the class's own run. */
+    run: v.optional(Name),
+    /** The slide's `outcome` is shown only if this is true of its run when the scene ends. */
+    when: v.optional(Fact),
+    ...PICTURE,
+  }),
+  v.strictObject({
+    kind: v.literal('question'),
+    /** The times of the coming steps that the picture announces. */
+    preview: v.optional(v.array(Time)),
+    ...PICTURE,
+  }),
+  v.strictObject({ kind: v.literal('result'), ...PICTURE }),
+  /** Finished runs side by side. Each check is evaluated on each run, and true is the good outcome. */
+  v.strictObject({
+    kind: v.literal('compare'),
+    id: Id,
+    runs: v.pipe(v.array(Name), v.minLength(2)),
+    checks: v.pipe(v.array(v.strictObject({ id: Id, when: Fact })), v.maxLength(CHECKS_MAX)),
+    when: v.optional(Fact),
+    ...PICTURE,
+  }),
+]);
+export type SlideSpec = v.InferOutput<typeof SlideSpec>;
+
+/** The optional facts that stage a lesson. */
+export const STAGING_FACTS = {
+  view: v.optional(View),
+  /** Default: slides derived from the script's steps. */
+  slides: v.optional(v.pipe(v.array(SlideSpec), v.maxLength(SLIDES_MAX))),
+  /** The closing question, which applies the idea to a new case: the index of its right choice. */
+  apply: v.optional(v.strictObject({ expected: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
+};
+
+const SlideWords = v.strictObject({
+  /** What happens in the slide. It must not depend on how the run turns out. */
+  caption: v.optional(words(CAPTION_MAX)),
+  /** What came of it. Needs a `when` in the slide. */
+  outcome: v.optional(words(CAPTION_MAX)),
+  /** What the teacher might say. */
+  say: v.optional(words(EXPLAINS_MAX)),
+  /** Questions that students are likely to ask here. */
+  faq: v.optional(
+    v.pipe(v.array(v.strictObject({ question: words(TEXT_MAX), answer: words(500) })), v.maxLength(3)),
+  ),
+  /** The card of each node that sends a request in the slide. */
+  cards: v.optional(
+    v.record(Name, v.strictObject({ button: words(LABEL_MAX), prompt: v.optional(words(CAPTION_MAX)) })),
+  ),
+  checks: v.optional(
+    v.record(Id, v.strictObject({ label: words(CHOICE_MAX), yes: words(CHOICE_MAX), no: words(CHOICE_MAX) })),
+  ),
+});
+export type SlideWords = v.InferOutput<typeof SlideWords>;
+
+/** The optional words that stage a lesson. */
+export const STAGING_WORDS = {
+  /** The answer as one sentence. Default: the right choice. */
+  headline: v.optional(words(CHOICE_MAX)),
+  term: v.optional(v.strictObject({ name: words(LABEL_MAX), definition: words(CAPTION_MAX) })),
+  /** Story names for nodes, groups and keys. */
+  labels: v.optional(v.record(Name, words(LABEL_MAX))),
+  /** Names of the runs on the wall. The class's own run is `main`. */
+  runs: v.optional(v.record(Name, words(CHOICE_MAX))),
+  /** By slide ID. `lobby`, `question`, `result` and `apply` take `say` and `faq`. */
+  slides: v.optional(v.record(Id, SlideWords)),
+  apply: v.optional(
+    v.strictObject({
+      question: words(TEXT_MAX),
+      choices: v.pipe(v.array(words(CHOICE_MAX)), v.minLength(2), v.maxLength(CHOICES_MAX)),
+      explains: words(500),
+    }),
+  ),
+};

@@ -1,0 +1,214 @@
+import type { Scene } from '../scene/scene.ts';
+import type { NodeId, OperationRequest } from '../sim/operation.ts';
+
+/* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */
+
+/** The parts of a lesson, in order. A lesson may lack some. */
+export type Section = 'lobby' | 'setup' | 'predict' | 'run' | 'result' | 'fix' | 'apply' | 'summary';
+
+export type LessonLabel = { readonly id: string; readonly title: string; readonly minutes: number };
+export type Term = { readonly name: string; readonly definition: string };
+
+/** A question of the lesson, without anything that gives its answer away. */
+export type SlideQuestion = {
+  readonly text: string;
+  readonly kind: 'choice' | 'number' | 'goal';
+  /** For a number: the ranges in which answers are counted. Empty for a goal. */
+  readonly choices: readonly string[];
+  readonly range: { readonly min: number; readonly max: number; readonly unit: string } | null;
+  readonly isOpen: boolean;
+  /** Round 2 is the vote after discussion with neighbours. */
+  readonly round: 1 | 2;
+  /** Answers in this round, of how many students. */
+  readonly answered: number;
+  readonly students: number;
+};
+
+/** One round of voting after grading: answers per choice, and how many of them were right. */
+export type VoteResult = {
+  readonly counts: readonly number[];
+  readonly right: number;
+  readonly voters: number;
+};
+
+/** A request that decided the answer. */
+export type EvidenceLine = {
+  /** The name of its run; null in a lesson that has only one. */
+  readonly run: string | null;
+  /** The node, or its name in the story. */
+  readonly who: string;
+  /** The request in the words of its card: "Pay 20". */
+  readonly action: string;
+  /** `info`: no answer, so the request may or may not have taken effect. */
+  readonly outcome: 'ok' | 'fail' | 'info';
+  readonly got: string | null;
+  readonly error: string | null;
+};
+
+/** One run of a comparison. */
+export type ComparedRun = {
+  readonly label: string;
+  /** How the run ended; null where there are too many runs for pictures. */
+  readonly scene: Scene | null;
+  /** One for each check. `holds` is null where the run did not test it. */
+  readonly cells: readonly { readonly holds: boolean | null; readonly text: string }[];
+  readonly requests: { readonly ok: number; readonly fail: number; readonly info: number };
+};
+
+/** How many of the class's clusters have finished a scene, and how many of those match the one on the wall. */
+export type ClusterTally = {
+  /** The cluster on the wall, from 1. */
+  readonly shown: number;
+  readonly clusters: number;
+  readonly finished: number;
+  readonly same: number;
+};
+
+/** How many clusters have reached the goal of a lesson that has one. */
+export type GoalProgress = { readonly text: string; readonly reached: number; readonly clusters: number };
+
+export type SlideContent =
+  | { readonly kind: 'lobby'; readonly students: number; readonly scene: Scene | null }
+  | {
+      readonly kind: 'scene';
+      readonly caption: string;
+      /** Null until the scene is over, and whenever it is not true of the run on the wall. */
+      readonly outcome: string | null;
+      /** Null for a moment after a restart, while the server replays the lesson. */
+      readonly scene: Scene | null;
+      /** The name of the run; null in a lesson that has only one. */
+      readonly run: string | null;
+      readonly isPlaying: boolean;
+      /** Cards that time is paused for, and in how many clusters. */
+      readonly waiting: readonly {
+        readonly who: string;
+        readonly button: string;
+        readonly clusters: number;
+      }[];
+      /** Null for a single cluster, for a run that the class only watches, and when looking back. */
+      readonly tally: ClusterTally | null;
+      /** `live`: extra requests or faults reached the cluster on the wall. `replaced`: the undisturbed run is shown instead. */
+      readonly disturbance: 'live' | 'replaced' | null;
+      readonly goal: GoalProgress | null;
+    }
+  | {
+      /** The prediction, or with no `scene` the closing question. */
+      readonly kind: 'question';
+      readonly question: SlideQuestion;
+      readonly scene: Scene | null;
+      readonly goal: GoalProgress | null;
+    }
+  | {
+      /** The answer to the prediction, or to the closing question. */
+      readonly kind: 'result';
+      readonly headline: string;
+      readonly question: SlideQuestion;
+      /** Index into `question.choices`; null for a goal, or where the run gave no answer. */
+      readonly rightChoice: number | null;
+      /** The first vote, and the one after discussion if there was one. */
+      readonly votes: readonly VoteResult[];
+      readonly evidence: readonly EvidenceLine[];
+      readonly scene: Scene | null;
+      readonly explanation: string;
+      readonly term: Term | null;
+      /** Clusters in which extra requests or faults led to another outcome. Grades follow the undisturbed run. */
+      readonly changed: number;
+      readonly clusters: number;
+      readonly goal: GoalProgress | null;
+    }
+  | {
+      readonly kind: 'compare';
+      readonly caption: string;
+      readonly outcome: string | null;
+      readonly checks: readonly string[];
+      readonly runs: readonly ComparedRun[];
+      /** Only after the result. */
+      readonly term: Term | null;
+    }
+  | {
+      readonly kind: 'summary';
+      readonly headline: string;
+      readonly explanation: string;
+      readonly term: Term | null;
+      readonly prediction: readonly VoteResult[];
+      readonly apply: readonly VoteResult[];
+    };
+
+/** What the wall shows. */
+export type Slide = {
+  readonly lesson: LessonLabel;
+  /** From 0, which is the lobby. */
+  readonly index: number;
+  readonly count: number;
+  readonly section: Section;
+  /** The teacher went back: this slide is being shown again. */
+  readonly isReview: boolean;
+  /** A question of the teacher's own is on top of the lesson. The `question` event has it. */
+  readonly hasPoll: boolean;
+  readonly content: SlideContent;
+};
+
+/** What only the teacher sees. */
+export type PresenterNotes = {
+  /** The number of the act, to be sent back with each move. */
+  readonly act: number;
+  readonly say: string | null;
+  readonly faq: readonly { readonly question: string; readonly answer: string }[];
+  /** The lesson's current or coming question, with the votes per round and the answer. */
+  readonly question: {
+    readonly text: string;
+    readonly choices: readonly string[];
+    readonly counts: readonly (readonly number[])[];
+    readonly expected: string | null;
+  };
+  readonly waitingFor: readonly { readonly name: string; readonly node: NodeId; readonly button: string }[];
+  /** The sections of this lesson. */
+  readonly sections: readonly Section[];
+  /**
+   * What Next does. `slide`: shows the next one, of kind `to`. `skip-cards`: bots play the waiting cards. `wait`: nothing
+   * until the scene is over. `resume`: releases paused clusters. `end`: nothing, the lesson is over.
+   */
+  readonly next:
+    | { readonly does: 'slide'; readonly to: SlideContent['kind']; readonly closesSparseVote: boolean }
+    | { readonly does: 'skip-cards' | 'wait' | 'resume' | 'end' };
+  readonly canVoteAgain: boolean;
+};
+
+/** What a student's phone shows. The `question` event has the open question and the student's own answer. */
+export type Activity = {
+  readonly lesson: LessonLabel;
+  readonly section: Section;
+  /** `goal`: the student sends requests freely to make something happen. */
+  readonly task: 'wait' | 'watch' | 'vote' | 'goal' | 'result';
+  readonly caption: string | null;
+  /** The node's name in the story, if it has one. */
+  readonly role: string | null;
+  /** Send it as an `operate` with this `ref`: it then counts once, however often it arrives. */
+  readonly card: {
+    readonly ref: string;
+    readonly request: OperationRequest;
+    readonly button: string;
+    readonly prompt: string | null;
+  } | null;
+  readonly hasTurnAhead: boolean;
+  /** The keys that the lesson is about, with their names in the story. */
+  readonly keys: readonly { readonly key: string; readonly label: string }[];
+  /** The student's cluster is paused by the lesson. */
+  readonly isPaused: boolean;
+  /** The phone may offer requests other than its card. */
+  readonly allowsFreePlay: boolean;
+  /** The latest graded question of the lesson. */
+  readonly result: {
+    readonly question: string;
+    readonly headline: string;
+    /** The student's answer as text; null if they did not vote. */
+    readonly mine: string | null;
+    readonly isRight: boolean | null;
+    readonly explanation: string;
+    readonly term: Term | null;
+    /** Extra requests or faults led to another outcome in the student's cluster. */
+    readonly changed: boolean;
+  } | null;
+  /** The student's graded answers in this class so far. */
+  readonly score: { readonly right: number; readonly of: number };
+};

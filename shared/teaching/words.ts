@@ -1,0 +1,92 @@
+import type { Command } from '../engine/command.ts';
+import type { Side } from '../sim/command.ts';
+import type { OperationRequest } from '../sim/operation.ts';
+
+/** Text for lesson files that bring no captions or cards of their own. */
+export const defaultWords = {
+  load: 'Clients send requests to the nodes.',
+  more: (count: number): string => `${count} more ${count === 1 ? 'step follows' : 'steps follow'}.`,
+  compare: 'The same requests in other runs.',
+  mainRun: 'This class',
+  number: (found: number, unit: string): string => `The answer is ${found}${unit === '' ? '' : ` ${unit}`}.`,
+};
+
+/** The button of a card: "Write blue". */
+export function requestLabel({ kind, key, value, to }: OperationRequest): string {
+  const item = String(value ?? '');
+  switch (kind) {
+    case 'write':
+    case 'add':
+    case 'remove':
+    case 'append':
+    case 'post':
+    case 'send':
+      return `${capitalize(kind)} ${item}`;
+    case 'cas':
+      return `Change ${key} to ${item}`;
+    case 'increment':
+      return `Add ${value ?? 1} to ${key}`;
+    case 'transfer':
+      return `Send ${item} to ${to ?? ''}`;
+    default:
+      return `${capitalize(kind)} ${key}`;
+  }
+}
+
+/** A step as a caption. It says what is done, never how it turns out. */
+export function stepCaption(command: Command): string {
+  switch (command.kind) {
+    case 'operate':
+      return operationCaption(command.node, command.operation);
+    case 'cut':
+      return command.oneWay
+        ? `Messages from ${sideName(command.from)} no longer reach ${sideName(command.to)}.`
+        : `A network partition separates ${sideName(command.from)} from ${sideName(command.to)}.`;
+    case 'shape':
+    case 'sever':
+      return 'Some links are cut.';
+    case 'isolate':
+      return `A network partition isolates ${command.node === 'leader' ? 'the leader' : command.node}.`;
+    case 'heal':
+    case 'undo':
+      return 'The links work again.';
+    case 'link':
+      return `The link from ${sideName(command.from)} to ${sideName(command.to)} changes in quality.`;
+    case 'crash':
+      return command.disk === 'lost'
+        ? `${command.node} crashes and loses its disk.`
+        : `${command.node} crashes.`;
+    case 'restart':
+      return `${command.node} restarts.`;
+    case 'pause':
+      return `${command.node} freezes.`;
+    case 'resume':
+      return `${command.node} wakes up.`;
+    case 'skew':
+    case 'jump':
+      return `The clock of ${command.node} changes.`;
+    default:
+      return 'The cluster changes.';
+  }
+}
+
+function operationCaption(node: string, request: OperationRequest): string {
+  switch (request.kind) {
+    case 'lead':
+      return `${request.key} is asked to become the leader.`;
+    case 'join':
+      return `${request.key} is asked to join the cluster.`;
+    case 'leave':
+      return `${request.key} is asked to leave the cluster.`;
+    default:
+      return `${node} sends a request: ${requestLabel(request)}.`;
+  }
+}
+
+function sideName(side: Side): string {
+  return 'group' in side ? `group ${side.group}` : side.nodes.join(', ');
+}
+
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

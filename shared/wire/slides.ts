@@ -1,0 +1,29 @@
+import * as v from 'valibot';
+import type { Activity, PresenterNotes, Slide } from '../teaching/slide.ts';
+import { Count, Deep, type ServerEvent } from './event.ts';
+
+/** A press of the teacher in a lesson. `act` and `from` say which slide it was meant for, so a repeated press does nothing. */
+export const SlideCue = v.strictObject({
+  kind: v.literal('slide'),
+  /** `restart` begins the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
+  move: v.picklist(['next', 'back', 'skip-cards', 'vote-again', 'restart', 'free-play']),
+  act: Count,
+  from: Count,
+});
+export type SlideCue = v.InferOutput<typeof SlideCue>;
+
+export const SLIDE_EVENT = {
+  roles: ['instructor', 'screen'],
+  schema: v.strictObject({
+    slide: v.nullable(Deep<Slide>()),
+    /** Null for a wall. */
+    notes: v.nullable(Deep<PresenterNotes>()),
+  }),
+  text: 'The slide of the lesson that the wall shows, whole whenever it changes; null without a lesson. The types are in `shared/teaching/slide.ts`.',
+} as const satisfies ServerEvent;
+
+export const ACTIVITY_EVENT = {
+  roles: ['student'],
+  schema: v.strictObject({ activity: v.nullable(Deep<Activity>()) }),
+  text: 'What the lesson asks of this student now, whole whenever it changes; null without a lesson.',
+} as const satisfies ServerEvent;

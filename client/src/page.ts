@@ -1,4 +1,5 @@
 import './ui/array-copies.ts';
+import './styles/fonts.css';
 import './styles/tokens.css';
 import './styles/base.css';
 import { mount, type Component } from 'svelte';

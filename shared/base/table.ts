@@ -40,5 +40,11 @@ export function lookUp<T>(table: Readonly<Table<T>>, name: string): T | undefine
  * Keys may look as those of real systems do: `/config/flag`, or `{user7}.cart` with a hash tag.
  */
 export function isName(text: string): boolean {
-  return /^[\p{L}\p{N}/{][\p{L}\p{N} ._:/{}-]{0,47}$/u.test(text) && !(text in Object.prototype);
+  return NAME.test(text) && !MISPLACED_MARK.test(text) && !(text in Object.prototype);
 }
+
+/** Many scripts need combining marks (रंग, สี); Persian and Sinhala also need joiners. */
+const NAME = /^[\p{L}\p{N}/{][\p{L}\p{M}\p{N}\p{Join_Control} ._:/{}-]{0,47}$/u;
+/** A mark or joiner that follows no letter, a pile of marks, or a joiner that joins nothing. */
+const MISPLACED_MARK =
+  /[^\p{L}\p{M}\p{Join_Control}][\p{M}\p{Join_Control}]|[\p{M}\p{Join_Control}]{7}|\p{L}\p{Join_Control}(?![\p{L}\p{M}])/u;

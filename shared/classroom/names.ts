@@ -1,7 +1,26 @@
 import { skeletonOf } from './lookalikes.ts';
 
-/** Code points in a name. No graphemes are more than their code points, and 24 are at most 96 bytes of UTF-8. */
-const LONGEST = 24;
+/** A name has at most this many user-perceived characters, and this many bytes of UTF-8. */
+const MAX_GRAPHEMES = 24;
+const MAX_BYTES = 96;
+/** Burmese and Tibetan put up to six marks on one letter. */
+const MAX_MARKS = 6;
+const MAX_ACCENTS = 2;
+
+/**
+ * Characters that are replaced by their plain form: full-width, circled and mathematical letters, ligatures. The
+ * alphabets below U+2000 and Korean jamo are left alone, because NFKC would respell Thai น้ำ and Armenian Տաթև.
+ */
+const STYLED = /[\u2000-\u3130\u318F-\u{10FFFF}]+/gu;
+/** Control and formatting characters and blank letters, except the joiners, which `cleanName` looks at in context. */
+const INVISIBLE = /(?![\u180E\u200C\u200D])[\p{C}\u115F\u1160\u2800\u3164]/gu;
+/** Group 1: a joiner that is part of the spelling (Persian, Sinhala, Malayalam, Mongolian) or of an emoji. */
+const JOINER =
+  /((?<=[\p{L}\p{M}])[\u180E\u200C\u200D](?=[\p{L}\p{M}])|(?<=\p{L}\p{M})[\u200C\u200D]|(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}]\uFE0F?)\u200D(?=\p{Extended_Pictographic}))|[\u180E\u200C\u200D]/gu;
+/** Combining marks that belong to no script in particular. */
+const ACCENT = /[\u0300-\u036F]|[\u1AB0-\u1AFF]|[\u1DC0-\u1DFF]|[\u20D0-\u20FF]|[\uFE20-\uFE2F]/u;
+
+const graphemes = new Intl.Segmenter('en', { granularity: 'grapheme' });
 
 /**
  * A person's name as everybody will see it: one line, short, without anything invisible that could hide
@@ -9,23 +28,18 @@ const LONGEST = 24;
  */
 export function cleanName(text: string): string {
   // Cut before normalising too: NFKC makes single characters 18 long, and a name is not worth the time.
-  const normal = text.slice(0, 400).replaceAll(JOINER, '').normalize('NFKC');
-  const joined = normal.replace(
-    /(\p{Extended_Pictographic}(?:\u{FE0F}|\p{Emoji_Modifier})?)\u200D(?=\p{Extended_Pictographic})/gu,
-    '$1\uE000',
-  );
-  const kept = [...joined]
-    .filter(
-      (character) => character === JOINER || !/[\p{Cc}\p{Cf}\p{Co}\p{Cn}\p{Cs}\p{Zl}\p{Zp}]/u.test(character),
-    )
-    .join('');
-  const calm = kept.replace(/(\p{M}{2})\p{M}+/gu, '$1').replace(/^\p{M}+/u, '');
-  const cut = [...calm.replace(/\s+/gu, ' ').trim()].slice(0, LONGEST).join('');
-  return cut.replaceAll(JOINER, '\u200D').replace(/[\u200D\s]+$/u, '');
+  const visible = text
+    .slice(0, 400)
+    .replace(STYLED, (styled) => styled.normalize('NFKC'))
+    .replace(/[^\S\uFEFF]|\u0085/gu, ' ')
+    .replace(INVISIBLE, '')
+    .normalize('NFC')
+    .replace(/\u200C+/gu, '\u200C')
+    .replace(JOINER, '$1')
+    .replace(/(?<=^| )[\p{M}\p{Cf}]+/gu, '')
+    .replace(/[\p{M}\p{Cf}]{2,}/gu, limitMarks);
+  return shorten(visible.replace(/ +/g, ' ').trim(), 0);
 }
-
-/** Stands for a joiner inside an emoji while the invisible characters are taken out. */
-const JOINER = '\uE000';
 
 /**
  * A name that nobody of the class has, nor one that looks like it: `Ana`, or else `Ana 2`. `taken`: the
@@ -35,11 +49,35 @@ export function uniqueName(name: string, taken: ReadonlySet<string>): string {
   if (!taken.has(skeletonOf(name))) return name;
   for (let count = 2; ; count++) {
     const suffix = ` ${count}`;
-    const candidate =
-      [...name]
-        .slice(0, LONGEST - suffix.length)
-        .join('')
-        .trimEnd() + suffix;
+    const candidate = shorten(name, suffix.length) + suffix;
     if (!taken.has(skeletonOf(candidate))) return candidate;
   }
+}
+
+/** Of the marks on one letter, those that a spelling can need: no script repeats a vowel or tone sign. */
+function limitMarks(marks: string): string {
+  const kept: string[] = [];
+  let accents = 0;
+  for (const mark of marks) {
+    if (ACCENT.test(mark) ? ++accents <= MAX_ACCENTS : mark !== kept.at(-1)) kept.push(mark);
+  }
+  return kept.slice(0, MAX_MARKS).join('');
+}
+
+/** Cuts between graphemes, so that no letter loses its vowel, and leaves room for `reserve` ASCII characters. */
+function shorten(name: string, reserve: number): string {
+  let end = 0;
+  let count = reserve;
+  let bytes = reserve;
+  for (const { segment, index } of graphemes.segment(name)) {
+    // Some Burmese vowel signs are graphemes of their own.
+    if (!/^\p{M}/u.test(segment)) end = index;
+    bytes += utf8Length(segment);
+    if (++count > MAX_GRAPHEMES || bytes > MAX_BYTES) return name.slice(0, end).trimEnd();
+  }
+  return name;
+}
+
+function utf8Length(text: string): number {
+  return encodeURIComponent(text).replace(/%../g, '_').length;
 }

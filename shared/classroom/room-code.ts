@@ -5,14 +5,32 @@ const LENGTH = 6;
 /** A classroom's code, as it is kept and compared: six characters, upper case. */
 export type RoomCode = string;
 
-/** Reads a code as people type or paste it: any case and spacing, or a whole join address. Null when it is none. */
+/** Cyrillic and Greek capitals, and the Latin ones that they look like. */
+const LOOKALIKES = 'АВЕКМНРСТУХΑΒΕΖΗΚΜΝΡΤΥΧ';
+const LATIN = 'ABEKMHPCTYXABEZHKMNPTYX';
+
+/**
+ * Reads a code as people type or paste it: any case, spacing and keyboard layout, or a whole join address. Null when it
+ * is none.
+ */
 export function parseRoomCode(text: string): RoomCode | null {
   if (text.length > 500) return null;
-  const inAddress = /\/(?:j|screen|console)\/([^/?#]+)/i.exec(text)?.[1];
-  const code = (inAddress ?? text).replace(/[^0-9A-Za-z]/g, '').toUpperCase();
-  if (code.length !== LENGTH) return null;
-  for (let i = 0; i < LENGTH; i++) if (!ALPHABET.includes(code.charAt(i))) return null;
-  return code;
+  const plain = text.normalize('NFKC');
+  const typed = /\/(?:j|screen|console)\/([^/?#]+)/i.exec(plain)?.[1] ?? plain;
+  return codeIn(typed) ?? codeIn(typed.toUpperCase().replace(/[\p{L}\p{Nd}]/gu, toAscii));
+}
+
+function codeIn(text: string): RoomCode | null {
+  const code = text.replace(/[^0-9A-Z]/gi, '').toUpperCase();
+  return code.length === LENGTH && [...code].every((character) => ALPHABET.includes(character)) ? code : null;
+}
+
+function toAscii(character: string): string {
+  // Unicode keeps each script's digits in a row from 0 to 9.
+  const point = character.codePointAt(0) ?? 0;
+  let digits = 0;
+  while (/\p{Nd}/u.test(String.fromCodePoint(point - digits))) digits++;
+  return digits > 0 ? String((digits - 1) % 10) : (LATIN[LOOKALIKES.indexOf(character)] ?? character);
 }
 
 /** A code as it is shown: `K7M-2QD`. */

@@ -197,6 +197,20 @@ describe('names', () => {
     },
   );
 
+  test.each(['रंग', 'สี', 'cafe\u0301', 'ကျော်', 'رنگ\u200cها', 'நிறம்/1'])(
+    '%s, with its marks, is one',
+    (name) => {
+      expect(isName(name)).toBe(true);
+    },
+  );
+
+  test.each(['\u0301a', 'a \u0301', 'a' + '\u0301'.repeat(7), 'a\u200d', 'a\u200d\u200db', '1\ufe0f'])(
+    '%j, with a misplaced mark, is none',
+    (name) => {
+      expect(isName(name)).toBe(false);
+    },
+  );
+
   test.each([3, 300])('a copy of a table of %i has the same members, also under odd names', (size) => {
     const members = Array.from({ length: size }, (_, i) => `"n${i}":{"at":${i}}`);
     const table = JSON.parse(`{${members.join()},"__proto__":{"polluted":true}}`) as Record<string, unknown>;

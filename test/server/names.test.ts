@@ -19,8 +19,64 @@ describe('names', () => {
     ['\u0301\u0302', ''],
     ['\n\r\t', ''],
     ['<b>x</b>', '<b>x</b>'],
+    ['Ana\tMaría\nLópez\u0085Ruiz', 'Ana María López Ruiz'],
+    ['Zoe\u0308', 'Zoë'],
+    ['ﾔﾏﾀﾞ\u3000ﾀﾛｳ', 'ヤマダ タロウ'],
+    ['علی\u200c\u200cرضا', 'علی\u200cرضا'],
+    ['\u200cعلی \u200dرضا\u200c', 'علی رضا'],
+    ['ก' + '\u0e49'.repeat(50), 'ก\u0e49'],
+    ['\u3164\u2800\uffa0\u200d', ''],
+    ['\ufe0f \u0301', ''],
   ])('%j is shown as %j', (typed, shown) => {
     expect(cleanName(typed)).toBe(shown);
+  });
+
+  test.each([
+    ['Burmese', 'ကျော်'],
+    ['Burmese', 'မြို့'],
+    ['Burmese', 'ကျော်ကျော်လှိုင် မြင့်မြတ်သူ'],
+    ['Persian', 'علی\u200cرضا'],
+    ['Sinhala', 'ශ්\u200dරියානි'],
+    ['Malayalam', 'കൃഷ്ണന്\u200d'],
+    ['Bengali', 'র\u200d্যাচেল'],
+    ['Mongolian', 'ᠨᠠᠷ\u180eᠠ'],
+    ['Tibetan', 'བསྒྲུབས'],
+    ['Thai', 'น้ำฝน'],
+    ['Lao', 'ຄຳໝັ້ນ'],
+    ['Armenian', 'Տաթև'],
+    ['Spanish', 'Mª José'],
+    ['Irish', 'O´Brien'],
+    ['Korean', '민수ㅋㅋ'],
+    ['Japanese', '葛\u{e0100}城'],
+    ['emoji', '🏳️‍🌈 👩🏽‍💻'],
+  ])('%s: %s stays as typed', (_, typed) => {
+    expect(cleanName(typed)).toBe(typed);
+  });
+
+  test('a long name is cut between letters, not between a letter and its vowel', () => {
+    expect(cleanName('ကျော်'.repeat(10))).toBe('ကျော်'.repeat(6));
+    expect(cleanName('a' + 'री'.repeat(30))).toBe('a' + 'री'.repeat(15));
+    expect(uniqueName('री'.repeat(16), new Set([skeletonOf('री'.repeat(16))]))).toBe(`${'री'.repeat(15)} 2`);
+  });
+
+  test.each([
+    ['राम', 'रीमा', 'रोमा', 'रमा'],
+    ['ケン', 'ゲン'],
+    ['มานี', 'มานะ', 'มาน'],
+    ['கலா', 'கலை'],
+    ['မြို့', 'မြိုင်', 'မို့'],
+    ['Hung', 'Hùng', 'Hưng'],
+  ])('%s and %s are different names', (...names) => {
+    expect(new Set(names.map(skeletonOf)).size).toBe(names.length);
+  });
+
+  test.each([
+    ['علیرضا', 'علی\u200cرضا'],
+    ['محمد', 'مُحَمَّد'],
+    ['राम', 'रा\ufe0fम'],
+    ['Ana', 'Ana\u093c'],
+  ])('%s and %s are the same name', (one, other) => {
+    expect(skeletonOf(cleanName(one))).toBe(skeletonOf(cleanName(other)));
   });
 
   test('[I17] whatever is typed, a name is short, visible, valid, and clean already', () => {
@@ -31,8 +87,8 @@ describe('names', () => {
         expect([...segmenter.segment(name)].length).toBeLessThanOrEqual(24);
         expect(Buffer.byteLength(name)).toBeLessThanOrEqual(96);
         expect(Buffer.from(name).toString()).toBe(name);
-        expect(name).not.toMatch(/[\p{Cc}\p{Co}\p{Cn}\p{Cs}]|\p{M}{3}/u);
-        expect(name.replaceAll('\u200d', '')).not.toMatch(/\p{Cf}/u);
+        expect(name).not.toMatch(/[\p{Cc}\p{Co}\p{Cn}\p{Cs}]|\p{M}{7}|[\u0300-\u036f]{3}/u);
+        expect(name.replace(/(?<=\S)(?:\u180e|\u200c|\u200d)/gu, '')).not.toMatch(/\p{Cf}/u);
       }),
       { seed: 1, numRuns: 600 },
     );
@@ -79,6 +135,7 @@ describe('[H15] names that look like another', () => {
     'Instruct0r',
     '·Instructor·',
     'Quorum Call',
+    'Tẹachèr',
     'prof\u200bessor',
   ])('%j is nobody’s', (typed) => {
     expect(isReserved(cleanName(typed))).toBe(true);
@@ -108,6 +165,12 @@ describe('room codes', () => {
     'k7m-2qd',
     ' K7M 2QD ',
     'k7m–2qd',
+    'Ｋ７Ｍ－２ＱＤ',
+    'ｋ７ｍー２ｑｄ',
+    'K٧M-۲QD',
+    'K७M२QD',
+    'К7М-2QD',
+    'код K7M-2QD',
     'http://10.0.0.1:3000/j/K7M-2QD',
     'class.example/j/k7m2qd?x=1',
   ])('%s is understood', (typed) => {

@@ -90,7 +90,8 @@ export const student = {
   own: (node: string, name: string) => (name === '' ? node : `${node} · ${name}`),
   needsValue: 'Choose or type a value first.',
   needsNumber: 'This has to be a whole number.',
-  needsKey: 'A key begins with a letter, a digit, / or {, and has at most 48 characters.',
+  needsKey:
+    'A key begins with a letter, a digit, / or {. Use up to 48 letters, digits, spaces or . _ : / - { }',
 
   history: 'Your operations',
   earlier: (count: number) => counted(count, { one: 'earlier one', other: 'earlier ones' }),

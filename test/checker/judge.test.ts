@@ -163,14 +163,14 @@ describe('what is taken along', () => {
 
   test('a CSV whose cells no spreadsheet takes for a formula', () => {
     const rows = [['=1+1', '+1', '-2', '@SUM(A1)', '\t=1', '12', '-12.5', 'a "b", c', '\r=1', '-a']];
-    expect(toCsv(rows)).toBe(
-      '\uFEFF"\'=1+1","\'+1","-2","\'@SUM(A1)","\'\t=1","12","-12.5","a ""b"", c","\'\r=1","\'-a"\r\n',
+    expect(toCsv(rows, { locale: 'en' })).toBe(
+      '\uFEFF"\'=1+1","\'+1","-2","\'@SUM(A1)","\'\t=1","12","\'-12.5","a ""b"", c","\'\r=1","\'-a"\r\n',
     );
   });
 
   test('names are in it only when they are told', () => {
     const { judgement, operations } = judged(script);
-    const [head, first] = operationRows(operations, judgement, { n1: 'Ada' });
+    const [head, first] = operationRows(operations, judgement, { 'n1-1': 'Ada' });
     expect(head).toContain('Person');
     expect(first).toContain('Ada');
     expect(operationRows(operations, judgement, null)[0]).not.toContain('Person');

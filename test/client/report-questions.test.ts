@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toCsv } from '../../client/src/judge/csv.ts';
-import { questionRows, questionSection } from '../../client/src/report/questions.ts';
+import { questionRows, questionsCsv, questionSection } from '../../client/src/report/questions.ts';
 import type { PastQuestion } from '../../shared/wire/past-question.ts';
 
 function asked(names: readonly [string[][], string[][]] | null): PastQuestion {
@@ -49,4 +49,35 @@ test('names are told only where they were asked for, and nothing that people wro
   expect(html).toContain('=SUM(A1) &lt;b&gt;who&lt;/b&gt;?');
   expect(questionSection([asked(null)])).not.toContain('Who');
   expect(questionSection([])).toBe('');
+});
+
+test('choices and names stay text in a spreadsheet, while counts and shares stay numbers', () => {
+  const question = {
+    ...asked([
+      [['007'], []],
+      [[], ['Ana 2']],
+    ]),
+    choices: ['2/3', '1:1'],
+  };
+  const [, first, second] = questionsCsv([question]).split('\r\n');
+  expect(first).toContain(`"'2/3","2","0","no","33 %","100 %"`);
+  expect(first).toContain(`"'007"`);
+  expect(second).toContain(`"'1:1"`);
+  expect(second).toContain(`"Ana 2"`);
+});
+
+test.each([
+  ...['3-4', '1.50', '1,000', '1e5', '50%', '$5', '(5)', '٥', '12345678901234567890', '2026-01-02T10:00Z'],
+  ...['June 2', '3 mar', '5 PM', 'true', 'FALSE', '#N/A', "'t Hooft", ' =1+1'],
+])('the cell %s is marked as text', (text) => {
+  expect(toCsv([[text]], { locale: 'en' })).toBe(`\uFEFF"'${text}"\r\n`);
+});
+
+test.each(['May', 'n1', '3 nodes', '42', '-7', 'राम', ''])('the cell %s needs no mark', (text) => {
+  expect(toCsv([[text]], { locale: 'en' })).toBe(`\uFEFF"${text}"\r\n`);
+});
+
+test('the separator and the month names are those of the locale', () => {
+  expect(toCsv([['a', '3. Mai']], { locale: 'de' })).toBe(`\uFEFFa;"'3. Mai"\r\n`);
+  expect(toCsv([['a', '3月4日']], { locale: 'ja' })).toBe(`\uFEFF"a","'3月4日"\r\n`);
 });

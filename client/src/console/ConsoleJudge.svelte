@@ -69,6 +69,7 @@
         judged={judging.judged}
         moments={momentsOf(entries)}
         names={desk.names}
+        question={desk.classroom.question}
         record={() => fetchRecording(header.id)}
       />
     {/if}

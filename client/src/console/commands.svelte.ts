@@ -1,3 +1,4 @@
+import { instructorRef } from '../../../shared/classroom/requesters.ts';
 import type { ClientPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
 import type { Answer, Connection } from '../net/connection.ts';
@@ -121,7 +122,7 @@ export class Commands extends Standings {
     command: InstructorCommand,
   ): Promise<Answer<'command' | 'everywhere'>> {
     if (this.#closed) return TOO_LATE;
-    const payload = { ref: newReference(), command };
+    const payload = { ref: instructorRef(newReference()), command };
     const answer = await this.#connection.ask(event, payload);
     if (answer.ok || answer.code !== 'no-answer') return answer;
     return (await this.#isBackInView()) ? this.#connection.ask(event, payload) : answer;

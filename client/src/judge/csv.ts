@@ -3,7 +3,7 @@ import { judgeWords as words } from './words.ts';
 import { answerText, operationText, standingOf } from '../run/operation-words.ts';
 import type { RunJudgement } from '../../../shared/analysis/judge.ts';
 
-/** People's names by node, where they are to be told. */
+/** The name of the student who sent each operation, by operation id. */
 export type Names = Readonly<Record<string, string>>;
 
 /** A run's operations as a table of texts, a line each: the first line names the columns. */
@@ -24,26 +24,73 @@ export function operationRows(
     const took = returned === null ? '' : String(returned - invoked);
     const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : standingOf(operation);
     const counts = isAdministration(operation.kind) ? '' : words.countsAs[served];
-    return [String(invoked), node, names?.[node] ?? '', operationText(operation), text, took, mark, counts];
+    return [String(invoked), node, names?.[id] ?? '', operationText(operation), text, took, mark, counts];
   });
   const table = [[...words.reportColumns], ...rows];
   // Without names there is no column for them.
   return names === null ? table.map((row) => row.filter((_, index) => index !== 2)) : table;
 }
 
-/** A table as CSV (RFC 4180), with a byte order mark so that spreadsheet programs read it as UTF-8. */
-export function toCsv(rows: readonly (readonly string[])[]): string {
-  return `\uFEFF${rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`;
-}
+export type CsvOptions = {
+  /** Titles of the columns that a spreadsheet should read as numbers. */
+  readonly numeric?: readonly string[];
+  /** The locale of the spreadsheet; by default the browser's. */
+  readonly locale?: string;
+};
 
 /**
- * Spreadsheet programs take a cell that begins with one of these for a formula, quoted or not (OWASP, "CSV
- * Injection"): an apostrophe before it makes it a text. Plain numbers stay numbers.
+ * A table as CSV (RFC 4180), with a byte order mark so that spreadsheets read it as UTF-8. Where the decimal mark is a
+ * comma, Excel splits columns at semicolons only.
  */
-const FORMULA = /^[=+\-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20]/;
-const NUMBER = /^-?\d+(\.\d+)?$/;
+export function toCsv(
+  rows: readonly (readonly string[])[],
+  { numeric = [], locale }: CsvOptions = {},
+): string {
+  const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
+  const dateWords = dateWordsOf(locale);
+  const isNumeric = (rows[0] ?? []).map((title) => numeric.includes(title));
+  const cell = (text: string, column: number): string => {
+    const safe = isNumeric[column] !== true && wouldBeConverted(text, dateWords) ? `'${text}` : text;
+    // Gnumeric does not detect semicolons in a line that starts with a quote.
+    if (separator === ';' && column === 0 && /^\w+$/.test(safe)) return safe;
+    return `"${safe.replaceAll('"', '""')}"`;
+  };
+  return `\uFEFF${rows.map((row) => `${row.map(cell).join(separator)}\r\n`).join('')}`;
+}
 
-function cell(text: string): string {
-  const safe = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
-  return `"${safe.replaceAll('"', '""')}"`;
+/** Starts of a formula (OWASP, "CSV Injection") or an error value, and the apostrophe, which Gnumeric drops. */
+const SPECIAL_START = /^(?:[\t\r\n']|\s*[=+\-@#\uFF1D\uFF0B\uFF0D\uFF20])/;
+/** These are shown as they are written, in every locale. */
+const SHORT_INTEGER = /^(?:0|-?[1-9]\d{0,10})$/;
+const WORD = /[\p{L}\p{M}]+/gu;
+
+/**
+ * Quotes do not keep a cell as text: a spreadsheet turns `2/3` into a date, `1:1` into a time and `007` into 7. A
+ * leading apostrophe does.
+ */
+function wouldBeConverted(text: string, dateWords: ReadonlySet<string>): boolean {
+  if (SHORT_INTEGER.test(text)) return false;
+  if (SPECIAL_START.test(text) || /^(?:true|false)$/i.test(text.trim())) return true;
+  return /\p{Nd}/u.test(text) && wordsIn(text).every((word) => dateWords.has(word));
+}
+
+/** The words that can be part of a date, a time or a number, in English and in the locale. */
+function dateWordsOf(locale: string | undefined): ReadonlySet<string> {
+  const days = Array.from({ length: 12 }, (_, month) => new Date(2001, month, 1));
+  const dates = ['en', locale].flatMap((language) =>
+    (['long', 'short'] as const).flatMap((style) => {
+      const format = new Intl.DateTimeFormat(language, {
+        weekday: style,
+        day: 'numeric',
+        month: style,
+        year: 'numeric',
+      });
+      return days.map((day) => format.format(day));
+    }),
+  );
+  return new Set(wordsIn(`${dates.join(' ')} sept am pm a p m e t z st nd rd th`));
+}
+
+function wordsIn(text: string): string[] {
+  return text.toLowerCase().match(WORD) ?? [];
 }

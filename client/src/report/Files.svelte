@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { requesterNames } from '../../../shared/classroom/requesters.ts';
   import type { PastQuestion } from '../../../shared/wire/past-question.ts';
   import type { Recording } from '../../../shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../judge/csv.ts';
@@ -6,10 +7,11 @@
   import { recordingText } from '../judge/recording-text.ts';
   import { saveText } from '../judge/save.ts';
   import { judgeWords as words } from '../judge/words.ts';
+  import type { ToldQuestion } from '../live/question-words.ts';
   import { fetchQuestions } from '../net/questions.ts';
   import { ownRoomOf } from '../net/recordings.ts';
   import { drawFigures, encloseReplay } from './compose.ts';
-  import { questionRows } from './questions.ts';
+  import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
   import { reportWords } from './words.ts';
   import type { Moment } from '../run/moments.ts';
@@ -21,68 +23,94 @@
     readonly script: Script;
     readonly judged: Judged;
     readonly moments: readonly Moment[];
-    readonly names: Names;
+    /** The students' names by node, as they are seated now. */
+    readonly names: Readonly<Record<string, string>>;
+    /** The question that a live class is being asked. */
+    readonly question?: ToldQuestion | null;
     /** The whole recording; null where it cannot be had. */
     readonly record: () => Promise<Recording | null>;
   };
-  let { script, judged, moments, names, record }: Props = $props();
+  let { script, judged, moments, names, question = null, record }: Props = $props();
 
   let withNames = $state(false);
-  let questions = $state.raw<readonly PastQuestion[]>([]);
+  let hasPastQuestions = $state(false);
   let preparing = $state(false);
+  const hasQuestions = $derived(hasPastQuestions || question !== null);
   const areNodesNamed = $derived(Object.keys(names).length > 0);
-  const hasNames = $derived(areNodesNamed || questions.length > 0);
-  const told = $derived(areNodesNamed && withNames ? names : null);
   const name = $derived(script.header.id);
+  const questionNumber = $derived(question?.number);
 
   $effect(() => {
-    void askedIn(name, false).then((found) => (questions = found));
+    // A question that is put away becomes a past one.
+    void questionNumber;
+    let isCurrent = true;
+    void loadQuestions(false).then((found) => {
+      if (isCurrent && found !== null) hasPastQuestions = found.length > 0;
+    });
+    return () => (isCurrent = false);
   });
 
-  /** What the class was asked; nothing where this browser has not its instructor's secret. */
-  async function askedIn(recording: string, named: boolean): Promise<readonly PastQuestion[]> {
-    const own = await ownRoomOf(recording);
-    return own === null ? [] : fetchQuestions(own.code, own.secret, named).catch(() => []);
+  /** What the class was asked: nothing if this browser lacks the instructor's secret, null if the request fails. */
+  async function loadQuestions(named: boolean): Promise<readonly PastQuestion[] | null> {
+    const own = await ownRoomOf(name);
+    return own === null ? [] : fetchQuestions(own.code, own.secret, named).catch(() => null);
   }
 
   async function saveQuestions(): Promise<void> {
-    const rows = questionRows(await askedIn(name, withNames));
-    saveText(`${name}-questions.csv`, 'text/csv', toCsv(rows));
+    const questions = (await loadQuestions(withNames)) ?? [];
+    if (questions.length > 0) saveText(`${name}-questions.csv`, 'text/csv', questionsCsv(questions));
+    else toasts.show(question?.is === 'open' ? reportWords.votingOpen : reportWords.questionsFailed, 'fail');
+  }
+
+  /** The page may have missed the start of the class, and the stored recording may lack the latest entries. */
+  function requestersIn(recording: Recording | null): Names {
+    const stored = recording?.entries ?? [];
+    const entries = [...stored, ...script.entries.filter(({ seq }) => seq > stored.length)];
+    if (entries.at(-1)?.seq === entries.length) return requesterNames(entries, names);
+    toasts.show(reportWords.namesFailed, 'fail');
+    return {};
   }
 
   async function saveReport(): Promise<void> {
     preparing = true;
-    const content = { script, judged, moments, names: told };
+    const content = { script, judged, moments };
     const recording = await record();
+    const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
     const figures = recording === null ? [] : await drawFigures(recording, judged.operations, moments);
     const replay =
       recording === null
         ? null
         : await encloseReplay(recording.header, recordingText(recording)).catch(() => null);
     if (replay === null) toasts.show(words.withoutReplay, 'fail');
+    const questions = await loadQuestions(withNames);
+    if (questions === null) toasts.show(reportWords.questionsFailed, 'fail');
     saveText(
       `${name}.html`,
       'text/html',
-      reportHtml({ ...content, figures, questions: await askedIn(name, withNames), replay }),
+      reportHtml({ ...content, names: requesters, figures, questions: questions ?? [], replay }),
     );
     preparing = false;
   }
 
-  function saveCsv(): void {
-    const rows = operationRows(judged.operations, judged.judgement, told);
-    saveText(`${name}.csv`, 'text/csv', toCsv(rows));
+  async function saveCsv(): Promise<void> {
+    const requesters = areNodesNamed && withNames ? requestersIn(await record()) : null;
+    saveText(
+      `${name}.csv`,
+      'text/csv',
+      toCsv(operationRows(judged.operations, judged.judgement, requesters)),
+    );
   }
 </script>
 
 <div>
-  {#if hasNames}
+  {#if areNodesNamed || hasQuestions}
     <label><input type="checkbox" bind:checked={withNames} /> {words.withNames}</label>
   {/if}
   <Button disabled={preparing} onclick={() => void saveReport()}>
     {preparing ? words.preparing : words.report}
   </Button>
-  <Button onclick={saveCsv}>{words.csv}</Button>
-  {#if questions.length > 0}<Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>{/if}
+  <Button onclick={() => void saveCsv()}>{words.csv}</Button>
+  {#if hasQuestions}<Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>{/if}
 </div>
 
 <style>

@@ -1,4 +1,5 @@
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
+import { toCsv } from '../judge/csv.ts';
 import { answerText, happenedIn, questionWords } from '../live/question-words.ts';
 import { escape } from './escape.ts';
 import { table } from './tables.ts';
@@ -31,6 +32,12 @@ export function questionRows(questions: readonly PastQuestion[]): string[][] {
     ]);
   });
   return [[...head, ...more, ...names], ...rows];
+}
+
+/** The file behind Questions (CSV). */
+export function questionsCsv(questions: readonly PastQuestion[]): string {
+  const { rightAlone, rightTalked } = words.columns;
+  return toCsv(questionRows(questions), { numeric: [rightAlone, rightTalked] });
 }
 
 /** The questions as a part of the report. */

@@ -20,4 +20,8 @@ export const reportWords = {
   opinion: 'The class was asked for its opinion.',
   share: (right: number, of: number): string => `${Math.round((100 * right) / of)} %`,
   csv: 'Questions (CSV)',
+  votingOpen: 'Voting is still open. A question is exported once its vote is closed.',
+  questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',
+  namesFailed:
+    'Couldn’t load the recording, so operations have no names. Check the connection and try again.',
 } as const;

@@ -246,11 +246,11 @@ export class Acts {
   }
 }
 
+/** One command per student, as when they join, so that the recording shows which nodes are shared. */
 function takenBy(places: ReadonlyMap<PersonId, Place>, cluster: string): Command[] {
-  const nodes = new Set(
-    [...places.values()].flatMap((place) => (place.cluster === cluster ? [place.node] : [])),
-  );
-  return [...nodes].map((node) => ({ kind: 'seat', node, by: 'student' }));
+  return [...places.values()]
+    .filter((place) => place.cluster === cluster)
+    .map(({ node }) => ({ kind: 'seat', node, by: 'student' }));
 }
 
 /** The kind of cluster whose turn it is, where an act has several; null for an act without any. */

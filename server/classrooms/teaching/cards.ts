@@ -1,3 +1,4 @@
+import { instructorRef } from '../../../shared/classroom/requesters.ts';
 import { canonical } from '../../../shared/base/json.ts';
 import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -72,5 +73,7 @@ export class Cards {
 }
 
 function ask(cluster: Cluster, node: NodeId, operation: OperationRequest): void {
-  cluster.ask({ kind: 'operate', node, operation }, newSecret(16), false).catch(() => undefined);
+  cluster
+    .ask({ kind: 'operate', node, operation }, instructorRef(newSecret(16)), false)
+    .catch(() => undefined);
 }

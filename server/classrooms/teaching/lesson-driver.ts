@@ -1,3 +1,4 @@
+import { instructorRef } from '../../../shared/classroom/requesters.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { pointsOf, type Point, type Scene } from '../../../shared/teaching/points.ts';
 import { questionOf } from '../../../shared/teaching/scripted-runs.ts';
@@ -125,7 +126,9 @@ export class LessonRun {
       if (this.#closed || !this.#present().some(({ cluster }) => cluster === clusters[0]?.cluster)) return;
       if (card !== null && command.kind === 'operate') await this.#deal(command.node, card);
       else
-        await Promise.allSettled(clusters.map(({ cluster }) => cluster.ask(command, newSecret(16), false)));
+        await Promise.allSettled(
+          clusters.map(({ cluster }) => cluster.ask(command, instructorRef(newSecret(16)), false)),
+        );
       this.#done = (this.#done ?? 0) + 1;
       this.#onChange();
     }

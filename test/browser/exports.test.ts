@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { connectInstructor, join, newRef } from '../support/browser-line.ts';
+import { Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+
+async function download(page: Page, button: string): Promise<string[]> {
+  const file = page.waitForEvent('download');
+  await page.getByRole('button', { name: button }).click();
+  return readFileSync(await (await file).path(), 'utf8').split('\r\n');
+}
+
+test('the CSV files of a live class name the right students and keep their text', async () => {
+  const opened = await stage.open({ system: 'last-write-wins', nodes: 2 });
+  onTestFinished(() => opened.close());
+  const { origin, room } = opened;
+  const write = (value: string) => ({ ref: newRef(), request: { kind: 'write', key: 'रंग', value } as const });
+  const ana = await join(origin, room.code, 'Ana');
+  expect(await ana.line.ask('operate', write('first'))).toMatchObject({ ok: true });
+  await ana.line.ask('leave', {});
+  const newcomer = await join(origin, room.code, '007');
+  expect(newcomer.node).toBe(ana.node);
+  await newcomer.line.ask('operate', write('second'));
+
+  const desk = await opened.console();
+  await desk.getByRole('tab', { name: 'Judge' }).click();
+  await desk.getByLabel('With people’s names').check();
+  const [, first, second] = await download(desk, 'Operations (CSV)');
+  expect(first).toContain('"n1","","write रंग = first"');
+  expect(second).toContain(`"n1","'007","write रंग = second"`);
+
+  const questions = desk.getByRole('button', { name: 'Questions (CSV)' });
+  expect(await questions.count()).toBe(0);
+  const teacher = await connectInstructor(origin, room.code, room.secret);
+  const question = {
+    text: 'How much of the cluster can write?',
+    choices: [{ text: '2/3' }, { text: '1:1' }],
+  };
+  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+  await newcomer.line.ask('answer', { question: 1, choice: 0 });
+  await questions.click();
+  await desk.getByText('Voting is still open').first().waitFor();
+  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'reveal' } });
+  const [, chosen] = await download(desk, 'Questions (CSV)');
+  expect(chosen).toMatch(/"'2\/3","1",.*"'007"/);
+  expect(opened.complaints).toEqual([]);
+});

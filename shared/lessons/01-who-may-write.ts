@@ -1,5 +1,10 @@
 import type { LessonFacts } from '../teaching/lesson.ts';
 
+import type { Fact } from '../teaching/fact.ts';
+
+const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const [blue, green] = [succeeds('blue'), succeeds('green')];
+
 export const whoMayWrite: LessonFacts = {
   id: '01-who-may-write',
   minutes: 8,
@@ -9,39 +14,66 @@ export const whoMayWrite: LessonFacts = {
     system: 'etcd',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 50000,
+    until: 44000,
     steps: [
       { at: 4000, do: 'lead', node: 'n1' },
-      { at: 8000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-      { at: 12000, do: 'cut', between: ['A', 'B'] },
-      { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 22000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      { at: 24000, do: 'read', node: 'n5', key: 'colour' },
-      { at: 38000, do: 'heal' },
-      { at: 44000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 6000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+      { at: 8000, do: 'cut', between: ['A', 'B'] },
+      // Before n1 notices the partition, so that it still tries to collect a quorum.
+      { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      { at: 20000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 22000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 22000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 33000, do: 'heal' },
+      { at: 42000, do: 'read', node: 'n2', key: 'colour' },
     ],
   },
+  view: { kind: 'quorum', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'cluster', until: 6000, focus: ['n1'] },
+    { kind: 'scene', id: 'red', until: 8000, when: succeeds('red') },
+    { kind: 'question', preview: [8000, 8200, 20000] },
+    { kind: 'scene', id: 'partition', until: 8200 },
+    { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
+    {
+      kind: 'scene',
+      id: 'election',
+      until: 20000,
+      focus: ['n3', 'n4', 'n5'],
+      when: { ops: { value: 'blue' }, are: { class: 'info', took: { max: 11000 } } },
+    },
+    { kind: 'scene', id: 'green', until: 22000, when: green },
+    {
+      kind: 'scene',
+      id: 'reads',
+      until: 33000,
+      when: {
+        all: [
+          { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
+          { ops: { kind: 'read', at: 'A' }, are: { class: 'fail' } },
+        ],
+      },
+    },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 44000,
+      when: {
+        all: [
+          { held: 'colour', is: 'green' },
+          { ops: { kind: 'read', at: 'A' }, last: { got: 'green' } },
+        ],
+      },
+    },
+    { kind: 'result' },
+  ],
   choices: [
-    { ops: { phase: 'during', kind: 'write', class: 'ok' }, count: 0 },
-    {
-      all: [
-        { ops: { phase: 'during', kind: 'write', at: 'A', class: 'ok' }, count: 0 },
-        { ops: { phase: 'during', kind: 'write', at: 'B' }, are: { class: 'ok' } },
-      ],
-    },
-    {
-      all: [
-        { ops: { phase: 'during', kind: 'write', at: 'A' }, are: { class: 'ok' } },
-        { ops: { phase: 'during', kind: 'write', at: 'B', class: 'ok' }, count: 0 },
-      ],
-    },
-    {
-      all: [
-        { ops: { phase: 'during', kind: 'write', at: 'A' }, are: { class: 'ok' } },
-        { ops: { phase: 'during', kind: 'write', at: 'B' }, are: { class: 'ok' } },
-      ],
-    },
+    { all: [{ not: blue }, { not: green }] },
+    { all: [{ not: blue }, green] },
+    { all: [blue, { not: green }] },
+    { all: [blue, green] },
   ],
   expected: 1,
   also: { all: [{ verdict: 'linearizable' }, { divergence: { min: 5000 } }] },
+  apply: { expected: 2 },
 };

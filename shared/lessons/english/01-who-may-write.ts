@@ -1,20 +1,107 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
-  title: 'We cut the class in two. Which side can still save something?',
+  title: 'Leaders and network partitions',
   question:
-    'Five nodes keep the same data. Group A has two of them, group B has three. The leader, which every write goes through, is in A. We cut all links between A and B. Then somebody on each side writes a new value. Which of the two writes succeeds?',
-  choices: [
-    'Neither: the whole cluster waits for the links',
-    'Only the one in B, which has three of the five nodes',
-    'Only the one in A, which has the leader',
-    'Both: each side goes on by itself',
-  ],
-  decides:
-    'The outcomes of the two writes during the cut. The write in B ended ok, and the write in A did not.',
+    'A network partition separates A from B. Then n1 writes blue and n4 writes green. Which write succeeds?',
+  choices: ['Neither', 'Only green, on the larger side', 'Only blue, on the leader’s side', 'Both'],
+  headline: 'Only green succeeds: B has three of the five nodes.',
+  term: {
+    name: 'Quorum',
+    definition: 'The number of nodes that must agree before a request succeeds: here a majority, 3 of 5.',
+  },
+  decides: 'The two writes during the partition: green succeeded in B, and blue timed out in A.',
   explains:
-    'A write counts as soon as a majority of all five nodes has it. B has three, so it chose a new leader and went on. A has two, and a leader without a majority can save nothing. The number of nodes that must agree is called a quorum.',
-  hint: 'Many expect the side with the leader to win. Ask the student at n1 to read the answer aloud: it does not say that the write failed. It ended as info, because nobody can tell. Then ask somebody in group B whether the cluster was ever down.',
-  interview: 'What stops working in a cluster with a majority rule when the network is cut?',
-  answer: 'Only the side without a majority of the nodes, and only while the cut lasts.',
+    'A write needs a majority of all five nodes. B had three, so it elected a new leader and carried on. A had two, so even the old leader could commit nothing. Only one side can have a majority, so the sides never give conflicting answers.',
+  hint: 'Ask the student at n1 to read out the reply. It is a timeout, so the client cannot tell whether the write took effect. Then ask someone in B whether the cluster was down for them.',
+  interview: 'What stops working in a majority-based cluster such as etcd during a network partition?',
+  answer:
+    'The minority side serves no writes or linearizable reads until the partition heals. The majority side carries on, after a short election if it lost the leader. If no side has a majority, all of them stop.',
+  slides: {
+    lobby: {
+      say: 'Each of you runs one server, called a node, in a small database. We will break the network between you and see who can still work.',
+    },
+    cluster: {
+      caption:
+        'Five nodes each keep a copy of the data. A majority elects the leader, which handles every write.',
+      say: 'This is etcd, the database behind Kubernetes. Right now n1 is the leader. Nodes that stop hearing from their leader call an election.',
+    },
+    red: {
+      caption: 'n3 writes red through the leader.',
+      outcome: 'The write succeeds once a majority, 3 of 5 nodes, has it.',
+      say: 'The leader sends the write to everyone and counts the acknowledgements. It does not wait for all five: three are enough.',
+      cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
+    },
+    question: {
+      say: 'A network partition means that all nodes keep running, but some cannot reach the others. Vote on your own first, then compare with a neighbour.',
+    },
+    partition: {
+      caption:
+        'A network partition splits the cluster. Every node is running, but no message crosses between A and B.',
+      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence.',
+      faq: [
+        {
+          question: 'Can a node tell a partition from a crash?',
+          answer:
+            'No. In both cases its messages go unanswered, so it must act in a way that is safe either way.',
+        },
+      ],
+    },
+    blue: {
+      caption: 'The leader, n1, tries to write blue.',
+      outcome: 'It reaches only n2. Two of five is no majority, so it waits.',
+      say: 'n1 still believes it is the leader. Count the nodes that it can reach.',
+      cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
+    },
+    election: {
+      caption: 'B stops hearing from n1 and elects its own leader with three votes.',
+      outcome: 'In A, blue times out.',
+      say: 'An election needs a majority too. Meanwhile n1 notices that too few nodes answer, and steps down.',
+      faq: [
+        {
+          question: 'Why doesn’t A elect a leader as well?',
+          answer:
+            'A candidate needs three votes, a majority of all five nodes. Nodes that cannot be reached still count towards the five.',
+        },
+      ],
+    },
+    green: {
+      caption: 'n4 writes green in B.',
+      outcome: 'Three of five nodes store it: a quorum. The write succeeds.',
+      say: 'Count again. The rule is the same as it was for red.',
+      cards: { n4: { button: 'Write green', prompt: 'Try to change the colour from side B.' } },
+    },
+    reads: {
+      caption: 'Both sides read.',
+      outcome: 'B answers green. A returns an error rather than its outdated red.',
+      say: 'n2 still holds red, but cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
+      cards: {
+        n2: { button: 'Read the colour', prompt: 'Does side A still answer?' },
+        n5: { button: 'Read the colour', prompt: 'Does side B still answer?' },
+      },
+    },
+    heal: {
+      caption: 'The partition heals, and n2 reads again.',
+      outcome: 'A has dropped the unconfirmed blue and caught up: green everywhere.',
+      say: 'n1 and n2 follow the new leader and copy what they missed. Nobody was ever told that blue was saved, so no promise is broken.',
+      cards: { n2: { button: 'Read again', prompt: 'The network is back. What does your node say now?' } },
+    },
+    result: {
+      say: 'Having the leader did not help; having a majority did. Any two majorities share a node, so two sides can never both have one.',
+      faq: [
+        {
+          question: 'Was the cluster available?',
+          answer:
+            'For clients in B, yes, after a short election. In the sense of the CAP theorem, no: the running nodes in A could not serve requests.',
+        },
+      ],
+    },
+  },
+  apply: {
+    question:
+      'A partition splits seven nodes into groups of three, two and two. The leader is among the three. Who can write?',
+    choices: ['Only the group of three', 'All three groups', 'None of the groups'],
+    explains:
+      'A majority of seven is four. Being the largest group is not enough, and neither is having the leader.',
+  },
 };

@@ -1,21 +1,113 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bothSaidYes: LessonWords = {
-  title: 'Two different values were accepted during a cut. Which one survives?',
+  title: 'Writing on both sides of a partition',
   question:
-    'The value is red. We cut the class in two, and this time each node accepts each write at once. Group B, with three nodes, writes green. A little later group A, with two nodes, writes blue. Then the links are healed. What do people read now?',
-  choices: [
-    'Green, because more nodes have it',
-    'Red, because green and blue cancel out',
-    'Each group still reads its own value',
-    'Blue, because it was written last',
-  ],
+    'During a partition, B writes green. Four seconds later, A writes blue. What do the nodes hold after the partition heals?',
+  choices: ['Green everywhere', 'Red everywhere', 'Blue in A, green in B', 'Blue everywhere'],
+  headline: 'Blue wins everywhere: it has the later timestamp.',
+  term: {
+    name: 'Last write wins',
+    definition: 'When copies conflict, keep the value with the latest timestamp and discard the others.',
+  },
+  runs: { main: 'Last write wins', majority: 'Majority quorum' },
   decides:
-    'The value that all nodes hold after the links were healed. Before that, each request during the cut had ended ok.',
+    'The value on every node after the partition healed: blue. Every request during the partition had succeeded.',
   explains:
-    'Each value carries the time at which it was written. When the two groups hear each other again, the later value stays and the other one is deleted. So the green value was accepted and then lost, and nobody told the person who wrote it. This rule is called last write wins.',
-  hint: 'Many vote for green, because the larger group won in lesson 1. In this system nobody counts nodes. Ask the student at n4, who wrote green, what the screen said then and what it says now. Then ask the class how this person could have noticed.',
+    'Both sides stayed available, so their copies diverged. When the partition healed, each node kept the later timestamp; the size of a side played no part. Blue overwrote green, although blue’s writer had never seen it, and nobody was told.',
+  hint: 'Compare with lesson 1, where the larger side won: this system counts no nodes. Ask the student at n4 how they could have found out that green was overwritten. The judge counts no lost write here, because a later write replaced green; the violation it finds is the stale read at n5.',
   interview: 'A database accepts writes on both sides of a partition. What happens to them afterwards?',
   answer:
-    'A rule of the database chooses one of them, for example the one with the later time. The other one is gone, and its author, who was told ok, hears nothing of it.',
+    'The conflict has to be resolved. Under last write wins, the value with the latest timestamp overwrites the others, and their writers are not told. The alternatives are to keep all versions or to merge them.',
+  slides: {
+    lobby: {
+      say: 'This database never turns a request away, even when the network breaks. We will find out what that costs.',
+    },
+    cluster: {
+      caption: 'There is no leader. Each node accepts a write at once and copies it to the others later.',
+      say: 'No node asks for permission or waits for a majority. That makes this database fast and always available.',
+    },
+    red: {
+      caption: 'n3 writes red, stamped with the time. Nodes always keep the newest value they hear of.',
+      outcome: 'Red reaches all five.',
+      say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
+      cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
+    },
+    question: {
+      say: 'B has three nodes and writes first. A has two nodes and writes second. Then the network is repaired, and the nodes exchange what they have.',
+    },
+    green: {
+      caption: 'A network partition separates A from B. n4 writes green.',
+      outcome: 'It is confirmed, but reaches only B.',
+      say: 'n4 says OK straight away. It keeps trying to reach A in the background.',
+      cards: { n4: { button: 'Write green', prompt: 'Change the colour on side B.' } },
+    },
+    blue: {
+      caption: 'Four seconds later, n1 writes blue, knowing nothing of green.',
+      outcome: 'Blue is confirmed too.',
+      say: 'In a majority system, two nodes out of five could not do this. Now two people have been told that their value is saved.',
+      cards: { n1: { button: 'Write blue', prompt: 'Change the colour on side A.' } },
+    },
+    reads: {
+      caption: 'Both sides read.',
+      outcome: 'A says blue. B still says green: a stale read.',
+      say: 'Ask n2 and n5 to call out their answers. A stale read returns a value that a completed write has already replaced.',
+      cards: {
+        n2: { button: 'Read the colour', prompt: 'What does side A say?' },
+        n5: { button: 'Read the colour', prompt: 'What does side B say?' },
+      },
+      faq: [
+        {
+          question: 'Does n5 know that its answer is stale?',
+          answer: 'No. It answers from its own copy, and a stale answer looks exactly like a current one.',
+        },
+      ],
+    },
+    heal: {
+      caption: 'The partition heals, and the nodes compare timestamps.',
+      outcome: 'Blue is later, so it overwrites green on every node.',
+      say: 'Every node applies the same rule, so they all end up with the same value. That is called eventual consistency.',
+    },
+    check: {
+      caption: 'n4, which wrote green, reads the colour.',
+      outcome: 'It gets blue. Nobody told n4 about the conflict.',
+      say: 'Ask the student at n4 whether they saw any error or warning.',
+      cards: { n4: { button: 'Check my write', prompt: 'Your green was confirmed. Is it still there?' } },
+    },
+    result: {
+      say: 'Three nodes had green and only two had blue, but this system counts no nodes. The later timestamp wins, and the other value is discarded silently.',
+      faq: [
+        {
+          question: 'Wouldn’t blue have replaced green without a partition too?',
+          answer:
+            'Yes, but A could have read green first, and B would not have gone on reading green afterwards. Here each side acted without seeing the other’s write.',
+        },
+        {
+          question: 'What if a clock is wrong?',
+          answer: 'Then an older write can beat a newer one. Lesson 10 shows that.',
+        },
+      ],
+    },
+    majority: {
+      caption: 'The same requests, but now each needs a majority.',
+      outcome: 'B works, A gets errors, and no conflict arises.',
+      say: 'This is etcd from lesson 1. It prevents the conflict by not serving the smaller side.',
+    },
+    'trade-off': {
+      caption: 'One partition, two designs.',
+      outcome: 'Each keeps either availability or consistency, never both: the CAP theorem.',
+      say: 'Neither design is better in general. Ask which one the class would choose for a profile picture, and which for a bank balance.',
+      checks: {
+        available: { label: 'Available', yes: 'Both sides were served', no: 'Side A got errors' },
+        consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'Last write wins. Offline, your laptop renames a file at 9:05; your phone renamed it at 9:00. The phone syncs last. Which name stays?',
+    choices: ['The laptop’s', 'The phone’s', 'Both, as two files'],
+    explains:
+      'The timestamp of the write decides, not the order of arrival. 9:05 is later than 9:00, so the phone’s name is discarded.',
+  },
 };

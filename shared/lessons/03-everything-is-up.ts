@@ -1,5 +1,12 @@
 import type { LessonFacts } from '../teaching/lesson.ts';
 
+import type { Fact } from '../teaching/fact.ts';
+
+const partitioned = { share: { kind: 'read' } } as const;
+const crashed = { run: 'crashed', share: { kind: 'read' } } as const;
+const sideAFailsFast: Fact = { ops: { kind: 'read', at: 'A' }, are: { class: 'fail', took: { max: 50 } } };
+const readsSucceed: Fact = { ops: { kind: 'read' }, are: { class: 'ok' } };
+
 export const everythingIsUp: LessonFacts = {
   id: '03-everything-is-up',
   minutes: 9,
@@ -10,48 +17,87 @@ export const everythingIsUp: LessonFacts = {
     knobs: { replicationFactor: 5, consistency: 'QUORUM' },
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 75000,
+    until: 44000,
     steps: [
       { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
       { at: 6000, do: 'cut', between: ['A', 'B'] },
-      { at: 50000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 52000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 54000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 56000, do: 'write', node: 'n1', key: 'colour', value: 'teal' },
-      { at: 58000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      { at: 60000, do: 'read', node: 'n5', key: 'colour' },
-      { at: 66000, do: 'heal' },
+      // By now the failure detectors have given up on the other side, so errors come at once.
+      { at: 40000, do: 'read', node: 'n3', key: 'colour' },
+      { at: 40000, do: 'read', node: 'n4', key: 'colour' },
+      { at: 40000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 42000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 42000, do: 'read', node: 'n2', key: 'colour' },
     ],
   },
-  choices: [
-    { greater: [{ run: 'dead', share: { phase: 'during', at: 'A' } }, { share: { phase: 'during' } }] },
-    { greater: [{ share: { phase: 'during' } }, { run: 'dead', share: { phase: 'during', at: 'A' } }] },
-    {
-      not: {
-        any: [
-          { greater: [{ share: { phase: 'during' } }, { run: 'dead', share: { phase: 'during', at: 'A' } }] },
-          { greater: [{ run: 'dead', share: { phase: 'during', at: 'A' } }, { share: { phase: 'during' } }] },
-        ],
-      },
-    },
-  ],
-  expected: 0,
-  also: { all: [{ ops: { phase: 'during', at: 'A' }, are: { class: 'fail', took: { max: 50 } } }] },
   runs: {
-    dead: {
+    crashed: {
       system: 'last-write-wins',
-      until: 20000,
+      knobs: {},
+      until: 12000,
       steps: [
         { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
         { at: 6000, do: 'crash', node: 'n3' },
         { at: 6000, do: 'crash', node: 'n4' },
         { at: 6000, do: 'crash', node: 'n5' },
         { at: 10000, do: 'read', node: 'n1', key: 'colour' },
-        { at: 12000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-        { at: 14000, do: 'read', node: 'n2', key: 'colour' },
-        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'teal' },
+        { at: 10000, do: 'read', node: 'n2', key: 'colour' },
       ],
-      knobs: {},
     },
   },
+  view: { kind: 'availability', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'quorum', until: 6000, view: { kind: 'quorum', keys: ['colour'] } },
+    {
+      kind: 'scene',
+      id: 'crashes',
+      run: 'crashed',
+      until: 10000,
+      view: { kind: 'copies', keys: ['colour'] },
+    },
+    { kind: 'question', preview: [6000], view: { kind: 'copies', keys: ['colour'] } },
+    { kind: 'scene', id: 'partition', until: 40000, view: { kind: 'copies', keys: ['colour'] } },
+    {
+      kind: 'scene',
+      id: 'majority',
+      until: 42000,
+      view: { kind: 'quorum', keys: ['colour'] },
+      when: readsSucceed,
+    },
+    {
+      kind: 'scene',
+      id: 'minority',
+      until: 44000,
+      view: { kind: 'quorum', keys: ['colour'] },
+      when: sideAFailsFast,
+    },
+    {
+      kind: 'scene',
+      id: 'survivors',
+      run: 'crashed',
+      until: 12000,
+      view: { kind: 'copies', keys: ['colour'] },
+      when: readsSucceed,
+    },
+    {
+      kind: 'compare',
+      id: 'services',
+      runs: ['main', 'crashed'],
+      checks: [{ id: 'available', when: readsSucceed }],
+      when: {
+        all: [
+          { ...partitioned, min: 0.6, max: 0.6 },
+          { ...crashed, min: 1 },
+        ],
+      },
+    },
+    { kind: 'result' },
+  ],
+  choices: [
+    { all: [{ greater: [crashed, partitioned] }, sideAFailsFast, { ...crashed, min: 1 }] },
+    { greater: [partitioned, crashed] },
+    { not: { any: [{ greater: [partitioned, crashed] }, { greater: [crashed, partitioned] }] } },
+  ],
+  expected: 0,
+  also: sideAFailsFast,
+  apply: { expected: 2 },
 };

@@ -1,5 +1,10 @@
 import type { LessonFacts } from '../teaching/lesson.ts';
 
+import type { Fact } from '../teaching/fact.ts';
+
+const reads = (got: string): Fact => ({ ops: { kind: 'read' }, are: { got } });
+const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok' } };
+
 export const savedByAQuorum: LessonFacts = {
   id: '10-saved-by-a-quorum',
   minutes: 8,
@@ -9,19 +14,53 @@ export const savedByAQuorum: LessonFacts = {
     system: 'cassandra',
     knobs: { consistency: 'QUORUM' },
     nodes: 3,
-    groups: { A: ['n1'], B: ['n2', 'n3'] },
-    until: 24000,
+    until: 17000,
     steps: [
-      { at: 1000, do: 'skew', node: 'n1', offset: 60000 },
+      { at: 2000, do: 'skew', node: 'n1', offset: 60000 },
       { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
       { at: 12000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 18000, do: 'read', node: 'n3', key: 'colour' },
-      { at: 20000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 15000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 15000, do: 'read', node: 'n3', key: 'colour' },
     ],
   },
+  runs: { log: { system: 'etcd', knobs: {} } },
+  view: { kind: 'clocks', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'quorums', until: 1000 },
+    { kind: 'scene', id: 'timestamps', until: 2000 },
+    { kind: 'scene', id: 'skew', until: 5000 },
+    { kind: 'question', preview: [5000, 12000] },
+    { kind: 'scene', id: 'red', until: 12000, when: { held: 'colour', is: 'red' } },
+    {
+      kind: 'scene',
+      id: 'blue',
+      until: 15000,
+      when: { all: [blueConfirmed, { held: 'colour', is: 'red' }] },
+    },
+    { kind: 'scene', id: 'reads', until: 17000, when: reads('red') },
+    { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'log',
+      run: 'log',
+      until: 17000,
+      view: { kind: 'log', keys: ['colour'] },
+      when: reads('blue'),
+    },
+    {
+      kind: 'compare',
+      id: 'orders',
+      runs: ['main', 'log'],
+      checks: [
+        { id: 'confirmed', when: blueConfirmed },
+        { id: 'kept', when: reads('blue') },
+      ],
+      when: { all: [reads('red'), { held: 'colour', is: 'blue', run: 'log' }] },
+    },
+  ],
   choices: [
-    { ops: { kind: 'read' }, are: { got: 'blue' } },
-    { ops: { kind: 'read' }, are: { got: 'red' } },
+    reads('blue'),
+    reads('red'),
     { all: [{ ops: { kind: 'read', got: 'red' } }, { ops: { kind: 'read', got: 'blue' } }] },
   ],
   expected: 1,
@@ -29,35 +68,8 @@ export const savedByAQuorum: LessonFacts = {
     all: [
       { verdict: 'linearizable', is: 'violated' },
       { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 },
-      { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'etcd' },
-      { ops: { phase: 'after', kind: 'read', got: 'blue' }, count: 2, run: 'unfinished' },
-      { ops: { phase: 'after', kind: 'read', got: 'red' }, count: 1, run: 'unfinished' },
-      { verdict: 'linearizable', is: 'violated', run: 'unfinished' },
+      { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'log' },
     ],
   },
-  runs: {
-    etcd: {
-      system: 'etcd',
-      steps: [
-        { at: 1000, do: 'skew', node: 'n1', offset: 60000 },
-        { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
-        { at: 12000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-        { at: 18000, do: 'read', node: 'n3', key: 'colour' },
-      ],
-      knobs: {},
-    },
-    unfinished: {
-      knobs: { consistency: 'QUORUM', readRepair: 'NONE', maxHintWindow: 0 },
-      until: 32000,
-      steps: [
-        { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
-        { at: 8000, do: 'cut', between: ['A', 'B'] },
-        { at: 11000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 16000, do: 'heal' },
-        { at: 20000, do: 'read', node: 'n1', key: 'colour' },
-        { at: 24000, do: 'read', node: 'n3', key: 'colour' },
-        { at: 28000, do: 'read', node: 'n1', key: 'colour' },
-      ],
-    },
-  },
+  apply: { expected: 2 },
 };

@@ -1,5 +1,11 @@
 import type { LessonFacts } from '../teaching/lesson.ts';
 
+import type { Fact } from '../teaching/fact.ts';
+
+const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const [blue, green] = [succeeds('blue'), succeeds('green')];
+const sideAFails: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
+
 export const twoQuorums: LessonFacts = {
   id: '11-two-quorums',
   minutes: 8,
@@ -9,44 +15,63 @@ export const twoQuorums: LessonFacts = {
     system: 'dynamo',
     nodes: 6,
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
-    until: 44000,
+    until: 20000,
     steps: [
-      { at: 3000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+      { at: 3000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
       { at: 7000, do: 'cut', between: ['A', 'B'] },
-      { at: 12000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 15000, do: 'write', node: 'n5', key: 'colour', value: 'green' },
-      { at: 18000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 19000, do: 'read', node: 'n6', key: 'colour' },
-      { at: 24000, do: 'heal' },
-      { at: 40000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
+      { at: 14000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 17000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 17000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 17000, do: 'read', node: 'n6', key: 'colour' },
     ],
   },
-  choices: [
-    { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' } },
-    { ops: { phase: 'during', kind: 'write', class: 'ok' }, count: 0 },
+  runs: { strict: { knobs: { sloppy: false } } },
+  view: { kind: 'quorum', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'red', until: 5000 },
+    { kind: 'scene', id: 'stand-ins', until: 7000, view: { kind: 'copies', keys: ['colour'] } },
+    { kind: 'question', preview: [7000, 10000, 14000] },
+    { kind: 'scene', id: 'partition', until: 10000 },
+    { kind: 'scene', id: 'blue', until: 14000, when: blue },
+    { kind: 'scene', id: 'green', until: 17000, when: green },
     {
-      any: [
-        {
-          all: [
-            { ops: { phase: 'during', at: 'A', kind: 'write' }, are: { class: 'ok' } },
-            { ops: { phase: 'during', at: 'B', kind: 'write', class: 'ok' }, count: 0 },
-          ],
-        },
-        {
-          all: [
-            { ops: { phase: 'during', at: 'A', kind: 'write', class: 'ok' }, count: 0 },
-            { ops: { phase: 'during', at: 'B', kind: 'write' }, are: { class: 'ok' } },
-          ],
-        },
-      ],
+      kind: 'scene',
+      id: 'reads',
+      until: 20000,
+      when: {
+        all: [
+          { ops: { kind: 'read', at: 'A' }, are: { got: 'blue', stale: true } },
+          { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
+        ],
+      },
     },
+    { kind: 'result' },
+    { kind: 'scene', id: 'strict', run: 'strict', until: 20000, when: { all: [sideAFails, green] } },
+    {
+      kind: 'compare',
+      id: 'quorums',
+      runs: ['main', 'strict'],
+      view: { kind: 'copies', keys: ['colour'] },
+      checks: [
+        { id: 'available', when: { all: [blue, green] } },
+        { id: 'current', when: { ops: { kind: 'read', class: 'ok' }, are: { got: 'green' } } },
+      ],
+      when: { all: [blue, { mishap: 'stale read' }, { not: { mishap: 'stale read', run: 'strict' } }] },
+    },
+  ],
+  choices: [
+    { all: [blue, green] },
+    { all: [{ not: blue }, { not: green }] },
+    { all: [{ not: blue }, green] },
+    { all: [blue, { not: green }] },
   ],
   expected: 0,
   also: {
     all: [
-      { ops: { phase: 'after', kind: 'read' }, are: { values: 2 } },
-      { ops: { phase: 'during', class: ['fail', 'info'] }, count: { min: 1 }, run: 'strict' },
+      { mishap: 'stale read' },
+      { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'strict' },
     ],
   },
-  runs: { strict: { knobs: { sloppy: false } } },
+  apply: { expected: 1 },
 };

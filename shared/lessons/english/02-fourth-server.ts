@@ -1,20 +1,96 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const fourthServer: LessonWords = {
-  title: 'Is a cluster of four nodes safer than one of three?',
-  question:
-    'A cluster of three nodes goes on as long as two of them hear each other. To be safer, we have added a fourth node. Now we cut the four into two and two, and somebody on each side writes a new value. Which of the two writes succeeds?',
-  choices: [
-    'Both: two nodes on a side were enough before',
-    'Only one: the side that has the leader goes on',
-    'Neither: two nodes are not enough any more',
-  ],
+  title: 'Choosing a cluster size',
+  question: 'A partition splits the four nodes two and two. Each side tries to write. Which writes succeed?',
+  choices: ['The writes on both sides', 'Only the one on the leader’s side', 'Neither of the two writes'],
+  headline: 'Neither succeeds: a majority of four is three.',
+  term: {
+    name: 'Fault tolerance',
+    definition:
+      'How many nodes a cluster can lose and still have a majority: one of three, one of four, two of five.',
+  },
+  runs: { main: 'Four nodes', three: 'Three nodes', five: 'Five nodes' },
   decides:
-    'The outcomes of the two writes during the cut. Neither of them ended ok. The same cut in a cluster of three leaves two nodes together, and there the write ended ok.',
+    'The two writes during the partition, which both timed out. With three or five nodes, the write on the larger side succeeded.',
   explains:
-    'More than half of four is three, and neither side had three nodes. A cluster of three can lose one node and go on, and a cluster of four can lose one as well. So the fourth node brought no more safety, only one more node that can fail. The number of failures that a cluster survives is called its fault tolerance.',
-  hint: 'Before the vote, ask for the majority of three, four, five and six nodes. Some students count the majority of the nodes that a side can still reach. By that rule both sides would go on, and lesson 5 shows what comes of it.',
+    'A majority is more than half, so four nodes need three, and neither side had three. The fourth node raised the quorum along with the size: three nodes and four nodes both survive the loss of just one. That is why clusters usually have an odd size.',
+  hint: 'If students count a majority of the nodes that a side can still reach, ask what would happen if both sides counted that way. Lesson 5 shows the result.',
   interview:
-    'Somebody wants to add a fourth node to an etcd cluster of three, to make it safer. What do you say?',
-  answer: 'That it does not help. Four nodes survive one failure, as three do. Five survive two.',
+    'A colleague wants to add a fourth node to a three-node etcd cluster to make it safer. What do you say?',
+  answer:
+    'It does not improve fault tolerance. The quorum grows from two to three, so four nodes survive one failure, just as three do. Go to five to survive two.',
+  slides: {
+    lobby: { say: 'More servers ought to mean more safety. We will add one to a cluster and test that.' },
+    three: {
+      caption: 'Three nodes, and a write needs a majority. A partition isolates n1.',
+      outcome: 'The other two can still write.',
+      say: 'Start with the smallest useful cluster. Two nodes out of three are a majority, so it survives the loss of one.',
+    },
+    four: {
+      caption: 'To be safer, we run four nodes, with the same majority rule. n2 writes red.',
+      outcome: 'It succeeds.',
+      say: 'This is your cluster. It runs the same software with the same rule, and has one more server.',
+      cards: { n2: { button: 'Write red', prompt: 'Check that the larger cluster works.' } },
+    },
+    question: {
+      say: 'Picture two server rooms with two nodes each, and a broken link between them. All four nodes keep running.',
+    },
+    partition: {
+      caption:
+        'A network partition splits the cluster evenly. A leader needs three votes, and each side has only two.',
+      say: 'The old leader steps down because it no longer hears from a majority. Both sides call elections, and neither can win one.',
+      faq: [
+        {
+          question: 'Why not let exactly half be enough?',
+          answer:
+            'Both halves would qualify. Each would elect a leader and accept different writes, which is called split brain.',
+        },
+      ],
+    },
+    writes: {
+      caption: 'n1 writes blue, and n3 writes green.',
+      outcome: 'Both time out: two of four is half, not a majority.',
+      say: 'A moment ago, two nodes together could write. Ask the class what has changed.',
+      cards: {
+        n1: { button: 'Write blue', prompt: 'Try to write on side A.' },
+        n3: { button: 'Write green', prompt: 'Try to write on side B.' },
+      },
+    },
+    read: {
+      caption: 'n4 tries to read.',
+      outcome: 'That needs a majority too. Four healthy nodes, and nobody is served.',
+      say: 'n4 has a copy, but cannot rule out that the others have changed the value. So it does not answer.',
+      cards: { n4: { button: 'Read the colour', prompt: 'Does reading still work?' } },
+    },
+    result: {
+      say: 'Three nodes need two, and four nodes need three. Either way there is just one to spare.',
+      faq: [
+        {
+          question: 'So is the fourth node useless?',
+          answer:
+            'It holds one more copy of the data, but the cluster cannot survive any more failures, and there is one more machine that can fail.',
+        },
+      ],
+    },
+    five: {
+      caption: 'The fix: five nodes. A majority is still three.',
+      outcome: 'B loses contact with two nodes and keeps writing.',
+      say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker.',
+    },
+    sizes: {
+      caption: 'Three cluster sizes, each split in two.',
+      outcome: 'An odd size always leaves one side with a majority.',
+      say: 'An odd number cannot be split into two equal sides. A split into three or more groups can still stop any cluster.',
+      checks: {
+        writes: { label: 'Writes during the partition', yes: 'One side carries on', no: 'Both sides stop' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'A six-node cluster needs a majority for every write. How many nodes can crash without stopping it?',
+    choices: ['One', 'Two', 'Three', 'Five'],
+    explains: 'A majority of six is four, which leaves two to spare: no more than with five nodes.',
+  },
 };

@@ -1,20 +1,98 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const read = { button: 'Read the colour', prompt: 'Your node is running. Will it serve you?' };
+
 export const everythingIsUp: LessonWords = {
-  title: 'All nodes run, and each request gets a quick reply. Can the service still be useless?',
+  title: 'Uptime and availability',
   question:
-    'Two services have five nodes each. In the first, all nodes run and reply at once, but a cut separates two of them from the other three. In the second, three nodes have crashed. We ask only nodes that run. Which service does more of what it is asked?',
-  choices: [
-    'The second, although only two of its nodes are left',
-    'The first, because all of its nodes are running',
-    'Both do the same, because each request gets a reply',
-  ],
+    'Service X is partitioned; service Y has three crashed nodes. Every running node gets one read. Which service completes the larger share of its reads?',
+  choices: ['Y, with two nodes running', 'X, with five nodes running', 'Both complete the same share'],
+  headline: 'Y completes all of its reads; X completes only three in five.',
+  term: {
+    name: 'Availability',
+    definition:
+      'In the CAP theorem: every request to a running node is carried out. An error reply does not count.',
+  },
+  runs: { main: 'Service X: needs 3 of 5', crashed: 'Service Y: any node answers' },
   decides:
-    'The share of requests to running nodes that ended ok, compared between the two services. In the first service, group A refused each request within 50 milliseconds.',
+    'The share of reads at running nodes that succeeded: three of five in service X, two of two in service Y.',
   explains:
-    'The first service needs three of five nodes for each request. The two nodes in A were running and replied at once, but their reply was “no”. The two nodes that were left of the second service did all that they were asked. In the CAP theorem, availability means that each running node does what it is asked. It does not mean that the nodes are running.',
-  hint: 'The class plays the first service, and bots play the second one when you ask who was right. Have a student in group A read an answer aloud, and ask whether this person was served. Many texts call a service available when “every request gets a response”. Ask the class what is wrong with that sentence.',
+    'Every node of X was up and replied promptly, but the two on the minority side could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime counts running machines; availability counts requests that succeed.',
+  hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
   interview: 'All nodes of a service ran for the whole month. Was it available?',
   answer:
-    'Nobody can tell from that. Count the requests that succeeded, because a node that runs may still refuse what it is asked.',
+    'Uptime does not tell you. A running node can still reject requests, for example when a partition cuts it off from a quorum. Measure the share of requests that succeed.',
+  slides: {
+    lobby: {
+      say: 'We will compare two services on a bad day, and work out what it means for a service to be available.',
+    },
+    quorum: {
+      caption:
+        'Service X keeps five copies. Every read and every write needs a quorum: three of the five nodes.',
+      say: 'You are service X, which is Cassandra with quorum reads and writes. First we store a value.',
+      cards: { n4: { button: 'Write red', prompt: 'Store a value for everyone to read later.' } },
+    },
+    crashes: {
+      caption:
+        'Service Y also keeps five copies, but any node answers on its own. Three of its nodes have crashed.',
+      say: 'Bots run service Y. Its clients avoid the crashed nodes and use the two that are left.',
+    },
+    question: {
+      say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
+    },
+    partition: {
+      caption:
+        'A network partition splits service X. All five nodes keep running, so its uptime is still 100%.',
+      say: 'A dashboard that checks whether each server is running would be all green.',
+    },
+    majority: {
+      caption: 'The three nodes in B read.',
+      outcome: 'Together they are a quorum, so all three reads succeed.',
+      say: 'Users on this side notice nothing.',
+      cards: { n3: read, n4: read, n5: read },
+    },
+    minority: {
+      caption: 'The two nodes in A read.',
+      outcome: 'They reply instantly, with an error: two nodes are no quorum.',
+      say: 'Ask n1 and n2 to read out their replies. They got a fast response, but did they get what they asked for?',
+      cards: { n1: read, n2: read },
+      faq: [
+        {
+          question: 'They have a copy, so why don’t they return it?',
+          answer:
+            'Side B may have changed the value. A quorum read promises the latest confirmed write, and two nodes cannot keep that promise.',
+        },
+      ],
+    },
+    survivors: {
+      caption: 'In service Y, the two surviving nodes read.',
+      outcome: 'Each answers from its own copy, so both reads succeed.',
+      say: 'Most of this service is down, and yet no request fails.',
+    },
+    services: {
+      caption: 'Count the reads that succeeded.',
+      outcome: 'X: 3 of 5, with every node up. Y: 2 of 2.',
+      say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
+      checks: {
+        available: { label: 'Running nodes serve their reads', yes: 'All of them', no: 'Not on side A' },
+      },
+    },
+    result: {
+      say: 'Available does not mean switched on, and it does not mean quick to say no. It means that running nodes do what they are asked.',
+      faq: [
+        {
+          question: 'So is Y the better design?',
+          answer:
+            'It is more available, but during a partition its nodes can return stale values. X returns an error instead. Which is worse depends on the application.',
+        },
+      ],
+    },
+  },
+  apply: {
+    question:
+      'A shop’s servers run all day. For six hours, they answer everything with “try again later”. With steady traffic, what is its availability?',
+    choices: ['100%', '25%', '75%'],
+    explains:
+      'An error is a response, but not a service. Requests succeeded for 18 of 24 hours, so availability is 75% while uptime is 100%.',
+  },
 };

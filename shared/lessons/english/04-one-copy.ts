@@ -1,19 +1,98 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const read = { button: 'Read the colour', prompt: 'Ask the database for the current colour.' };
+
 export const oneCopy: LessonWords = {
-  title: 'A single copy can never contradict itself. Does that save us from a cut?',
+  title: 'A database with a single copy',
   question:
-    'All data is on one node, n1, in group A. There is no second copy that could ever say something else. We cut all links between A and B. Then two people in B use the data: one reads, the other writes. What happens?',
-  choices: [
-    'The read shows the value that B has seen last',
-    'Both succeed, because nothing can contradict them',
-    'Neither succeeds until the links are healed',
-  ],
-  decides:
-    'The outcomes of the requests during the cut. None from group B ended ok, and all from group A did.',
+    'A partition separates A from B, and n2 writes blue. Then all five nodes read. How many reads succeed?',
+  unit: 'reads',
+  headline: 'Two reads succeed: only side A can reach the single copy.',
+  term: {
+    name: 'Single point of failure',
+    definition: 'One component that every request depends on. Whoever cannot reach it gets no service.',
+  },
+  labels: { n1: 'Database' },
+  runs: { main: 'One copy', replicated: 'A copy on every node' },
+  decides: 'The five reads during the partition. The two in A succeeded, and the three in B timed out.',
   explains:
-    'The node n1 was running and its data was right, but nobody in B could reach it. For them the service was gone. A single copy is always consistent, but it is available only to those who can reach it. That is why no system on a network is “CA”, which means consistent and available whatever happens.',
-  hint: 'Somebody may say that the CAP theorem does not apply to a single node. Ask the students in group B whether that helped them. Some vote for the value that B has seen last: ask them on which node it would be kept.',
-  interview: 'Can a database be consistent and available at all times?',
-  answer: 'No. A single node may look so, until somebody cannot reach it.',
+    'The database was running and its data was correct, but nobody in B could reach it. A single copy stays consistent and gives up availability during a partition. So no networked system is “CA”: consistent and available whatever happens.',
+  hint: 'If someone says that the CAP theorem does not apply to a single node, ask side B whether that helped them. If someone expects B to read red, ask which node would have stored it.',
+  interview: 'Is a single-server database a “CA” system?',
+  answer:
+    'Only if you ignore its clients. They reach it over a network, and those cut off by a partition get no service. It keeps consistency and loses availability.',
+  slides: {
+    lobby: {
+      say: 'Copies can disagree, so why not keep just one? Some textbooks call that a CA system: consistent and available.',
+    },
+    cluster: {
+      caption:
+        'One database holds the only copy. The other four nodes store nothing and forward every request to it.',
+      say: 'This is how many web applications start: several application servers and one database. There is no cache.',
+    },
+    red: {
+      caption: 'n4 writes red.',
+      outcome: 'The database stores it. With one copy, there is nothing to disagree with.',
+      say: 'There is no replication, no election and no conflict to resolve.',
+      cards: { n4: { button: 'Write red', prompt: 'Send a value to the database.' } },
+    },
+    question: {
+      say: 'No machine crashes. Five reads are sent, one from each node, including the database itself. Answer with a number from zero to five.',
+    },
+    partition: {
+      caption: 'A network partition separates A from B. n2 writes blue.',
+      outcome: 'It can reach the database, so the write succeeds.',
+      say: 'No majority is needed here. All that matters is a path to the database.',
+      cards: { n2: { button: 'Write blue', prompt: 'Change the colour during the partition.' } },
+    },
+    near: {
+      caption: 'Side A reads.',
+      outcome: 'Both nodes get blue, the latest value.',
+      say: 'From where the database stands, everything looks fine. It just gets fewer requests than usual.',
+      cards: { n1: read, n2: read },
+    },
+    far: {
+      caption: 'Side B reads.',
+      outcome: 'All three time out. The database is healthy, but out of reach.',
+      say: 'Ask side B whether the service is up. To them it makes no difference whether the database or the network has failed.',
+      cards: { n3: read, n4: read, n5: read },
+      faq: [
+        {
+          question: 'Couldn’t n4 remember the red that it wrote?',
+          answer: 'It could, but a cache is a second copy, and it would now be wrong: the colour is blue.',
+        },
+      ],
+    },
+    result: {
+      say: 'Keeping one copy did not remove the network. It only decided in advance who loses service when the network breaks.',
+      faq: [
+        {
+          question: 'Doesn’t CAP say that I can pick any two of three?',
+          answer:
+            'Partitions are not something you pick. When one happens, the only choice left is between consistency and availability.',
+        },
+      ],
+    },
+    replicated: {
+      caption: 'What if every node kept a copy?',
+      outcome: 'All five reads succeed, but B gets the stale red.',
+      say: 'These are the same requests during the same partition. Side B is served now, but cannot know about blue.',
+    },
+    'trade-off': {
+      caption: 'During a partition, one copy loses availability, and independent copies lose consistency.',
+      outcome: 'Neither is “CA”.',
+      say: 'This is the CAP theorem. Side B cannot hear about blue, so it can either fail or answer with an old value.',
+      checks: {
+        consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },
+        available: { label: 'Available', yes: 'Both sides were served', no: 'Side B timed out' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'A bank keeps all accounts on one server, with no caches. A branch loses its network link. What does that branch lose?',
+    choices: ['Availability', 'Consistency', 'Both', 'Neither'],
+    explains:
+      'The branch’s requests fail, so it loses availability. It never sees a wrong balance, because there is no second copy.',
+  },
 };

@@ -1,19 +1,99 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoDecides: LessonWords = {
-  title: 'Two values were written during a cut. Can the system know which one is right?',
+  title: 'Ordering writes without timestamps',
   question:
-    'Each value comes with a note of the earlier writes that its writer knew of. During a cut somebody in group A writes blue and then navy. Later somebody in group B writes green. After the links are healed, somebody reads. What do they see?',
-  choices: [
-    'Navy and green, both at once',
-    'Navy, because A has written twice',
-    'Green, because it was written last',
-  ],
-  decides:
-    'The number of values that the first read found after the links were healed. Later somebody wrote teal, and from then on there was one value again.',
+    'During a partition, A writes blue and then gold. Later, B writes green. After the partition heals, what does a read return?',
+  choices: ['Gold and green', 'Only gold', 'Only green', 'Blue, gold and green'],
+  headline: 'Gold and green: neither write had seen the other.',
+  term: {
+    name: 'Vector clock',
+    definition:
+      'One counter per node, recording which writes a version has seen. It detects conflicts, but cannot resolve them.',
+  },
+  runs: { main: 'Detecting the conflict', resolved: 'Resolving the conflict' },
+  decides: 'The read after the partition healed, which returned two values: gold and green.',
   explains:
-    'The writer of navy knew of blue, so navy replaces blue. The writers of navy and green did not know of each other, and the notes say no more than that. So the system can find such a conflict but cannot solve it. It keeps both values until somebody writes a new one. The notes are called vector clocks.',
-  hint: 'Ask why nobody sees blue any more, while navy and green are both there. Students who can answer that have understood the lesson. Then the student at n4 writes teal, and the conflict is over: ask the class who should have the right to do that.',
+    'Gold was written after seeing blue, so it replaced blue. Gold and green were written without seeing each other, which makes them concurrent. The database keeps both as siblings until the application chooses or merges.',
+  hint: 'Ask why blue is gone while gold and green both remain. Then ask who should be allowed to choose between them: the database, the application or the user.',
   interview: 'What does a vector clock tell you that a timestamp does not?',
-  answer: 'Whether one writer knew of the other. It does not tell which of the two values is right.',
+  answer:
+    'Whether one write had seen the other, or the two were concurrent. That detects a conflict, but does not say which value is right.',
+  slides: {
+    lobby: {
+      say: 'Timestamps always name a winner, even when two people knew nothing of each other. This database tracks who knew what instead.',
+    },
+    cluster: {
+      caption:
+        'Any node accepts writes, and there are no timestamps. A write replaces only the values its node has already seen.',
+      say: 'Writes are copied to the other nodes in the background. A value stays until something replaces it.',
+    },
+    red: {
+      caption:
+        'n3 writes red. Each value carries a vector clock: how many writes it has seen from each node.',
+      say: 'Red’s clock says one write from n3. Every later write copies the counters that its node knows, and adds one to its own.',
+      cards: { n3: { button: 'Write red', prompt: 'Store the first value.' } },
+    },
+    question: {
+      say: 'Nodes on the same side still hear each other. For each write, ask which values its node had seen.',
+    },
+    blue: {
+      caption: 'A network partition separates A from B. n1 writes blue.',
+      outcome: 'n1 had seen red, so blue replaces red in A.',
+      say: 'Blue’s clock contains red’s counter, plus one for n1.',
+      cards: { n1: { button: 'Write blue', prompt: 'You can see red. Replace it.' } },
+    },
+    gold: {
+      caption: 'n2 writes gold.',
+      outcome: 'Its clock includes everything in blue’s, so gold replaces blue.',
+      say: 'This is no conflict. The second writer knew about the first.',
+      cards: { n2: { button: 'Write gold', prompt: 'You can see blue. Replace it.' } },
+    },
+    green: {
+      caption: 'In B, n4 writes green.',
+      outcome: 'Its clock includes red, but neither blue nor gold.',
+      say: 'Green is the latest write by the clock on the wall, but it knows nothing of what happened in A.',
+      cards: { n4: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
+    },
+    heal: {
+      caption: 'The partition heals.',
+      outcome: 'Gold and green each have a counter the other lacks: they are concurrent, so both stay.',
+      say: 'Compare the two clocks counter by counter. Neither contains the other.',
+      faq: [
+        {
+          question: 'Green came seconds later. Why is it called concurrent?',
+          answer: 'Concurrent means that neither write knew of the other. It does not mean at the same time.',
+        },
+      ],
+    },
+    read: {
+      caption: 'n5 reads.',
+      outcome: 'It gets both values, called siblings. The database cannot say which is right.',
+      say: 'Ask the student at n5 which one they would show to a user.',
+      cards: { n5: { button: 'Read the colour', prompt: 'The network is back. What colour is it?' } },
+    },
+    result: {
+      say: 'Nothing was discarded without someone having seen it. In exchange, the application has to cope with more than one answer.',
+      faq: [
+        {
+          question: 'Gold has seen more writes. Why doesn’t it win?',
+          answer:
+            'The total means nothing. A version replaces another only if every one of its counters is at least as high.',
+        },
+      ],
+    },
+    resolve: {
+      caption: 'The application decides: having seen both, n5 writes gold.',
+      outcome: 'The new clock includes both siblings, so one value remains.',
+      say: 'Resolving a conflict is an ordinary write by someone who has seen both sides. It is like a merge commit in Git.',
+      cards: { n5: { button: 'Keep gold' } },
+    },
+  },
+  apply: {
+    question:
+      'Version X has the vector clock n1:3, n2:1. Version Y has n1:1, n2:2. What does the database keep?',
+    choices: ['Only X', 'Only Y', 'Both X and Y'],
+    explains:
+      'X has seen more writes from n1, and Y has seen more from n2. Neither clock includes the other, so the versions are concurrent.',
+  },
 };

@@ -1,20 +1,100 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const savedByAQuorum: LessonWords = {
-  title: 'No link is cut and no node has crashed. Can a confirmed value get lost?',
+  title: 'Quorums and clocks',
   question:
-    'Three nodes have a copy each, and all hear each other. Two copies confirm each write, and each read asks two. Somebody at n1 writes red. Seven seconds later somebody at n2 writes blue and is told ok. What do people read after that?',
-  choices: [
-    'Blue, because it was written last',
-    'Red, although it was written first',
-    'Sometimes red and sometimes blue',
-  ],
+    'n1 writes red. Seven seconds later, n2 writes blue. Both writes are confirmed. What do n2 and n3 read afterwards?',
+  choices: ['Both read blue', 'Both read red', 'One reads blue, one reads red'],
+  headline: 'Both read red: n1’s fast clock gave it the higher timestamp.',
+  term: {
+    name: 'Clock skew',
+    definition:
+      'The difference between two machines’ clocks. It can make an earlier write look like the later one.',
+  },
+  runs: { main: 'Ordered by timestamps', log: 'Ordered by a leader’s log' },
   decides:
-    'The two reads after both writes. Both found red, although the write of blue had ended ok and nobody had written after it.',
+    'The two reads after both writes. Both returned red, although blue was written later and had been confirmed.',
   explains:
-    'The clock of n1 is a minute ahead, so red carries a later time than blue. The nodes confirmed the write of blue, compared the two times and kept red. It does not help to ask enough copies if a wrong clock decides which value is the newest. A difference between clocks is called clock skew.',
-  hint: 'Do not mention the clock before the vote. Let the class look for the fault in the network first, and then show the clock of n1 on the console, under Node. In etcd, which does not use clocks to order writes, the same requests end with blue. If somebody says that only the clock is to blame: without any wrong clock, a write that has reached only one copy can appear, disappear and appear again.',
+    'n1’s clock is a minute fast, so red’s timestamp is 53 seconds higher than blue’s. The nodes acknowledged blue, compared the timestamps and kept red. A quorum makes reads and writes overlap, but the clocks still decide which value counts as newest.',
+  hint: 'Have the class work out both timestamps before you show the second write. Then ask how long n2 would have to wait before one of its writes took effect.',
   interview: 'Are reads always up to date if W + R > N?',
   answer:
-    'No. A wrong clock can let an old value win, and a write that has reached only some copies may be read once and then not again.',
+    'No. If versions are ordered by timestamps, clock skew can let an older write beat a newer one. Sloppy quorums and partly failed writes also break the guarantee.',
+  slides: {
+    lobby: { say: 'This time the network stays healthy and nothing crashes. Every request uses a quorum.' },
+    quorums: {
+      caption:
+        'Three copies, and no partition. Every write and every read uses a quorum of two, so they always overlap.',
+      say: 'This is Cassandra with the safe setting from lesson 9.',
+    },
+    timestamps: {
+      caption:
+        'A node stamps each write with its own clock. Every copy keeps the value with the highest timestamp.',
+      say: 'That is last write wins. The timestamp travels with the value and never changes.',
+    },
+    skew: {
+      caption: 'n1’s clock goes wrong: it is now 60 seconds ahead of the others.',
+      say: 'Clocks drift, and the service that corrects them can fail unnoticed.',
+    },
+    question: { say: 'You have all the rules. Follow each write to the three copies.' },
+    red: {
+      caption: 'n1 writes red.',
+      outcome: 'Every copy stores it, with a timestamp one minute in the future.',
+      say: 'The other nodes do not compare the timestamp with their own clocks.',
+      cards: { n1: { button: 'Write red', prompt: 'Your clock is fast, but you do not know that.' } },
+    },
+    blue: {
+      caption: 'Seven seconds later, n2 writes blue.',
+      outcome: 'It is confirmed, but its timestamp is lower, so every copy keeps red.',
+      say: 'Compare the two timestamps. To the nodes, blue looks like an old write that arrived late.',
+      cards: { n2: { button: 'Write blue', prompt: 'Replace red with a newer value.' } },
+      faq: [
+        {
+          question: 'Why confirm a write that has no effect?',
+          answer:
+            'The acknowledgement means that the write was received, not that it won. Writes often arrive out of order, so this is not treated as an error.',
+        },
+      ],
+    },
+    reads: {
+      caption: 'n2 and n3 each read from a quorum.',
+      outcome: 'Both get red. The confirmed blue is lost.',
+      say: 'Even n2 cannot read its own write. Asking all three copies would not help, because they all agree.',
+      cards: {
+        n2: { button: 'Read the colour', prompt: 'Your blue was confirmed. Is it there?' },
+        n3: { button: 'Read the colour', prompt: 'Which of the two writes do you see?' },
+      },
+    },
+    result: {
+      say: 'Last write wins really means highest timestamp wins. No node failed and no error appeared, yet a confirmed write is gone.',
+      faq: [
+        {
+          question: 'Doesn’t clock synchronisation fix this?',
+          answer:
+            'It usually keeps the skew down to milliseconds, but never to zero. Two writes that are closer together than the skew can still be put in the wrong order.',
+        },
+      ],
+    },
+    log: {
+      caption: 'The fix: a leader numbers the writes in a log, ignoring clocks.',
+      outcome: 'Blue comes after red, so blue stays.',
+      say: 'This is etcd with the same wrong clock and the same requests. A write’s position in the log decides its order.',
+    },
+    orders: {
+      caption: 'The same wrong clock, and quorums in both.',
+      outcome: 'Only the log keeps the later write.',
+      say: 'A quorum says where to look. You also need a trustworthy way to tell which value is newest.',
+      checks: {
+        confirmed: { label: 'Writing blue', yes: 'Confirmed', no: 'Failed' },
+        kept: { label: 'Later reads', yes: 'Blue', no: 'Red: blue is lost' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'A node’s clock is 30 seconds slow. Another node has just written a value. When can the slow node overwrite it?',
+    choices: ['Immediately', 'Never', 'After 30 seconds'],
+    explains:
+      'Its timestamps stay lower than that value’s until its clock catches up. For 30 seconds, its writes are confirmed and then ignored.',
+  },
 };

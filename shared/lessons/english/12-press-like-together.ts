@@ -1,19 +1,98 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const like = { button: 'Like', prompt: 'Everyone likes the post at the same instant.' };
+
 export const pressLikeTogether: LessonWords = {
-  title: 'Can a counter lose likes although everybody was told ok?',
+  title: 'Counting likes',
   question:
-    'Nothing is cut. Five nodes keep a counter, and it says 0. Each read and each write asks a majority of them, so that nobody misses a finished write. Five people press Like within half a second, and all are told ok. What does the counter say then?',
-  choices: [
-    'Five, because each like was confirmed',
-    'More than five, because some count twice',
-    'Fewer than five, because some get lost',
-  ],
-  decides: 'The number that somebody read at the end. It was not five, although all five likes had ended ok.',
+    'The counter shows 1. All five nodes start a like at the same instant, and all five are confirmed. What does the counter show afterwards?',
+  unit: 'likes',
+  headline: 'The counter shows 2: all five read 1 and wrote 2.',
+  term: {
+    name: 'Lost update',
+    definition:
+      'Two clients read the same value, change it and write it back, so one change overwrites the other.',
+  },
+  runs: { main: 'Read, add one, write back', increments: 'Send “add one”' },
+  decides: 'The final read of the counter. It returned 2, although six likes had been confirmed.',
   explains:
-    'A node counts a like in two steps: it reads the number, and then it writes a number that is one higher. Here several nodes read the same number before anybody had written, so they wrote the same result. Each step was right by itself, but nothing kept others out between the two. This is called a lost update.',
-  hint: 'The five students get their cards one after the other, and time stands still in between. For the cluster they press within half a second. Then show a counter that loses nothing: in the system “Textbook: transactional outbox” all five likes arrive, even if the class is cut in two. Without its setting deduplicate, one like can count several times.',
-  interview: 'Many people press the same button, on many nodes. How do you count that?',
+    'Each like is a read followed by a write. All five nodes read 1 before any of them had written, so all five wrote 2. Quorums protect each step, but nothing keeps other clients out between the steps.',
+  hint: 'Act it out: write 1 on the board, let five students note it and add one, then let each in turn replace the number with their result. Time is paused until all five have tapped, so their likes really are simultaneous.',
+  interview: 'Many clients increment one counter on many nodes. How do you avoid losing updates?',
   answer:
-    'With one operation that adds, and not with a read and then a write. Two people who read the same number would both write the same next one.',
+    'Avoid a separate read and write. Use an atomic increment, compare-and-set with a retry, or a replicated counter that adds up each node’s increments exactly once.',
+  slides: {
+    lobby: {
+      say: 'We will count the likes on a post. The network is healthy, the clocks are right, and nothing crashes.',
+    },
+    cluster: {
+      caption:
+        'Five nodes store a like counter. Every read and every write uses a majority, and there is no partition.',
+      say: 'So a read always sees every write that has finished.',
+    },
+    first: {
+      caption: 'A like takes two steps: read the counter, then write back one more.',
+      outcome: 'n1 reads 0 and writes 1.',
+      say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+      cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
+    },
+    question: {
+      say: 'All five start together and work at about the same speed. Follow the two steps for each of them, and answer with a number.',
+    },
+    read: {
+      caption: 'All five like the post at once. Step one: read.',
+      outcome: 'Nobody has written yet, so everyone reads 1.',
+      say: 'Time waits until all five have tapped. Each of these reads is correct: the counter really is 1.',
+      cards: { n1: like, n2: like, n3: like, n4: like, n5: like },
+    },
+    write: {
+      caption: 'Step two: add one and write it back.',
+      outcome: 'All five write 2, and all five are confirmed.',
+      say: 'The database sees five requests to store the number 2. It does not know that they were meant to add up.',
+      faq: [
+        {
+          question: 'Shouldn’t the quorum prevent this?',
+          answer:
+            'A quorum makes a read see writes that have finished. These writes had not even started when the reads took place.',
+        },
+      ],
+    },
+    count: {
+      caption: 'n3 checks the counter.',
+      outcome: 'Six likes were confirmed, but it shows 2. Four updates are lost.',
+      say: 'Ask everyone whose like was confirmed to raise a hand, and compare that with the counter.',
+      cards: { n3: { button: 'Count the likes', prompt: 'How many likes does the post have?' } },
+    },
+    result: {
+      say: 'Every read and every write was correct. The bug is in the gap between them.',
+      faq: [
+        {
+          question: 'Can this happen with a single database server?',
+          answer:
+            'Yes, and even with two threads in one program. It needs only a read and a write that are not one atomic step.',
+        },
+      ],
+    },
+    increments: {
+      caption: 'The fix: send “add one” instead of a total. Each node applies every increment once.',
+      outcome: 'The counter reaches 6.',
+      say: 'Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
+    },
+    counters: {
+      caption: 'The same six likes.',
+      outcome: 'Totals overwrite each other; increments add up.',
+      say: 'Tell the database what you want to do, not the result that you worked out. A lock or compare-and-set would also close the gap.',
+      checks: {
+        confirmed: { label: 'Likes confirmed', yes: 'All six', no: 'Fewer than six' },
+        counted: { label: 'Likes counted', yes: 'All six', no: 'Only two' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'Stock is 10. Two tills both read it. One sells 3 and writes its result; then the other sells 2 and writes. What is stored?',
+    choices: ['8', '7', '5', '10'],
+    explains:
+      'The second till works from the 10 it read and writes 8 over the first till’s 7. The sale of 3 is a lost update: the true stock is 5.',
+  },
 };

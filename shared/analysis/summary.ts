@@ -82,7 +82,9 @@ function heldAt({ world }: Fold, nodes: readonly NodeId[], key: string): string 
     if (values.length > 0) counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   const [most] = [...counts].sort((a, b) => b[1] - a[1]);
-  return most === undefined ? null : [...most[0]].slice(0, SHOWN_MAX).join('');
+  if (most === undefined) return null;
+  const characters = [...most[0]];
+  return characters.length > SHOWN_MAX ? `${characters.slice(0, SHOWN_MAX - 1).join('')}…` : most[0];
 }
 
 function shown(value: Json): string {

@@ -9,6 +9,8 @@ export const askWords = {
   waits: 'waits',
   watches: 'watches',
   seconds: (count: number): string => `${count} s`,
+  /** A read that failed may have timed out: nobody need have refused it. */
+  unanswered: 'not answered',
   notApplied: 'not changed',
   ends: { ok: 'saved', fail: 'refused', info: 'nobody knows', lost: 'lost', gone: 'replaced' },
   /** How success is called where nothing is saved. */
@@ -52,7 +54,7 @@ function what(record: OperationRecord): string {
     case 'unlock':
       return `returns ${key}`;
     case 'increment':
-      return `counts ${key}`;
+      return `adds ${value ?? 1} to ${key}`;
     case 'watch':
       return `watches ${key}`;
     default:

@@ -91,6 +91,7 @@ function isReplaced(
 
 function endOf(record: OperationRecord, end: Exclude<Ask['end'], 'open'>): string {
   const { kind, result, error } = record;
+  if (end === 'fail' && kind === 'read') return words.unanswered;
   if (end !== 'ok') return PLAIN.exec(error ?? '')?.[0] ?? words.ends[end];
   if (result?.applied === false) return words.notApplied;
   if (!READS.includes(kind)) return words.done[kind] ?? words.ends.ok;

@@ -65,7 +65,7 @@ describe('a lecture in several clusters', () => {
     const line = await teacher();
     const question = { text: 'Read green.', goal: { ops: { kind: 'read', got: 'green' } } };
     await line.ask('cue', { ref: newRef(), cue: { kind: 'ask', question } } as never);
-    await wall.getByRole('heading', { name: 'Make this happen' }).waitFor();
+    await wall.getByRole('heading', { name: 'Read green.' }).waitFor();
     await operate(phone, 'Write', 'blue');
     await wall.getByText('Make this happen: Read green.').waitFor();
     await wall.getByRole('button', { name: /^Cluster 3:/ }).waitFor();

@@ -4,7 +4,6 @@ import { sectionsOf, type Order } from '../../client/src/lessons/sections.ts';
 import { lessonsWords } from '../../client/src/lessons/words.ts';
 import type { ToldQuestion } from '../../client/src/live/question-words.ts';
 import QuestionCard from '../../client/src/student/QuestionCard.svelte';
-import QuestionWall from '../../client/src/wall/QuestionWall.svelte';
 import { LESSONS } from '../../shared/lessons/index.ts';
 
 afterEach(cleanup);
@@ -81,9 +80,6 @@ test('a goal is on phones and on the wall, before and after it was reached', asy
     onanswer: () => undefined,
   });
   expect(screen.getByRole('status').textContent).toBe('It has happened!');
-  cleanup();
-  render(QuestionWall, { question: { ...goal, is: 'graded', right: [1], by }, code: 'K7M-2QD' });
-  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('It has happened!');
 });
 
 test('each lesson is offered once, by topic, by time and in the semester', () => {

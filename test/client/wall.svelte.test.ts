@@ -8,6 +8,7 @@ import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { ClusterNews } from '../../shared/wire/classroom.ts';
 import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
+import { sceneContent, slideOf } from './slide-support.ts';
 import { FakeConnection } from './student-support.ts';
 
 const ID = '2026-12-18-abcdefgh';
@@ -217,4 +218,23 @@ test('a tile says in words what its colour says, and is a button', async () => {
   );
   await fireEvent.click(screen.getByRole('button', { name: /^Cluster 2: 2 lost/ }));
   expect(onopen).toHaveBeenCalledWith(clusters[1]?.id);
+});
+
+test('a lesson has the wall from its first slide, and J shows how to join until the next one', () => {
+  const { wall, lines } = open();
+  const line = lines[0]?.connection;
+  const show = (index: number) =>
+    line?.say('slide', { slide: slideOf(sceneContent(), { index }), notes: null });
+  line?.say('classroom', classroom({}));
+  show(1);
+  expect(wall.view).toBe('slide');
+  wall.onKey(new KeyboardEvent('keydown', { key: 'j' }));
+  show(1);
+  expect(wall.view).toBe('join');
+  show(2);
+  expect(wall.view).toBe('slide');
+  line?.say('classroom', classroom({ act: 2, clusters: [cluster(1, {}, 2)] }));
+  expect(wall.view).toBe('slide');
+  line?.say('slide', { slide: null, notes: null });
+  expect(wall.view).toBe('act');
 });

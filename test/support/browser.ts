@@ -78,7 +78,7 @@ export class ServerProcess {
 }
 
 /** Chromium without a screen; `classroom.test` is this machine under a name that is not localhost. */
-async function launchBrowser(): Promise<Browser> {
+export async function launchBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
     args: [

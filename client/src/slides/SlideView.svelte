@@ -1,6 +1,15 @@
 <script lang="ts">
   import type { Slide } from '../../../shared/teaching/slide.ts';
-  import ScenePicture from '../scene/ScenePicture.svelte';
+  import type { ToldQuestion } from '../live/question-words.ts';
+  import CompareSlide from './CompareSlide.svelte';
+  import Frame from './Frame.svelte';
+  import JoinPanel from './JoinPanel.svelte';
+  import PollView from './PollView.svelte';
+  import QuestionSlide from './QuestionSlide.svelte';
+  import ResultSlide from './ResultSlide.svelte';
+  import SceneSlide from './SceneSlide.svelte';
+  import SummarySlide from './SummarySlide.svelte';
+  import { slideWords as words } from './words.ts';
 
   /** A lesson's slide. It fills its box, which needs a height, and scales with it. */
   type Props = {
@@ -8,32 +17,37 @@
     /** The room code as it is shown: `K7M-2QD`. */
     readonly code: string;
     readonly joinUrl: string;
+    readonly isNewAddress?: boolean;
+    /** The class's current question. It covers the slide while `slide.hasPoll`. */
+    readonly poll?: ToldQuestion | null;
   };
-  const { slide, code, joinUrl }: Props = $props();
+  const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
 
-  const content = $derived(slide.content);
-  const headline = $derived.by(() => {
-    if (content.kind === 'lobby') return joinUrl;
-    if (content.kind === 'question') return content.question.text;
-    return 'caption' in content ? content.caption : content.headline;
-  });
+  const { content, lesson } = $derived(slide);
+  const join = $derived({ code, url: joinUrl, isNewAddress });
 </script>
 
-<div class="slide">
-  <p>{slide.lesson.title} · {code}</p>
-  <h2 dir="auto">{headline}</h2>
-  {#if 'scene' in content && content.scene !== null}<ScenePicture scene={content.scene} />{/if}
-</div>
-
-<style>
-  .slide {
-    display: grid;
-    grid-template-rows: auto auto minmax(0, 1fr);
-    height: 100%;
-    container-type: size;
-    background: var(--ground);
-  }
-  h2 {
-    font-size: 3.6cqw;
-  }
-</style>
+{#if slide.hasPoll && poll !== null}
+  <PollView {poll} title={lesson.title} {join} />
+{:else if content.kind === 'lobby'}
+  <JoinPanel title={lesson.title} {join} students={content.students} />
+{:else}
+  <Frame
+    section={slide.isReview ? words.review : words.sections[slide.section]}
+    title={lesson.title}
+    progress={{ step: slide.index, steps: slide.count - 1 }}
+    {join}
+  >
+    {#if content.kind === 'scene'}
+      <SceneSlide {content} />
+    {:else if content.kind === 'question'}
+      <QuestionSlide {content} />
+    {:else if content.kind === 'result'}
+      <ResultSlide {content} />
+    {:else if content.kind === 'compare'}
+      <CompareSlide {content} />
+    {:else}
+      <SummarySlide {content} />
+    {/if}
+  </Frame>
+{/if}

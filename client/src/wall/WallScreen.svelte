@@ -6,6 +6,9 @@
   import { wallWords as words } from './words.ts';
   import { questionWords } from '../live/question-words.ts';
   import { refusalText } from '../live/refusal-words.ts';
+  import { typedAddress } from '../slides/join-details.ts';
+  import PollView from '../slides/PollView.svelte';
+  import SlideView from '../slides/SlideView.svelte';
   import Button from '../ui/Button.svelte';
   import { pathOf } from '../ui/router.ts';
   import { theme } from '../ui/theme.svelte.ts';
@@ -20,7 +23,6 @@
   import Pair from './Pair.svelte';
   import { withStranded } from './stranded.ts';
   import { Wall as WallState } from './wall-state.svelte.ts';
-  import QuestionWall from './QuestionWall.svelte';
   import Wall from './Wall.svelte';
 
   /** `/screen/CODE`: what the class sees. No controls, nothing private. Keys: J join card, F full screen. */
@@ -68,24 +70,22 @@
   const url = $derived(
     watch?.joinUrls[0] ?? (room === null ? '' : location.origin + pathOf({ name: 'join', code: room })),
   );
-  /** As one types it: without the protocol, and without the code, which stands beside it. */
-  const address = $derived(url.replace(/^https?:\/\//, '').replace(/\/j\/.*$/, ''));
+  const address = $derived(typedAddress(url));
+  const shown = $derived(room === null ? '' : formatRoomCode(room));
+  const join = $derived({ code: shown, url, isNewAddress: newAddress.isNew });
+  const slide = $derived(wall?.classroom.slide ?? null);
   const news = $derived(wall?.classroom.news ?? null);
   const joined = $derived.by(() => {
     if (news !== null) return news.students;
     void watch?.picture;
     return Object.values(watch?.fold?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
   });
+  /** A question in free play. In a lesson the slide shows it. */
+  const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
   /** While the run decides it, everybody looks at the cluster. */
-  const question = $derived.by(() => {
-    const asked = wall?.classroom.question ?? null;
-    return asked?.is === 'closed' ? null : asked;
-  });
+  const question = $derived(asked?.is === 'closed' ? null : asked);
   /** A goal is read while the class tries: it stays in sight of the picture. */
-  const goal = $derived.by(() => {
-    const asked = wall?.classroom.question ?? null;
-    return asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null;
-  });
+  const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
   const status = $derived(wall?.connection.status ?? null);
   const stopped = $derived.by(() => {
     if (room === null) return words.notFound;
@@ -104,7 +104,7 @@
   const replay = $derived(status?.kind === 'refused' ? (status.closed?.recording ?? null) : null);
 </script>
 
-<svelte:head><title>{words.title(room === null ? '' : formatRoomCode(room))}</title></svelte:head>
+<svelte:head><title>{words.title(shown)}</title></svelte:head>
 <svelte:window
   bind:innerHeight={height}
   onkeydown={(event) => wall?.onKey(event)}
@@ -128,18 +128,35 @@
         </main>
       {/if}
     {/await}
-  {:else if wall !== null && watch !== null && watch.fold !== null && room !== null}
+  {:else if wall?.view === 'slide' && slide !== null}
+    <!-- The storyboard script waits for these attributes. -->
+    <main data-slide={slide.index} data-playing={slide.content.kind === 'scene' && slide.content.isPlaying}>
+      <h1 class="unseen">{slide.lesson.title}</h1>
+      <SlideView
+        {slide}
+        code={shown}
+        joinUrl={url}
+        isNewAddress={newAddress.isNew}
+        poll={wall.classroom.question}
+      />
+    </main>
+  {:else if wall !== null && watch !== null && watch.fold !== null}
     {@const { view, classroom } = wall}
-    {@const shown = formatRoomCode(room)}
     {@const open = (cluster: string) => wall?.enlarge(cluster)}
     {#if view === 'results' && wall.results !== null}
       <Ending acts={wall.results} {origin} />
     {:else if view === 'act' && news !== null}
       <NextAct clusters={news.clusters} />
     {:else if question !== null}
-      <QuestionWall {question} code={shown} />
+      <main>
+        <h1 class="unseen">{words.title(shown)}</h1>
+        <PollView poll={question} {join} />
+      </main>
     {:else if view === 'join'}
-      <JoinCard code={shown} {url} {address} isNew={newAddress.isNew} {joined} names={watch.names} />
+      <main>
+        <h1 class="unseen">{words.title(shown)}</h1>
+        <JoinCard {join} {joined} names={watch.names} />
+      </main>
     {:else if view === 'many'}
       <Clusters
         clusters={classroom.onWall}
@@ -184,7 +201,7 @@
     {#key wall.classroom.owner}<NewOwner {...wall.classroom.owner} />{/key}
   {/if}
   {#if goal !== null && stopped === null}
-    <p class="goal" role="status"><b>{questionWords.goal}:</b> {goal}</p>
+    <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
   {/if}
   {#if status !== null && stopped === null && status.kind !== 'online' && watch?.fold}
     <p class="strip" role="status">{words.offline}</p>
@@ -220,13 +237,13 @@
     font-weight: 700;
     text-align: center;
   }
-  /* A press anywhere leads back, as a press has led here. */
+  /* A press anywhere leads back, as a press has led here. The label keeps clear of the QR code. */
   .back {
     position: absolute;
     inset: 0;
     display: flex;
-    align-items: end;
-    padding: 1.4vh;
+    align-items: start;
+    padding: 15vh 1.6vh 0;
     border: 0;
     background: none;
     font-size: var(--wall-small);

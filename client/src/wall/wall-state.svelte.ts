@@ -13,8 +13,8 @@ const CURSOR_MS = 3000;
 /** How long the wall has nothing but the name of the system that is played from now on. */
 const ACT_MS = 4000;
 
-/** What the wall shows: how to join, the next act, one cluster, two side by side, many small ones, or how it all went. */
-type View = 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
+/** What the wall shows: a lesson's slide, how to join, the next act, one cluster, two side by side, many small ones, or how it all went. */
+type View = 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
 
 /** The wall: a watched classroom, and what its keys and the mouse do. */
 export class Wall {
@@ -32,6 +32,7 @@ export class Wall {
   #secondOf: string | null = null;
   /** What the classroom was like when it was heard of last. */
   #known: { readonly act: number; readonly wall: string; readonly ended: boolean } | null = null;
+  #slideIndex: number | undefined;
   readonly #code: string;
   readonly #open: typeof openConnection;
   readonly #first: Sight;
@@ -46,8 +47,13 @@ export class Wall {
   });
 
   readonly view: View = $derived.by(() => {
-    const { news, onWall } = this.classroom;
+    const { news, onWall, slide } = this.classroom;
     if (this.results !== null && !this.#turned && this.watch.moment === null) return 'results';
+    if (slide !== null && news?.ended !== true) {
+      if (this.#turned) return 'join';
+      // A moment of the past that the teacher shows needs the whole cluster.
+      return this.watch.moment === null ? 'slide' : 'one';
+    }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.watch.fold?.header.id;
     if (this.#actBegins || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
@@ -63,6 +69,11 @@ export class Wall {
     this.#first = new Sight(code, () => this.#large, open);
     this.classroom.listen(this.#first.socket);
     this.#first.socket.on('classroom', (news) => this.#follow(news));
+    this.#first.socket.on('slide', ({ slide }) => {
+      // The next slide takes the join card away.
+      if (slide?.index !== this.#slideIndex) this.#turned = false;
+      this.#slideIndex = slide?.index;
+    });
   }
 
   get connection(): ConnectionState {

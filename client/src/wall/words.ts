@@ -21,10 +21,7 @@ export const wallWords = {
   newOwner: (name: string, before: string): string => `Server ${name} took this class over from ${before}.`,
   newOwnerText:
     'The lease of the old one ended. A new token keeps it from writing, and the log brought everything along.',
-  code: 'Room code',
   qr: (url: string): string => `QR code of ${url}`,
-  joined: (count: number): string => counted(count, { one: 'student is in', other: 'students are in' }),
-  nobodyYet: 'Scan the code, or type the address.',
   more: (count: number): string => `and ${count} more`,
 
   everybody: 'Everybody',

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720. */
+  const { children }: { readonly children: Snippet } = $props();
+</script>
+
+<div class="box"><div class="canvas">{@render children()}</div></div>
+
+<style>
+  .box {
+    width: 100%;
+    height: 100%;
+    container-type: size;
+  }
+  .canvas {
+    --unit: min(3.334cqh, 2.15cqw);
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
+    padding: 0.8em 1.8em;
+    overflow: hidden;
+    background: var(--ground);
+    color: var(--ink);
+    font-size: var(--unit);
+    line-height: 1.25;
+    text-align: start;
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  const { title, children }: { readonly title: string; readonly children: Snippet } = $props();
+</script>
+
+<div class="box">
+  <h3 dir="auto">{title}</h3>
+  {@render children()}
+</div>
+
+<style>
+  .box {
+    display: flex;
+    flex-direction: column;
+    gap: 0.3em;
+    padding: 0.6em 0.9em;
+    border: 1px solid var(--line);
+    border-radius: 0.7em;
+    background: var(--surface);
+  }
+  h3 {
+    color: var(--ink-faint);
+    font-size: 0.92em;
+    font-weight: 650;
+    letter-spacing: 0;
+  }
+</style>

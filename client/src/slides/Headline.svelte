@@ -1,0 +1,19 @@
+<script lang="ts">
+  import Fitted from './Fitted.svelte';
+
+  /** The largest text of a slide. `height`: the most it may take, in slide units. */
+  const { text, height = 4.6 }: { readonly text: string; readonly height?: number } = $props();
+</script>
+
+<Fitted maxHeight="calc({height} * var(--unit))"><h2 dir="auto">{text}</h2></Fitted>
+
+<style>
+  h2 {
+    padding-block: 0.06em;
+    font-size: 1.9em;
+    font-weight: 750;
+    letter-spacing: -0.025em;
+    line-height: 1.14;
+    text-wrap: pretty;
+  }
+</style>

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import Card from './Card.svelte';
+  import ChoiceVotes from './ChoiceVotes.svelte';
+  import type { ContentOf } from './content.ts';
+  import Evidence from './Evidence.svelte';
+  import Fitted from './Fitted.svelte';
+  import GoalBar from './GoalBar.svelte';
+  import Headline from './Headline.svelte';
+  import Notice from './Notice.svelte';
+  import Picture from './Picture.svelte';
+  import ShareBars from './ShareBars.svelte';
+  import { sharesOf } from './shares.ts';
+  import TermCard from './TermCard.svelte';
+  import { slideWords as words } from './words.ts';
+
+  const { content }: { readonly content: ContentOf<'result'> } = $props();
+
+  const { question, votes, evidence, scene, goal } = $derived(content);
+  const shares = $derived(sharesOf(votes));
+</script>
+
+<div class="result">
+  <Headline text={content.headline} height={3.8} />
+  <div class="columns">
+    {#if scene === null}
+      <Fitted>
+        <div class="reasons">
+          {#if evidence.length > 0}<Card title={words.evidence}><Evidence lines={evidence} /></Card>{/if}
+          <Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card>
+        </div>
+      </Fitted>
+    {:else}
+      <div class="pictured">
+        <Picture {scene} />
+        {#if evidence.length > 0}
+          <Fitted maxHeight="calc(8 * var(--unit))">
+            <Card title={words.evidence}><Evidence lines={evidence} /></Card>
+          </Fitted>
+        {/if}
+      </div>
+    {/if}
+    <Fitted>
+      <div class="answers">
+        <p class="asked" dir="auto">{question.text}</p>
+        {#if question.kind !== 'goal'}
+          <ChoiceVotes
+            choices={question.choices}
+            isNumbered={question.kind === 'choice'}
+            counts={votes.map(({ counts }) => counts)}
+            right={question.choices.map((_, index) => Number(index === content.rightChoice))}
+          />
+          {#if shares.length > 0}<ShareBars {shares} />{/if}
+        {:else if goal !== null}
+          <div><GoalBar {goal} showsText={false} /></div>
+        {/if}
+      </div>
+    </Fitted>
+  </div>
+  {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
+  {#if content.term !== null}<TermCard term={content.term} />{/if}
+</div>
+
+<style>
+  .result {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.55em;
+  }
+  .columns {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+    gap: 1em;
+  }
+  .pictured {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.4em;
+  }
+  .reasons {
+    display: grid;
+    gap: 0.4em;
+  }
+  .why {
+    font-size: 1.25em;
+    line-height: 1.35;
+  }
+  .answers {
+    display: grid;
+    grid-template-rows: auto 1fr;
+    gap: 0.4em;
+  }
+  .asked {
+    color: var(--ink-soft);
+    font-size: 0.92em;
+  }
+</style>

@@ -1,0 +1,76 @@
+<script lang="ts">
+  import Caption from './Caption.svelte';
+  import type { ContentOf } from './content.ts';
+  import Fitted from './Fitted.svelte';
+  import GoalBar from './GoalBar.svelte';
+  import Notice from './Notice.svelte';
+  import Picture from './Picture.svelte';
+  import { slideWords as words } from './words.ts';
+
+  const { content }: { readonly content: ContentOf<'scene'> } = $props();
+
+  const NAMED_MAX = 3;
+  const waiting = $derived.by(() => {
+    const who = [...new Set(content.waiting.map(({ who }) => who))];
+    const [button, ...others] = new Set(content.waiting.map(({ button }) => button));
+    if (button === undefined) return null;
+    if (who.length > NAMED_MAX) return words.waitingForMany(who.length);
+    return others.length === 0 ? words.waitingToTap(who, button) : words.waitingFor(who);
+  });
+  const tally = $derived.by(() => {
+    if (content.tally === null) return '';
+    const { shown, clusters, finished, same } = content.tally;
+    return finished < clusters
+      ? words.finished(shown, finished, clusters)
+      : words.same(shown, same, clusters);
+  });
+</script>
+
+<div class="scene">
+  <Caption caption={content.caption} outcome={content.outcome} {waiting} />
+  <Picture scene={content.scene} />
+  <div class="below">
+    {#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
+    <div class="status">
+      <Fitted>
+        <div class="line">
+          {#if content.run !== null}<p class="run">{words.run} <b dir="auto">{content.run}</b></p>{/if}
+          {#if content.disturbance !== null}<Notice text={words.disturbance[content.disturbance]} />{/if}
+          <p class="tally tabular">{tally}</p>
+        </div>
+      </Fitted>
+    </div>
+  </div>
+</div>
+
+<style>
+  .scene {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.4em;
+  }
+  .below {
+    display: grid;
+    gap: 0.4em;
+  }
+  .status {
+    display: grid;
+    grid-template: 1.8em / minmax(0, 1fr);
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: 0.8em;
+  }
+  .run {
+    padding: 0.2em 0.8em;
+    border-radius: 0.5em;
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .tally {
+    flex: none;
+    margin-inline-start: auto;
+    color: var(--ink-soft);
+  }
+</style>

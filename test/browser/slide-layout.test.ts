@@ -1,0 +1,269 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import type { Browser, Page } from 'playwright-core';
+import * as v from 'valibot';
+import { build, preview, type PreviewServer } from 'vite';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { english } from '../../shared/lessons/english/index.ts';
+import { whoMayWrite } from '../../shared/lessons/01-who-may-write.ts';
+import type { Scene } from '../../shared/scene/scene.ts';
+import { Lesson } from '../../shared/teaching/lesson.ts';
+import { planOf } from '../../shared/teaching/plan.ts';
+import { rehearse } from '../../shared/teaching/rehearsal.ts';
+import type { Slide } from '../../shared/teaching/slide.ts';
+import {
+  compareContent,
+  JOIN,
+  pollOf,
+  questionOf,
+  resultContent,
+  runOf,
+  sceneContent,
+  slideOf,
+  TERM,
+} from '../client/slide-support.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { launchBrowser } from '../support/browser.ts';
+
+type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> };
+
+const SENTENCE = 'The two nodes on the left go on accepting writes, and these are thrown away later. ';
+const text = (length: number) => SENTENCE.repeat(13).slice(0, length);
+const times = <T>(count: number, make: (index: number) => T) =>
+  Array.from({ length: count }, (_, i) => make(i));
+
+function partitionScene(): Scene {
+  const plan = planOf(v.parse(Lesson, { ...whoMayWrite, words: english[whoMayWrite.id] }));
+  const rehearsal = rehearse(plan);
+  for (;;) {
+    const step = rehearsal.next();
+    if (step.done === true) return step.value.stills[plan.questionSlide]?.scenes.get('main') as Scene;
+  }
+}
+
+const scene = partitionScene();
+const { votes } = resultContent();
+const goal = { text: 'Make two nodes return different values.', reached: 2, clusters: 6 };
+const range = { min: 0, max: 60, unit: 'seconds' };
+const systems = times(19, (i) => runOf(`Database ${i + 1}`, [i % 2 === 0, i % 3 === 0]));
+const summary = { kind: 'summary', prediction: votes, apply: votes.slice(1) } as const;
+
+const USUAL: Record<string, Shown> = {
+  lobby: { slide: slideOf({ kind: 'lobby', students: 30, scene }) },
+  waiting: {
+    slide: slideOf(
+      sceneContent({
+        scene,
+        run: 'Lease only',
+        waiting: [{ who: 'n3', button: 'Save', clusters: 2 }],
+        tally: { shown: 1, clusters: 6, finished: 4, same: 4 },
+      }),
+    ),
+  },
+  question: { slide: slideOf({ kind: 'question', question: questionOf({ round: 2 }), scene, goal: null }) },
+  number: {
+    slide: slideOf({ kind: 'question', question: questionOf({ kind: 'number', range }), scene, goal: null }),
+  },
+  goal: {
+    slide: slideOf({ kind: 'question', question: questionOf({ kind: 'goal', choices: [] }), scene, goal }),
+  },
+  result: { slide: slideOf(resultContent({ scene })) },
+  cards: {
+    slide: slideOf({
+      ...compareContent(
+        [runOf('Lease only', [false], scene), runOf('With tokens', [true], scene)],
+        ['The edit'],
+      ),
+      term: TERM,
+    }),
+  },
+  table: { slide: slideOf(compareContent(systems, ['The blue write', 'The green write'])) },
+  summary: {
+    slide: slideOf({
+      ...summary,
+      headline: 'Only the majority can write.',
+      explanation: text(260),
+      term: TERM,
+    }),
+  },
+  poll: {
+    slide: slideOf(sceneContent(), { hasPoll: true }),
+    poll: pollOf({ is: 'graded', counts: [[2, 3]], right: [0, 1] }),
+  },
+};
+
+const lesson = { id: 'long', title: text(120), minutes: 5 };
+const term = { name: text(40), definition: text(160) };
+const long = { text: text(300), choices: times(6, () => text(120)) };
+const evidence = times(8, (i) => {
+  return {
+    run: text(120),
+    who: text(40),
+    action: text(40),
+    outcome: 'fail',
+    got: null,
+    error: text(90 + i),
+  } as const;
+});
+const longRun = (index: number, picture: Scene | null) => ({
+  ...runOf(text(120), [], picture),
+  cells: times(4, (check) => ({ holds: (index >> check) % 2 === 0, text: text(120) })),
+});
+const longComparison = { caption: text(160), outcome: text(160), term };
+const longChecks = times(4, () => text(120));
+
+/** Every text as long as the schemas allow. */
+const LONGEST: Record<string, Shown> = {
+  lobby: {
+    slide: slideOf({ kind: 'lobby', students: 120, scene }, { lesson }),
+  },
+  scene: {
+    slide: slideOf(
+      sceneContent({
+        scene,
+        caption: text(160),
+        outcome: text(160),
+        run: text(120),
+        disturbance: 'replaced',
+        tally: { shown: 1, clusters: 24, finished: 24, same: 23 },
+        goal: { ...goal, text: text(300) },
+      }),
+      { lesson },
+    ),
+  },
+  question: { slide: slideOf({ kind: 'question', question: questionOf(long), scene, goal: null }) },
+  result: {
+    slide: slideOf(
+      resultContent({ headline: text(120), question: questionOf(long), evidence, scene, term, changed: 2 }),
+    ),
+  },
+  answer: {
+    slide: slideOf(
+      resultContent({
+        headline: text(120),
+        question: questionOf(long),
+        evidence: [],
+        explanation: text(1000),
+      }),
+    ),
+  },
+  cards: {
+    slide: slideOf({
+      ...compareContent(
+        times(3, (i) => longRun(i, scene)),
+        longChecks,
+      ),
+      ...longComparison,
+    }),
+  },
+  table: {
+    slide: slideOf({
+      ...compareContent(
+        times(19, (i) => longRun(i, null)),
+        longChecks,
+      ),
+      ...longComparison,
+    }),
+  },
+  summary: { slide: slideOf({ ...summary, headline: text(120), explanation: text(1000), term }) },
+  poll: { slide: slideOf(sceneContent(), { hasPoll: true }), poll: pollOf(long) },
+  votes: {
+    slide: slideOf(sceneContent(), { hasPoll: true }),
+    poll: pollOf({ ...long, is: 'revealed', counts: [times(6, (i) => i), times(6, (i) => 6 - i)] }),
+  },
+  word: {
+    slide: slideOf(sceneContent(), { hasPoll: true }),
+    poll: pollOf({ text: 'W'.repeat(300), choices: ['W'.repeat(120), 'n2'] }),
+  },
+};
+
+const outDir = mkdtempSync(path.join(tmpdir(), 'quorum-call-slides-'));
+let server: PreviewServer;
+let browser: Browser;
+let page: Page;
+
+beforeAll(async () => {
+  const root = path.join(import.meta.dirname, '../client/slides-page');
+  const shared = {
+    configFile: false,
+    root,
+    logLevel: 'error',
+    build: { outDir, emptyOutDir: true },
+  } as const;
+  await build({
+    ...shared,
+    plugins: [svelte({ configFile: path.resolve(root, '../../../svelte.config.js') })],
+  });
+  server = await preview({ ...shared, preview: { port: 0, host: '127.0.0.1' } });
+  browser = await launchBrowser();
+  page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  await page.goto(server.resolvedUrls?.local[0] ?? '');
+});
+afterAll(async () => {
+  await browser.close();
+  await server.close();
+  rmSync(outDir, { recursive: true, force: true });
+});
+
+async function show(shown: Shown): Promise<void> {
+  await page.evaluate(`showSlide(${JSON.stringify({ ...JOIN, ...shown })})`);
+}
+
+/** The texts that are cut off, and the smallest font size. Pictures have tests of their own. */
+function measure(): Promise<{ clipped: string[]; smallest: number }> {
+  return page.evaluate(() => {
+    const texts = [...document.querySelectorAll('h2, h3, p, li, th, td')].filter(
+      (element) => element.closest('.picture') === null && element.textContent.trim() !== '',
+    );
+    const clipped = texts.filter((element) => {
+      const own = element.getBoundingClientRect();
+      const box = (element.closest('[data-fitted]') ?? document.body).getBoundingClientRect();
+      return (
+        own.bottom > Math.min(box.bottom, innerHeight) + 2 || own.right > Math.min(box.right, innerWidth) + 2
+      );
+    });
+    return {
+      clipped: clipped.map(({ textContent }) => textContent),
+      smallest: Math.min(...texts.map((element) => parseFloat(getComputedStyle(element).fontSize))),
+    };
+  });
+}
+
+test.each([
+  { width: 1280, height: 720 },
+  { width: 1024, height: 768 },
+])('at $width×$height usual slides are legible, and the longest texts fit', async (size) => {
+  await page.setViewportSize(size);
+  for (const [name, shown] of Object.entries(USUAL)) {
+    await show(shown);
+    const { clipped, smallest } = await measure();
+    expect.soft(clipped, name).toEqual([]);
+    expect.soft(smallest, name).toBeGreaterThanOrEqual(size.width / 70);
+  }
+  for (const [name, shown] of Object.entries(LONGEST)) {
+    await show(shown);
+    const { clipped, smallest } = await measure();
+    expect.soft(clipped, `longest ${name}`).toHaveLength(0);
+    if (name === 'poll') expect.soft(smallest).toBeGreaterThanOrEqual(size.width / 70);
+  }
+});
+
+test('the picture stays in place when the outcome arrives', async () => {
+  const boxes = [];
+  for (const outcome of [null, 'Lost.', text(160)]) {
+    await show({ slide: slideOf(sceneContent({ scene, outcome })) });
+    boxes.push(await page.locator('.picture').first().boundingBox());
+  }
+  expect(boxes[0]?.height).toBeGreaterThan(400);
+  expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
+});
+
+test.each(['light', 'dark'])('axe finds nothing serious in the %s theme', async (theme) => {
+  await page.evaluate((name) => (document.documentElement.dataset['theme'] = name), theme);
+  for (const shown of [...Object.values(USUAL), LONGEST['scene'], LONGEST['question']]) {
+    await show(shown as Shown);
+    await expectAccessible(page);
+  }
+});

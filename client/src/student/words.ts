@@ -33,7 +33,7 @@ export const student = {
     arbitrates: 'You vote, but hold no data.',
     rollsBack: 'You are undoing writes that the others do not have.',
     startsUp: 'You are copying the data of the others before you take part.',
-    isSpare: 'You are no member. The cluster decides without you until you join.',
+    isSpare: 'Your node has not joined the cluster. The cluster decides without you until you join.',
     asksOthers: 'You hold no data. You ask the nodes that do.',
     keepsShard: 'You keep some of the keys. A transfer needs a yes from both nodes.',
     coordinates: 'You ask the nodes involved for a yes, and then decide.',
@@ -42,8 +42,8 @@ export const student = {
     isResource: 'You are what the lock protects: only its holder should write here.',
     alone: 'You have no leader.',
     leaderless: 'You know no leader, so writes have to wait.',
-    down: 'Your node is down. To the others it may be slow or cut off.',
-    paused: 'Your node is paused. Messages to it wait.',
+    down: 'Your node is down. The others cannot tell whether it is down, slow or cut off.',
+    paused: 'Your node is paused. Messages from the others wait until it resumes.',
     alike: 'All nodes are equal. Nobody leads, and everybody accepts writes.',
     conflicts: (count: number) =>
       `${counted(count, { one: 'key holds', other: 'keys hold' })} more than one value. Read and merge.`,
@@ -63,7 +63,7 @@ export const student = {
   heard: (age: string) => `heard ${age} ago`,
   silent: (age: string) => `silent ${age}`,
   never: 'no answer yet',
-  peersNone: 'Nobody has anything to say to your node now.',
+  peersNone: 'Nobody has anything to say to your node at the moment.',
   peersMore: (count: number) => `and ${count} more`,
   leaderMark: 'leader',
 
@@ -108,7 +108,7 @@ export const student = {
   heldText: 'Your instructor has stopped time. Look at the wall.',
   released: 'Time goes on.',
   nodeAt: (at: string) => `Your node at ${at}`,
-  nodeAtText: 'Your instructor is showing everybody what their node knew then.',
+  nodeAtText: 'This is what your node knew then. Your instructor is showing everybody this moment.',
   ended: 'This classroom has ended',
   endedText: 'Thank you for being a node. The whole class can be replayed.',
   pace: (perMille: number) =>
@@ -116,9 +116,9 @@ export const student = {
       ? `Time runs ${perMille / 1000} times as fast`
       : `Time runs at 1/${Math.round(1000 / perMille)} of its speed`,
   crashed: 'Your node has crashed',
-  crashedText: 'This is part of the exercise. Until it is restarted, operations fail or wait.',
+  crashedText: 'This is part of the exercise. Until your node is restarted, its operations fail or wait.',
   frozen: 'Your node is paused',
-  frozenText: 'This is part of the exercise, like a long garbage collection.',
+  frozenText: 'This is part of the exercise, like a long garbage collection. Your node will not notice.',
   back: 'Your node runs again.',
 
   /** Sentences that are said aloud, each once. */

@@ -20,7 +20,7 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'context deadline exceeded',
-    when: 'The application waited no longer: no leader was known, or the server was down. A read has then failed.',
+    when: 'The application stopped waiting because no leader was known or the server was down. A read has then certainly failed.',
     class: 'info',
   },
   {
@@ -45,17 +45,17 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'mutex: lock has already been released',
-    when: 'An unlock by a client without the lock, or whose lease has run out by its own clock. With etcd 3.5 it says nothing.',
+    when: 'An unlock by a client that does not hold the lock, or whose lease has run out by its own clock. The client of etcd 3.6 says so; that of 3.5 says nothing.',
     class: 'fail',
   },
   {
     error: 'etcdserver: unhealthy cluster',
-    when: 'A member is added, and not every voting member has been connected for 5 seconds; or the removal of a healthy one would leave too few.',
+    when: 'A member is added, and not every voting member has been connected for 5 seconds (from etcd 3.6.11 on a quorum is enough); or the removal of a healthy one would leave too few.',
     class: 'fail',
   },
   {
     error: 'etcdserver: re-configuration failed due to not enough started members',
-    when: 'After the change less than a majority would be known to run.',
+    when: 'After the change fewer members would be known to run than a majority: the last member is removed, say.',
     class: 'fail',
   },
   {
@@ -110,12 +110,12 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: etcdDriver.refused('n1'),
-    when: 'The machine is down. Where only its server is, the client dials on until its deadline.',
+    when: 'The whole machine is down. Where only its server is, or is no member of the cluster, the client dials on until its deadline, and says “context deadline exceeded” then.',
     class: 'fail',
   },
   {
     error: etcdDriver.interrupted,
-    when: 'The node crashed before it had answered.',
+    when: 'The node or its server crashed before it had answered.',
     class: 'info',
   },
 ];

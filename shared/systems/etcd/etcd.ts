@@ -131,7 +131,7 @@ export const etcd: RunnableSystem = {
       kinds: ['join'],
       choices: ['add', 'add-learner', 'promote'],
       default: 'add',
-      text: 'add: it votes at once. add-learner: it only receives the log. promote: a learner that has caught up votes from now on.',
+      text: 'add: it votes and counts from the moment the change is applied. add-learner: it only receives the log. promote: a learner that has caught up votes from then on.',
     },
     {
       kind: 'choice',
@@ -145,7 +145,7 @@ export const etcd: RunnableSystem = {
       kind: 'integer',
       name: 'startRevision',
       kinds: ['watch'],
-      text: 'The first revision to be told. Without it, only new ones are.',
+      text: 'The first revision to be told: all changes since then come in order. Without it, only new ones do.',
       min: 1,
       max: 1_000_000_000,
       unit: 'revision',

@@ -76,7 +76,7 @@ export function describeReply(reply: Reply): string {
     case 'kept-alive':
       return reply.found ? `lease ${reply.lease} goes on` : `no such lease: ${reply.lease}`;
     case 'watching':
-      return `watching from rev ${reply.from}`;
+      return `you will hear of everything from rev ${reply.from} on`;
     case 'watched':
       return reply.events
         .map(({ revision, value }) => `rev ${revision}: ${describeStored(value)}`)

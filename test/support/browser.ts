@@ -246,7 +246,7 @@ export class BrowserClass {
 export async function join(page: Page, name: string): Promise<void> {
   await page.getByLabel('Your name').fill(name);
   await page.getByRole('button', { name: 'Join', exact: true }).click();
-  await page.getByRole('region', { name: 'Your node', exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Menu', exact: true }).waitFor();
 }
 
 /** The student's node, as its page says. */

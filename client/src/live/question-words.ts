@@ -19,16 +19,8 @@ export const questionWords = {
   alone: 'alone',
   talked: 'after talking',
   second: 'Talk to your neighbours, and answer again.',
-  change: 'You can change your answer until the question is closed.',
-  noAnswer: 'No more answers are taken. You have not answered.',
-  waits: 'Your answer is in. Now this class finds out.',
-  opinions: 'These are the answers of the class.',
-  right: 'That is what happened.',
-  wrong: 'Something else happened.',
   untried: 'Nobody has tried it, so nobody was right or wrong.',
   happened: 'What happened',
-  own: 'You said',
-  question: 'The question',
   clusters: (count: number) => (count === 1 ? 'in 1 cluster' : `in ${count} clusters`),
   /** The operation that decided it, in a sentence. */
   by: ({ node, request, got, class: end, error }: Deciding): string => {
@@ -38,16 +30,10 @@ export const questionWords = {
   },
   why: 'Why',
   interview: 'Interview questions',
-  predictions: 'Your predictions',
-  predictionsRight: (right: number, graded: number): string => `${right} of ${graded} came true.`,
-  noPrediction: 'nothing',
   /** A number with what it counts. */
   number: (value: number, unit: string): string => (unit === '' ? String(value) : `${value} ${unit}`),
   numberLabel: (min: number, max: number, unit: string): string =>
     `A whole number from ${min} to ${max}${unit === '' ? '' : `, in ${unit}`}`,
-  badNumber: 'The number has to be whole, and between the two above.',
-  sendNumber: 'Answer',
-  sent: (value: string): string => `You have answered ${value}.`,
   cameOut: (number: string): string => `It was ${number}`,
   goal: 'Make this happen',
   goalOpen: 'It has not happened yet. Everybody can try.',

@@ -6,7 +6,8 @@
   import { pathOf } from '../ui/router.ts';
   import ClassSummary from '../live/ClassSummary.svelte';
   import Button from '../ui/Button.svelte';
-  import Predictions from './Predictions.svelte';
+  import Predictions from './question/Predictions.svelte';
+  import { voteWords } from './question/words.ts';
 
   /** The way to what this classroom became, and how its acts went. Nobody knows which recording it is: the list of all. */
   type Props = {
@@ -33,6 +34,6 @@
     {t.watchReplay}
   </Button>
 {/await}
-<Predictions {code} />
+<Predictions {code} title={voteWords.predictions} />
 <Button wide href={pathOf({ name: 'interview', code })}>{questionWords.interview}</Button>
 <ClassSummary {code} />

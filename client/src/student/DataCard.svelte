@@ -14,8 +14,14 @@
   import { gitMerge } from '../ui/icons.ts';
 
   /** The node's own data. Concurrent values stand side by side until somebody merges them. */
-  type Props = { readonly seat: Seat; readonly picture: NodePicture; readonly canMerge: boolean };
-  let { seat, picture, canMerge }: Props = $props();
+  type Props = {
+    readonly seat: Seat;
+    readonly picture: NodePicture;
+    readonly canMerge: boolean;
+    /** The student may only look: nothing offers or suggests a request. */
+    readonly isReadOnly: boolean;
+  };
+  let { seat, picture, canMerge, isReadOnly }: Props = $props();
 
   const held = $derived(heldBy(picture));
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
@@ -29,6 +35,10 @@
     const { system, operations } = picture;
     const isPlaced = system.placement !== undefined || system.judgeKey !== undefined;
     return isPlaced && operations.some((record) => record.class === 'ok');
+  });
+  const emptyText = $derived.by(() => {
+    if (isElsewhere) return isReadOnly ? t.dataElsewhere : `${t.dataElsewhere} ${t.readHint}`;
+    return isReadOnly ? t.dataEmpty : `${t.dataEmpty} ${picture.workload.summary}`;
   });
   let merging = $state.raw<Held | null>(null);
   let mergeOpen = $state(false);
@@ -62,7 +72,7 @@
 <section class="card" aria-labelledby="data-title">
   <h2 class="eyebrow" id="data-title">{t.data}</h2>
   {#if held.length === 0}<p class="empty">
-      {isElsewhere ? t.dataElsewhere : `${t.dataEmpty} ${picture.workload.summary}`}
+      {emptyText}
     </p>{/if}
   <ul class="keys">
     {#each held as one (one.key)}
@@ -84,9 +94,9 @@
               {#each one.values as value, index (index)}<li><Stored value={shown(value)} large /></li>{/each}
             </ul>
             <p class="why">{t.siblingsText}</p>
-            <Button tone="primary" onclick={() => merge(one)} disabled={!canMerge}>
-              {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}{t.merge}
-            </Button>
+            {#if !isReadOnly}<Button tone="primary" onclick={() => merge(one)} disabled={!canMerge}>
+                {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}{t.merge}
+              </Button>{/if}
             {#if hasFailed}<p role="alert">{common.loadFailed}</p>{/if}
           </div>
         {:else}
@@ -101,7 +111,7 @@
   </ul>
 </section>
 
-{#if merging !== null && Dialog !== null}
+{#if !isReadOnly && merging !== null && Dialog !== null}
   <Dialog bind:open={mergeOpen} {seat} held={merging} isSet={isCollection(picture.workload, merging.key)} />
 {/if}
 

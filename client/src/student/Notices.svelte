@@ -15,8 +15,10 @@
     readonly ended: boolean;
     /** The moment of the past that is shown, virtual milliseconds; null: the present. */
     readonly lookingAt: number | null;
+    /** A lesson changes the pace all the time, which is nothing to tell. */
+    readonly showsPace: boolean;
   };
-  let { seat, picture, code, ended, lookingAt }: Props = $props();
+  let { seat, picture, code, ended, lookingAt, showsPace }: Props = $props();
   const news = $derived(seat.news);
 </script>
 
@@ -47,7 +49,7 @@
       <p>{t.heldText}</p>
     </div>
   </section>
-{:else if news !== null && news.pacePerMille !== 1000}
+{:else if showsPace && news !== null && news.pacePerMille !== 1000}
   <p class="pace">{t.pace(news.pacePerMille)}</p>
 {/if}
 

@@ -2,6 +2,7 @@
   import { common } from '../ui/words.ts';
   import { later as t } from './later-words.ts';
   import type { StudentState } from './student-state.svelte.ts';
+  import { voteWords } from './question/words.ts';
   import Button from '../ui/Button.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import Field from '../ui/Field.svelte';
@@ -9,8 +10,13 @@
   import { announce } from '../ui/announce.svelte.ts';
 
   /** Settings of the person rather than of the node. */
-  type Props = { open: boolean; readonly student: StudentState; readonly awake: boolean };
-  let { open = $bindable(), student, awake }: Props = $props();
+  type Props = {
+    open: boolean;
+    readonly student: StudentState;
+    readonly awake: boolean;
+    readonly onpredictions: () => void;
+  };
+  let { open = $bindable(), student, awake, onpredictions }: Props = $props();
 
   let name = $state('');
   let error = $state<string | null>(null);
@@ -32,6 +38,11 @@
     announce(t.renamed(answer.name));
   }
 
+  function showPredictions(): void {
+    open = false;
+    onpredictions();
+  }
+
   async function leave(): Promise<void> {
     const answer = await student.leave();
     if (!answer.ok) error = common.refusal[answer.code];
@@ -39,6 +50,7 @@
 </script>
 
 <Dialog bind:open title={t.menuTitle}>
+  <Button onclick={showPredictions}>{voteWords.predictions}</Button>
   <form onsubmit={rename}>
     <Field label={t.rename} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
       {#snippet aside()}<Button type="submit">{t.renameDo}</Button>{/snippet}

@@ -5,11 +5,18 @@
   import GroupShape from '../ui/GroupShape.svelte';
   import type SeatMenu from './SeatMenu.svelte';
   import Icon from '../ui/Icon.svelte';
-  import { menu } from '../ui/icons.ts';
+  import { arrowLeft, menu } from '../ui/icons.ts';
+  import { lessonWords } from './lesson/words.ts';
 
   /** The student's node, name and group: always in sight. */
-  type Props = { readonly student: StudentState; readonly group: string | null; readonly awake: boolean };
-  let { student, group, awake }: Props = $props();
+  type Props = {
+    readonly student: StudentState;
+    readonly awake: boolean;
+    /** Leads from the node's internals back to the lesson; null where there is no such way. */
+    readonly onback: (() => void) | null;
+    readonly onpredictions: () => void;
+  };
+  let { student, awake, onback, onpredictions }: Props = $props();
 
   let menuOpen = $state(false);
   let hasFailed = $state(false);
@@ -17,8 +24,11 @@
   const connection = $derived(student.connection);
   const word = $derived(connection.word);
   const part = $derived(student.seat.part);
+  const group = $derived(student.group);
+  const activity = $derived(student.lesson.activity);
+  const place = $derived(activity?.role ?? (group === null ? null : common.group(group)));
   const places = $derived([
-    group === null ? common.noGroup : common.group(group),
+    ...(place !== null ? [place] : activity === null ? [common.noGroup] : []),
     ...(part !== null && part.clusters > 1 ? [t.cluster(part.cluster, part.clusters)] : []),
   ]);
 
@@ -35,7 +45,13 @@
 </script>
 
 <header translate="no">
-  <GroupShape {group} size={40} />
+  {#if onback !== null}
+    <button type="button" class="back" aria-label={lessonWords.back} onclick={onback}>
+      <Icon path={arrowLeft} size={24} />
+    </button>
+  {:else if group !== null || activity === null}
+    <GroupShape {group} size={40} />
+  {/if}
   <div class="who">
     <h1>
       <span class="node">{student.seat.picture?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
@@ -50,7 +66,7 @@
 </header>
 {#if hasFailed}<p class="failed" role="alert">{common.loadFailed}</p>{/if}
 
-{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} />{/if}
+{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onpredictions} />{/if}
 
 <style>
   header {
@@ -88,6 +104,7 @@
   .group span {
     display: inline-block;
     margin-right: 0.3em;
+    overflow-wrap: anywhere;
   }
   .group {
     font-size: var(--text-xs);
@@ -143,5 +160,10 @@
   }
   button:hover {
     background: var(--sunken);
+  }
+  .back,
+  .back:hover {
+    background: var(--ink);
+    color: var(--on-ink);
   }
 </style>

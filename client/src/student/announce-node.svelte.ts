@@ -81,7 +81,8 @@ export function announceNode(student: StudentState): void {
   });
 
   $effect(() => {
-    const { group = null, held = false, ended = false } = seat.news ?? {};
+    const { group } = student;
+    const { held = false, ended = false } = seat.news ?? {};
     if (held !== told.held) {
       told.held = held;
       if (held) announce(`${t.held}. ${t.heldText}`, 'assertive');

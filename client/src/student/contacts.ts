@@ -32,9 +32,16 @@ const SOON = 3;
  */
 export class Contacts {
   readonly #unanswered = new Map<NodeId, Unanswered>();
+  /** Peers whose server has closed its connections and has not spoken since. */
+  readonly #disconnected = new Set<NodeId>();
 
   take(event: MirrorEvent): void {
     if (event.kind === 'heard') {
+      const { kind } = event.body;
+      if (kind === 'disconnected') this.#disconnected.add(event.from);
+      else if (kind === 'message' || kind === 'reply') this.#disconnected.delete(event.from);
+      // The client beside a crashed server still sends requests, which are no answer from that server.
+      if (this.#disconnected.has(event.from)) return;
       const { count } = this.#unanswered.get(event.from) ?? NOTHING;
       this.#unanswered.set(event.from, { ...NOTHING, answers: count <= SOON });
     }

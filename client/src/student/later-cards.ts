@@ -1,4 +1,3 @@
-/** What a phone shows only in a lesson or after the class. One file: whoever has had one card has them all. */
+/** What a phone loads on demand: both need the server's HTTP routes anyway. */
 export { default as AfterClass } from './AfterClass.svelte';
-export { default as CallCard } from './CallCard.svelte';
-export { default as QuestionCard } from './QuestionCard.svelte';
+export { default as Predictions } from './question/Predictions.svelte';

@@ -23,6 +23,5 @@ export const later = {
   leave: 'Leave the classroom',
   leaveText: 'A bot takes over your node. You can join again, perhaps as another node.',
   keepAwake: 'This browser cannot keep the screen on here. Set it to stay on, or touch it now and then.',
-  yourTurn: 'The lesson waits for you:',
   watchReplay: 'Watch the replay',
 } as const;

@@ -11,6 +11,8 @@ import type { MessageRow, MessageRows } from './message-rows.ts';
 /** The node as its student sees it: a picture of one moment, made anew after every frame. */
 export type NodePicture = {
   readonly id: NodeId;
+  /** The virtual time of the picture. */
+  readonly now: number;
   readonly system: System;
   readonly workload: Workload;
   readonly up: boolean;
@@ -51,5 +53,5 @@ export function pictureOf(mirror: Mirror, nodes: readonly NodeId[], watched: Wat
   const node = { id, system, workload, up, paused, view, peers, messages: watched?.messages.rows ?? [] };
   const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
   const reasons = watched?.reasons ?? new Reasons(mirror.now);
-  return { ...node, operations: reasons.tell(operations, node) };
+  return { ...node, now: mirror.now, operations: reasons.tell(operations, node) };
 }

@@ -53,6 +53,8 @@ export class Seat {
   #resends = false;
   /** The engine of the class, as the server told before the seat; servers of old had the page's own. */
   #engine = ENGINE_NUMBER;
+  /** A lesson has paused virtual time. */
+  #isPaused = false;
 
   constructor(connection: Connection) {
     this.#connection = connection;
@@ -68,6 +70,7 @@ export class Seat {
         if (this.#running !== null) this.asks.follow(this.#running.mirror.operations);
       }),
       connection.on('class', (news) => this.#onClass(news)),
+      connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
       connection.onStatus(({ kind }) => {
         if (kind === 'online') this.#resends = true;
         this.clock.pace(this.#pace());
@@ -220,6 +223,12 @@ export class Seat {
     this.clock.pace(this.#pace());
   }
 
+  #setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.clock.set(this.#running?.mirror.now ?? 0, this.#pace());
+  }
+
   /** Something was missed. Connects anew, saying what is here, or nothing where that is worth nothing. */
   #startOver(forget: boolean): void {
     if (forget) this.#running = null;
@@ -236,7 +245,7 @@ export class Seat {
   #pace(): number {
     const news = this.#news;
     const moves = news !== null && !news.held && !news.ended && this.#connection.status.kind === 'online';
-    return moves ? news.pacePerMille : 0;
+    return moves && !this.#isPaused ? news.pacePerMille : 0;
   }
 
   #draw(): void {

@@ -1,3 +1,4 @@
+import type { Peer } from './contacts.ts';
 import type { NodePicture } from './node-picture.ts';
 import { age as ago } from '../ui/format.ts';
 import { student as t } from './words.ts';
@@ -22,8 +23,13 @@ export function standing(picture: NodePicture, now: number): string {
   switch (view.role) {
     case 'leader':
     case 'primary': {
-      const answered = peers.filter(({ heardAt }) => heardAt !== null && now - heardAt < SILENT_MS).length;
-      if (answered === 0 && peers.length > 0) return t.standing.leadsAlone(peers.length);
+      const answered = peers.filter((peer) => isHeard(peer, now)).length;
+      if (answered === 0 && peers.length > 0) {
+        // Without heartbeats, a primary that has nothing to replicate hears nothing either.
+        return peers.some(({ silent }) => silent)
+          ? t.standing.leadsAlone(peers.length)
+          : t.standing.leadsQuietly;
+      }
       return t.standing.leads(answered, peers.length);
     }
     case 'master':
@@ -56,6 +62,13 @@ export function standing(picture: NodePicture, now: number): string {
       return t.standing.isResource;
     default: {
       const leader = view.leader === id ? null : view.leader;
+      if (
+        leader === null &&
+        !system.hasLeader &&
+        system.family === 'majority' &&
+        system.judgeKey !== undefined
+      )
+        return t.standing.leadersByKey;
       if (leader === null)
         return system.hasLeader ? leaderless(picture, t.standing.leaderless) : t.standing.alike;
       const heardAt = peers.find((peer) => peer.id === leader)?.heardAt ?? null;
@@ -71,4 +84,9 @@ export function standing(picture: NodePicture, now: number): string {
 function leaderless(picture: NodePicture, otherwise: string): string {
   const why = minorityText(picture);
   return why === '' ? otherwise : `${t.standing.alone} ${why}`;
+}
+
+/** Whether a peer has been heard from lately. */
+export function isHeard({ heardAt, silent }: Peer, now: number): boolean {
+  return !silent && heardAt !== null && now - heardAt < SILENT_MS;
 }

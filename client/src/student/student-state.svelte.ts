@@ -3,7 +3,8 @@ import { STUDENT_EVENTS } from '../../../shared/wire/student.ts';
 import { openConnection, type Answer, type Connection } from '../net/connection.ts';
 import { newReference } from '../net/reference.ts';
 import { ConnectionState } from '../live/connection.svelte.ts';
-import { Called } from './called.svelte.ts';
+import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
+import { Voting } from './question/voting.svelte.ts';
 import { Seat } from './seat.svelte.ts';
 import { ShownMoment } from './shown-moment.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
@@ -27,7 +28,8 @@ export class StudentState {
   readonly connection: ConnectionState;
   readonly seat: Seat;
   readonly moment: ShownMoment;
-  readonly called: Called;
+  readonly voting: Voting;
+  readonly lesson: LessonActivity;
   readonly #connection: Connection;
   readonly #token: SeatToken;
   readonly #tab: SeatTab | null;
@@ -69,7 +71,8 @@ export class StudentState {
     this.connection = new ConnectionState(this.#connection);
     this.seat = new Seat(this.#connection);
     this.moment = new ShownMoment(this.#connection);
-    this.called = new Called(this.#connection);
+    this.voting = new Voting(this.#connection);
+    this.lesson = new LessonActivity(this.#connection, this.seat);
     this.#connection.on('seat', () => {
       this.#atDoor = false;
       this.#hasSeat = true;
@@ -92,6 +95,17 @@ export class StudentState {
     if (this.seat.news?.ended === true) return true;
     if (status.kind === 'refused') return status.reason === 'ended' && !status.closed?.obstacle;
     return status.kind === 'gone' && status.reason === 'ended';
+  }
+
+  /** The student's group. A lesson's script also has groups that exist only for grading: those with more than a letter. */
+  get group(): string | null {
+    const group = this.seat.news?.group ?? null;
+    return this.lesson.activity === null || group?.length === 1 ? group : null;
+  }
+
+  /** Whether a request can be sent at this moment. */
+  get canOperate(): boolean {
+    return this.connection.online && !this.ended && this.seat.news?.held === false;
   }
 
   /** True for somebody who had a seat and finds it gone. */
@@ -165,7 +179,8 @@ export class StudentState {
     this.connection.stop();
     this.seat.stop();
     this.moment.stop();
-    this.called.stop();
+    this.voting.stop();
+    this.lesson.stop();
     this.#connection.close();
     this.#tab?.stop();
   }

@@ -20,8 +20,8 @@ export class VirtualClock {
 
   /** `perMille`: virtual milliseconds for 1000 real ones; 0 while nothing moves. */
   set(now: number, perMille: number): void {
-    // A little ahead of the server is no reason to jump back; far ahead is.
-    if (now > this.#now || this.#now - now > 1000) this.#now = now;
+    // A little ahead of the server is no reason to jump back; far ahead is, and so is a pause.
+    if (perMille === 0 || now > this.#now || this.#now - now > 1000) this.#now = now;
     this.#base = now;
     this.#setAt = performance.now();
     this.#perMille = perMille;

@@ -22,6 +22,8 @@ export const student = {
       `You decide for everybody. ${answered} of ${others} others answered in the last 3 s.`,
     leadsAlone: (others: number) =>
       `You think you lead, but none of ${others} others answered in the last 3 s.`,
+    leadsQuietly: 'You are the leader. No messages have arrived in the last 3 s.',
+    leadersByKey: 'Each range of keys has its own leader, which orders the writes to it.',
     follows: (leader: string, age: string) => `You follow ${leader}, heard ${age} ago.`,
     followsSilent: (leader: string, age: string) =>
       `You follow ${leader}, but it has been silent for ${age}.`,
@@ -46,20 +48,21 @@ export const student = {
     paused: 'Your node is paused. Messages from the others wait until it resumes.',
     alike: 'All nodes are equal. Nobody leads, and everybody accepts writes.',
     conflicts: (count: number) =>
-      `${counted(count, { one: 'key holds', other: 'keys hold' })} more than one value. Read and merge.`,
+      `${counted(count, { one: 'key holds', other: 'keys hold' })} more than one value.`,
   },
 
   data: 'Data on your node',
   dataEmpty: 'Nothing yet.',
-  dataElsewhere: 'Other nodes keep this data. Press Read to see it.',
+  dataElsewhere: 'Other nodes keep this data.',
+  readHint: 'Press Read to see it.',
   facts: 'Inner state',
   siblings: (count: number) => `${count} values at the same time`,
-  siblingsText: 'Neither writer had seen the other’s value. Somebody has to choose.',
+  siblingsText: 'Neither writer had seen the other’s value.',
   lastRead: 'from your last read',
   merge: 'Merge',
 
   peers: 'Nodes you can hear',
-  peersAnswer: (silent: number, all: number) => (silent === 0 ? 'all answer' : `${silent} of ${all} silent`),
+  peersAnswer: (silent: number, all: number) => (silent === 0 ? 'none silent' : `${silent} of ${all} silent`),
   heard: (age: string) => `heard ${age} ago`,
   silent: (age: string) => `silent ${age}`,
   never: 'no answer yet',

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { questionWords as t, type ToldQuestion } from '../live/question-words.ts';
-  import Button from '../ui/Button.svelte';
-  import Field from '../ui/Field.svelte';
+  import { questionWords, type ToldQuestion } from '../../live/question-words.ts';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { parseWholeNumber } from './parse-number.ts';
+  import { voteWords as t } from './words.ts';
 
   /** An answer that is a whole number within a span. */
   type Props = {
@@ -13,14 +15,15 @@
   let { span, mine, onanswer }: Props = $props();
 
   let text = $state(untrack(() => (mine === null ? '' : String(mine))));
-  let isWrong = $state(false);
-  const label = $derived(t.numberLabel(span.min, span.max, span.unit));
+  let error = $state<string | null>(null);
+  const label = $derived(questionWords.numberLabel(span.min, span.max, span.unit));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    const answer = /^\d+$/.test(text.trim()) ? Number(text) : NaN;
-    isWrong = !(answer >= span.min && answer <= span.max);
-    if (!isWrong) onanswer(answer);
+    const answer = parseWholeNumber(text);
+    if (answer === null) error = t.notWhole;
+    else if (answer < span.min || answer > span.max) error = t.outOfRange(span.min, span.max);
+    else onanswer(answer);
   }
 </script>
 
@@ -28,23 +31,19 @@
   <Field
     {label}
     bind:value={text}
-    error={isWrong ? t.badNumber : null}
-    oninput={() => (isWrong = false)}
+    {error}
+    oninput={() => (error = null)}
     inputmode="numeric"
     autocomplete="off"
     enterkeyhint="send"
-    maxlength={9}
+    maxlength={40}
   />
   <Button type="submit" tone="primary" size="l" wide>{t.sendNumber}</Button>
 </form>
-{#if mine !== null}<p role="status">{t.sent(t.number(mine, span.unit))}</p>{/if}
 
 <style>
   form {
     display: grid;
     gap: var(--space-2);
-  }
-  p {
-    font-weight: 700;
   }
 </style>

@@ -1,0 +1,142 @@
+<script lang="ts">
+  import DataCard from './DataCard.svelte';
+  import Dock from './Dock.svelte';
+  import Facts from './Facts.svelte';
+  import History from './History.svelte';
+  import Messages from './Messages.svelte';
+  import Notices from './Notices.svelte';
+  import Peers from './Peers.svelte';
+  import RoleCard from './RoleCard.svelte';
+  import CardButton from './lesson/CardButton.svelte';
+  import type { NodePicture } from './node-picture.ts';
+  import QuestionCard from './question/QuestionCard.svelte';
+  import type { StudentState } from './student-state.svelte.ts';
+
+  /** Everything that this node knows and, in free play, the form that sends it requests. */
+  type Props = { readonly student: StudentState; readonly picture: NodePicture };
+  let { student, picture }: Props = $props();
+
+  const { seat, voting, lesson } = $derived(student);
+  const moment = $derived(student.moment.shown);
+  const now = $derived(moment?.at ?? seat.clock.now);
+  const isInLesson = $derived(lesson.activity !== null);
+  const isReadOnly = $derived(lesson.activity?.allowsFreePlay === false);
+</script>
+
+<main>
+  <div class="now">
+    {#if voting.question !== null && !isInLesson}
+      <div class="card"><QuestionCard question={voting.question} {voting} /></div>
+    {/if}
+    <Notices
+      {seat}
+      {picture}
+      code={student.code}
+      ended={student.ended}
+      lookingAt={moment?.at ?? null}
+      showsPace={!isInLesson}
+    />
+    <!-- A translated text no longer changes with the node. Words that stay as they are may be translated. -->
+    <div class="node" translate="no">
+      <RoleCard {picture} {now} />
+      <DataCard {seat} {picture} canMerge={student.canOperate} {isReadOnly} />
+      <Facts {picture} />
+    </div>
+  </div>
+  <div class="peers" translate="no">
+    <Peers peers={picture.peers} leader={picture.view.leader} {now} />
+  </div>
+  <div class="did" translate="no"><History {seat} {picture} /></div>
+  {#if moment === null}<div class="messages" translate="no"><Messages rows={picture.messages} /></div>{/if}
+  {#if !student.ended}
+    {#if lesson.card !== null}
+      <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt /></div>
+    {:else if !isReadOnly}
+      <!-- Out of sight it keeps what somebody has typed. -->
+      <div class="dock" translate="no" hidden={moment !== null || voting.openQuestion !== null}>
+        <Dock {seat} {picture} enabled={student.canOperate} />
+      </div>
+    {/if}
+  {/if}
+</main>
+
+<style>
+  main {
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: repeat(3, auto) 1fr auto;
+    gap: var(--space-4) var(--space-5);
+    width: 100%;
+    max-width: 76rem;
+    margin: 0 auto;
+    padding: var(--space-3) var(--space-3) 0;
+  }
+  .now {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-4);
+  }
+  .node {
+    display: contents;
+  }
+  /* On a small phone every line counts. */
+  @media (max-width: 55.99rem) and (max-height: 42rem) {
+    main {
+      gap: var(--space-3);
+    }
+    .now {
+      gap: var(--space-2);
+    }
+    main :global(.card) {
+      padding: var(--space-2) var(--space-3);
+    }
+  }
+  @media (max-width: 16rem) {
+    main {
+      padding: var(--space-2) var(--space-2) 0;
+    }
+  }
+  /* On a phone: the bottom of the screen, from edge to edge. */
+  .dock {
+    position: sticky;
+    bottom: 0;
+    z-index: 20;
+    margin: 0 calc(-1 * var(--space-3));
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    box-shadow: 0 -6px 24px rgb(0 0 0 / 8%);
+    padding: var(--space-2) var(--space-3) calc(var(--space-3) + env(safe-area-inset-bottom));
+  }
+  @media (min-width: 56rem) and (min-height: 30rem) {
+    main {
+      grid-template-areas: 'now dock' 'now peers' 'did messages';
+      grid-template-columns: minmax(0, 7fr) minmax(0, 6fr);
+      grid-template-rows: auto auto 1fr;
+      padding: var(--space-5);
+    }
+    .now {
+      grid-area: now;
+    }
+    .peers {
+      grid-area: peers;
+    }
+    .did {
+      grid-area: did;
+    }
+    .messages {
+      grid-area: messages;
+    }
+    .dock {
+      grid-area: dock;
+      top: 4.75rem;
+      bottom: auto;
+      margin: 0;
+      padding: var(--space-4);
+      border: 1px solid var(--line);
+      border-radius: var(--radius-l);
+      box-shadow: none;
+    }
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { LessonCard } from './focus.ts';
+  import type { LessonActivity } from './lesson-activity.svelte.ts';
+  import { lessonWords as t } from './words.ts';
+
+  /** The one button of a student whose turn it is. */
+  type Props = { readonly card: LessonCard; readonly lesson: LessonActivity; readonly showsPrompt?: boolean };
+  let { card, lesson, showsPrompt = false }: Props = $props();
+</script>
+
+<section aria-label={t.yourTurn}>
+  {#if showsPrompt}<p class="prompt"><b>{t.yourTurn}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
+  <p class="progress" role="status">
+    {#if lesson.progress !== null}{lesson.progress === 'retrying' ? t.retrying : t.sending}{/if}
+  </p>
+  <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={() => lesson.playCard()}>
+    {card.button}
+  </button>
+</section>
+
+<style>
+  section {
+    overflow-wrap: anywhere;
+  }
+  .prompt {
+    margin-bottom: var(--space-2);
+    font-size: var(--text-s);
+    line-height: 1.3;
+  }
+  .progress {
+    font-size: var(--text-s);
+    font-weight: 650;
+    line-height: 2;
+    text-align: center;
+  }
+  button {
+    width: 100%;
+    min-height: 4.5rem;
+    padding: var(--space-2) var(--space-4);
+    border: 2px solid transparent;
+    border-radius: var(--radius-l);
+    background: var(--accent);
+    color: var(--on-ink);
+    font-size: var(--text-xl);
+    font-weight: 750;
+    line-height: 1.15;
+  }
+  button:active:enabled {
+    transform: translateY(1px);
+  }
+  button:disabled {
+    border-color: var(--line-strong);
+    background: var(--surface);
+    color: var(--ink-soft);
+    cursor: default;
+  }
+  @media (max-height: 42rem) {
+    button {
+      min-height: 3.5rem;
+      font-size: var(--text-l);
+    }
+  }
+</style>

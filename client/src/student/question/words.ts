@@ -1,0 +1,44 @@
+/** Text of questions and results on a phone. */
+export const voteWords = {
+  predict: 'Make your prediction',
+  poll: 'Question',
+  secondVote: 'Talk to your neighbours, then vote again',
+  closed: 'Voting is closed',
+  choose: 'Tap an answer. You can change it until voting closes.',
+  sending: 'Sending your answer…',
+  offline: 'You are offline. Your answer will be sent when you reconnect.',
+  received: 'Your answer is in. You can change it until voting closes.',
+  final: 'Your answer is in. Look at the wall.',
+  noAnswer: 'You did not vote. Look at the wall.',
+  lost: {
+    'not-sent': 'Your answer was not sent before voting closed.',
+    unconfirmed: 'The connection dropped as you voted. Your answer may not have been counted.',
+  },
+  dismiss: 'Dismiss',
+
+  notWhole: 'Enter a whole number, in digits.',
+  outOfRange: (min: number, max: number): string => `Enter a number from ${min} to ${max}.`,
+  sendNumber: 'Answer',
+  yourAnswer: 'Your answer',
+
+  goal: 'Your goal',
+  goalOpen: 'Send requests to make it happen.',
+
+  verdict: { right: 'You called it.', wrong: 'Not this time.', neutral: 'The result' },
+  goalVerdict: { right: 'Goal reached.', wrong: 'Goal not reached.' },
+  notGraded: 'Nobody tried it, so no answer is right or wrong.',
+  didNotVote: 'You did not vote.',
+  why: 'Why',
+  changed:
+    'Extra requests or faults changed the outcome in your cluster. Answers are graded on the question as it was asked.',
+
+  predictions: 'Your predictions',
+  score: (right: number, of: number): string => `${right} of ${of} right`,
+  mark: { right: 'Right', wrong: 'Wrong' },
+  answer: 'Answer',
+  pending: 'No result yet.',
+  loading: 'Loading…',
+  none: 'Your answers will appear here after the first vote.',
+  loadFailed: 'Couldn’t load your predictions. Check your connection.',
+  retry: 'Try again',
+} as const;

@@ -1,0 +1,238 @@
+import { fireEvent, screen, within } from '@testing-library/svelte';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
+import { openPhone } from './phone-support.ts';
+import { news } from './student-support.ts';
+
+afterEach(() => vi.useRealTimers());
+
+const tap = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+const button = (name: string | RegExp) => screen.queryByRole('button', { name });
+const text = () => document.body.textContent;
+const write = (value: string) => ({ kind: 'write', key: 'colour', value }) as const;
+const card = { ref: 'card-1-12', request: write('red'), button: 'Paint it red', prompt: 'You like red.' };
+const result = {
+  question: 'Which colour wins?',
+  headline: 'Blue wins.',
+  mine: 'Blue',
+  isRight: true,
+  explanation: 'It has the later timestamp.',
+  term: { name: 'Last write wins', definition: 'The later write replaces the other.' },
+  changed: false,
+};
+
+function addToNavigator(name: string, value: unknown) {
+  Object.defineProperty(navigator, name, { value, configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(navigator, name));
+}
+
+describe('a card', () => {
+  test('interrupts once, also inside the node, and stays in view there', async () => {
+    const vibrate = vi.fn();
+    addToNavigator('vibrate', vibrate);
+    const phone = await openPhone();
+    await phone.activity({});
+    await tap('Inside your node');
+    document.documentElement.scrollTop = 800;
+    await phone.activity({ card });
+    expect(screen.getByRole('heading', { name: 'You like red.' })).toBeDefined();
+    expect(document.documentElement.scrollTop).toBe(0);
+    await tap('Inside your node');
+    await phone.activity({ card, isPaused: true });
+    expect(screen.getByTestId('role')).toBeDefined();
+    expect(button('Paint it red')).not.toBeNull();
+    expect(vibrate).toHaveBeenCalledOnce();
+  });
+
+  test('is sent once for a double tap, and its outcome is told in plain words before the error', async () => {
+    const phone = await openPhone();
+    phone.cluster.command({ kind: 'isolate', node: 'n2' });
+    await phone.activity({ card });
+    await tap('Paint it red');
+    await tap('Paint it red');
+    expect(phone.sent('operate').map(({ payload }) => payload)).toEqual([
+      { ref: card.ref, request: card.request },
+    ]);
+    await phone.activity({});
+    await phone.sent('operate')[0].answer({ ok: true, seq: 0 });
+    expect((await screen.findByRole('region', { name: 'Your request: Paint it red' })).textContent).toContain(
+      'Waiting',
+    );
+    phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
+    await phone.runUntil(20_000);
+    expect(screen.getByRole('region', { name: 'Your request: Paint it red' }).textContent).toMatch(
+      /Outcome unknown.*1 of 3 nodes answers.*(timed out|deadline exceeded)/s,
+    );
+  });
+
+  test('that repeats a request does not show the outcome of the first one', async () => {
+    const phone = await openPhone();
+    phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
+    await phone.runUntil(5000);
+    await phone.activity({ card });
+    await tap('Paint it red');
+    await phone.activity({});
+    expect(text()).not.toContain('It worked.');
+  });
+
+  test('is retried under its ref while it is offered, and no longer', async () => {
+    const phone = await openPhone();
+    vi.useFakeTimers();
+    await phone.activity({ card });
+    await tap('Paint it red');
+    await phone.sent('operate')[0].answer({ ok: false, code: 'cannot-record' });
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(text()).toContain('Trying again');
+    phone.disconnect();
+    await phone.sent('operate')[1].answer({ ok: false, code: 'no-answer' });
+    phone.reconnect();
+    await phone.activity({ card });
+    expect(phone.sent('operate').map(({ payload }) => payload.ref)).toEqual([card.ref, card.ref, card.ref]);
+
+    phone.disconnect();
+    await phone.sent('operate')[2].answer({ ok: false, code: 'no-answer' });
+    phone.reconnect();
+    await vi.advanceTimersByTimeAsync(3000);
+    await phone.activity({});
+    await vi.advanceTimersByTimeAsync(3000);
+    expect(phone.sent('operate')).toHaveLength(3);
+    expect(button('Paint it red')).toBeNull();
+  });
+
+  test('waits behind an open question', async () => {
+    const phone = await openPhone();
+    await phone.activity({ card });
+    await tap('Inside your node');
+    await phone.question({ gradable: false });
+    expect(button('1 Red')).not.toBeNull();
+    expect(button('Paint it red')).toBeNull();
+    await phone.question(null);
+    expect(button('Paint it red')).not.toBeNull();
+  });
+});
+
+test('nothing offers or suggests a request until free play opens', async () => {
+  const phone = await openPhone('dynamo', 'n1', { n: 3, r: 1, w: 1 });
+  const { cluster } = phone;
+  await phone.activity({ section: 'lobby', task: 'wait' });
+  expect(text()).toMatch(/Two writers.*You’re in.*Node n1/s);
+  await tap('Inside your node');
+  expect(screen.getByText('Nothing yet.')).toBeDefined();
+  cluster.command({ kind: 'isolate', node: 'n1' });
+  cluster.command({ kind: 'operate', node: 'n1', operation: write('red') });
+  cluster.command({ kind: 'operate', node: 'n2', operation: write('green') });
+  await phone.runUntil(8000);
+  cluster.command({ kind: 'heal', between: null });
+  cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
+  await phone.runUntil(90_000);
+  await phone.activity({});
+  expect(text()).toContain('2 values at the same time');
+  expect(button(/^(Write|Read|Merge)/)).toBeNull();
+  expect(text()).not.toMatch(/merge|press read/i);
+  await tap('Back to the lesson');
+  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain(
+    'Team colour: 2 conflicting',
+  );
+  expect(button('Try things yourself')).toBeNull();
+
+  await phone.activity({ task: 'result', result, allowsFreePlay: true });
+  await tap('Try things yourself');
+  for (const name of ['Write', 'Read', 'Merge']) expect(button(name), name).not.toBeNull();
+});
+
+test('watching shows whom the node hears, and a pause makes nobody look silent', async () => {
+  const phone = await openPhone();
+  const { cluster, student } = phone;
+  const leader = cluster.world.view('n2').leader;
+  const peer = leader === 'n2' ? 'n1' : leader;
+  await phone.activity({});
+  expect(within(screen.getByRole('list', { name: 'You hear from' })).getByText(peer)).toBeDefined();
+  phone.connection.say('class', news({ pacePerMille: 10_000 }));
+  await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000), { timeout: 60_000 });
+  await phone.activity({ isPaused: true });
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  expect(student.seat.clock.now).toBe(3000);
+
+  cluster.command({ kind: 'isolate', node: 'n2' });
+  await phone.runUntil(12_000);
+  expect(screen.queryByRole('list', { name: 'You hear from' })).toBeNull();
+  expect(screen.getByRole('list', { name: 'No answer from' }).textContent).toMatch(/n1.*n3/s);
+});
+
+test.each([
+  [{}, 'You called it.', 'Your answer: Blue'],
+  [{ mine: 'Red', isRight: false }, 'Not this time.', 'Your answer: Red'],
+  [{ mine: null, isRight: null }, 'The result', 'You did not vote.'],
+  [{ changed: true }, 'You called it.', 'changed the outcome in your cluster'],
+])('the result %j says “%s”, with the term and the explanation', async (changes, verdict, line) => {
+  const phone = await openPhone();
+  await phone.activity({});
+  await tap('Inside your node');
+  await phone.activity({ task: 'result', result: { ...result, ...changes } });
+  const shown = screen.getByRole('region', { name: verdict }).textContent;
+  for (const part of [line, result.headline, result.term.name, result.explanation])
+    expect(shown).toContain(part);
+  expect(shown.includes('changed the outcome')).toBe('changed' in changes);
+});
+
+test('a goal comes with the request form', async () => {
+  const phone = await openPhone();
+  await phone.activity({ task: 'goal', allowsFreePlay: true });
+  await phone.question({ kind: 'goal', text: 'Get a stale read.', choices: [], is: 'closed' });
+  expect(screen.getByRole('heading', { name: 'Get a stale read.' })).toBeDefined();
+  await tap('Read');
+  expect(phone.sent('operate')).toHaveLength(1);
+});
+
+test('the top bar has the role in the story, and no group that exists only for grading', async () => {
+  const phone = await openPhone();
+  for (const group of ['rest', null]) {
+    phone.connection.say('class', news({ group }));
+    await phone.activity({});
+    expect(text()).not.toMatch(/group/i);
+  }
+  await phone.activity({ role: 'Box office' });
+  expect(screen.getByRole('banner').textContent).toContain('Box office');
+});
+
+describe('a node describes itself without contradiction:', () => {
+  test('a primary with nothing to replicate is not cut off', async () => {
+    const phone = await openPhone('primary-replica', 'n1');
+    await phone.runUntil(20_000);
+    expect(phone.cluster.world.view('n1').role).toBe('primary');
+    expect(text()).not.toContain('You think you lead');
+  });
+
+  test('DynamoDB has leaders', async () => {
+    await openPhone('dynamodb', 'n1');
+    expect(text()).toContain('Each range of keys has its own leader');
+  });
+
+  test('a crashed server whose client still sends requests does not count as answering', async () => {
+    const phone = await openPhone('etcd', 'n2');
+    const { cluster } = phone;
+    cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'lead', key: 'n2' } });
+    await phone.runUntil(8000);
+    cluster.command({ kind: 'crash', node: 'n1', disk: 'kept', only: 'server' });
+    for (let time = 9000; time < 20_000; time += 1000) {
+      cluster.command({ kind: 'operate', node: 'n1', operation: write('red') });
+      await phone.runUntil(time);
+    }
+    expect(text()).toContain('1 of 2 others answered');
+  });
+});
+
+test('a wake lock that was refused on load is requested again at the first tap', async () => {
+  const sentinel = Object.assign(new EventTarget(), { release: vi.fn() });
+  const request = vi.fn().mockRejectedValueOnce(new Error('NotAllowedError')).mockResolvedValue(sentinel);
+  addToNavigator('wakeLock', { request });
+  const lock = new ScreenWakeLock();
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(lock.isHeld).toBe(false);
+  await fireEvent.click(document.body);
+  await vi.waitFor(() => expect(lock.isHeld).toBe(true));
+  await fireEvent.click(document.body);
+  expect(request).toHaveBeenCalledTimes(2);
+  lock.stop();
+  expect(sentinel.release).toHaveBeenCalledOnce();
+});

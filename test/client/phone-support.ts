@@ -1,0 +1,79 @@
+import { render } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { onTestFinished } from 'vitest';
+import type { ToldQuestion } from '../../client/src/live/question-words.ts';
+import Student from '../../client/src/student/Student.svelte';
+import { loadRunner } from '../../client/src/student/parts.ts';
+import { StudentState } from '../../client/src/student/student-state.svelte.ts';
+import { SeatToken } from '../../client/src/student/token.ts';
+import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import type { Activity } from '../../shared/teaching/slide.ts';
+import { choice, Cluster, FakeConnection } from './student-support.ts';
+
+export const QUESTION: ToldQuestion = {
+  number: 1,
+  vote: 1,
+  text: 'Which colour wins?',
+  kind: 'choice',
+  choices: ['Red', 'Blue'],
+  span: null,
+  is: 'open',
+  gradable: true,
+  mine: null,
+  answered: null,
+  counts: null,
+  right: null,
+  isRight: null,
+  by: null,
+  why: null,
+};
+
+const ACTIVITY: Activity = {
+  lesson: { id: 'colours', title: 'Two writers', minutes: 5 },
+  section: 'run',
+  task: 'watch',
+  caption: null,
+  role: null,
+  card: null,
+  hasTurnAhead: false,
+  keys: [{ key: 'colour', label: 'Team colour' }],
+  isPaused: false,
+  allowsFreePlay: false,
+  result: null,
+  score: { right: 0, of: 0 },
+};
+
+/** A rendered student page with a real node behind it and a scripted server. */
+export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
+  await loadRunner(ENGINE_NUMBER, choice(system));
+  const token = new SeatToken('K7M2QD', '');
+  token.value = 'a-token-of-twenty-letters';
+  const connection = new FakeConnection();
+  const student = new StudentState('K7M2QD', token, () => connection);
+  onTestFinished(() => student.stop());
+  const cluster = new Cluster(system, node, ['n1', 'n2', 'n3'], knobs);
+  connection.say('seat', cluster.seat());
+  render(Student, { student });
+  const phone = {
+    connection,
+    student,
+    cluster,
+    sent: (event: string) => connection.asked.filter((asked) => asked.event === event),
+    async runUntil(time: number) {
+      connection.say('frame', cluster.frame(time));
+      await tick();
+    },
+    async activity(changes: Partial<Activity> | null) {
+      connection.say('activity', { activity: changes && { ...ACTIVITY, ...changes } });
+      await tick();
+    },
+    async question(changes: Partial<ToldQuestion> | null) {
+      connection.say('question', { question: changes && { ...QUESTION, ...changes } });
+      await tick();
+    },
+    disconnect: () => connection.become({ kind: 'lost', because: null }),
+    reconnect: () => connection.become({ kind: 'online' }),
+  };
+  await phone.runUntil(3000);
+  return phone;
+}

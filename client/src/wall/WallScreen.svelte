@@ -12,6 +12,7 @@
   import Button from '../ui/Button.svelte';
   import { pathOf } from '../ui/router.ts';
   import { theme } from '../ui/theme.svelte.ts';
+  import { ScreenWakeLock } from '../ui/wake-lock.svelte.ts';
   import { fetchActs } from '../net/acts.ts';
   import Clusters from './Clusters.svelte';
   import Ending from './Ending.svelte';
@@ -45,11 +46,13 @@
     wall?.notice();
   });
   onMount(() => {
+    const wakeLock = new ScreenWakeLock();
     // A projector in a lit room washes dark pages out; who wants one anyway has said so.
     if (theme.choice === 'auto') document.documentElement.dataset.theme = 'light';
     return () => {
       document.documentElement.dataset.theme = theme.shown;
       newAddress.close();
+      wakeLock.stop();
     };
   });
 

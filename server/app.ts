@@ -94,7 +94,7 @@ export async function createApp(parts: AppParts): Promise<App> {
     isOwnHost,
     joinUrls: (code, openedAt) => joinAddresses(serverAddresses(standing(), openedAt), code),
   });
-  const { registry, guard } = service;
+  const { registry, guard, library } = service;
   metrics.watch(registry);
   // It protects the classes that run; where there is none, a slow machine may still open one.
   const overload = () =>
@@ -148,9 +148,9 @@ export async function createApp(parts: AppParts): Promise<App> {
     response.set('Cache-Control', 'no-store');
     next();
   });
-  api.use(classroomRoutes({ config, clock, registry, guard, overload }));
+  api.use(classroomRoutes({ config, clock, registry, guard, library, overload }));
   api.use(recordingRoutes({ registry, guard, config, owners: sharing?.owners ?? null }));
-  api.use(questionRoutes({ registry, guard, config }));
+  api.use(questionRoutes({ registry, guard, config, library, clock }));
   api.use(notFound);
   web.use('/api', api);
   web.use(pages.router);

@@ -1,7 +1,7 @@
 import { classroomOf } from '../shared/classroom/recording-id.ts';
 import { Calendar } from './calendar.ts';
-import { PeopleFile } from './classrooms/state/classroom-file.ts';
-import type { PeopleList } from './classrooms/state/file-format.ts';
+import { ClassroomFile } from './classrooms/state/classroom-file.ts';
+import type { ClassroomState } from './classrooms/state/classroom-state.ts';
 import { Draining, ServedElsewhere } from './registry/not-now.ts';
 import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
@@ -110,7 +110,7 @@ export class Retention {
 
   async #setAside(id: string, isLast: boolean, now: number): Promise<void> {
     const { store } = this.#parts.registry;
-    const people = await PeopleFile.load(store, id);
+    const people = await ClassroomFile.load(store, id);
     // Its class can still go on when it is brought back, but nobody's name is kept for longer.
     await people?.change(withoutNames);
     await store.aside.put(id, isLast ? (people === null ? 'deleted' : 'with it') : 'stays', now);
@@ -134,7 +134,7 @@ export class Retention {
   }
 }
 
-function withoutNames(list: PeopleList): PeopleList {
+function withoutNames(list: ClassroomState): ClassroomState {
   const students = [...list.students].map(([person, student]) => [person, { ...student, name: '' }] as const);
   return { ...list, students: new Map(students) };
 }

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { hashBy } from '../shared/recording/chain.ts';
 import { Registry } from './registry/registry.ts';
-import type { ClassroomParts } from './classrooms/acts/seated-cluster.ts';
+import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
+import { LessonLibrary } from './classrooms/teaching/lesson-library.ts';
 import type { ClusterGauge } from './clusters/cluster-parts.ts';
 import type { Clock } from './clock.ts';
 import { troubleOf } from './clusters/recording/health.ts';
@@ -29,13 +30,14 @@ export interface ServiceParts {
   readonly listen: Listen;
   readonly isOwnHost: HostCheck;
   /** Where students come in with a code. */
-  readonly joinUrls: ClassroomParts['joinUrls'];
+  readonly joinUrls: ClassroomDeps['joinUrls'];
 }
 
 /** A server without its pages: the classes, everybody who is connected to them, and what keeps them in order. */
 export interface Service {
   readonly registry: Registry;
   readonly guard: CodeGuard;
+  readonly library: LessonLibrary;
   /** Why recordings cannot be written at present; null when they can. */
   readonly trouble: string | null;
   /** Why none at all can be written, whose class it ever is. */
@@ -51,6 +53,7 @@ export interface Service {
 export function createService(parts: ServiceParts): Service {
   const { config, clock, log, store, handlers, isOwnHost } = parts;
   hashBy(sha256);
+  const library = new LessonLibrary();
   const registry = new Registry(
     store,
     {
@@ -67,6 +70,7 @@ export function createService(parts: ServiceParts): Service {
       serverName: () => parts.sharing?.name ?? null,
       killServer: config.KILLABLE === 'yes' && parts.sharing !== null ? killProcess : null,
       nodesMax: config.MAX_NODES,
+      library,
       store,
     },
     { roomsMax: config.MAX_CLASSROOMS, unloadAfterMs: config.UNLOAD_AFTER_MS },
@@ -95,6 +99,7 @@ export function createService(parts: ServiceParts): Service {
   return {
     registry,
     guard,
+    library,
     get storeTrouble() {
       return trouble;
     },

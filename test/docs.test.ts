@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openingOf } from '../server/classrooms/setup/opening-lesson.ts';
 import { readConfig } from '../server/config.ts';
 import { CHAIN_START, decodeLine } from '../shared/recording/codec.ts';
 import { compileScript } from '../shared/simulate/compile.ts';
 import { parseScript } from '../shared/simulate/script.ts';
+import { parseLesson } from '../shared/teaching/check-lesson.ts';
 import { wireText } from '../scripts/support/wire-text.ts';
 
 const root = path.join(import.meta.dirname, '..');
@@ -66,7 +66,7 @@ describe.each([...documents.map((name) => `docs/${name}`), 'README.md'])('%s', (
     for (const [, shown = ''] of text.matchAll(/```json\n(\{[^`]*"steps"[^`]*\})\n```/g)) {
       const isLesson = 'words' in (JSON.parse(shown) as object);
       expect(() =>
-        isLesson ? openingOf(JSON.parse(shown)) : compileScript(parseScript(shown)),
+        isLesson ? parseLesson(JSON.parse(shown)) : compileScript(parseScript(shown)),
       ).not.toThrow();
     }
   });

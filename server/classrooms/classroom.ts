@@ -1,99 +1,149 @@
+import type { Command, Entry } from '../../shared/engine/command.ts';
+import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import { isFault } from '../../shared/teaching/grading.ts';
+import type { Lesson } from '../../shared/teaching/lesson.ts';
 import type { Cue } from '../../shared/wire/classroom.ts';
-import type { InstructorCommand } from '../../shared/wire/watch.ts';
+import type { BotLoad, InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
+import { Background, Cancelled } from '../clusters/background.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { Opened } from '../clusters/opening.ts';
 import { refusal, type Answer } from '../clusters/recording/answer.ts';
 import type { Connection, GoneReason, PersonId } from '../clusters/seats/audience.ts';
 import type { Resume } from '../clusters/seats/seats.ts';
 import { Acts } from './acts/acts.ts';
-import { Consoles } from './views/consoles.ts';
+import { CurrentAct } from './acts/current-act.ts';
 import { Entrance, type Joined } from './acts/entrance.ts';
+import type { SeatedCluster } from './acts/seated-cluster.ts';
+import { Tallies } from './acts/tallies.ts';
+import type { ClassroomDeps } from './classroom-deps.ts';
+import { actOnPeople } from './people-actions.ts';
+import type { StoredClassroom } from './state/stored-classroom.ts';
 import { Goals } from './teaching/goals.ts';
 import { Grader } from './teaching/grader.ts';
-import { LessonRun } from './teaching/lesson-driver.ts';
-import { News } from './views/news.ts';
-import { openingOf } from './setup/opening-lesson.ts';
+import { LessonControl } from './teaching/lesson-control.ts';
+import { Polls } from './teaching/polls.ts';
+import { Consoles } from './views/consoles.ts';
 import { Onlookers, type OnlookerRole } from './views/onlookers.ts';
-import type { ClassroomParts, Part } from './acts/seated-cluster.ts';
-import type { People } from './state/people.ts';
-import { Present } from './acts/current-act.ts';
-import { Questions } from './teaching/questions.ts';
+import { Screens } from './views/screens.ts';
+import type { ViewSources } from './views/snapshot.ts';
 
-/** One live class: its people, its code, and all that they play. */
+/** A student who is connected, and where they sit. */
+export type Seat = {
+  readonly person: PersonId;
+  readonly connection: Connection;
+  readonly seated: SeatedCluster;
+  readonly node: NodeId;
+};
+
+export type ConsoleHello = {
+  readonly secret: string;
+  /** The recording of the cluster to look at; null for whichever the wall shows first. */
+  readonly cluster: string | null;
+  /** Where the console was opened, if that is known. */
+  readonly address: string | null;
+  /** It follows a lesson by the `lesson` event. */
+  readonly wantsPoints: boolean;
+};
+
+/** Commands that students should notice at once. */
+const URGENT: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'group', 'move']);
+const ENDED = refusal('ended', 'the classroom has ended');
+
+/** One live class. It wires the parts together, and is all that sockets and routes see of them. */
 export class Classroom {
-  readonly people: People;
-  readonly present: Present;
-  readonly questions: Questions;
-  readonly lesson: LessonRun;
+  readonly stored: StoredClassroom;
+  readonly act: CurrentAct;
+  readonly #deps: ClassroomDeps;
   readonly #onlookers = new Onlookers();
+  readonly #background: Background;
   readonly #acts: Acts;
   readonly #entrance: Entrance;
   readonly #consoles: Consoles;
-  readonly #news: News;
-  readonly #nodesMax: number;
+  readonly #polls: Polls;
+  readonly #lessons: LessonControl;
+  readonly #tallies: Tallies;
+  readonly #screens: Screens;
   /** The clusters that the instructor has chosen for the wall; none: all of them. */
-  #wall: readonly string[] = [];
-
-  /** Ends the server that has the class; null where instructors may not. */
-  readonly killServer: ClassroomParts['killServer'];
+  #onWall: readonly string[] = [];
 
   /** `opened`: the clusters that are played now, in their order. */
-  constructor(people: People, opened: readonly Opened[], world: ClassroomParts) {
-    this.killServer = world.killServer;
-    this.people = people;
-    const { clock, store, nodesMax } = world;
-    this.#nodesMax = nodesMax;
-    const parts = () => this.present.parts;
-    this.#acts = new Acts({
-      people,
+  constructor(stored: StoredClassroom, opened: readonly Opened[], deps: ClassroomDeps) {
+    this.stored = stored;
+    this.#deps = deps;
+    const { clock, store, log, library, nodesMax } = deps;
+    const { id, roster, history, questions, lesson: progress } = stored;
+    const seated = (): readonly SeatedCluster[] => this.act.seated;
+    const clusters = (): readonly Cluster[] => this.act.clusters;
+    const acts = new Acts({
+      ...{ id, roster, history, store, clock, nodesMax, seated },
+      lesson: progress,
+      instructorPace: () => this.#lessons.driver?.players[0]?.progress?.pace ?? null,
+      onBegin: (next) => this.#beginAct(next),
+      onGrow: (one) => {
+        const cluster = this.act.add(one);
+        this.#lessons.driver?.add(cluster);
+      },
+    });
+    this.#acts = acts;
+    this.#entrance = new Entrance(roster, history, acts, seated);
+    this.#consoles = new Consoles(stored.keys, this.#onlookers, clock);
+    this.#background = new Background(clock);
+    const grader = new Grader(store, this.#background);
+    const goals = new Goals({ questions, history, clusters, grader, clock });
+    const onChange = (cluster: Cluster): void => this.#publishCluster(cluster);
+    this.#lessons = new LessonControl({
+      progress,
+      questions,
+      history,
+      acts,
+      clusters,
+      library,
       store,
       clock,
-      nodesMax,
-      present: parts,
-      onBegin: (next) => this.#goOver(next),
-      onGrow: (one) => this.present.add(one),
+      log,
+      onChange,
     });
-    const entrance = (this.#entrance = new Entrance(people, this.#acts, parts));
-    this.#consoles = new Consoles(people, this.#onlookers, clock);
-    const wall = () => this.#wall;
-    const grader = new Grader(store, clock);
-    const questions = (this.questions = new Questions(people, parts, grader));
-    const onChange = () => this.#news.send();
-    const goals = new Goals({ people, present: parts, grader, clock, onReach: onChange });
-    const lesson = (this.lesson = new LessonRun({ people, present: parts, questions, clock, onChange }));
-    const onlookers = this.#onlookers;
-    this.#news = new News({ people, onlookers, entrance, questions, lesson, world, present: parts, wall });
-    this.present = new Present(people, opened, world, {
+    this.#polls = new Polls({ questions, history, clusters, grader, lesson: () => this.#lessons.driver });
+    this.#tallies = new Tallies(roster, clock);
+    this.#screens = new Screens(() => this.#viewSources(), this.#onlookers, clock);
+    this.act = new CurrentAct(stored, opened, deps, {
       isAttended: () => this.connected > 0,
-      isInstructorHere: () => this.#onlookers.instructors > 0,
-      openedAt: () => this.#consoles.openedAt,
+      applied: (one, entries) => this.#applied(one, entries),
+      healthChanged: () => this.#screens.publishAll(),
       ended: () => this.#clusterEnded(),
-      ticked: (now) => {
-        this.#news.tick(now);
+      ticked: ({ cluster }, now) => {
+        this.#lessons.driver?.tick(cluster);
+        this.#screens.tick(now);
         goals.tick(now);
       },
     });
+    this.#lessons.start();
   }
 
   get id(): string {
-    return this.people.id;
+    return this.stored.id;
   }
 
   get code(): string {
-    return this.people.code;
+    return this.stored.code;
+  }
+
+  /** Ends the server that has the class; null where instructors may not. */
+  get killServer(): ClassroomDeps['killServer'] {
+    return this.#deps.killServer;
   }
 
   get clusters(): readonly Cluster[] {
-    return this.present.clusters;
+    return this.act.clusters;
   }
 
   /** The first of them, for programs that know of one alone. */
   get cluster(): Cluster {
-    return this.present.first.cluster;
+    return this.act.first.cluster;
   }
 
   get ended(): boolean {
-    return this.present.ended;
+    return this.act.ended;
   }
 
   /** Whether every node has its student. */
@@ -104,7 +154,7 @@ export class Classroom {
   /** How many people may come at once: a node for each, or as many as the server takes where others find a place. */
   get crowdMax(): number {
     const nodes = this.clusters.reduce((sum, { size }) => sum + size, 0);
-    return this.people.played.act.overflow === 'refuse' ? nodes : Math.max(nodes, this.#nodesMax);
+    return this.stored.history.current.overflow === 'refuse' ? nodes : Math.max(nodes, this.#deps.nodesMax);
   }
 
   /** The newest engine that runs a cluster here. */
@@ -127,12 +177,12 @@ export class Classroom {
 
   /** A browser comes back that has proved whose it is. */
   attachStudent(person: PersonId, connection: Connection, resume: Resume): void {
-    const seat = this.present.seatOf(person);
-    // It was taken away since the browser said hello: the next attempt hears that.
+    const seat = this.act.seatOf(person);
+    // The seat was taken away since the browser said hello: its next attempt will hear that.
     if (seat === null) return connection.sendAway('draining', 0);
-    this.#news.greet(person, connection);
-    seat.part.attach(person, seat.node, connection, resume);
-    this.present.wake();
+    this.#publishTo({ ...seat, person, connection });
+    seat.seated.attach(person, seat.node, connection, resume);
+    this.act.wake();
   }
 
   /** `cluster`: the recording of the one to look at; null for whichever the wall shows first. */
@@ -140,13 +190,8 @@ export class Classroom {
     this.#watch(connection, 'screen', cluster);
   }
 
-  /** `secret`: the one that the console has shown. `address`: where it was opened, if that is known. */
-  attachConsole(
-    connection: Connection,
-    secret: string,
-    cluster: string | null,
-    address: string | null,
-  ): void {
+  attachConsole(connection: Connection, { secret, cluster, address, wantsPoints }: ConsoleHello): void {
+    if (!wantsPoints) this.#screens.omitPoints(connection);
     this.#consoles.arrive(connection, address);
     this.#watch(connection, 'instructor', cluster);
     this.#consoles.attach(connection, secret);
@@ -155,74 +200,126 @@ export class Classroom {
   detach(connection: Connection, person: PersonId | null): void {
     this.#consoles.leave(connection);
     if (this.#onlookers.partOf(connection) !== null) return this.#onlookers.detach(connection);
-    const seat = person === null ? null : this.present.seatOf(person);
-    (seat?.part ?? this.present.first).detach(connection, person);
+    const seat = person === null ? null : this.act.seatOf(person);
+    (seat?.seated ?? this.act.first).detach(connection, person);
   }
 
   async join(connection: Connection, ref: string, name: string | null): Promise<Joined> {
-    this.present.wake();
+    this.act.wake();
     const joined = await this.#entrance.join(connection, ref, name);
-    if (!joined.ok) return joined;
-    this.#news.greet(joined.person, connection);
-    this.present.seatOf(joined.person)?.part.cluster.showing.greet(joined.node, connection);
+    const seat = joined.ok ? this.seatOf(joined.person, connection) : null;
+    if (seat === null) return joined;
+    this.#publishTo(seat);
+    seat.seated.cluster.showing.greet(seat.node, connection);
     return joined;
   }
 
-  /** Whoever a token leads back to, where they have a seat. */
+  /** Whoever a token leads back to, if they have a seat. */
   find(token: string): PersonId | null {
-    const person = this.people.find(token);
-    return person === null || this.present.seatOf(person) === null ? null : person;
+    const person = this.stored.roster.find(token);
+    return person === null || this.act.seatOf(person) === null ? null : person;
   }
 
-  /** Where somebody sits whose seat this very connection stands for; null when it does not any more. */
-  seatOf(person: PersonId, connection: Connection): ReturnType<Present['seatOf']> {
-    const seat = this.present.seatOf(person);
-    return seat?.part.cluster.seats.holds(person, connection) === true ? seat : null;
+  /** Null if this connection no longer stands for the person's seat. */
+  seatOf(person: PersonId, connection: Connection): Seat | null {
+    const seat = this.act.seatOf(person);
+    return seat?.seated.cluster.seats.holds(person, connection) === true
+      ? { ...seat, person, connection }
+      : null;
   }
 
-  /** The cluster that a console or wall looks at, with its people. */
-  partAt(connection: Connection): Part {
-    return this.#onlookers.partOf(connection) ?? this.present.first;
+  async confirm({ seated, person }: Seat): Promise<Answer<object>> {
+    await seated.roll.confirm(person);
+    return { ok: true };
+  }
+
+  operate({ seated, node }: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
+    return this.#lessons.operate(seated.cluster, node, ref, request);
+  }
+
+  vote(seat: Seat, question: number, answer: number): Promise<Answer<object>> {
+    return this.#publishingTo(seat, this.#polls.vote(seat.person, question, answer));
+  }
+
+  rename(seat: Seat, name: string): Promise<Answer<{ name: string }>> {
+    return this.#publishingTo(seat, seat.seated.roll.rename(seat.person, name));
+  }
+
+  leave({ seated, person }: Seat): Promise<Answer<object>> {
+    return seated.roll.leave(person);
+  }
+
+  /** The cluster that a console or wall looks at. */
+  clusterAt(connection: Connection): Cluster {
+    return this.#seatedAt(connection).cluster;
   }
 
   /** Has a console or wall look at another cluster. */
   look(connection: Connection, cluster: string | null): Answer<object> {
-    if (cluster !== null && this.present.find(cluster) === null)
+    if (cluster !== null && this.act.find(cluster) === null)
       return refusal('refused', `cluster: ${cluster} is not played now`);
     this.#onlookers.look(connection, this.#shownTo(cluster), cluster);
-    this.#news.send();
+    this.#screens.publishAll();
     return { ok: true };
   }
 
   /** Throws StoreError. */
   async cue(cue: Cue, ref: string): Promise<Answer<object>> {
-    if (this.ended) return refusal('ended', 'the classroom has ended');
-    const answer = await this.#carryOut(cue, ref);
-    this.#news.send();
+    if (this.ended) return ENDED;
+    try {
+      return await this.#carryOut(cue, ref);
+    } catch (error) {
+      if (error instanceof Cancelled)
+        return refusal('refused', 'the lesson or the class was closed meanwhile');
+      throw error;
+    } finally {
+      this.#screens.publishAll();
+    }
+  }
+
+  /** Gives the same people a lesson, as the next act. Throws StoreError. */
+  async giveLesson(lesson: Lesson, ref: string): Promise<Answer<object>> {
+    return this.ended ? ENDED : this.#lessons.give(lesson, ref);
+  }
+
+  /** Throws StoreError. */
+  async actOnPeople(console: Connection, action: PeopleAction): Promise<Answer<object>> {
+    const answer = await actOnPeople(this.stored, this.#seatedAt(console), this.#joinUrls(), action);
+    this.#screens.publishAll();
     return answer;
   }
 
-  /** Gives the same people a lesson, as the next act. Throws StoreError, OpeningError. */
-  async giveLesson(given: unknown, ref: string): Promise<Answer<object>> {
-    if (this.ended) return refusal('ended', 'the classroom has ended');
-    const { form, overflow, ...lesson } = openingOf(given);
-    return this.#acts.begin({ forms: [form], overflow, ...lesson }, ref);
+  setBotLoad(load: BotLoad): void {
+    for (const { bots } of this.clusters) bots.load = load;
+    this.#screens.publishAll();
   }
 
-  /** Gives a command to every cluster. Refused when none takes it. Throws OutcomeUnknown. */
+  /** Gives a command to the cluster that a console looks at. Throws StoreError and OutcomeUnknown. */
+  async command(
+    console: Connection,
+    command: InstructorCommand,
+    ref: string,
+  ): Promise<Answer<{ seq: number }>> {
+    if (isFault(command)) await this.#polls.closeBeforeFault();
+    return this.clusterAt(console).ask(command, ref, true);
+  }
+
+  /** Gives a command to every cluster. Refused when none takes it. Throws StoreError and OutcomeUnknown. */
   async everywhere(
     command: InstructorCommand,
     ref: string,
   ): Promise<Answer<{ refused: { cluster: string; message: string }[] }>> {
-    const answers = await Promise.all(this.clusters.map((cluster) => cluster.ask(command, ref, true)));
+    if (isFault(command)) await this.#polls.closeBeforeFault();
+    const { clusters } = this;
+    const answers = await Promise.all(clusters.map((cluster) => cluster.ask(command, ref, true)));
     const refused = answers.flatMap((answer, i) => {
-      return answer.ok ? [] : [{ cluster: this.clusters[i]?.id ?? '', message: answer.message }];
+      return answer.ok ? [] : [{ cluster: clusters[i]?.id ?? '', message: answer.message }];
     });
     const [first] = answers;
     return first?.ok === false && refused.length === answers.length ? first : { ok: true, refused };
   }
 
-  /** A new secret. Once somebody has come in with it, consoles that have another lose their rights. */
+  /** A new secret. Once somebody has connected with it, consoles that have another lose their rights. */
   rotate(asking: Connection): Promise<string> {
     return this.#consoles.rotate(asking);
   }
@@ -231,15 +328,15 @@ export class Classroom {
     for (const cluster of this.clusters) cluster.sendAllAway(reason, retryAfterMs);
   }
 
-  /** Writes down everything and lets go of the recordings. */
+  /** Flushes everything and closes the recordings. A lesson stays where it is, and resumes when the class is reopened. */
   async close(): Promise<void> {
     while (this.#acts.isChanging) await this.#acts.settled();
     this.#consoles.close();
-    this.lesson.close();
+    this.#stopWork();
     try {
-      await this.present.close();
+      await this.act.close();
     } finally {
-      await this.people.close();
+      await this.stored.close();
     }
   }
 
@@ -248,49 +345,102 @@ export class Classroom {
       case 'act':
         return this.#acts.begin(cue, ref);
       case 'overflow':
-        await this.people.played.change(() => ({ overflow: cue.overflow }));
+        await this.stored.history.changeCurrent(() => ({ overflow: cue.overflow }));
         return { ok: true };
       case 'wall':
-        this.#wall = cue.clusters;
+        this.#onWall = cue.clusters;
         this.#onlookers.lead((chosen) => this.#shownTo(chosen));
         return { ok: true };
       case 'ask':
-        return this.questions.ask(cue.question, ref);
+        return this.#polls.ask(cue.question, ref);
       case 'slide':
-        return refusal('refused', 'kind: this server has no slides');
+        return this.#lessons.press(cue, ref);
       case 'point':
-        return this.lesson.begin(cue.point);
+        return this.#lessons.goToPoint(cue.point);
       default:
-        return this.questions[cue.kind]();
+        return this.#polls[cue.kind]();
     }
   }
 
-  /** The next act is on the disk. */
-  #goOver(opened: readonly Opened[]): void {
-    this.#wall = [];
-    this.present.replace(opened, (person, connection) => this.#news.greet(person, connection));
-    // Nobody may do in this act what a lesson wanted in the one before.
-    this.lesson.cards.makeUp();
+  /** The next act is stored. Students hear of it before they are sent their new node. */
+  #beginAct(opened: readonly Opened[]): void {
+    this.#onWall = [];
+    this.act.replace(opened);
+    this.#lessons.start();
     this.#onlookers.lead((chosen) => this.#shownTo(chosen));
-    this.#news.send();
+    this.#screens.publishAll();
   }
 
-  /** The class has ended when no cluster goes on. Until then students of one that has go on looking at their node. */
+  #applied({ cluster }: SeatedCluster, entries: readonly Entry[]): void {
+    this.#lessons.driver?.applied(cluster, entries);
+    if (entries.some(({ command }) => URGENT.has(command.kind))) this.#publishCluster(cluster);
+  }
+
+  /** The class has ended when no cluster goes on. Until then, students of one that has ended keep looking at their node. */
   #clusterEnded(): void {
     if (!this.ended) return;
-    this.#news.send();
+    this.#stopWork();
+    this.#screens.publishAll();
     for (const { seats } of this.clusters) seats.tell(({ connection }) => connection.sendAway('ended'));
-    this.present.conclude();
+    this.act.conclude();
+  }
+
+  #stopWork(): void {
+    this.#background.cancel();
+    this.#lessons.stop();
+  }
+
+  #seatedAt(connection: Connection): SeatedCluster {
+    return this.#onlookers.partOf(connection) ?? this.act.first;
   }
 
   /** The cluster that somebody has chosen; else the one that the wall shows first. */
-  #shownTo(chosen: string | null): Part {
-    return this.present.find(chosen) ?? this.present.find(this.#wall[0]) ?? this.present.first;
+  #shownTo(chosen: string | null): SeatedCluster {
+    return this.act.find(chosen) ?? this.act.find(this.#onWall[0]) ?? this.act.first;
   }
 
   #watch(connection: Connection, role: OnlookerRole, cluster: string | null): void {
     this.#onlookers.attach(connection, role, this.#shownTo(cluster), cluster);
-    this.present.wake();
-    this.#news.send();
+    this.act.wake();
+    this.#screens.publishAll();
+  }
+
+  #publishCluster({ id }: Cluster): void {
+    const seated = this.act.find(id);
+    if (seated !== null) this.#screens.publishCluster(seated);
+  }
+
+  #publishTo({ seated, person, node, connection }: Seat): void {
+    this.#screens.publishStudent(seated, person, node, connection);
+  }
+
+  /** Whoever changes something gets their new view before the acknowledgement. */
+  async #publishingTo<T>({ person, connection }: Seat, change: Promise<T>): Promise<T> {
+    const answer = await change;
+    const seat = this.seatOf(person, connection);
+    if (seat !== null) this.#publishTo(seat);
+    return answer;
+  }
+
+  /** Where students join. The address that the instructor has chosen is first, as long as it leads here. */
+  #joinUrls(): string[] {
+    const { joinUrl } = this.stored.wall.current;
+    const urls = this.#deps.joinUrls(this.code, this.#consoles.openedAt);
+    return urls.sort((a, b) => Number(b === joinUrl) - Number(a === joinUrl));
+  }
+
+  #viewSources(): ViewSources {
+    const name = this.#deps.serverName();
+    return {
+      stored: this.stored,
+      act: this.act,
+      driver: this.#lessons.driver,
+      tallies: this.#tallies,
+      onWall: this.#onWall,
+      waiting: () => this.#entrance.waiting,
+      joinUrls: () => this.#joinUrls(),
+      isInstructorHere: () => this.#onlookers.instructors > 0,
+      owner: name === null ? null : { name, killable: this.killServer !== null },
+    };
   }
 }

@@ -1,52 +1,49 @@
 import { unreachable } from '../../shared/base/assert.ts';
 import type { PeopleAction } from '../../shared/wire/watch.ts';
 import { refusal, type Answer } from '../clusters/recording/answer.ts';
-import type { Connection, PersonId } from '../clusters/seats/audience.ts';
-import type { Classroom } from './classroom.ts';
-import type { Part } from './acts/seated-cluster.ts';
+import type { SeatedCluster } from './acts/seated-cluster.ts';
+import type { Roster } from './state/roster.ts';
+import type { WallSettings } from './state/wall-settings.ts';
 
-/** What an instructor does to people of the cluster that their console looks at. Throws StoreError. */
+type Sections = { readonly roster: Roster; readonly wall: WallSettings };
+
+/** What an instructor does to the people of the cluster that their console looks at. Throws StoreError. */
 export async function actOnPeople(
-  classroom: Classroom,
-  console: Connection,
+  { roster, wall }: Sections,
+  seated: SeatedCluster,
+  joinUrls: readonly string[],
   action: PeopleAction,
 ): Promise<Answer<object>> {
-  const { people, present } = classroom;
-  if (action.kind === 'names') {
-    await people.show({ namesShown: action.shown });
-    for (const { bulletin } of present.parts) bulletin.peopleChanged();
-    return { ok: true };
+  switch (action.kind) {
+    case 'names':
+      await wall.set({ namesShown: action.shown });
+      return { ok: true };
+    case 'admit':
+      await roster.unblockAll();
+      return { ok: true };
+    case 'address':
+      if (!joinUrls.includes(action.url)) {
+        return refusal(
+          'refused',
+          `url: students do not reach this server at ${action.url}, but at ${joinUrls.join(', ')}`,
+        );
+      }
+      await wall.set({ joinUrl: action.url });
+      return { ok: true };
+    default:
+      return actOnStudent(roster, seated, action);
   }
-  if (action.kind === 'admit') {
-    await people.admit();
-    for (const { bulletin } of present.parts) bulletin.peopleChanged();
-    return { ok: true };
-  }
-  const part = classroom.partAt(console);
-  if (action.kind === 'address') {
-    const { joinUrls } = part.bulletin;
-    if (!joinUrls.includes(action.url))
-      return refusal(
-        'refused',
-        `url: students do not reach this server at ${action.url}, but at ${joinUrls.join(', ')}`,
-      );
-    await people.show({ joinUrl: action.url });
-    for (const { bulletin } of present.parts) bulletin.peopleChanged();
-    return { ok: true };
-  }
-  const { node, person = people.at(part.cluster.id, node)[0] } = action;
-  if (person === undefined || people.placeOf(person)?.node !== node)
-    return refusal('refused', `node: no student sits at ${node}`);
-  const answer = await actOnSomebody(part, person, action);
-  part.bulletin.sendNews();
-  return answer;
 }
 
-async function actOnSomebody(
-  { roll }: Part,
-  person: PersonId,
-  action: Exclude<PeopleAction, { kind: 'names' | 'admit' | 'address' }>,
+async function actOnStudent(
+  roster: Roster,
+  { cluster, roll }: SeatedCluster,
+  action: Extract<PeopleAction, { node: string }>,
 ): Promise<Answer<object>> {
+  const { node, person = roster.at(cluster.id, node)[0] } = action;
+  if (person === undefined || roster.placeOf(person)?.node !== node) {
+    return refusal('refused', `node: no student sits at ${node}`);
+  }
   switch (action.kind) {
     case 'rename': {
       const renamed = await roll.rename(person, action.name);

@@ -32,8 +32,6 @@ export interface ClusterHost {
   /** True while anybody is there, at whichever cluster: time goes on. */
   isAttended(): boolean;
   newsOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
-  /** Who sits where, who is here, or what bots do has changed. */
-  peopleChanged(): void;
   /** Entries have taken effect, and watchers have them. */
   applied(entries: readonly Entry[]): void;
   /** Its recording has its end, and watchers know it. */

@@ -66,7 +66,7 @@ export class Cluster {
       },
     });
     this.#pacer = new Pacer(this.sequencer, clock);
-    this.bots = new Bots(this.sequencer, clock, () => host.peopleChanged());
+    this.bots = new Bots(this.sequencer, clock);
     this.watchers = new Watchers(fold, this.run, clock);
     this.#feeds = new Feeds({
       fold,
@@ -80,7 +80,7 @@ export class Cluster {
     });
     const read = () => readText(store, this.id);
     this.#operationNames = new OperationNames(fold, read);
-    this.seats = new Seats(this.#feeds, this.presence, clock, () => host.peopleChanged());
+    this.seats = new Seats(this.#feeds, this.presence, clock);
     this.showing = new Showing(fold, this.seats, this.watchers, clock, read);
     this.#pulse = new Pulse(clock, settings.idleAfterMs, {
       isAttended: () => host.isAttended(),
@@ -119,8 +119,8 @@ export class Cluster {
   }
 
   /** Lets time pass up to a moment, virtual milliseconds, and no further; null: on and on. */
-  passUntil(limit: number | null): void {
-    this.#pacer.limit = limit;
+  passUntil(limit: number | null, onLimit: () => void = () => undefined): void {
+    this.#pacer.setLimit(limit, onLimit);
   }
 
   /** Somebody comes: time goes on. */

@@ -27,7 +27,8 @@ export class Pacer {
   #owed = 0;
   #running = false;
   /** Virtual time beyond which nothing passes; null: as long as people like. */
-  limit: number | null = null;
+  #limit: number | null = null;
+  #onLimit: () => void = () => undefined;
   #asking = false;
   #computedMs = 0;
 
@@ -53,6 +54,14 @@ export class Pacer {
     this.#owed = 0;
   }
 
+  /** Lets time pass up to a moment and no further, and calls `onLimit` when it gets there. Null: no limit. */
+  setLimit(limit: number | null, onLimit: () => void): void {
+    const isNew = limit !== this.#limit;
+    this.#limit = limit;
+    this.#onLimit = onLimit;
+    if (isNew && limit !== null) this.tick();
+  }
+
   /** Lets pass what is due. To be called often, also between the batches of a busy recording. */
   pass(): void {
     const now = this.#clock.now();
@@ -66,9 +75,11 @@ export class Pacer {
     const pace = fold.class.pacePerMille;
     this.#owed = Math.min(this.#owed + elapsed * pace, CATCH_UP_MS * pace);
     const due = Math.floor(this.#owed / 1000);
-    const end = Math.min(fold.now + due, fold.class.horizon, this.limit ?? Infinity);
-    if (end > fold.now) this.#owed -= this.#advance(end) * 1000;
+    const end = Math.min(fold.now + due, fold.class.horizon, this.#limit ?? Infinity);
+    const advanced = end > fold.now ? this.#advance(end) : 0;
+    this.#owed -= advanced * 1000;
     this.#promise(pace);
+    if (advanced > 0 && fold.now === this.#limit) this.#onLimit();
   }
 
   /** Time does not pass while a line is being written: its entry is stamped with the moment that is now. */
@@ -127,7 +138,13 @@ export class Pacer {
   #promise(pace: number): void {
     const { fold } = this.#sequencer;
     if (this.#asking || fold.class.horizon - fold.now > Math.ceil((RENEW_MS * pace) / 1000)) return;
-    void this.#extend(fold.now + Math.ceil((HORIZON_MS * pace) / 1000));
+    // A restart continues from the horizon, so the horizon must not pass the limit.
+    const until = Math.min(fold.now + Math.ceil((HORIZON_MS * pace) / 1000), this.#limit ?? Infinity);
+    if (until <= fold.class.horizon) return;
+    void this.#extend(until).then((isExtended) => {
+      // Limits can be milliseconds apart: waiting a tick for each would slow a busy script down.
+      if (isExtended && this.#limit !== null) this.tick();
+    });
   }
 
   async #extend(until: number): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { Router, json, type Request, type Response } from 'express';
+import { Router, type Request, type Response } from 'express';
 import * as v from 'valibot';
 import type { LessonFacts } from '../../shared/teaching/lesson.ts';
 import { parseRoomCode, formatRoomCode } from '../../shared/classroom/room-code.ts';
@@ -9,7 +9,8 @@ import { Script } from '../../shared/simulate/script.ts';
 import { hasMembership, type System } from '../../shared/systems/system.ts';
 import { TooManyClassrooms } from '../registry/not-now.ts';
 import { OpeningError } from '../classrooms/setup/opening-error.ts';
-import { openingFrom } from '../classrooms/setup/opening-form.ts';
+import { openingFrom, openingWithLesson } from '../classrooms/setup/opening-form.ts';
+import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Clock } from '../clock.ts';
 import type { Config } from '../config.ts';
@@ -18,6 +19,7 @@ import { KeyedBuckets } from '../limits.ts';
 import { StoreError } from '../stores/store.ts';
 import { addressesOf } from './class-addresses.ts';
 import { sendError } from './errors.ts';
+import { loadLesson, lessonBody } from './lesson-upload.ts';
 import { lookUp } from './look-up.ts';
 
 export interface ApiParts {
@@ -25,12 +27,13 @@ export interface ApiParts {
   readonly clock: Clock;
   readonly registry: Registry;
   readonly guard: CodeGuard;
+  readonly library: LessonLibrary;
   /** Why no further classroom can be taken on now; null when it can. */
   readonly overload: () => string | null;
 }
 
-/** A thousand named nodes in groups take some 30 kB. A number: a text that cannot be read would mean no limit. */
-const BODY_MAX = 65_536;
+/** The ID of a built-in lesson, or a lesson file. */
+const WithLesson = v.strictObject({ lesson: v.unknown() });
 
 /** Opening classrooms and finding them. */
 export function classroomRoutes(parts: ApiParts): Router {
@@ -53,11 +56,17 @@ export function classroomRoutes(parts: ApiParts): Router {
     response.json({ ...facts, words: english[facts.id] });
   });
 
-  router.post('/classrooms', json({ limit: BODY_MAX, strict: true }), async (request, response) => {
+  router.post('/classrooms', lessonBody(), async (request, response) => {
     const overload = parts.overload();
     if (overload !== null) return sendError(response, 503, 'overloaded', overload);
     try {
-      const { header, beginning } = openingFrom(request.body, config.MAX_NODES, clock.wall());
+      const given = v.safeParse(WithLesson, request.body);
+      const lesson = given.success ? await loadLesson(parts, given.output.lesson, response) : undefined;
+      if (lesson === null) return;
+      const { header, beginning } =
+        lesson === undefined
+          ? openingFrom(request.body, config.MAX_NODES, clock.wall())
+          : openingWithLesson(lesson, config.MAX_NODES, clock.wall());
       if (!creations.take(addressOf(request, config.TRUSTED_PROXIES), clock.now())) {
         return sendError(
           response,
@@ -108,7 +117,7 @@ async function describeClassroom(
   }
   const { header, plan } = classroom.cluster.sequencer.fold;
   const locked = classroom.clusters.every(({ sequencer }) => sequencer.fold.class.locked);
-  const full = classroom.full && classroom.people.played.act.overflow === 'refuse';
+  const full = classroom.full && classroom.stored.history.current.overflow === 'refuse';
   response.json({
     code: formatRoomCode(code),
     system: header.system,
@@ -120,7 +129,7 @@ async function describeClassroom(
     ended: false,
     recording: null,
     classroom: classroom.id,
-    act: classroom.people.played.acts.length,
+    act: classroom.stored.history.number,
     clusters: classroom.clusters.length,
   });
 }

@@ -24,7 +24,7 @@ export async function liveAmong(
   }
   const isLive = (id: string): boolean => {
     if (elsewhere.has(classroomOf(id))) return belongingOf(id).act === newest.get(classroomOf(id));
-    const cluster = registry.classroomOf(id)?.present.find(id)?.cluster;
+    const cluster = registry.classroomOf(id)?.act.find(id)?.cluster;
     return cluster !== undefined && !cluster.ended;
   };
   return new Set(recordings.filter(isLive));

@@ -19,12 +19,12 @@ export type Found = {
 export async function lookUp(registry: Registry, code: RoomCode): Promise<Found | null> {
   try {
     const classroom = await registry.find(code);
-    const known = await registry.peopleOf(code);
+    const known = await registry.storedOf(code);
     if (known === undefined) return null;
-    const { id, people } = known;
-    const recording = people?.played.act.clusters[0] ?? id;
+    const { id, stored } = known;
+    const recording = stored?.history.current.clusters[0] ?? id;
     const damaged = registry.damaged.get(id) ?? registry.damaged.get(recording);
-    const acts = people?.played.results ?? [];
+    const acts = stored?.history.results ?? [];
     return { classroom, recording, obstacle: classroom === null ? damaged?.obstacle : undefined, acts };
   } catch (error) {
     if (!(error instanceof StoreError)) throw error;

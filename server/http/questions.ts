@@ -1,30 +1,29 @@
-import { json, Router } from 'express';
+import { Router } from 'express';
 import * as v from 'valibot';
 import { complaint } from '../../shared/base/complaint.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { Reference } from '../../shared/engine/reference.ts';
-import { OpeningError } from '../classrooms/setup/opening-error.ts';
-import { pastQuestions, type Asker } from '../classrooms/teaching/past-questions.ts';
-import type { People } from '../classrooms/state/people.ts';
+import { pastQuestions, type Asker } from '../classrooms/views/past-questions.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Config } from '../config.ts';
 import { addressOf, type CodeGuard } from '../guard.ts';
 import { bearerOf } from './bearer.ts';
 import { sendError } from './errors.ts';
+import { lessonBody, loadLesson, type UploadDeps } from './lesson-upload.ts';
 
-export interface QuestionParts {
+export interface QuestionParts extends UploadDeps {
   readonly registry: Registry;
   readonly guard: CodeGuard;
   readonly config: Config;
 }
 
-/** As large as a lesson that opens a class may be. A number: a text that cannot be read would mean no limit. */
-const LESSON_MAX = 65_536;
 /** A lesson of ours by its name, or somebody's own; asked again under the same reference it is given once. */
 const Given = v.strictObject({ lesson: v.unknown(), ref: Reference });
 
 /** What a class was asked and what came true, as long as its people are kept; and the next lesson for the same class. */
-export function questionRoutes({ registry, guard, config }: QuestionParts): Router {
+export function questionRoutes(parts: QuestionParts): Router {
+  const { registry, guard, config } = parts;
   const router = Router();
 
   router.get('/classrooms/:code/questions', async (request, response) => {
@@ -32,29 +31,29 @@ export function questionRoutes({ registry, guard, config }: QuestionParts): Rout
     if (!guard.isOpen(address))
       return sendError(response, 429, 'too-fast', 'too many wrong codes: wait a minute');
     const code = parseRoomCode(request.params.code);
-    const known = code === null ? undefined : await registry.peopleOf(code);
+    const known = code === null ? undefined : await registry.storedOf(code);
     if (known === undefined) {
       await guard.failed(address);
       return sendError(response, 404, 'no-room', 'there is no classroom with this code');
     }
-    const { people } = known;
-    if (people === null) return void response.json({ questions: [] });
-    const asker = askerOf(people, bearerOf(request), 'names' in request.query);
+    const { stored } = known;
+    if (stored === null) return void response.json({ questions: [] });
+    const asker = askerOf(stored, bearerOf(request), 'names' in request.query);
     if (asker === null) {
       await guard.failed(address);
       return sendError(response, 403, 'not-allowed', 'this is no secret or seat of that very classroom');
     }
-    response.json({ questions: pastQuestions(people, asker) });
+    response.json({ questions: pastQuestions(stored, asker) });
   });
 
-  router.post('/classrooms/:code/lesson', json({ limit: LESSON_MAX }), async (request, response) => {
+  router.post('/classrooms/:code/lesson', lessonBody(), async (request, response) => {
     const address = addressOf(request, config.TRUSTED_PROXIES);
     if (!guard.isOpen(address))
       return sendError(response, 429, 'too-fast', 'too many wrong codes: wait a minute');
-    const code = parseRoomCode(request.params.code);
+    const code = parseRoomCode(String(request.params['code']));
     const classroom = code === null ? null : await registry.find(code);
     const secret = bearerOf(request);
-    if (classroom === null || secret === null || !classroom.people.isInstructor(secret)) {
+    if (classroom === null || secret === null || !classroom.stored.keys.isInstructor(secret)) {
       await guard.failed(address);
       return sendError(
         response,
@@ -65,13 +64,10 @@ export function questionRoutes({ registry, guard, config }: QuestionParts): Rout
     }
     const given = v.safeParse(Given, request.body);
     if (!given.success) return sendError(response, 400, 'malformed', complaint(given.issues));
-    try {
-      const answer = await classroom.giveLesson(given.output.lesson, given.output.ref);
-      if (!answer.ok) return sendError(response, 400, answer.code, answer.message);
-    } catch (error) {
-      if (error instanceof OpeningError) return sendError(response, 400, 'refused', error.message);
-      throw error;
-    }
+    const lesson = await loadLesson(parts, given.output.lesson, response);
+    if (lesson === null) return;
+    const answer = await classroom.giveLesson(lesson, given.output.ref);
+    if (!answer.ok) return sendError(response, 400, answer.code, answer.message);
     response.status(201).json({ ok: true });
   });
 
@@ -79,9 +75,9 @@ export function questionRoutes({ registry, guard, config }: QuestionParts): Rout
 }
 
 /** Who asks, by what they prove it with; null where that proves nothing. */
-function askerOf(people: People, proof: string | null, names: boolean): Asker | null {
+function askerOf({ keys, roster }: StoredClassroom, proof: string | null, names: boolean): Asker | null {
   if (proof === null) return { is: 'anybody' };
-  if (people.isInstructor(proof)) return { is: 'instructor', names };
-  const person = people.find(proof);
+  if (keys.isInstructor(proof)) return { is: 'instructor', names };
+  const person = roster.find(proof);
   return person === null ? null : { is: 'student', person };
 }

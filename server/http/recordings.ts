@@ -4,7 +4,7 @@ import { Router } from 'express';
 import { belongingOf, classroomOf } from '../../shared/classroom/recording-id.ts';
 import { readHeader } from '../../shared/recording/read.ts';
 import type { Header } from '../../shared/engine/header.ts';
-import { People } from '../classrooms/state/people.ts';
+import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
 import { isoTime } from '../clock.ts';
 import { addressOf, type CodeGuard } from '../guard.ts';
@@ -81,11 +81,11 @@ export function recordingRoutes({ registry, guard, config, owners }: RecordingPa
     const id = request.params.id;
     const address = addressOf(request, config.TRUSTED_PROXIES);
     if (!guard.isOpen(address)) return sendError(response, 429, 'too-fast', 'wait a minute');
-    const people =
-      registry.classroomOf(id)?.people ??
-      (isId(id) ? await People.load(registry.store, classroomOf(id)) : null);
+    const stored =
+      registry.classroomOf(id)?.stored ??
+      (isId(id) ? await StoredClassroom.load(registry.store, classroomOf(id)) : null);
     const secret = bearerOf(request);
-    if (people === null || secret === null || !people.isInstructor(secret)) {
+    if (stored === null || secret === null || !stored.keys.isInstructor(secret)) {
       await guard.failed(address);
       return sendError(
         response,

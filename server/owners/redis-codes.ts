@@ -1,6 +1,6 @@
 import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import type { Codes, Known } from './codes.ts';
-import { People } from '../classrooms/state/people.ts';
+import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { drawBelow } from '../secrets.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';
@@ -33,7 +33,7 @@ export class RedisCodes implements Codes {
     const found = await this.#ask(['HGET', CODES, code]);
     if (found === null) return undefined;
     const id = String(found);
-    return (await People.codeOf(this.#store, id)) === code ? { id, lastUsed: Infinity } : undefined;
+    return (await ClassroomFile.codeOf(this.#store, id)) === code ? { id, lastUsed: Infinity } : undefined;
   }
 
   add(): void {

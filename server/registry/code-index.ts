@@ -3,7 +3,7 @@ import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts
 import { drawBelow } from '../secrets.ts';
 import type { Store, StoredRecording } from '../stores/store.ts';
 import type { Codes, Known } from '../owners/codes.ts';
-import { People } from '../classrooms/state/people.ts';
+import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 
 /** Side files that are looked into for a code: the newest of a server that was never cleared. */
 const READ_MAX = 2000;
@@ -86,7 +86,7 @@ export class CodeIndex implements Codes {
   /** Whether there is a code that leads to the recording. */
   async #readOne(recording: StoredRecording): Promise<boolean> {
     const { id, touched } = recording;
-    const code = await People.codeOf(this.#store, id).catch(() => undefined);
+    const code = await ClassroomFile.codeOf(this.#store, id).catch(() => undefined);
     if (code === undefined || code === null) {
       if (code === undefined || this.#codeless.size < CODELESS_MAX) this.#codeless.add(recording);
       return false;

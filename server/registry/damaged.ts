@@ -2,8 +2,8 @@ import { readHeader } from '../../shared/recording/read.ts';
 import type { Obstacle } from '../../shared/wire/obstacle.ts';
 import type { Log } from '../log.ts';
 import { StoreError, type HowToOpen, type OpenedRecording, type Store } from '../stores/store.ts';
-import { PeopleFile } from '../classrooms/state/classroom-file.ts';
-import { People } from '../classrooms/state/people.ts';
+import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
+import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 
 /** Why a recording cannot be gone on with, and how many bytes of it are valid; null for all. */
 export type Damaged = {
@@ -59,11 +59,11 @@ export class DamagedRecordings {
   }
 
   /** The people beside a recording; null when they cannot be read. `isClass`: a code has led to it before. */
-  async loadPeople(id: string, isClass: boolean): Promise<People | null> {
+  async loadPeople(id: string, isClass: boolean): Promise<StoredClassroom | null> {
     try {
-      const people = await People.load(this.#store, id);
+      const people = await StoredClassroom.load(this.#store, id);
       if (people !== null) return people;
-      const fault = await PeopleFile.faultOf(this.#store, id);
+      const fault = await ClassroomFile.faultOf(this.#store, id);
       if (fault === null && !isClass && !(await this.#isUnfinished(id))) {
         this.#log.info({ recording: id }, 'a recording has no list of people: it can be replayed only');
       } else {

@@ -14,8 +14,10 @@ import type { Codes } from '../owners/codes.ts';
 import { DamagedRecordings } from './damaged.ts';
 import { Draining, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
 import { Openings } from './openings.ts';
-import type { ClassroomParts } from '../classrooms/acts/seated-cluster.ts';
-import { People } from '../classrooms/state/people.ts';
+import type { ClassroomDeps } from '../classrooms/classroom-deps.ts';
+import { restoreResults } from '../classrooms/acts/act-results.ts';
+import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import { Background } from '../clusters/background.ts';
 import { Reopener } from './reopener.ts';
 import { Turns } from './turns.ts';
 
@@ -33,7 +35,7 @@ export type RegistrySettings = { readonly roomsMax: number; readonly unloadAfter
 export class Registry {
   readonly store: Store;
   readonly damaged: DamagedRecordings;
-  readonly #parts: ClassroomParts;
+  readonly #parts: ClassroomDeps;
   readonly #settings: RegistrySettings;
   readonly #owners: Owners;
   readonly #open = new Map<RoomCode, Classroom>();
@@ -47,7 +49,7 @@ export class Registry {
   /** When a browser that is sent away comes back, milliseconds from now. */
   readonly #spread = () => drawBelow(this.#isShared ? RETURN_MS.shared : RETURN_MS.alone);
 
-  constructor(store: Store, parts: ClassroomParts, settings: RegistrySettings, sharing: Sharing | null) {
+  constructor(store: Store, parts: ClassroomDeps, settings: RegistrySettings, sharing: Sharing | null) {
     this.store = store;
     this.damaged = new DamagedRecordings(store, parts.log);
     this.#parts = parts;
@@ -82,10 +84,10 @@ export class Registry {
     const code = await this.#codes.take(header.id);
     try {
       return await this.#asOwner(header.id, async () => {
-        const { people, opened, secret } = await beginClass(this.store, header, code, beginning);
+        const { stored, opened, secret } = await beginClass(this.store, header, code, beginning);
         // Shared, it is opened where its people come to, so that none of them has to be passed on.
         if (this.#isShared) await opened.log.close();
-        else this.#open.set(code, new Classroom(people, [opened], this.#parts));
+        else this.#open.set(code, new Classroom(stored, [opened], this.#parts));
         this.#parts.log.info({ recording: header.id, system: header.system }, 'a classroom was opened');
         return { code, secret };
       });
@@ -113,11 +115,11 @@ export class Registry {
   }
 
   /** The people of a code's classroom, also after that has ended; null when they cannot be read. Undefined: no such code. */
-  async peopleOf(code: RoomCode): Promise<{ id: string; people: People | null } | undefined> {
+  async storedOf(code: RoomCode): Promise<{ id: string; stored: StoredClassroom | null } | undefined> {
     const known = await this.#codes.find(code);
     if (known === undefined) return undefined;
-    const people = this.classroomOf(known.id)?.people ?? (await People.load(this.store, known.id));
-    return { id: known.id, people };
+    const stored = this.classroomOf(known.id)?.stored ?? (await StoredClassroom.load(this.store, known.id));
+    return { id: known.id, stored };
   }
 
   /** The classroom in memory that a recording belongs to. */
@@ -150,7 +152,7 @@ export class Registry {
     const id = classroomOf(recording);
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
-      if (classroom !== undefined && classroom.present.find(recording) !== null) {
+      if (classroom !== undefined && classroom.act.find(recording) !== null) {
         const isOnly = classroom.clusters.length === 1;
         classroom.sendAllAway(isOnly ? 'ended' : 'draining', isOnly ? () => undefined : this.#spread);
         this.#open.delete(classroom.code);
@@ -166,9 +168,9 @@ export class Registry {
 
   /** Whether a classroom has recordings besides this one. */
   async #hasOthers(id: string, recording: string): Promise<boolean> {
-    const people = await People.load(this.store, id);
+    const stored = await StoredClassroom.load(this.store, id);
     const others =
-      people?.played.acts.flatMap(({ clusters }) => clusters).filter((one) => one !== recording) ?? [];
+      stored?.history.all.flatMap(({ clusters }) => clusters).filter((one) => one !== recording) ?? [];
     for (const other of others) if ((await this.store.firstLine(other)) !== undefined) return true;
     return false;
   }
@@ -247,24 +249,28 @@ export class Registry {
     const known = this.classroomOf(id);
     if (known !== undefined) return known;
     if (await this.damaged.isLasting(id)) return null;
-    const people = await this.damaged.loadPeople(id, true);
-    if (people === null) return null;
+    const stored = await this.damaged.loadPeople(id, true);
+    if (stored === null) return null;
     // All that it played is over, and written down.
-    if (people.played.act.results !== null) return null;
+    if (stored.history.current.results !== null) return null;
     const opened: Opened[] = [];
     try {
-      for (const cluster of people.played.act.clusters) {
+      for (const cluster of stored.history.current.clusters) {
         const one = await this.#reopener.open(cluster, pause, () => this.#makeRoom());
         if (one !== null) opened.push(one);
       }
-      if (opened.length === 0) return null;
+      if (opened.length === 0) {
+        // The class has ended, but a crash may have come before its results were stored.
+        await restoreResults(stored.history, true, this.store, new Background(this.#parts.clock));
+        return null;
+      }
       // Others may have taken the place meanwhile.
       await this.#makeRoom();
     } catch (error) {
       for (const { log } of opened) await log.close().catch(() => undefined);
       throw error;
     }
-    const classroom = new Classroom(people, opened, this.#parts);
+    const classroom = new Classroom(stored, opened, this.#parts);
     this.#open.set(classroom.code, classroom);
     this.#codes.add(classroom.code, id);
     return classroom;

@@ -57,13 +57,13 @@ export async function admit(
       return { kind: 'screen', classroom, cluster: hello.output.cluster ?? null };
     case 'instructor': {
       const { secret, cluster = null } = hello.output;
-      if (!classroom.people.isInstructor(secret)) return refuse('not-allowed');
+      if (!classroom.stored.keys.isInstructor(secret)) return refuse('not-allowed');
       return { kind: 'instructor', classroom, cluster, secret };
     }
     case 'student': {
       const { token, resume } = hello.output;
       if (token === null) return { kind: 'student', classroom, person: null, resume: null };
-      if (classroom.people.isBlocked(token)) return { kind: 'blocked', classroom };
+      if (classroom.stored.roster.isBlocked(token)) return { kind: 'blocked', classroom };
       const person = classroom.find(token);
       // A token that is nobody's any more must not quietly become a newcomer: its browser should say so.
       return person === null ? refuse('not-allowed') : { kind: 'student', classroom, person, resume };

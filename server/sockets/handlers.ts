@@ -1,7 +1,7 @@
-import { isFault } from '../../shared/teaching/grading.ts';
 import { isAdministration } from '../../shared/sim/operation.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
-import { actOnPeople } from '../classrooms/people-actions.ts';
+import type { Refusal } from '../../shared/wire/refusals.ts';
+import type { Seat } from '../classrooms/classroom.ts';
 import { refusal } from '../clusters/recording/answer.ts';
 import type { Visitor } from './visitor.ts';
 
@@ -25,57 +25,33 @@ export const HANDLERS: Handlers = {
     return answer;
   },
 
-  async confirm(visitor) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
-    await seat.part.roll.confirm(seat.person);
-    return { ok: true };
-  },
+  confirm: asStudent(({ classroom }, seat) => classroom.confirm(seat)),
 
-  async operate(visitor, { ref, request }) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
+  operate: asStudent(async ({ classroom, connection }, seat, { ref, request }) => {
     if (isAdministration(request.kind))
       return refusal('refused', `kind: only the instructor can ask for a ${request.kind}`);
-    const answer = await seat.part.cluster.operate(seat.node, ref, request);
+    const answer = await classroom.operate(seat, ref, request);
     if (!answer.ok) return answer;
-    visitor.classroom.lesson.cards.asked(seat.person, request);
-    if (answer.id !== null) visitor.connection.send('operation', { ref, id: answer.id });
+    if (answer.id !== null) connection.send('operation', { ref, id: answer.id });
     return { ok: true, seq: 0 };
-  },
+  }),
 
-  async answer(visitor, { question, choice }) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
-    const answer = await visitor.classroom.questions.answer(seat.person, question, choice);
-    return answer.ok ? { ok: true } : answer;
-  },
+  answer: asStudent(({ classroom }, seat, { question, choice }) => classroom.vote(seat, question, choice)),
 
-  async rename(visitor, { name }) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
-    const answer = await seat.part.roll.rename(seat.person, name);
-    seat.part.bulletin.sendNews();
-    return answer;
-  },
+  rename: asStudent(({ classroom }, seat, { name }) => classroom.rename(seat, name)),
 
-  async leave(visitor) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
-    const answer = await seat.part.roll.leave(seat.person);
+  leave: asStudent(async (visitor, seat) => {
+    const answer = await visitor.classroom.leave(seat);
     if (answer.ok) visitor.person = null;
-    return answer.ok ? { ok: true } : answer;
-  },
+    return answer;
+  }),
 
-  digest(visitor, payload) {
-    const seat = seatOf(visitor);
-    if (seat === null) return NO_SEAT;
-    return { ok: true, agrees: seat.part.cluster.report(seat.person, seat.node, payload) };
-  },
+  digest: asStudent((_, { seated, person, node }, payload) => {
+    return { ok: true, agrees: seated.cluster.report(person, node, payload) };
+  }),
 
-  async command(visitor, { ref, command }) {
-    if (isFault(command)) await visitor.classroom.questions.close();
-    return clusterOf(visitor).ask(command, ref, true);
+  command({ classroom, connection }, { ref, command }) {
+    return classroom.command(connection, command, ref);
   },
 
   async step(visitor, { by }) {
@@ -85,7 +61,7 @@ export const HANDLERS: Handlers = {
   },
 
   async people(visitor, action) {
-    const answer = await actOnPeople(visitor.classroom, visitor.connection, action);
+    const answer = await visitor.classroom.actOnPeople(visitor.connection, action);
     return answer.ok ? { ok: true } : answer;
   },
 
@@ -95,7 +71,7 @@ export const HANDLERS: Handlers = {
   },
 
   bots(visitor, { load }) {
-    for (const { bots } of visitor.classroom.clusters) bots.load = load;
+    visitor.classroom.setBotLoad(load);
     return { ok: true };
   },
 
@@ -117,7 +93,6 @@ export const HANDLERS: Handlers = {
 
   async everywhere(visitor, { ref, command }) {
     if (command.kind === 'undo') return refusal('refused', 'kind: undo is for one cluster');
-    if (isFault(command)) await visitor.classroom.questions.close();
     return visitor.classroom.everywhere(command, ref);
   },
 
@@ -127,13 +102,18 @@ export const HANDLERS: Handlers = {
   },
 };
 
-/** The seat that this very socket stands for: an older one of the same student may not have noticed yet. */
-function seatOf({ person, classroom, connection }: Visitor) {
-  const seat = person === null ? null : classroom.seatOf(person, connection);
-  return person === null || seat === null ? null : { ...seat, person };
+/** A handler for the seat that this very socket stands for: an older socket of the same student may not have noticed yet. */
+function asStudent<Payload, Reply>(
+  handle: (visitor: Visitor, seat: Seat, payload: Payload) => Reply,
+): (visitor: Visitor, payload: Payload) => Reply | Refusal {
+  return (visitor, payload) => {
+    const { person, classroom, connection } = visitor;
+    const seat = person === null ? null : classroom.seatOf(person, connection);
+    return seat === null ? NO_SEAT : handle(visitor, seat, payload);
+  };
 }
 
 /** The cluster that a console looks at. */
 function clusterOf({ classroom, connection }: Visitor) {
-  return classroom.partAt(connection).cluster;
+  return classroom.clusterAt(connection);
 }

@@ -75,7 +75,7 @@ export class SeatLimits {
   }
 }
 
-function someoneGone({ people }: Classroom, known: ReadonlyMap<PersonId, unknown>): PersonId | undefined {
-  for (const person of known.keys()) if (people.nameOf(person) === null) return person;
+function someoneGone({ stored }: Classroom, known: ReadonlyMap<PersonId, unknown>): PersonId | undefined {
+  for (const person of known.keys()) if (!stored.roster.has(person)) return person;
   return undefined;
 }

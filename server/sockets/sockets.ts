@@ -138,7 +138,12 @@ export function createSockets(listen: Listen, parts: SocketParts): Sockets {
     });
     if (admission.kind === 'screen') classroom.attachScreen(connection, admission.cluster);
     else if (admission.kind === 'instructor')
-      classroom.attachConsole(connection, admission.secret, admission.cluster, pageAddress(socket.request));
+      classroom.attachConsole(connection, {
+        secret: admission.secret,
+        cluster: admission.cluster,
+        address: pageAddress(socket.request),
+        wantsPoints: socket.handshake.query['lessons'] !== 'slides',
+      });
     else if (person !== null) classroom.attachStudent(person, connection, admission.resume);
   });
 

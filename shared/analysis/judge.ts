@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
-import type { Anomaly, AnomalyKind } from '../checker/anomaly.ts';
+import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { Operation } from '../checker/history.ts';
 import { timeOf, type Judgement } from '../checker/judgement.ts';
@@ -42,9 +42,11 @@ export type Verdict = {
   readonly witness: readonly string[];
 };
 
+export const MISHAP_KINDS = [...ANOMALY_KINDS, 'concurrent values'] as const;
+
 /** Something that went wrong, in plain words. `at`: when it could first be known, virtual milliseconds. */
 export type Mishap = {
-  readonly kind: AnomalyKind | 'concurrent values';
+  readonly kind: (typeof MISHAP_KINDS)[number];
   readonly at: number;
   readonly story: string;
   readonly operations: readonly string[];

@@ -3,8 +3,14 @@ import { keysOf } from '../base/table.ts';
 
 /** A schema's complaint about a value that a person wrote, as `steps[3].node: must be …`. */
 export function explain(issue: BaseIssue<unknown>): string {
+  const [path, problem] = describeIssue(issue);
+  return path === '' ? `the script ${problem}` : `${path}: ${problem}`;
+}
+
+/** The same in two parts. The path is empty if the whole value is wrong. */
+export function describeIssue(issue: BaseIssue<unknown>): [path: string, problem: string] {
   const { path, last } = innermost(issue);
-  return path === '' ? `the script ${reason(last)}` : `${path}: ${reason(last)}`;
+  return [path, reason(last)];
 }
 
 /** The wrong item of a list, which says more than the list, where the list is none of what may stand there. */
@@ -41,11 +47,12 @@ export function findInheritedName(value: unknown, path: readonly unknown[] = [])
 function reason(issue: BaseIssue<unknown>): string {
   if (issue.kind === 'validation') {
     // A whole list that is wrong is not told by the word for it.
-    const isPlain = issue.type === 'min_length' || issue.received === 'Array';
+    const isPlain = issue.type === 'min_length' || issue.received === 'Array' || issue.received === 'Object';
     return isPlain ? issue.message : `${requirement(issue)}, not ${shorten(issue.received)}`;
   }
   if (issue.type === 'strict_object' && issue.expected === 'never') return 'there is no such field';
   if (issue.received === 'undefined') return 'is missing';
+  if (issue.type === 'custom' && issue.received === 'Object') return issue.message;
   const received = shorten(NAMES[issue.received] ?? issue.received);
   if (issue.type === 'variant' && typeof issue.input === 'string') {
     return `${received} is not one of ${words(issue.expected, ', ')}`;

@@ -8,7 +8,8 @@ const Span = v.strictObject({ min: Least, max: Least });
 export type Span = v.InferOutput<typeof Span>;
 
 const CLASSES = ['ok', 'fail', 'info'] as const;
-const oneOrMore = <T>(schema: v.GenericSchema<unknown, T>) => v.union([schema, v.array(schema)]);
+const oneOrMore = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T | T[]> =>
+  v.lazy((given) => (Array.isArray(given) ? v.array(schema) : schema));
 
 /** Which operations a fact is about: first what somebody asked, and then what became of it. */
 const ASKED = {
@@ -87,31 +88,49 @@ const DEPTH_MAX = 8;
 
 const ShareOf = v.strictObject({ ...OF, share: Which });
 const Inner: v.GenericSchema<unknown, Fact> = v.lazy(() => AnyFact);
-const AnyFact: v.GenericSchema<unknown, Fact> = v.union([
-  v.strictObject({
-    ...OF,
-    ops: Which,
-    count: v.optional(v.union([v.pipe(v.number(), v.minValue(0)), Span])),
-  }),
-  v.strictObject({ ...OF, ops: Which, are: Became }),
-  v.strictObject({ ...OF, ops: Which, last: Became }),
-  v.strictObject({ ...OF, share: Which, ...Span.entries }),
-  v.strictObject({ ...OF, held: Name, is: v.union([Value, v.array(Value)]) }),
-  v.strictObject({ ...OF, held: Name, distinct: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }),
-  v.strictObject({
-    ...OF,
-    verdict: v.picklist(CONSISTENCIES),
-    is: v.optional(v.picklist(['ok', 'violated'])),
-  }),
-  v.strictObject({ ...OF, mishap: v.string() }),
-  v.strictObject({ ...OF, divergence: Span }),
-  v.strictObject({ ...OF, split: v.boolean() }),
-  v.strictObject({ greater: v.tuple([ShareOf, ShareOf]) }),
-  v.strictObject({ all: v.pipe(v.array(Inner), v.minLength(1)) }),
-  v.strictObject({ any: v.pipe(v.array(Inner), v.minLength(1)) }),
-  v.strictObject({ not: Inner }),
-  v.strictObject({ none: Inner }),
+const Count = v.union(
+  [v.pipe(v.number(), v.minValue(0)), Span],
+  'must be a number, or an object with min or max',
+);
+const AnyFact = byField<Fact>([
+  ['are', v.strictObject({ ...OF, ops: Which, are: Became })],
+  ['last', v.strictObject({ ...OF, ops: Which, last: Became })],
+  ['ops', v.strictObject({ ...OF, ops: Which, count: v.optional(Count) })],
+  ['share', v.strictObject({ ...OF, share: Which, ...Span.entries })],
+  [
+    'distinct',
+    v.strictObject({ ...OF, held: Name, distinct: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }),
+  ],
+  ['held', v.strictObject({ ...OF, held: Name, is: v.union([Value, v.array(Value)]) })],
+  [
+    'verdict',
+    v.strictObject({
+      ...OF,
+      verdict: v.picklist(CONSISTENCIES),
+      is: v.optional(v.picklist(['ok', 'violated'])),
+    }),
+  ],
+  ['mishap', v.strictObject({ ...OF, mishap: v.string() })],
+  ['divergence', v.strictObject({ ...OF, divergence: Span })],
+  ['split', v.strictObject({ ...OF, split: v.boolean() })],
+  ['greater', v.strictObject({ greater: v.tuple([ShareOf, ShareOf]) })],
+  ['all', v.strictObject({ all: v.pipe(v.array(Inner), v.minLength(1)) })],
+  ['any', v.strictObject({ any: v.pipe(v.array(Inner), v.minLength(1)) })],
+  ['not', v.strictObject({ not: Inner })],
+  ['none', v.strictObject({ none: Inner })],
 ]);
+
+/** A union that picks its option by the first of these fields that is present, so that an error names the mistake. */
+export function byField<T>(
+  options: readonly (readonly [field: string, schema: v.GenericSchema<unknown, T>])[],
+): v.GenericSchema<unknown, T> {
+  const fields = options.map(([field]) => field).join(', ');
+  const none = v.custom<T>(() => false, `must be an object with one of the fields ${fields}`);
+  return v.lazy((given) => {
+    const isObject = typeof given === 'object' && given !== null;
+    return options.find(([field]) => isObject && field in given)?.[1] ?? none;
+  });
+}
 
 /** A fact as somebody has written it. */
 export const Fact: v.GenericSchema<unknown, Fact> = v.pipe(

@@ -37,7 +37,7 @@ export function hasStandingFault(world: World): boolean {
     isLinkBroken ||
     world.nodes.some((id) => {
       const { up, paused, clockOffset, drift } = world.node(id);
-      return !up || paused || clockOffset !== 0 || drift !== 0;
+      return !up || paused || clockOffset !== 0 || drift !== undefined;
     })
   );
 }

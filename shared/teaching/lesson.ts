@@ -59,7 +59,7 @@ const WORDS = {
 
 export const LessonFacts = v.strictObject(FACTS);
 export type LessonFacts = v.InferInput<typeof LessonFacts>;
-export type LessonWords = v.InferOutput<ReturnType<typeof wordsSchema>>;
+export type LessonWords = v.InferInput<ReturnType<typeof wordsSchema>>;
 
 function wordsSchema() {
   return v.strictObject(WORDS);

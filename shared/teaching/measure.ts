@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
-import { OF, Which, type Of } from './fact.ts';
+import { byField, OF, Which, type Of } from './fact.ts';
 
 /** A number that a run gives by itself, as data. */
 export type Measure = Of &
@@ -18,14 +18,11 @@ export type Measure = Of &
     | { readonly divergence: true }
   );
 
-export const Measure: v.GenericSchema<unknown, Measure> = v.union(
-  [
-    v.strictObject({ ...OF, ops: Which }),
-    v.strictObject({ ...OF, share: Which }),
-    v.strictObject({ ...OF, took: Which }),
-    v.strictObject({ ...OF, got: Which }),
-    v.strictObject({ ...OF, held: Name }),
-    v.strictObject({ ...OF, divergence: v.literal(true) }),
-  ],
-  'must be one of ops, share, took, got, held and divergence, as docs/lessons.md has them',
-);
+export const Measure = byField<Measure>([
+  ['ops', v.strictObject({ ...OF, ops: Which })],
+  ['share', v.strictObject({ ...OF, share: Which })],
+  ['took', v.strictObject({ ...OF, took: Which })],
+  ['got', v.strictObject({ ...OF, got: Which })],
+  ['held', v.strictObject({ ...OF, held: Name })],
+  ['divergence', v.strictObject({ ...OF, divergence: v.literal(true) })],
+]);

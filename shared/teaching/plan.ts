@@ -1,4 +1,4 @@
-import { lookUp, type Table } from '../base/table.ts';
+import { lookUp } from '../base/table.ts';
 import type { SceneOptions } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
@@ -59,11 +59,12 @@ export function planOf(lesson: Lesson): LessonPlan {
   return plan;
 }
 
-/** How many cards each node gets. */
-export function cardCounts({ cards }: LessonPlan): Table<number> {
-  const counts: Table<number> = {};
-  for (const { node } of cards.values()) counts[node] = (lookUp(counts, node) ?? 0) + 1;
-  return counts;
+/** The nodes that get cards, the leading role first. A write weighs more than a read. */
+export function rolesOf({ cards }: LessonPlan): NodeId[] {
+  const all = [...cards.values()];
+  const weigh = (node: NodeId): number =>
+    all.reduce((sum, card) => sum + (card.node !== node ? 0 : card.request.kind === 'read' ? 2 : 3), 0);
+  return [...new Set(all.map(({ node }) => node))].sort((a, b) => weigh(b) - weigh(a));
 }
 
 function createPlan(lesson: Lesson): LessonPlan {

@@ -8,7 +8,11 @@ export const defaultWords = {
   more: (count: number): string => `${count} more ${count === 1 ? 'step follows' : 'steps follow'}.`,
   compare: 'The same requests in other runs.',
   mainRun: 'This class',
-  number: (found: number, unit: string): string => `The answer is ${found}${unit === '' ? '' : ` ${unit}`}.`,
+  number: (answer: string): string => `The answer is ${answer}.`,
+  undecided: 'The run did not decide this question.',
+  goalReached: 'The goal was reached.',
+  goalMissed: 'The goal was not reached.',
+  untested: 'Not tested',
 };
 
 /** The button of a card: "Write blue". */

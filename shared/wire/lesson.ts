@@ -40,5 +40,5 @@ export const LESSON_EVENT = {
       }),
     ),
   }),
-  text: 'The lesson that is given, whole whenever it changes; null when the next act has none. Never sent where there was none.',
+  text: 'The lesson by its points, whole whenever it changes; null without one. A script’s `load` is not among the happenings. Not sent to a connection whose query has `lessons=slides`.',
 } as const satisfies ServerEvent;

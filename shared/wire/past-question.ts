@@ -1,6 +1,7 @@
 import * as v from 'valibot';
+import { Deciding } from '../teaching/deciding.ts';
 import { Count } from './event.ts';
-import { Deciding, QuestionKind } from './question.ts';
+import { QuestionKind } from './question.ts';
 
 /** A question that a class was asked, as `GET /api/classrooms/CODE/questions` tells it afterwards. */
 export const PastQuestion = v.object({

@@ -1,17 +1,6 @@
 import * as v from 'valibot';
-import { Request } from '../sim/operation.ts';
+import { Deciding } from '../teaching/deciding.ts';
 import { Count, type ServerEvent } from './event.ts';
-
-/** An operation that decided a question, as people read it. */
-export const Deciding = v.strictObject({
-  node: v.string(),
-  request: Request,
-  /** What came back; null for nothing but its end. */
-  got: v.nullable(v.string()),
-  class: v.picklist(['ok', 'fail', 'info']),
-  error: v.nullable(v.string()),
-});
-export type Deciding = v.InferOutput<typeof Deciding>;
 
 /** What is asked for: a choice, a number, or that the class makes something happen. */
 export const QuestionKind = v.picklist(['choice', 'number', 'goal']);

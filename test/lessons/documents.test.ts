@@ -1,15 +1,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { Evidence } from '../../shared/teaching/facts.ts';
-import { grade } from '../../shared/teaching/grading.ts';
-import { Lesson } from '../../shared/teaching/lesson.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/scripted-runs.ts';
 import { COURSES, SEMESTER } from '../../shared/lessons/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
+import { check } from './support.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8');
 const lessonsPage = read('lessons.md');
@@ -61,10 +57,8 @@ describe('docs/lessons.md', () => {
 
   test('shows a lesson of one’s own that comes out as it promises', () => {
     const [, shown = ''] = /```json\n(.*?)\n```/s.exec(lessonsPage) ?? [];
-    const lesson = v.parse(Lesson, JSON.parse(shown));
-    const { main } = scriptsOf(lesson);
-    if (main === undefined) throw new Error('a lesson without a script');
-    expect(grade(questionOf(lesson), { main: rehearse(main) }).right).toBe(lesson.expected);
+    const { lesson, rehearsal } = check(JSON.parse(shown));
+    expect(rehearsal.answer).toBe(lesson.expected);
   });
 });
 
@@ -83,11 +77,3 @@ test('docs/claims.md says of each claim which lessons try it, as the lessons do'
   }
   expect(Object.keys(tried).filter((name) => !(name in onPage))).toEqual([]);
 });
-
-function rehearse(script: Parameters<typeof rehearsing>[0]): Evidence {
-  const run = rehearsing(script);
-  for (;;) {
-    const { done, value } = run.next();
-    if (done === true) return value;
-  }
-}

@@ -1,70 +1,88 @@
-import * as v from 'valibot';
-import { describe, expect, test } from 'vitest';
-import { find, type Evidence, type Runs } from '../../shared/teaching/facts.ts';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { isRight } from '../../shared/teaching/answers.ts';
+import { find } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
-import { Lesson, type LessonFacts } from '../../shared/teaching/lesson.ts';
-import { questionOf, rehearsing, scriptsOf } from '../../shared/teaching/scripted-runs.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import type { Script } from '../../shared/simulate/script.ts';
-import { createChance } from '../support/runs.ts';
+import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
+import { planOf, rolesOf } from '../../shared/teaching/plan.ts';
+import { rehearse } from '../../shared/teaching/rehearsal.ts';
+import { MAIN, runNames } from '../../shared/teaching/scripts.ts';
+import { BUILT_IN, check, finish } from './support.ts';
 
-const SEEDS = [1, 2, 3];
+const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
-function inEnglish(facts: LessonFacts): Lesson {
-  return v.parse(Lesson, { ...facts, words: english[facts.id] });
-}
+describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {
+  let checked: ReturnType<typeof check>;
+  // This also proves every outcome on every slide.
+  beforeAll(() => void (checked = check(file)));
 
-function rehearse(script: Script): Evidence {
-  const run = rehearsing(script);
-  for (;;) {
-    const { done, value } = run.next();
-    if (done === true) return value;
-  }
-}
-
-function play(lesson: Lesson, change: (script: Script) => Script = (script) => script): Runs {
-  const { main, ...beside } = scriptsOf(lesson);
-  if (main === undefined) throw new Error('a lesson without a script');
-  const runs = Object.entries(beside).map(([name, script]) => [name, rehearse(script)]);
-  return { ...Object.fromEntries(runs), main: rehearse(change(main)) } as Runs;
-}
-
-/** People click up to a second earlier or later, in their order and on the same side of every fault. */
-function byPeople(script: Script, seed: number): Script {
-  const chance = createChance(seed);
-  const steps = [...script.steps].sort((a, b) => a.at - b.at);
-  let last = 0;
-  const moved = steps.map((step, i) => {
-    const fault = steps.slice(i).find((later) => !('key' in later))?.at ?? script.until;
-    const at =
-      'key' in step ? Math.max(last + 1, Math.min(fault - 100, step.at + chance(2000) - 1000)) : step.at;
-    last = at;
-    return { ...step, at };
+  test('comes out as its texts claim', () => {
+    const { lesson, rehearsal } = checked;
+    expect(rehearsal.answer).not.toBeNull();
+    expect(isRight(predictionOf(lesson), lesson.expected ?? 0, rehearsal.answer)).toBe(true);
+    if (lesson.also !== undefined) expect(find(lesson.also, rehearsal.runs).is).toBe(true);
   });
-  return { ...script, steps: moved };
-}
 
-describe.each(LESSONS.map((facts) => [facts.id, inEnglish(facts)] as const))('%s', (_, lesson) => {
-  const question = questionOf(lesson);
-
-  test.each(SEEDS)('comes out as it promises, seed %i', (seed) => {
-    const runs = play(lesson, (script) => byPeople({ ...script, seed }, seed));
-    expect(question.choices.map(({ when }) => when !== undefined && find(when, runs).is === true)).toEqual(
-      question.choices.map((_, i) => i === lesson.expected),
+  test('comes out the same when cards that are dealt together are played in reverse', () => {
+    const { lesson, plan, rehearsal } = checked;
+    const { steps } = lesson.script;
+    const isCard = (step: (typeof steps)[number]) => 'key' in step;
+    const reversed = steps.map((step) => {
+      const batch = steps.filter((other) => other.at === step.at && isCard(other));
+      const isTogether = isCard(step) && new Set(batch.map(({ node }) => node)).size === batch.length;
+      return isTogether ? batch[batch.length - 1 - batch.indexOf(step)] : step;
+    });
+    const played = finish(
+      rehearse(planOf({ ...lesson, script: { ...lesson.script, steps: reversed } }), undefined, [MAIN]),
     );
-    expect(grade(question, runs).right).toBe(lesson.expected);
-    if (lesson.also !== undefined) expect(find(lesson.also, runs).is).toBe(true);
+    const own = (stills: typeof played.stills) =>
+      stills
+        .filter((_, i) => plan.slides[i].spec.kind === 'scene' && plan.slides[i].run === MAIN)
+        .map(({ holds }) => holds);
+    expect(own(played.stills)).toEqual(own(rehearsal.stills));
+    const question = predictionOf(lesson);
+    const { right } = grade(question, { ...rehearsal.runs, main: played.runs.main });
+    expect(right !== null && isRight(question, right, rehearsal.answer)).toBe(true);
   });
 
-  test('grades nobody wrongly where one side does nothing', () => {
-    for (const nodes of Object.values(lesson.script.groups ?? {})) {
-      const isSilent = (step: Script['steps'][number]) => 'key' in step && nodes.includes(step.node);
-      const runs = play(lesson, (script) => ({
-        ...script,
-        steps: script.steps.filter((step) => !isSilent(step)),
-      }));
-      expect([null, lesson.expected]).toContain(grade(question, runs).right);
-    }
+  test.runIf(file.slides !== undefined)('gives every node a card', () => {
+    const { lesson, plan } = checked;
+    const nodes = Array.from({ length: Number(lesson.script.nodes) }, (_, i) => `n${i + 1}`);
+    // Everybody sends requests of their own to reach a goal.
+    expect(lesson.goal === undefined ? rolesOf(plan).toSorted() : nodes).toEqual(nodes);
+  });
+
+  test.runIf(file.slides !== undefined)('is short enough for the last row', () => {
+    const { words } = checked.lesson;
+    expect(wordsIn(words.question)).toBeLessThanOrEqual(25);
+    expect(wordsIn(words.apply?.question)).toBeLessThanOrEqual(25);
+    const long = Object.entries(words.slides).filter(
+      ([, { caption, outcome }]) => wordsIn(caption) + wordsIn(outcome) > 22,
+    );
+    expect(long.map(([id]) => id)).toEqual([]);
+  });
+
+  test.runIf(file.slides !== undefined)(
+    'names its answer, its term and its runs, and ends with a new case',
+    () => {
+      const { lesson, plan, rehearsal } = checked;
+      const { headline, term, apply, runs = {} } = lesson.words;
+      expect([headline, term, apply]).not.toContain(undefined);
+      const shown = (slides: typeof plan.slides) =>
+        new Set(slides.flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run])));
+      const names = runNames(lesson);
+      expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
+      if (names.length > 1) expect(Object.keys(runs).toSorted()).toEqual(names.toSorted());
+      const before = shown(plan.slides.slice(0, plan.resultSlide));
+      expect(rehearsal.evidence.filter(({ run }) => !before.has(run))).toEqual([]);
+    },
+  );
+
+  test.runIf(file.slides !== undefined)('has words for every card and advice for every scene', () => {
+    const { slides, cards } = checked.plan;
+    const unlabelled = [...cards.values()].filter(({ step, node }) => {
+      return slides.find(({ stepsEnd }) => step < stepsEnd)?.words.cards?.[node] === undefined;
+    });
+    expect(unlabelled).toEqual([]);
+    expect(slides.filter(({ spec, words }) => 'id' in spec && words.say === undefined)).toEqual([]);
   });
 });

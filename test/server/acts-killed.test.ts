@@ -34,7 +34,7 @@ test('a server that is killed while an act begins goes on with the old one or wi
   isAcknowledged = true;
   await until(
     'the act before has its results',
-    () => app.registry.classrooms[0]?.people.played.results.length === 1,
+    () => app.registry.classrooms[0]?.stored.history.results.length === 1,
   );
   isWatching = false;
 
@@ -54,11 +54,13 @@ test('a server that is killed while an act begins goes on with the old one or wi
     if (death.isAcknowledged) expect(act).toBe(2);
     seen.add(act);
     const [classroom] = reopened.registry.classrooms;
-    for (const { cluster } of classroom?.present.parts ?? []) {
+    for (const { cluster } of classroom?.act.seated ?? []) {
       const taken = Object.entries(cluster.sequencer.fold.class.seats).filter(
         ([, { by }]) => by === 'student',
       );
-      const owned = classroom?.people.at(cluster.id).map((person) => classroom.people.placeOf(person)?.node);
+      const owned = classroom?.stored.roster
+        .at(cluster.id)
+        .map((person) => classroom.stored.roster.placeOf(person)?.node);
       expect(taken.map(([node]) => node).sort(), death.folder).toEqual(owned?.sort());
     }
     await stop();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { People } from '../../server/classrooms/state/people.ts';
+import { StoredClassroom } from '../../server/classrooms/state/stored-classroom.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { BrowserLine, connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
@@ -29,20 +29,27 @@ describe('the file of people', () => {
     const store = {
       readSide: () => Promise.resolve(text),
       writeSide: (_: string, next: string) => Promise.resolve(void (text = next)),
-    } as unknown as Parameters<typeof People.load>[0];
-    const people = await People.load(store, 'a-class');
+    } as unknown as Parameters<typeof StoredClassroom.load>[0];
+    const people = await StoredClassroom.load(store, 'a-class');
     if (people === null) throw new Error('not opened');
-    expect([people.code, people.shown.namesShown, people.nameOf('p1')]).toEqual(['K7M2QX', true, 'Ana']);
-    expect(people.placeOf('p1')).toEqual({ cluster: 'a-class', node: 'n1' });
-    expect(people.isInstructor('the-instructor-secret-of-a-released-file')).toBe(true);
-    expect(people.find('token-of-ana-at-n1')).toBe('p1');
-    expect(people.isBlocked('token-of-a-blocked-one')).toBe(true);
-    const { person } = await people.sit({ cluster: 'a-class', node: 'n2' }, 'Ben', 'a-reference');
-    const again = await People.load(store, 'a-class');
-    expect([again?.nameOf('p1'), again?.find('token-of-ana-at-n1')]).toEqual(['Ana', 'p1']);
-    expect([again?.findJoin('a-reference'), again?.isUnconfirmed(person)]).toEqual([person, true]);
-    expect(again?.played.acts).toEqual([
-      { clusters: ['a-class'], overflow: 'refuse', ref: null, results: null },
+    expect([people.code, people.wall.current.namesShown, people.roster.nameOf('p1')]).toEqual([
+      'K7M2QX',
+      true,
+      'Ana',
+    ]);
+    expect(people.roster.placeOf('p1')).toEqual({ cluster: 'a-class', node: 'n1' });
+    expect(people.keys.isInstructor('the-instructor-secret-of-a-released-file')).toBe(true);
+    expect(people.roster.find('token-of-ana-at-n1')).toBe('p1');
+    expect(people.roster.isBlocked('token-of-a-blocked-one')).toBe(true);
+    const { person } = await people.roster.sit({ cluster: 'a-class', node: 'n2' }, 'Ben', 'a-reference');
+    const again = await StoredClassroom.load(store, 'a-class');
+    expect([again?.roster.nameOf('p1'), again?.roster.find('token-of-ana-at-n1')]).toEqual(['Ana', 'p1']);
+    expect([again?.roster.findJoin('a-reference'), again?.roster.isUnconfirmed(person)]).toEqual([
+      person,
+      true,
+    ]);
+    expect(again?.history.all).toEqual([
+      { clusters: ['a-class'], overflow: 'refuse', ref: null, results: null, lesson: null },
     ]);
   });
 
@@ -50,11 +57,13 @@ describe('the file of people', () => {
     const writes: string[] = [];
     const store = {
       writeSide: (_: string, text: string) => Promise.resolve(void writes.push(text)),
-    } as unknown as Parameters<typeof People.create>[0];
-    const { people } = People.create(store, 'a-class', 'K7M2QX');
+    } as unknown as Parameters<typeof StoredClassroom.create>[0];
+    const { stored: people } = StoredClassroom.create(store, 'a-class', 'K7M2QX');
     const nodes = Array.from({ length: 100 }, (_, i) => `n${i + 1}`);
-    const sat = await Promise.all(nodes.map((node) => people.sit({ cluster: 'a-class', node }, 'Ana', node)));
-    expect(new Set(sat.map(({ person }) => people.nameOf(person))).size).toBe(100);
+    const sat = await Promise.all(
+      nodes.map((node) => people.roster.sit({ cluster: 'a-class', node }, 'Ana', node)),
+    );
+    expect(new Set(sat.map(({ person }) => people.roster.nameOf(person))).size).toBe(100);
     expect(writes).toHaveLength(2);
   });
 });

@@ -112,11 +112,11 @@ function habitsOf(seed: number): DiskHabits {
 
 /** After everything that happens: nobody has two seats, no seat two people, and no class stops without a reason. */
 function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises): void {
-  for (const { cluster, people } of server?.service.registry.classrooms ?? []) {
+  for (const { cluster, stored } of server?.service.registry.classrooms ?? []) {
     const { health } = cluster.sequencer;
     if (health.kind === 'stopped' && !disk.troubles.hasLost)
       promises.break('P6', `a class stopped: ${health.message}`);
-    const nodes = people.at(cluster.id).map((person) => people.placeOf(person)?.node);
+    const nodes = stored.roster.at(cluster.id).map((person) => stored.roster.placeOf(person)?.node);
     if (new Set(nodes).size !== nodes.length) promises.break('P5', 'two people sit at one node');
   }
 }

@@ -104,10 +104,13 @@ export function testStoredClasses(
     });
   });
 
-  // Version 0.2.0 did not store how far a scene had got, and lost the rest of it. Any outcome is therefore accepted.
-  test('a lesson killed while a card was waiting keeps its votes and reaches grading', async () => {
+  // Version 0.2.0 did not store how far a scene had got, so the rest of it is lost. The rehearsal still grades it.
+  test('a lesson killed while a card was waiting keeps its votes and is graded', async () => {
     const { instructor, students } = await resume('card-waiting');
-    expect(await finishLesson(instructor, students)).toMatchObject({ counts: [[2, 1, 1, 3]] });
+    expect(await finishLesson(instructor, students)).toMatchObject({
+      counts: [[2, 1, 1, 3]],
+      right: [0, 0, 0, 2],
+    });
   });
 
   test('a lesson stopped after its last scene is graded by what happened before the stop', async () => {

@@ -1,6 +1,6 @@
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
-import type { Deciding } from '../../../shared/wire/question.ts';
+import type { Deciding } from '../../../shared/teaching/deciding.ts';
 import { operationText, optionsText } from '../run/operation-words.ts';
 
 /** The question that a class is asked, as the server tells it. */

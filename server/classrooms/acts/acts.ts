@@ -3,6 +3,8 @@ import type { Command } from '../../../shared/engine/command.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import { hasStandingFault } from '../../../shared/teaching/grading.ts';
+import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime, type Clock } from '../../clock.ts';
 import { createRecording, type Opened } from '../../clusters/opening.ts';
@@ -11,23 +13,32 @@ import type { PersonId } from '../../clusters/seats/audience.ts';
 import { groupsBy } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
 import type { Beginning } from '../setup/begin-class.ts';
-import { deal, type Guest, type Table } from '../seating/dealing.ts';
+import { deal, dealRoles, type Guest, type Table } from '../seating/dealing.ts';
 import { OpeningError } from '../setup/opening-error.ts';
 import { drawSeed, headerOf } from '../setup/opening-form.ts';
-import type { Part } from './seated-cluster.ts';
-import type { People } from '../state/people.ts';
-import type { Place } from '../state/file-format.ts';
+import { clusterOfLesson } from '../setup/opening-lesson.ts';
+import type { SeatedCluster } from './seated-cluster.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { Place } from '../state/classroom-state.ts';
+import type { LessonProgress } from '../state/lesson-progress.ts';
+import type { Roster } from '../state/roster.ts';
 
-const ACTS_MAX = 50;
+const ACTS_MAX = 100;
 
-export interface ActsParts {
-  readonly people: People;
+export interface ActsDeps {
+  /** The classroom's ID. */
+  readonly id: string;
+  readonly roster: Roster;
+  readonly history: ActHistory;
+  readonly lesson: LessonProgress;
   readonly store: Store;
   readonly clock: Clock;
   /** Nodes that all clusters of an act may have together. */
   readonly nodesMax: number;
   /** The clusters that are played now. */
-  readonly present: () => readonly Part[];
+  readonly seated: () => readonly SeatedCluster[];
+  /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
+  readonly instructorPace: () => number | null;
   /** An act is on the disk: everybody goes over to its clusters. */
   readonly onBegin: (opened: readonly Opened[]) => void;
   /** Another cluster has joined the act that goes on. */
@@ -38,6 +49,8 @@ export interface ActsParts {
 export type NextAct = Omit<Beginning, 'overflow'> & {
   readonly forms: readonly OpeningForm[];
   readonly overflow: Overflow;
+  /** A lesson deals its roles anew unless this is set. */
+  readonly keepsSeats?: boolean;
 };
 
 /**
@@ -45,13 +58,13 @@ export type NextAct = Omit<Beginning, 'overflow'> & {
  * everybody sits in the new clusters. A server that dies before it goes on with the old ones.
  */
 export class Acts {
-  readonly #parts: ActsParts;
+  readonly #deps: ActsDeps;
   /** An act that is about to begin, or a cluster more. */
   #change: { readonly ref: string | null; readonly done: Promise<Answer<object>> } | null = null;
   readonly #seating = new Set<Promise<unknown>>();
 
-  constructor(parts: ActsParts) {
-    this.#parts = parts;
+  constructor(deps: ActsDeps) {
+    this.#deps = deps;
   }
 
   /** Whether an act or a cluster is about to begin. Whoever comes in now waits for it. */
@@ -79,7 +92,7 @@ export class Acts {
   async begin(next: NextAct, ref: string): Promise<Answer<object>> {
     while (this.#change !== null && this.#change.ref !== ref) await this.settled();
     if (this.#change !== null) return this.#change.done;
-    if (this.#parts.people.played.acts.some((act) => act.ref === ref)) return { ok: true };
+    if (this.#deps.history.all.some((act) => act.ref === ref)) return { ok: true };
     return this.#only(ref, async () => {
       await Promise.allSettled(this.#seating);
       return this.#begin(next, ref);
@@ -104,20 +117,20 @@ export class Acts {
 
   async #begin(next: NextAct, ref: string): Promise<Answer<object>> {
     const { forms, overflow, lesson = null, commands = [] } = next;
-    const { people, clock, nodesMax } = this.#parts;
-    if (people.played.acts.length >= ACTS_MAX) {
+    const { roster, history, clock, nodesMax } = this.#deps;
+    if (history.number >= ACTS_MAX) {
       return refusal('refused', `a classroom has at most ${ACTS_MAX} acts: open a new one`);
     }
     const act = await this.#nextNumber();
     const seed = drawSeed();
     const headers: Header[] = [];
-    const students = people.all.length;
+    const students = roster.size;
     const enough = () => headers.reduce((sum, { nodes }) => sum + nodes.length, 0) >= students;
     try {
       for (let i = 0; i < forms.length || (overflow === 'grow' && !enough()); i++) {
         const form = forms[i % forms.length];
         if (form === undefined) break;
-        const id = laterRecording({ classroom: people.id, act, cluster: i + 1 });
+        const id = laterRecording({ classroom: this.#deps.id, act, cluster: i + 1 });
         const header = headerOf(form, nodesMax, clock.wall(), { id, seed });
         const refused = this.#refuse([...headers, header]);
         // Whoever finds no node in as many clusters as may be shares one.
@@ -129,42 +142,55 @@ export class Acts {
       if (error instanceof OpeningError) return refusal('refused', error.message);
       throw error;
     }
-    const places = this.#deal(headers);
+    const places = this.#deal(
+      headers,
+      lesson === null || next.keepsSeats === true ? null : rolesOf(planOf(lesson)),
+    );
     const opened = await this.#create(headers, (header) => [
       ...takenBy(places, header.id),
-      ...this.#settings(false),
+      ...this.#settings(lesson !== null),
       ...commands,
     ]);
     await this.#orRemove(opened, () =>
-      people.played.begin({ clusters: headers.map(({ id }) => id), overflow, ref }, places, lesson),
+      history.begin({ clusters: headers.map(({ id }) => id), overflow, ref }, places, lesson),
     );
-    this.#parts.onBegin(opened);
+    this.#deps.onBegin(opened);
     return { ok: true };
   }
 
   async #grow(): Promise<Answer<object>> {
-    const { people, clock, present } = this.#parts;
-    const parts = present();
+    const { history, lesson, clock, seated } = this.#deps;
+    const parts = seated();
     const folds = parts.map(({ cluster }) => cluster.sequencer.fold);
     const header = nextAlike(folds.map((fold) => fold.header));
     const full = refusal('full', 'no further cluster can begin');
     // One that begins after a cut would have lived through something else than the others.
-    if (header === null || folds.some(hasHadFault) || people.played.act.overflow !== 'grow') return full;
+    if (header === null || folds.some(hasHadFault) || history.current.overflow !== 'grow') return full;
+    const { position } = lesson;
+    // It catches up with a lesson's set-up, but the class should not have to wait for more than that.
+    if (position !== null && position.reached > planOf(position.lesson).questionSlide) return full;
     const { classroom, act } = belongingOf(header.id);
     const id = laterRecording({ classroom, act, cluster: parts.length + 1 });
     const next = { ...header, id, opened: isoTime(clock.wall()) };
     if (this.#refuse([...folds.map((fold) => fold.header), next]) !== null) return full;
-    const opened = await this.#create([next], () => this.#settings(true));
+    const links =
+      position === null ? folds.slice(0, 1).flatMap(qualitiesOf) : clusterOfLesson(position.lesson).commands;
+    const hold = folds[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
+    const opened = await this.#create([next], () => [
+      ...this.#settings(position !== null),
+      ...hold,
+      ...links,
+    ]);
     await this.#orRemove(opened, () =>
-      people.played.change(({ clusters }) => ({ clusters: [...clusters, next.id] })),
+      history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, next.id] })),
     );
-    for (const one of opened) this.#parts.onGrow(one);
+    for (const one of opened) this.#deps.onGrow(one);
     return { ok: true };
   }
 
   /** Why an act may not have these clusters; null when it may. */
   #refuse(headers: readonly Header[]): string | null {
-    const { nodesMax } = this.#parts;
+    const { nodesMax } = this.#deps;
     const nodes = headers.reduce((sum, header) => sum + header.nodes.length, 0);
     if (nodes > nodesMax) return `nodes: ${nodes} in all are more than the ${nodesMax} that are allowed here`;
     return headers.length > CLUSTERS_MAX
@@ -174,19 +200,19 @@ export class Acts {
 
   /** An act that was never begun, because the server died on the way, may have left recordings behind. */
   async #nextNumber(): Promise<number> {
-    const { people, store } = this.#parts;
-    let act = belongingOf(people.played.act.clusters[0] ?? people.id).act + 1;
-    const isThere = (cluster: number) =>
-      store.firstLine(laterRecording({ classroom: people.id, act, cluster }));
+    const { id, history, store } = this.#deps;
+    let act = belongingOf(history.current.clusters[0] ?? id).act + 1;
+    const isThere = (cluster: number) => store.firstLine(laterRecording({ classroom: id, act, cluster }));
     while ((await isThere(1)) !== undefined) act++;
     return act;
   }
 
-  #deal(headers: readonly Header[]): ReadonlyMap<PersonId, Place> {
-    const { people, present } = this.#parts;
-    const parts = present();
-    const guests = people.all.map((person): Guest => {
-      const { cluster, node } = people.placeOf(person) ?? { cluster: '', node: '' };
+  /** `roles`: of a lesson, to rotate them; null to keep people where they are. */
+  #deal(headers: readonly Header[], roles: readonly string[] | null): ReadonlyMap<PersonId, Place> {
+    const { roster, seated } = this.#deps;
+    const parts = seated();
+    const guests = roster.all.map((person): Guest => {
+      const { cluster, node } = roster.placeOf(person) ?? { cluster: '', node: '' };
       const at = parts.findIndex((part) => part.cluster.id === cluster);
       return {
         person,
@@ -199,32 +225,42 @@ export class Acts {
       const groupOf = groupsBy(nodes, groups);
       return { nodes, groupOf: (node) => groupOf.get(node) ?? null };
     });
-    const dealt = deal(guests, tables, parts.length);
+    const dealt =
+      roles === null
+        ? deal(guests, tables, parts.length)
+        : dealRoles(guests, tables, roles, (person) => this.#standing(person));
     return new Map(
       dealt.map(({ person, cluster, node }) => [person, { cluster: headers[cluster]?.id ?? '', node }]),
     );
   }
 
-  /** What the instructor has set for the class, and goes on holding. `isSameAct`: all that a further cluster needs. */
-  #settings(isSameAct: boolean): Command[] {
-    const fold = this.#parts.present()[0]?.cluster.sequencer.fold;
+  /** How prominent someone's roles have been: 1 for each leading role, and less for the others. */
+  #standing(person: PersonId): number {
+    const { roster, history } = this.#deps;
+    return roster.placesOf(person).reduce((sum, { cluster, node }) => {
+      const roles = history.all.find(({ clusters }) => clusters.includes(cluster))?.lesson?.roles ?? [];
+      return roles.includes(node) ? sum + 1 - roles.indexOf(node) / roles.length : sum;
+    }, 0);
+  }
+
+  /** The instructor's settings, which carry over. In a lesson a sleeping phone must not stop its node. */
+  #settings(isLesson: boolean): Command[] {
+    const fold = this.#deps.seated()[0]?.cluster.sequencer.fold;
     if (fold === undefined) return [];
-    const state = fold.class;
-    const { locked, onLoss, pacePerMille, promised, held } = state;
+    const { locked, onLoss, pacePerMille, promised } = fold.class;
+    const perMille = this.#deps.instructorPace() ?? pacePerMille;
     return [
       ...(locked ? [{ kind: 'lock', locked } as const] : []),
-      ...(onLoss === 'keep' ? [] : [{ kind: 'policy', onLoss } as const]),
-      ...(pacePerMille === 1000 ? [] : [{ kind: 'pace', perMille: pacePerMille } as const]),
+      ...(onLoss === 'keep' || isLesson ? [] : [{ kind: 'policy', onLoss } as const]),
+      ...(perMille === 1000 ? [] : [{ kind: 'pace', perMille } as const]),
       ...(promised === undefined ? [] : [{ kind: 'promise', ...promised } as const]),
-      ...(isSameAct && held ? [{ kind: 'hold', held } as const] : []),
-      ...(isSameAct ? qualitiesOf(fold) : []),
     ];
   }
 
   /** All of these recordings, or none. Throws StoreError. */
   async #create(headers: readonly Header[], begin: (header: Header) => Command[]): Promise<Opened[]> {
     const made = await Promise.allSettled(
-      headers.map((header) => createRecording(this.#parts.store, header, begin(header))),
+      headers.map((header) => createRecording(this.#deps.store, header, begin(header))),
     );
     const opened = made.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
     const failed = made.find((one) => one.status === 'rejected');
@@ -239,7 +275,7 @@ export class Acts {
     } catch (error) {
       for (const { log, fold } of opened) {
         await log.close().catch(() => undefined);
-        await this.#parts.store.remove(fold.header.id, false).catch(() => undefined);
+        await this.#deps.store.remove(fold.header.id, false).catch(() => undefined);
       }
       throw error;
     }
@@ -272,6 +308,5 @@ function qualitiesOf({ world }: Fold): Command[] {
 }
 
 function hasHadFault({ world }: Fold): boolean {
-  const isWhole = world.wholeSince === 0 && world.faults.every(({ kind }) => kind === 'link');
-  return !isWhole || world.nodes.some((node) => !world.node(node).up || world.node(node).paused);
+  return world.wholeSince !== 0 || hasStandingFault(world);
 }

@@ -1,60 +1,78 @@
 import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { sleep } from '../../clock.ts';
+import { Background, Cancelled } from '../../clusters/background.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { Opened } from '../../clusters/opening.ts';
-import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
 import { describeError } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
-import { Part, type ClassroomParts, type PartHost } from './seated-cluster.ts';
-import type { People } from '../state/people.ts';
-import { resultsOf } from './tallies.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { Roster } from '../state/roster.ts';
+import { restoreResults, resultsOf } from './act-results.ts';
+import { SeatedCluster, type ClusterListener, type SeatedClusterDeps } from './seated-cluster.ts';
 
-/** The clusters that a classroom plays now, and those of the act before until they are closed. */
-export class Present {
-  readonly #people: People;
-  readonly #world: ClassroomParts;
-  readonly #host: PartHost;
-  #parts: readonly Part[];
+type Sections = { readonly roster: Roster; readonly history: ActHistory };
+
+/** The clusters that a classroom plays now, and those of the previous act until they are closed. */
+export class CurrentAct {
+  readonly #roster: Roster;
+  readonly #history: ActHistory;
+  readonly #deps: SeatedClusterDeps;
+  readonly #listener: ClusterListener;
+  readonly #background: Background;
+  #seated: readonly SeatedCluster[];
   readonly #leaving = new Set<Promise<void>>();
 
   /** `opened`: in the order of the act. */
-  constructor(people: People, opened: readonly Opened[], world: ClassroomParts, host: PartHost) {
-    this.#people = people;
-    this.#world = world;
-    this.#host = host;
-    this.#parts = opened.map((one) => this.#open(one));
-    // A cluster that cannot go on does not take the others along: its people come in anew.
-    for (const person of people.all) {
-      if (this.find(people.placeOf(person)?.cluster) === null) people.stand(person).catch(() => undefined);
+  constructor(
+    { roster, history }: Sections,
+    opened: readonly Opened[],
+    deps: SeatedClusterDeps,
+    listener: ClusterListener,
+  ) {
+    this.#roster = roster;
+    this.#history = history;
+    this.#deps = deps;
+    this.#listener = listener;
+    this.#background = new Background(deps.clock);
+    this.#seated = opened.map((one) => this.#open(one));
+    // A cluster that cannot be opened does not stop the others: its people join again.
+    for (const person of roster.all) {
+      if (this.find(roster.placeOf(person)?.cluster) === null) roster.remove(person).catch(() => undefined);
     }
+    this.#leave(
+      restoreResults(history, false, deps.store, this.#background).catch((error: unknown) =>
+        this.#warn(error),
+      ),
+    );
   }
 
-  get parts(): readonly Part[] {
-    return this.#parts;
+  get seated(): readonly SeatedCluster[] {
+    return this.#seated;
   }
 
   get clusters(): readonly Cluster[] {
-    return this.#parts.map(({ cluster }) => cluster);
+    return this.#seated.map(({ cluster }) => cluster);
   }
 
-  get first(): Part {
-    return this.#parts[0] ?? impossible('a classroom plays something');
+  get first(): SeatedCluster {
+    return this.#seated[0] ?? impossible('a classroom plays something');
   }
 
   get ended(): boolean {
-    return this.#parts.every(({ cluster }) => cluster.ended);
+    return this.#seated.every(({ cluster }) => cluster.ended);
   }
 
-  find(cluster: string | null | undefined): Part | null {
-    return this.#parts.find((part) => part.cluster.id === cluster) ?? null;
+  find(cluster: string | null | undefined): SeatedCluster | null {
+    return this.#seated.find((part) => part.cluster.id === cluster) ?? null;
   }
 
   /** Where somebody sits by the list of people and by the recording; null when they have no seat. */
-  seatOf(person: PersonId): { readonly part: Part; readonly node: NodeId } | null {
-    const part = this.find(this.#people.placeOf(person)?.cluster);
+  seatOf(person: PersonId): { readonly seated: SeatedCluster; readonly node: NodeId } | null {
+    const part = this.find(this.#roster.placeOf(person)?.cluster);
     const node = part?.grants.nodeOf(person) ?? null;
-    return part === null || node === null ? null : { part, node };
+    return part === null || node === null ? null : { seated: part, node };
   }
 
   /** Somebody is here: time goes on, in every cluster. */
@@ -62,15 +80,17 @@ export class Present {
     for (const cluster of this.clusters) cluster.wake();
   }
 
-  add(opened: Opened): void {
-    this.#parts = [...this.#parts, this.#open(opened)];
+  add(opened: Opened): Cluster {
+    const added = this.#open(opened);
+    this.#seated = [...this.#seated, added];
     this.wake();
+    return added.cluster;
   }
 
-  /** Goes over to the clusters of the next act, with every student. `greet`: tells one of them where they are now. */
-  replace(opened: readonly Opened[], greet: (person: PersonId, connection: Connection) => void): void {
-    const before = this.#parts;
-    this.#parts = opened.map((one) => this.#open(one));
+  /** Goes over to the clusters of the next act, with every student. */
+  replace(opened: readonly Opened[]): void {
+    const before = this.#seated;
+    this.#seated = opened.map((one) => this.#open(one));
     this.wake();
     for (const part of before) {
       part.roll.close();
@@ -78,26 +98,30 @@ export class Present {
         const seat = this.seatOf(person);
         // They left a moment ago, or were sent away.
         if (seat === null) connection.sendAway('draining', 0);
-        else {
-          greet(person, connection);
-          seat.part.roll.bringOver(person, seat.node, connection);
-        }
+        else seat.seated.roll.bringOver(person, seat.node, connection);
       }
     }
-    this.#leave(this.#end(before, this.#people.played.acts.length - 1));
+    this.#leave(this.#end(before, this.#history.number - 1));
   }
 
   /** Writes down how the act that goes on went: it has ended. */
   conclude(): void {
-    this.#leave(this.#conclude(this.#parts, this.#people.played.acts.length));
+    this.#leave(this.#conclude(this.#seated, this.#history.number));
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#leaving, ...this.#parts.map((part) => part.close())]);
+    this.#background.cancel();
+    await Promise.all([...this.#leaving, ...this.#seated.map((part) => part.close())]);
   }
 
-  #open(opened: Opened): Part {
-    return new Part(opened, this.#people, this.#world, this.#host);
+  #open(opened: Opened): SeatedCluster {
+    return new SeatedCluster(
+      opened,
+      this.#roster,
+      this.#history.current.lesson?.roles ?? [],
+      this.#deps,
+      this.#listener,
+    );
   }
 
   #leave(work: Promise<void>): void {
@@ -105,27 +129,33 @@ export class Present {
     this.#leaving.add(left);
   }
 
-  async #end(parts: readonly Part[], act: number): Promise<void> {
+  async #end(parts: readonly SeatedCluster[], act: number): Promise<void> {
     const end = { kind: 'end' } as const;
     await Promise.allSettled(parts.map(({ cluster }) => cluster.ask(end, newSecret(16), false)));
     await this.#conclude(parts, act);
     for (const part of parts) {
       await part.close().catch((error: unknown) => {
         const facts = { recording: part.cluster.id, ...describeError(error) };
-        this.#world.log.error(facts, 'a recording could not be closed properly');
+        this.#deps.log.error(facts, 'a recording could not be closed properly');
       });
     }
   }
 
-  async #conclude(parts: readonly Part[], act: number): Promise<void> {
+  async #conclude(parts: readonly SeatedCluster[], act: number): Promise<void> {
     try {
-      const results = await resultsOf(parts, () => sleep(this.#world.clock, 0));
-      await this.#people.played.conclude(act, results);
+      const folds = parts.map(({ cluster }) => cluster.sequencer.fold);
+      await this.#history.conclude(act, await resultsOf(folds, () => sleep(this.#deps.clock, 0)));
     } catch (error) {
-      this.#world.log.warn(
-        { recording: this.#people.id, act, ...describeError(error) },
-        'an act has no results',
-      );
+      this.#warn(error);
     }
+  }
+
+  /** The next opening of the classroom tries again. */
+  #warn(error: unknown): void {
+    if (error instanceof Cancelled) return;
+    this.#deps.log.warn(
+      { recording: this.first.cluster.id, ...describeError(error) },
+      'an act has no results',
+    );
   }
 }

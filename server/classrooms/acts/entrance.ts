@@ -6,32 +6,35 @@ import { refusal, type Answer } from '../../clusters/recording/answer.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import { drawBelow } from '../../secrets.ts';
 import type { Acts } from './acts.ts';
-import type { Part } from './seated-cluster.ts';
-import type { People } from '../state/people.ts';
+import type { SeatedCluster } from './seated-cluster.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { Roster } from '../state/roster.ts';
 
 export type Joined = Answer<{ person: PersonId; token: string; node: NodeId; name: string }>;
 
 /** A seat that was found for somebody. `shares`: others sit there as well. */
-type Seat = { readonly part: Part; readonly node: NodeId; readonly shares: boolean };
+type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shares: boolean };
 
 const GONE = refusal('no-seat', 'the browser went away meanwhile');
 const TAKEN_AWAY = refusal('no-seat', 'the seat was taken away meanwhile');
 
 /** Where students come in and are given a seat: that of a bot, or what the instructor has chosen where there is none. */
 export class Entrance {
-  readonly #people: People;
+  readonly #roster: Roster;
+  readonly #history: ActHistory;
   readonly #acts: Acts;
-  readonly #present: () => readonly Part[];
+  readonly #seated: () => readonly SeatedCluster[];
   /** Joins that are being written down, by their references. */
   readonly #underWay = new Map<string, Promise<unknown>>();
   readonly #giving = new Set<Seat>();
   readonly #waiting = new Set<Connection>();
 
-  /** `present`: the clusters that are played now. */
-  constructor(people: People, acts: Acts, present: () => readonly Part[]) {
-    this.#people = people;
+  /** `seated`: the clusters that are played now. */
+  constructor(roster: Roster, history: ActHistory, acts: Acts, seated: () => readonly SeatedCluster[]) {
+    this.#roster = roster;
+    this.#history = history;
     this.#acts = acts;
-    this.#present = present;
+    this.#seated = seated;
   }
 
   /** How many are here and have found no free node. */
@@ -58,15 +61,15 @@ export class Entrance {
   async #seat(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
     for (;;) {
       while (this.#acts.isChanging) await this.#acts.settled();
-      const going = this.#present().filter(({ cluster }) => !cluster.ended);
+      const going = this.#seated().filter(({ cluster }) => !cluster.ended);
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
       const open = going.filter(({ cluster }) => !cluster.sequencer.fold.class.locked);
       if (open.length === 0) return refusal('locked', 'the instructor lets nobody new in');
       const wanted = asked === null ? '' : cleanName(asked);
       if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
       const free = findFree(open);
-      if (free === null && this.#people.played.act.overflow === 'grow' && (await this.#acts.grow())) continue;
-      if (free === null && this.#people.played.act.overflow === 'refuse') {
+      if (free === null && this.#history.current.overflow === 'grow' && (await this.#acts.grow())) continue;
+      if (free === null && this.#history.current.overflow === 'refuse') {
         this.#waiting.add(connection);
         return refusal('full', 'every node has its student');
       }
@@ -90,15 +93,15 @@ export class Entrance {
 
   /** Nobody knows the token of a lost answer: the seat gets a new one. */
   async #seatAgain(person: PersonId, connection: Connection): Promise<Joined> {
-    const token = await this.#people.renew(person);
+    const token = await this.#roster.renew(person);
     return token === null ? TAKEN_AWAY : this.#welcome(person, connection, token);
   }
 
   #welcome(person: PersonId, connection: Connection, token: string): Joined {
-    const name = this.#people.nameOf(person);
+    const name = this.#roster.nameOf(person);
     const part = this.#partOf(person);
     const node = part?.grants.nodeOf(person) ?? null;
-    if (part === null || node === null || name === null || this.#people.find(token) !== person)
+    if (part === null || node === null || name === null || this.#roster.find(token) !== person)
       return TAKEN_AWAY;
     if (!connection.open) {
       part.roll.expect(person, node);
@@ -111,19 +114,19 @@ export class Entrance {
 
   /** Whoever was given a seat for the `join` of this reference. */
   #findJoin(ref: string): PersonId | null {
-    const person = this.#people.findJoin(ref);
+    const person = this.#roster.findJoin(ref);
     if (person === null) return null;
     return (this.#partOf(person)?.grants.nodeOf(person) ?? null) === null ? null : person;
   }
 
-  #partOf(person: PersonId): Part | null {
-    const place = this.#people.placeOf(person);
-    return this.#present().find(({ cluster }) => cluster.id === place?.cluster) ?? null;
+  #partOf(person: PersonId): SeatedCluster | null {
+    const place = this.#roster.placeOf(person);
+    return this.#seated().find(({ cluster }) => cluster.id === place?.cluster) ?? null;
   }
 
   /** The node where the fewest sit, in the emptiest cluster; those who are about to sit down count as well. */
-  #leastCrowded(open: readonly Part[]): Seat {
-    const places = this.#people.all.map((person) => this.#people.placeOf(person));
+  #leastCrowded(open: readonly SeatedCluster[]): Seat {
+    const places = this.#roster.all.map((person) => this.#roster.placeOf(person));
     const coming = [...this.#giving].map(({ part, node }) => ({ cluster: part.cluster.id, node }));
     const crowds = new Map<string, number>();
     for (const place of [...places, ...coming]) {
@@ -148,7 +151,7 @@ export class Entrance {
 }
 
 /** A bot's node in the cluster that has most of them. */
-function findFree(open: readonly Part[]): Seat | null {
+function findFree(open: readonly SeatedCluster[]): Seat | null {
   const emptiest = [...open].sort((a, b) => b.seating.free - a.seating.free);
   for (const part of emptiest) {
     const node = part.seating.reserve();

@@ -1,126 +1,112 @@
-import type { Command, Entry } from '../../../shared/engine/command.ts';
+import type { Entry } from '../../../shared/engine/command.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { ClusterParts } from '../../clusters/cluster-parts.ts';
 import { Cluster } from '../../clusters/cluster.ts';
-import type { ClusterParts, ClusterSettings } from '../../clusters/cluster-parts.ts';
 import type { Opened } from '../../clusters/opening.ts';
 import type { Health } from '../../clusters/recording/health.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
-import { Seating } from '../../clusters/seats/seating.ts';
+import { groupsOf, Seating } from '../../clusters/seats/seating.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
-import { Bulletin } from '../views/bulletin.ts';
-import type { People } from '../state/people.ts';
 import { Roll } from '../seating/roll.ts';
 import { SeatGrants } from '../seating/seat-grants.ts';
+import type { Roster } from '../state/roster.ts';
 
-/** The world around a classroom. */
-export interface ClassroomParts extends ClusterParts {
-  readonly settings: ClusterSettings & { readonly unconfirmedAfterMs: number };
-  /** Where students join, the best address first. `openedAt`: where the instructor has opened the console. */
-  readonly joinUrls: (code: string, openedAt: string | null) => string[];
-  /** The name of this server among those that share their classes; null for one alone. */
-  readonly serverName: () => string | null;
-  /** Ends this server as a crash would; null where instructors may not. */
-  readonly killServer: (() => void) | null;
-  /** Nodes that one classroom may have at a time. */
-  readonly nodesMax: number;
+export interface SeatedClusterDeps extends ClusterParts {
+  readonly settings: ClusterParts['settings'] & { readonly unconfirmedAfterMs: number };
 }
 
-/** The classroom that a part belongs to, as far as the part knows it. */
-export interface PartHost {
-  /** True while anybody is there, at whichever cluster: time goes on. */
+/** What a cluster reports to its classroom. */
+export interface ClusterListener {
+  /** True while anybody is connected, at whichever cluster: time goes on. */
   isAttended(): boolean;
-  isInstructorHere(): boolean;
-  /** The address at which the instructor has opened the console; null while nobody knows. */
-  openedAt(): string | null;
-  /** The cluster's recording has its end. */
+  applied(seated: SeatedCluster, entries: readonly Entry[]): void;
+  healthChanged(): void;
+  /** The cluster's recording has ended. */
   ended(): void;
   /** Every 50 ms while time goes on. `now`: real milliseconds. */
-  ticked(now: number): void;
+  ticked(seated: SeatedCluster, now: number): void;
 }
 
-/** Commands that change what a student is told of the class. */
-const TOLD_TO_STUDENTS: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'group', 'move']);
-
-/** One cluster of a classroom with the people who sit at it, and what they are told. */
-export class Part {
+/** One cluster of a classroom, with the people who sit at it. */
+export class SeatedCluster {
   readonly cluster: Cluster;
   /** Gives away the nodes that nobody sits at. */
   readonly seating: Seating;
   readonly grants: SeatGrants;
   readonly roll: Roll;
-  readonly bulletin: Bulletin;
-  readonly #parts: ClassroomParts;
+  readonly #roster: Roster;
+  readonly #deps: SeatedClusterDeps;
 
-  constructor(opened: Opened, people: People, parts: ClassroomParts, host: PartHost) {
-    this.#parts = parts;
-    const { clock, settings } = parts;
-    this.cluster = new Cluster(opened, parts, {
-      isAttended: () => host.isAttended(),
-      newsOf: (person, node) => this.bulletin.newsOf(person, node),
-      peopleChanged: () => this.bulletin.peopleChanged(),
-      applied: (entries) => this.#applied(entries),
-      healthChanged: (health) => this.#healthChanged(health),
-      ended: () => host.ended(),
-      ticked: (now) => {
-        this.bulletin.tick(now);
-        host.ticked(now);
+  /** `roles`: the nodes that newcomers get first. */
+  constructor(
+    opened: Opened,
+    roster: Roster,
+    roles: readonly NodeId[],
+    deps: SeatedClusterDeps,
+    listener: ClusterListener,
+  ) {
+    this.#roster = roster;
+    this.#deps = deps;
+    const { clock, settings } = deps;
+    const cluster = new Cluster(opened, deps, {
+      isAttended: () => listener.isAttended(),
+      newsOf: (person, node) => this.classNews(person, node),
+      applied: (entries) => {
+        if (entries.some(({ command }) => command.kind === 'seat' && command.by === 'bot'))
+          this.seating.changed();
+        listener.applied(this, entries);
       },
+      healthChanged: (health) => {
+        this.#healthChanged(health);
+        listener.healthChanged();
+      },
+      ended: () => listener.ended(),
+      ticked: (now) => listener.ticked(this, now),
     });
-    const { cluster } = this;
-    this.seating = new Seating(opened.fold);
-    this.grants = new SeatGrants(people, cluster.sequencer);
+    this.cluster = cluster;
+    this.seating = new Seating(opened.fold, roles);
+    this.grants = new SeatGrants(roster, cluster.sequencer);
     this.roll = new Roll({
       cluster,
-      people,
+      roster,
       grants: this.grants,
       clock,
       unconfirmedAfterMs: settings.unconfirmedAfterMs,
-      onChange: () => this.bulletin.peopleChanged(),
     });
-    const joinUrls = () => parts.joinUrls(people.code, host.openedAt());
-    const isInstructorHere = () => host.isInstructorHere();
-    this.bulletin = new Bulletin({ cluster, people, roll: this.roll, clock, joinUrls, isInstructorHere });
     this.roll.recover();
+  }
+
+  /** The payload of `class`, which is also part of `seat`. */
+  classNews(person: PersonId, node: NodeId): ServerPayload<'class'> {
+    const { fold } = this.cluster.sequencer;
+    const { held, pacePerMille, ended } = fold.class;
+    const name = this.#roster.nameOf(person) ?? '';
+    return { name, group: groupsOf(fold).get(node) ?? null, held, pacePerMille, ended };
   }
 
   /** A browser comes back that has proved whose it is. */
   attach(person: PersonId, node: NodeId, connection: Connection, resume: Resume): void {
-    this.#parts.gauge.resumed(this.roll.attach(person, node, connection, resume));
-    this.bulletin.greet(person, node, connection);
+    this.#deps.gauge.resumed(this.roll.attach(person, node, connection, resume));
     this.cluster.showing.greet(node, connection);
   }
 
-  watch(connection: Connection, role: 'instructor' | 'screen'): void {
-    this.cluster.watch(connection, role);
-    this.bulletin.sendPeople();
-  }
-
-  /** `person`: null for somebody who only looked on, or had no seat. */
+  /** `person`: null for a console, a wall, or a browser without a seat. */
   detach(connection: Connection, person: PersonId | null): void {
     const held = person !== null && this.cluster.seats.holds(person, connection);
     const node = person === null ? null : this.grants.nodeOf(person);
     this.cluster.detach(connection, person);
     if (held && node !== null) this.roll.expect(person, node);
-    this.bulletin.peopleChanged();
   }
 
-  /** Writes down everything and lets go of the recording. */
+  /** Flushes and closes the recording. */
   async close(): Promise<void> {
     this.roll.close();
     await this.cluster.close();
   }
 
-  #applied(entries: readonly Entry[]): void {
-    for (const { command } of entries) {
-      if (command.kind === 'seat' || command.kind === 'presence') this.bulletin.peopleChanged();
-      if (command.kind === 'seat' && command.by === 'bot') this.seating.changed();
-    }
-    if (entries.some(({ command }) => TOLD_TO_STUDENTS.has(command.kind))) this.bulletin.sendNews();
-  }
-
   #healthChanged(health: Health): void {
     if (health.kind === 'well') this.grants.freeUnclaimed();
-    else this.#parts.log.error({ recording: this.cluster.id, health }, 'a classroom cannot go on');
-    this.bulletin.sendPeople();
+    else this.#deps.log.error({ recording: this.cluster.id, health }, 'a classroom cannot go on');
   }
 }

@@ -1,10 +1,9 @@
 import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
-import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import type { Clock } from '../../clock.ts';
 import { Sparingly } from '../../clusters/recording/sparingly.ts';
-import type { Part } from './seated-cluster.ts';
-import type { People } from '../state/people.ts';
+import type { SeatedCluster } from './seated-cluster.ts';
+import type { Roster } from '../state/roster.ts';
 
 /** So old a summary may be before it is made anew, real milliseconds. */
 const FRESH_MS = 1000;
@@ -19,22 +18,22 @@ type Found<T> = { readonly at: number; readonly what: T };
  * knows more.
  */
 export class Tallies {
-  readonly #people: People;
+  readonly #roster: Roster;
   readonly #clock: Clock;
   readonly #looking: Sparingly;
   readonly #counting: Sparingly;
-  readonly #known = new Map<Part, Found<ClusterSummary>>();
-  readonly #lost = new Map<Part, Found<number>>();
+  readonly #known = new Map<SeatedCluster, Found<ClusterSummary>>();
+  readonly #lost = new Map<SeatedCluster, Found<number>>();
 
-  constructor(people: People, clock: Clock) {
-    this.#people = people;
+  constructor(roster: Roster, clock: Clock) {
+    this.#roster = roster;
     this.#clock = clock;
     this.#looking = new Sparingly(clock);
     this.#counting = new Sparingly(clock);
   }
 
   /** Looks at the cluster that was not looked at for longest. To be called often. */
-  refresh(parts: readonly Part[]): void {
+  refresh(parts: readonly SeatedCluster[]): void {
     if (parts.length < 2) return;
     this.#renew(this.#lost, this.#counting, parts, (part) => countLost(part.cluster.sequencer.fold));
     this.#renew(this.#known, this.#looking, parts, (part) =>
@@ -43,17 +42,17 @@ export class Tallies {
   }
 
   /** Forgets the clusters of acts that are over. */
-  keep(parts: readonly Part[]): void {
+  keep(parts: readonly SeatedCluster[]): void {
     for (const found of [this.#known, this.#lost]) {
       for (const part of found.keys()) if (!parts.includes(part)) found.delete(part);
     }
   }
 
   #renew<T>(
-    found: Map<Part, Found<T>>,
+    found: Map<SeatedCluster, Found<T>>,
     sparingly: Sparingly,
-    parts: readonly Part[],
-    find: (part: Part) => T,
+    parts: readonly SeatedCluster[],
+    find: (part: SeatedCluster) => T,
   ): void {
     if (!sparingly.rested) return;
     const now = this.#clock.now();
@@ -63,7 +62,7 @@ export class Tallies {
     found.set(oldest.part, { at: now, what: sparingly.do(() => find(oldest.part)) });
   }
 
-  newsOf(part: Part): ClusterNews {
+  newsOf(part: SeatedCluster): ClusterNews {
     const { header, class: state } = part.cluster.sequencer.fold;
     const summary = this.#known.get(part)?.what ?? null;
     return {
@@ -71,7 +70,7 @@ export class Tallies {
       system: header.system,
       workload: header.workload,
       nodes: header.nodes.length,
-      students: this.#people.at(header.id).length,
+      students: this.#roster.at(header.id).length,
       held: state.held,
       ended: state.ended,
       summary:
@@ -80,31 +79,4 @@ export class Tallies {
           : { ...summary, sides: summary.sides.map((side) => ({ ...side, groups: [...side.groups] })) },
     };
   }
-}
-
-/** How an act went, its clusters put together by what they played. `pause` is awaited between them. */
-export async function resultsOf(parts: readonly Part[], pause: () => Promise<void>): Promise<ActResult[]> {
-  const results = new Map<string, ActResult>();
-  for (const { cluster } of parts) {
-    const { fold } = cluster.sequencer;
-    const { id, system, workload } = fold.header;
-    const { writes, conflicts } = summarize(fold);
-    await pause();
-    const key = `${system} ${workload}`;
-    const known = results.get(key);
-    results.set(key, {
-      system,
-      workload,
-      clusters: (known?.clusters ?? 0) + 1,
-      recording: known?.recording ?? id,
-      writes: {
-        ok: (known?.writes.ok ?? 0) + writes.ok,
-        fail: (known?.writes.fail ?? 0) + writes.fail,
-        info: (known?.writes.info ?? 0) + writes.info,
-        lost: (known?.writes.lost ?? 0) + writes.lost,
-      },
-      conflicts: (known?.conflicts ?? 0) + conflicts,
-    });
-  }
-  return [...results.values()];
 }

@@ -36,6 +36,27 @@ export function deal(guests: readonly Guest[], tables: readonly Table[], cluster
   return dealt;
 }
 
+/**
+ * Says who sits where in a lesson. `roles`: the nodes that get cards, the leading role first. `standing`: how prominent
+ * someone's roles have been so far. Those who have had the least get the leading roles, and whoever is away comes last.
+ */
+export function dealRoles(
+  guests: readonly Guest[],
+  tables: readonly Table[],
+  roles: readonly NodeId[],
+  standing: (person: PersonId) => number,
+): Dealt[] {
+  const nodes = [...new Set([...roles, ...(tables[0]?.nodes ?? [])])];
+  const seats = nodes.flatMap((node) => tables.map((_, cluster) => ({ cluster, node })));
+  return guests
+    .map((guest) => ({ ...guest, standing: standing(guest.person) }))
+    .sort((a, b) => Number(a.isAway) - Number(b.isAway) || a.standing - b.standing)
+    .flatMap(({ person }, i) => {
+      const seat = seats[i % seats.length];
+      return seat === undefined ? [] : [{ person, ...seat }];
+    });
+}
+
 /** How many sit at each node. */
 class Seats {
   readonly #tables: readonly Table[];

@@ -7,7 +7,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type Answer } from '../../clusters/recording/answer.ts';
 import type { Connection, GoneReason, PersonId } from '../../clusters/seats/audience.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
-import type { People } from '../state/people.ts';
+import type { Roster } from '../state/roster.ts';
 import type { SeatGrants } from './seat-grants.ts';
 import { Unconfirmed } from './unconfirmed.ts';
 
@@ -17,24 +17,21 @@ const RETURN_MS = 10_000;
 /** The students at one cluster: they come in, come back, are renamed, go, and are sent away by the instructor. */
 export class Roll {
   readonly #cluster: Cluster;
-  readonly #people: People;
+  readonly #roster: Roster;
   readonly #grants: SeatGrants;
   readonly #unconfirmed: Unconfirmed;
-  readonly #onChange: () => void;
 
   constructor(parts: {
     cluster: Cluster;
-    people: People;
+    roster: Roster;
     grants: SeatGrants;
     clock: Clock;
     unconfirmedAfterMs: number;
-    onChange: () => void;
   }) {
     this.#cluster = parts.cluster;
-    this.#people = parts.people;
+    this.#roster = parts.roster;
     this.#grants = parts.grants;
-    this.#onChange = parts.onChange;
-    this.#unconfirmed = new Unconfirmed(parts.people, parts.clock, parts.unconfirmedAfterMs, (person) =>
+    this.#unconfirmed = new Unconfirmed(parts.roster, parts.clock, parts.unconfirmedAfterMs, (person) =>
       this.#giveUp(person),
     );
   }
@@ -43,7 +40,7 @@ export class Roll {
   recover(): void {
     for (const person of this.#grants.recover()) {
       const node = this.#grants.nodeOf(person);
-      if (node !== null) this.#cluster.presence.departed(node, undefined, RETURN_MS);
+      if (node !== null) this.#cluster.presence.departed(node, RETURN_MS);
       this.#unconfirmed.departed(person);
     }
   }
@@ -76,8 +73,7 @@ export class Roll {
     const { seats, presence } = this.#cluster;
     if (seats.has(person)) return;
     this.#unconfirmed.departed(person);
-    if (!seats.isAttended(node)) presence.departed(node, () => this.#onChange());
-    this.#onChange();
+    if (!seats.isAttended(node)) presence.departed(node);
   }
 
   leave(person: PersonId): Promise<Answer<object>> {
@@ -88,15 +84,14 @@ export class Roll {
     const wanted = cleanName(asked);
     if (wanted === '') return refusal('refused', 'name: nothing is left of it');
     if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
-    const name = await this.#people.rename(person, wanted);
+    const name = await this.#roster.rename(person, wanted);
     if (name === null) return refusal('refused', 'node: no student sits there any more');
-    this.#onChange();
     return { ok: true, name };
   }
 
   /** Takes somebody's seat. `reason`: told to their browser; null when it knows. */
   async vacate(person: PersonId, blocked: boolean, reason: GoneReason | null): Promise<Answer<object>> {
-    const node = this.#people.placeOf(person)?.node;
+    const node = this.#roster.placeOf(person)?.node;
     if (node === undefined) return refusal('refused', 'node: no student sits there any more');
     const taken = await this.#grants.take(person, blocked);
     if (!taken.ok) return taken;
@@ -110,8 +105,8 @@ export class Roll {
     const { seats, presence, sequencer } = this.#cluster;
     const { header, class: state } = sequencer.fold;
     const sitting = new Map<NodeId, PersonId[]>();
-    for (const person of this.#people.at(header.id)) {
-      const node = this.#people.placeOf(person)?.node ?? '';
+    for (const person of this.#roster.at(header.id)) {
+      const node = this.#roster.placeOf(person)?.node ?? '';
       sitting.set(node, [...(sitting.get(node) ?? []), person]);
     }
     return header.nodes.map((node) => {
@@ -121,7 +116,7 @@ export class Roll {
       const agree = here.map((person) => seats.agrees(person)).filter((agrees) => agrees !== null);
       return {
         node,
-        name: taken && here.length > 0 ? here.map((person) => this.#people.nameOf(person)).join(', ') : null,
+        name: taken && here.length > 0 ? here.map((person) => this.#roster.nameOf(person)).join(', ') : null,
         presence: taken ? seat.is : 'bot',
         awayMs: taken ? presence.goneMs(node) : 0,
         agrees: agree.length === 0 ? null : agree.every(Boolean),
@@ -147,9 +142,9 @@ export class Roll {
 
   /** Whoever the seat was given to has never come. */
   async #giveUp(person: PersonId): Promise<void> {
-    const node = this.#people.placeOf(person)?.node;
+    const node = this.#roster.placeOf(person)?.node;
     if (node === undefined || this.#cluster.seats.has(person)) return;
-    if (!(await this.#people.giveUp(person))) return;
+    if (!(await this.#roster.removeUnconfirmed(person))) return;
     // Whoever came while it was written down comes again, and hears that the seat is gone.
     this.#clear(person, node, 'draining', 0);
     await this.#grants.free(node);
@@ -158,9 +153,9 @@ export class Roll {
   #clear(person: PersonId, node: NodeId, reason: GoneReason | null, retryAfterMs?: number): void {
     const { seats, presence } = this.#cluster;
     const wasHere = seats.has(person);
-    const isLast = this.#people.at(this.#cluster.id, node).length === 0;
+    const isLast = this.#roster.at(this.#cluster.id, node).length === 0;
     this.#unconfirmed.vacated(person);
     seats.clear(person, node, isLast, reason, retryAfterMs);
-    if (wasHere && !isLast && !seats.isAttended(node)) presence.departed(node, () => this.#onChange());
+    if (wasHere && !isLast && !seats.isAttended(node)) presence.departed(node);
   }
 }

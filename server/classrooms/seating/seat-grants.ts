@@ -2,7 +2,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import { refusal, type Answer } from '../../clusters/recording/answer.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
-import type { People } from '../state/people.ts';
+import type { Roster } from '../state/roster.ts';
 
 /**
  * Whose seat is whose in one cluster. The recording says which seats are students', the list of people says whose they
@@ -10,17 +10,17 @@ import type { People } from '../state/people.ts';
  * student has somebody there, or is nobody's at all and is freed.
  */
 export class SeatGrants {
-  readonly #people: People;
+  readonly #roster: Roster;
   readonly #sequencer: Sequencer;
 
-  constructor(people: People, sequencer: Sequencer) {
-    this.#people = people;
+  constructor(roster: Roster, sequencer: Sequencer) {
+    this.#roster = roster;
     this.#sequencer = sequencer;
   }
 
   /** The node that is somebody's by both; null when they have none here. */
   nodeOf(person: PersonId): NodeId | null {
-    const place = this.#people.placeOf(person);
+    const place = this.#roster.placeOf(person);
     return place?.cluster === this.#cluster && this.#isTaken(place.node) ? place.node : null;
   }
 
@@ -33,11 +33,11 @@ export class SeatGrants {
     ref: string,
     shares: boolean,
   ): Promise<Answer<{ person: PersonId; token: string }>> {
-    const given = await this.#people.sit({ cluster: this.#cluster, node }, name, ref, shares);
+    const given = await this.#roster.sit({ cluster: this.#cluster, node }, name, ref, shares);
     const seat = { kind: 'seat', node, by: 'student' } as const;
     const answer = await this.#sequencer.ask(seat, { ref: null, durable: true });
     if (answer.ok) return { ok: true, ...given };
-    this.#people.stand(given.person).catch(() => undefined);
+    this.#roster.remove(given.person).catch(() => undefined);
     return answer;
   }
 
@@ -45,13 +45,13 @@ export class SeatGrants {
   async take(person: PersonId, blocked: boolean): Promise<Answer<object>> {
     const { refused } = this.#sequencer;
     if (refused !== null) return refused;
-    const stood = await this.#people.stand(person, blocked);
+    const stood = await this.#roster.remove(person, blocked);
     return stood ? { ok: true } : refusal('refused', 'node: no student sits there any more');
   }
 
   /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is done by `freeUnclaimed`. */
   async free(node: NodeId): Promise<void> {
-    if (this.#people.at(this.#cluster, node).length > 0) return;
+    if (this.#roster.at(this.#cluster, node).length > 0) return;
     const seat = { kind: 'seat', node, by: 'bot' } as const;
     await this.#sequencer.ask(seat, { ref: null, durable: true }).catch(() => undefined);
   }
@@ -59,17 +59,17 @@ export class SeatGrants {
   /** Puts right what a server that died left half done, and gives those who have their seats. */
   recover(): PersonId[] {
     this.freeUnclaimed();
-    return this.#people.at(this.#cluster).filter((person) => {
+    return this.#roster.at(this.#cluster).filter((person) => {
       if (this.nodeOf(person) !== null) return true;
       // Nobody was told of this seat.
-      this.#people.stand(person).catch(() => undefined);
+      this.#roster.remove(person).catch(() => undefined);
       return false;
     });
   }
 
   freeUnclaimed(): void {
     const claimed = new Set(
-      this.#people.at(this.#cluster).map((person) => this.#people.placeOf(person)?.node),
+      this.#roster.at(this.#cluster).map((person) => this.#roster.placeOf(person)?.node),
     );
     for (const node of this.#sequencer.fold.header.nodes) {
       if (this.#isTaken(node) && !claimed.has(node)) void this.free(node);

@@ -1,6 +1,6 @@
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { Clock } from '../../clock.ts';
-import type { People } from '../state/people.ts';
+import type { Roster } from '../state/roster.ts';
 
 /** A browser says within this time that it holds its token, milliseconds; otherwise it cannot keep it. */
 const SAYS_SO_MS = 3000;
@@ -12,7 +12,7 @@ const SAYS_SO_MS = 3000;
  * that a server that starts again knows them.
  */
 export class Unconfirmed {
-  readonly #people: People;
+  readonly #roster: Roster;
   readonly #clock: Clock;
   readonly #keptMs: number;
   readonly #giveUp: (person: PersonId) => Promise<void>;
@@ -24,8 +24,8 @@ export class Unconfirmed {
   #closed = false;
 
   /** `keptMs`: how long a seat waits without its browser, real milliseconds. */
-  constructor(people: People, clock: Clock, keptMs: number, giveUp: (person: PersonId) => Promise<void>) {
-    this.#people = people;
+  constructor(roster: Roster, clock: Clock, keptMs: number, giveUp: (person: PersonId) => Promise<void>) {
+    this.#roster = roster;
     this.#clock = clock;
     this.#keptMs = keptMs;
     this.#giveUp = giveUp;
@@ -33,7 +33,7 @@ export class Unconfirmed {
 
   /** Its browser is gone: the time begins to run. */
   departed(person: PersonId): void {
-    if (this.#people.isUnconfirmed(person)) this.#wait(person);
+    if (this.#roster.isUnconfirmed(person)) this.#wait(person);
   }
 
   /** A browser has just been given the seat. */
@@ -46,7 +46,7 @@ export class Unconfirmed {
   forgets(person: PersonId): boolean {
     const at = this.#seatedAt.get(person);
     if (at === undefined || this.#clock.now() - at < SAYS_SO_MS) return false;
-    return this.#people.isUnconfirmed(person);
+    return this.#roster.isUnconfirmed(person);
   }
 
   /** Somebody is there again, or the seat is nobody's any more. */
@@ -59,10 +59,10 @@ export class Unconfirmed {
   async confirm(person: PersonId): Promise<void> {
     this.returned(person);
     this.#seatedAt.delete(person);
-    if (!this.#people.isUnconfirmed(person)) return;
+    if (!this.#roster.isUnconfirmed(person)) return;
     this.#heard.add(person);
     try {
-      await this.#people.confirm(person);
+      await this.#roster.confirm(person);
       this.#heard.delete(person);
     } catch (error) {
       this.#wait(person);

@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/engine/command.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { createRecording, type Opened } from '../../clusters/opening.ts';
 import type { Store } from '../../stores/store.ts';
-import { People } from '../state/people.ts';
+import { StoredClassroom } from '../state/stored-classroom.ts';
 
 /** What a class begins with, besides its first cluster. */
 export type Beginning = {
@@ -20,15 +20,15 @@ export async function beginClass(
   header: Header,
   code: string,
   { overflow, lesson, commands }: Beginning = {},
-): Promise<{ people: People; opened: Opened; secret: string }> {
-  const { people, secret } = People.create(store, header.id, code, overflow, lesson);
+): Promise<{ stored: StoredClassroom; opened: Opened; secret: string }> {
+  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson);
   const opened = await createRecording(store, header, commands);
   try {
-    await people.save();
+    await stored.save();
   } catch (error) {
     await opened.log.close().catch(() => undefined);
     await store.remove(header.id, true).catch(() => undefined);
     throw error;
   }
-  return { people, opened, secret };
+  return { stored, opened, secret };
 }

@@ -6,11 +6,12 @@ import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
 import { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import { membersOf } from '../../../shared/sim/members.ts';
 import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { openingGroups } from '../../../shared/workloads/opening-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime } from '../../clock.ts';
 import type { Beginning } from './begin-class.ts';
-import { openingOf } from './opening-lesson.ts';
+import { clusterOfLesson } from './opening-lesson.ts';
 import { OpeningError } from './opening-error.ts';
 import { drawBelow } from '../../secrets.ts';
 
@@ -19,25 +20,25 @@ export type Drawn = { readonly id: string; readonly seed: number };
 
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
 const Opening = v.strictObject({ ...OpeningForm.entries, overflow: v.optional(Overflow) });
-/** A lesson of ours by its name, or somebody's own. */
-const Given = v.strictObject({ lesson: v.unknown() });
+/** The recording that a new classroom begins, and what else it begins with. */
+export type ClassOpening = { readonly header: Header; readonly beginning: Beginning };
 
-/** The recording that a new classroom begins, and what else it begins with. Throws OpeningError. */
-export function openingFrom(
-  body: unknown,
-  nodesMax: number,
-  wall: number,
-): { readonly header: Header; readonly beginning: Beginning } {
-  const drawn = { id: newId(wall), seed: drawSeed() };
-  const given = v.safeParse(Given, body);
-  if (given.success) {
-    const { form, ...beginning } = openingOf(given.output.lesson);
-    return { header: headerOf(form, nodesMax, wall, drawn), beginning };
-  }
+/** `body`: a form as it was posted. Throws OpeningError. */
+export function openingFrom(body: unknown, nodesMax: number, wall: number): ClassOpening {
   const parsed = v.safeParse(Opening, body ?? {});
   if (!parsed.success) throw new OpeningError(complaint(parsed.issues));
   const { overflow, ...form } = parsed.output;
-  return { header: headerOf(form, nodesMax, wall, drawn), beginning: { overflow } };
+  return { header: firstHeader(form, nodesMax, wall), beginning: { overflow } };
+}
+
+/** Throws OpeningError. */
+export function openingWithLesson(lesson: Lesson, nodesMax: number, wall: number): ClassOpening {
+  const { form, commands } = clusterOfLesson(lesson);
+  return { header: firstHeader(form, nodesMax, wall), beginning: { overflow: 'grow', lesson, commands } };
+}
+
+function firstHeader(form: OpeningForm, nodesMax: number, wall: number): Header {
+  return headerOf(form, nodesMax, wall, { id: newId(wall), seed: drawSeed() });
 }
 
 export function drawSeed(): number {

@@ -1,75 +1,91 @@
 import { impossible } from '../../../shared/base/assert.ts';
+import { startOf, type LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
+import { showQuestion } from '../../../shared/teaching/question-events.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
-import type { Asked } from './asked.ts';
-import type { PeopleFile } from './classroom-file.ts';
-import type { Act, Place, Student } from './file-format.ts';
+import type { ClassroomFile } from './classroom-file.ts';
+import type { Act, ActLesson, Place, Student } from './classroom-state.ts';
 
-/** The acts of one classroom. Whatever changes them throws StoreError where it cannot be written. */
-export class Played {
-  readonly #file: PeopleFile;
+/** The acts of one classroom. */
+export class ActHistory {
+  readonly #file: ClassroomFile;
 
-  constructor(file: PeopleFile) {
+  constructor(file: ClassroomFile) {
     this.#file = file;
   }
 
-  /** Every act in order; the last one goes on. */
-  get acts(): readonly Act[] {
-    return this.#file.list.acts;
+  get all(): readonly Act[] {
+    return this.#file.state.acts;
   }
 
-  /** The act that goes on. */
-  get act(): Act {
-    return this.acts.at(-1) ?? impossible('a classroom plays something');
+  get current(): Act {
+    return this.all.at(-1) ?? impossible('a classroom has an act');
   }
 
-  /** How the acts went that are over. */
+  /** The number of the current act, from 1. */
+  get number(): number {
+    return this.all.length;
+  }
+
+  /** The results of the acts that are over. */
   get results(): (readonly ActResult[])[] {
-    return this.acts.flatMap(({ results }) => (results === null ? [] : [results]));
+    return this.all.flatMap(({ results }) => (results === null ? [] : [results]));
   }
 
   /**
-   * Begins the next act, with a lesson or with none: from this moment on everybody sits where `places` has them, and
-   * whoever is not there has left. What was asked in the act before is put away, but for what still has no answer.
+   * Begins the next act in one write: everybody moves to their new place, and whoever has none has left. A poll that still
+   * waits for its outcome stays on the screens, unless a lesson begins.
    */
   begin(
-    act: Omit<Act, 'results'>,
+    act: Pick<Act, 'clusters' | 'overflow' | 'ref'>,
     places: ReadonlyMap<PersonId, Place>,
     lesson: Lesson | null,
   ): Promise<void> {
-    return this.#file.change((list) => {
-      const students = [...list.students].flatMap(([person, student]): [PersonId, Student][] => {
+    const { label, position } = lessonState(lesson);
+    return this.#file.change((state) => {
+      const students = [...state.students].flatMap(([person, student]): [PersonId, Student][] => {
         const place = places.get(person);
         return place === undefined ? [] : [[person, { ...student, places: [...student.places, place] }]];
       });
-      const asked = list.asked.map((one): Asked => {
-        const isWaiting = lesson === null && (one.is === 'open' || one.is === 'closed');
-        return isWaiting ? one : { ...one, is: 'away' };
-      });
+      const isPresent = (person: PersonId): boolean => state.students.has(person);
+      const shown = state.questions.asked[state.questions.shown ?? -1];
+      const stays = lesson === null && shown?.role === null && (shown.is === 'open' || shown.is === 'closed');
       return {
-        ...list,
-        acts: [...list.acts, { ...act, results: null }],
-        asked,
-        lesson: lesson === null ? null : { lesson, point: -1 },
+        ...state,
+        acts: [...state.acts, { ...act, results: null, lesson: label }],
+        questions: showQuestion(state.questions, stays ? state.questions.shown : null, isPresent),
+        lesson: position,
         students: new Map(students),
       };
     });
   }
 
-  /** Changes the act that goes on. */
-  change(change: (act: Act) => Partial<Act>): Promise<void> {
-    return this.#file.change((list) => {
-      const acts = list.acts.map((act, i) => (i === list.acts.length - 1 ? { ...act, ...change(act) } : act));
-      return { ...list, acts };
+  changeCurrent(change: (act: Act) => Partial<Act>): Promise<void> {
+    return this.#file.change((state) => {
+      const acts = state.acts.map((act, i) =>
+        i === state.acts.length - 1 ? { ...act, ...change(act) } : act,
+      );
+      return { ...state, acts };
     });
   }
 
-  /** Writes down how an act went. `number`: from 1. */
+  /** Stores the results of an act. `number`: from 1. */
   conclude(number: number, results: readonly ActResult[]): Promise<void> {
-    return this.#file.change((list) => ({
-      ...list,
-      acts: list.acts.map((act, i) => (i === number - 1 ? { ...act, results } : act)),
+    return this.#file.change((state) => ({
+      ...state,
+      acts: state.acts.map((act, i) => (i === number - 1 ? { ...act, results } : act)),
     }));
   }
+}
+
+/** What is stored when an act begins with a lesson, or without one. */
+export function lessonState(lesson: Lesson | null): {
+  label: ActLesson | null;
+  position: LessonPosition | null;
+} {
+  if (lesson === null) return { label: null, position: null };
+  const label = { id: lesson.id, title: lesson.words.title, roles: rolesOf(planOf(lesson)) };
+  return { label, position: startOf(lesson) };
 }

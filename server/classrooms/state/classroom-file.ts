@@ -1,37 +1,38 @@
 import { StoreError, type Store } from '../../stores/store.ts';
-import { codeIn, faultIn, parsePeople, textOfPeople, type PeopleList } from './file-format.ts';
+import type { ClassroomState } from './classroom-state.ts';
+import { codeIn, faultIn, parseClassroomFile, serializeClassroomFile } from './file-format.ts';
 
 /** Changes that may wait for a slow disk. */
 const WAITING_MAX = 4000;
 
-type Change = (list: PeopleList) => PeopleList;
+type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 };
 
-/** A list of people that is on the disk before it is true: what cannot be written has not happened. */
-export class PeopleFile {
+/** The classroom's state, stored as one atomic file. A change takes effect only once it is written. */
+export class ClassroomFile {
   readonly id: string;
   readonly #store: Store;
-  #list: PeopleList;
+  #state: ClassroomState;
   #waiting: Waiting[] = [];
   #writing = false;
   #closed = false;
 
-  /** `id`: the recording's. A list that is new is on no disk before its first change. */
-  constructor(store: Store, id: string, list: PeopleList) {
+  /** `id`: the classroom's. A new state is not stored before its first change. */
+  constructor(store: Store, id: string, state: ClassroomState) {
     this.#store = store;
     this.id = id;
-    this.#list = list;
+    this.#state = state;
   }
 
   /** Null when there is no such file, or when it is not one of ours. */
-  static async load(store: Store, id: string): Promise<PeopleFile | null> {
+  static async load(store: Store, id: string): Promise<ClassroomFile | null> {
     const text = await store.readSide(id);
-    const list = text === undefined ? null : parsePeople(text, id);
-    return list === null ? null : new PeopleFile(store, id, list);
+    const state = text === undefined ? null : parseClassroomFile(text, id);
+    return state === null ? null : new ClassroomFile(store, id, state);
   }
 
   /** The code in a file of any version; null when there is none. */
@@ -45,13 +46,13 @@ export class PeopleFile {
     return text === undefined ? null : faultIn(text);
   }
 
-  /** The list as it was last written. */
-  get list(): PeopleList {
-    return this.#list;
+  /** The state as it was last written. */
+  get state(): ClassroomState {
+    return this.#state;
   }
 
   /**
-   * The one way to another list: `change` makes it out of the present one, it is written, and then everybody sees
+   * The only way to change the state: `change` computes the next one, it is written, and then everybody sees
    * it. Changes that come during a write share the one after it. Throws StoreError, and then nothing has changed.
    */
   change(change: Change): Promise<void> {
@@ -67,7 +68,7 @@ export class PeopleFile {
   /** Writes what waits, and takes no change any more: the file may be another's from now on. */
   close(): Promise<void> {
     this.#closed = true;
-    return this.#enqueue((list) => list).catch(() => undefined);
+    return this.#enqueue((state) => state).catch(() => undefined);
   }
 
   #enqueue(change: Change): Promise<void> {
@@ -84,9 +85,9 @@ export class PeopleFile {
       const batch = this.#waiting;
       this.#waiting = [];
       try {
-        const next = batch.reduce((list, { change }) => change(list), this.#list);
-        if (next !== this.#list) await this.#store.writeSide(this.id, textOfPeople(next));
-        this.#list = next;
+        const next = batch.reduce((state, { change }) => change(state), this.#state);
+        if (next !== this.#state) await this.#store.writeSide(this.id, serializeClassroomFile(next));
+        this.#state = next;
         for (const { resolve } of batch) resolve();
       } catch (error) {
         for (const { reject } of batch) reject(error);

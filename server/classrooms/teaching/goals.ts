@@ -1,63 +1,68 @@
+import type { Asked } from '../../../shared/teaching/asked.ts';
 import type { Clock } from '../../clock.ts';
-import type { Asked } from '../state/asked.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { QuestionLog } from '../state/question-log.ts';
 import type { Grader } from './grader.ts';
-import type { Part } from '../acts/seated-cluster.ts';
-import type { People } from '../state/people.ts';
 
-/** A goal is looked for this often at most, real milliseconds, and never for more than a twentieth of the time. */
+/** Goals are checked this often at most, in real milliseconds, and never for more than a twentieth of the time. */
 const EVERY_MS = 1000;
 const REST = 20;
 
-export interface GoalParts {
-  readonly people: People;
-  /** The clusters that are played now. */
-  readonly present: () => readonly Part[];
+export interface GoalDeps {
+  readonly questions: QuestionLog;
+  readonly history: ActHistory;
+  readonly clusters: () => readonly Cluster[];
   readonly grader: Grader;
   readonly clock: Clock;
-  /** Told when a cluster has reached the goal. */
-  readonly onReach: () => void;
 }
 
-/** Sees when the class has made happen what it was asked to, in each of its clusters. */
+/** Notices when a cluster has made happen what the class was asked to. */
 export class Goals {
-  readonly #parts: GoalParts;
-  #isLooking = false;
+  readonly #deps: GoalDeps;
+  #isChecking = false;
   #restUntil = -Infinity;
 
-  constructor(parts: GoalParts) {
-    this.#parts = parts;
+  constructor(deps: GoalDeps) {
+    this.#deps = deps;
   }
 
-  /** To be called often. `now`: real milliseconds. */
+  /** `now`: real milliseconds. */
   tick(now: number): void {
-    const asked = this.#parts.people.ballots.current;
-    if (asked?.question.goal === undefined || asked.is !== 'closed') return;
-    if (this.#isLooking || now < this.#restUntil) return;
-    this.#isLooking = true;
-    // A recording that cannot be read now, or a list that cannot be written, is tried again.
-    void this.#look(asked)
-      .catch(() => undefined)
-      .finally(() => {
-        const end = this.#parts.clock.now();
-        this.#restUntil = end + Math.max(EVERY_MS, REST * (end - now));
-        this.#isLooking = false;
-      });
+    if (this.#isChecking || now < this.#restUntil) return;
+    const { questions, history, clock } = this.#deps;
+    const { asked: all, shown } = questions.current;
+    // A lesson's goal stays open while a poll covers it.
+    const open = [...all.entries()].filter(([index, { question, is, role }]) => {
+      return (
+        question.goal !== undefined && is === 'closed' && (index === shown || role?.act === history.number)
+      );
+    });
+    this.#restUntil = now + EVERY_MS;
+    if (open.length === 0) return;
+    this.#isChecking = true;
+    // A recording that cannot be read now, or a file that cannot be written, is tried again at the next check.
+    void Promise.allSettled(open.map(([index, asked]) => this.#check(index, asked))).then(() => {
+      const end = clock.now();
+      this.#restUntil = end + Math.max(EVERY_MS, REST * (end - now));
+      this.#isChecking = false;
+    });
   }
 
-  async #look({ question, ref, closedAt, grades }: Asked): Promise<void> {
-    const { people, present, grader, onReach } = this.#parts;
-    const clusters = present().map(({ cluster }) => cluster);
+  async #check(index: number, { question, askedAt, grades }: Asked): Promise<void> {
+    const { questions, grader } = this.#deps;
+    const clusters = this.#deps.clusters();
     for (const cluster of clusters) {
       if (grades[cluster.id] !== undefined) continue;
-      const grade = await grader.grade(cluster, question, closedAt?.[cluster.id] ?? 0);
+      const grade = await grader.gradeSince(cluster, question, askedAt[cluster.id], {});
       if (grade.right === null) continue;
-      await people.ballots.change((one) => {
-        if (one.ref !== ref || one.is !== 'closed') return one;
-        const reached = { ...one.grades, [cluster.id]: grade };
-        const isAll = clusters.every(({ id }) => id in reached);
-        return { ...one, grades: reached, is: isAll ? 'graded' : one.is };
+      await questions.apply({
+        kind: 'reach',
+        index,
+        cluster: cluster.id,
+        grade,
+        clusters: clusters.map(({ id }) => id),
       });
-      onReach();
     }
   }
 }

@@ -1,104 +1,95 @@
-import type { Table } from '../../../shared/base/table.ts';
-import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
-import { evidenceOf, faultsAfter, grade, since } from '../../../shared/teaching/grading.ts';
 import { observing } from '../../../shared/analysis/observation.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { rehearsing, scriptsOf } from '../../../shared/teaching/scripted-runs.ts';
-import type { Question } from '../../../shared/teaching/question.ts';
+import type { Table } from '../../../shared/base/table.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
+import type { Entry } from '../../../shared/engine/command.ts';
 import { readInPieces } from '../../../shared/recording/read.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import type { Deciding } from '../../../shared/wire/question.ts';
-import { sleep, type Clock } from '../../clock.ts';
+import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked.ts';
+import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
+import { evidenceOf, faultsAfter, grade, hasStandingFault, since } from '../../../shared/teaching/grading.ts';
+import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { readText } from '../../stores/read-text.ts';
-import type { Store } from '../../stores/store.ts';
-import type { ClusterGrade } from '../state/asked.ts';
+import { StoreError, type Store } from '../../stores/store.ts';
+import type { Background } from '../../clusters/background.ts';
 
-/** Finds out what came true in a cluster, by its recording and as it stands. Others have their turn meanwhile. */
+/** The runs that facts may name besides the cluster's own. */
+type OtherRuns = Readonly<Table<Evidence>>;
+
+export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
+  const moments = clusters.map(({ id, sequencer: { fold } }) => {
+    return [id, { at: fold.now, isBroken: hasStandingFault(fold.world) }] as const;
+  });
+  return Object.fromEntries(moments);
+}
+
+/** Finds out what came true in a cluster, from its recording and its present state. Throws StoreError and Cancelled. */
 export class Grader {
   readonly #store: Store;
-  readonly #clock: Clock;
+  readonly #background: Background;
 
-  constructor(store: Store, clock: Clock) {
+  constructor(store: Store, background: Background) {
     this.#store = store;
-    this.#clock = clock;
+    this.#background = background;
   }
 
-  /** `from`: when the question was closed there, or the goal given, virtual milliseconds. */
-  async grade(
+  /** The entries of a cluster's recording, as far as they are written. */
+  async entriesOf(cluster: Cluster): Promise<readonly Entry[]> {
+    const text = await readText(this.#store, cluster.id);
+    const { recording } = await this.#background.run(readInPieces(text ?? '', null));
+    if (recording === null) throw new StoreError('unwritable', `the recording ${cluster.id} cannot be read`);
+    return recording.entries;
+  }
+
+  /** Grades a poll or a goal: only what happened since it was asked counts. */
+  async gradeSince(
     cluster: Cluster,
     question: Question,
-    from: number,
-    beside: Table<Evidence> = {},
+    asked: ClusterMoment | undefined,
+    others: OtherRuns,
   ): Promise<ClusterGrade> {
-    const { fold } = cluster.sequencer;
-    const text = await readText(this.#store, cluster.id);
-    const { recording } = await this.#inPieces(readInPieces(text ?? '', null));
-    const faults = faultsAfter(recording?.entries ?? [], from);
-    const stretches =
-      isWatched(question) && recording !== null ? await this.#observe(recording, fold.now) : [];
-    const run = evidenceOf(fold, faults, stretches);
-    const main = question.goal === undefined ? run : since(run, stretches, from, true);
-    const { right, by } = grade(question, { ...beside, main });
-    const last = by.at(-1);
-    return { right, by: last === undefined ? null : describe(last) };
+    const { at = 0, isBroken = false } = asked ?? {};
+    const entries = await this.entriesOf(cluster);
+    const stretches = await this.#stretchesOf(cluster, question, entries);
+    const run = evidenceOf(cluster.sequencer.fold, faultsAfter(entries, at, isBroken), stretches);
+    return gradeOf(question, since(run, stretches, at, question.goal !== undefined), others);
   }
 
-  /** The runs that a lesson has beside that of the class, played by bots. */
-  async besides(lesson: Lesson): Promise<Table<Evidence>> {
-    const runs: Table<Evidence> = {};
-    for (const [name, script] of Object.entries(scriptsOf(lesson))) {
-      if (name !== 'main') runs[name] = await this.#inPieces(rehearsing(script));
-    }
-    return runs;
+  /** Grades a lesson's prediction by the whole of a cluster's own run. `faults`: the period that facts call `during`, or the time after which to look for it. */
+  async gradeWhole(
+    cluster: Cluster,
+    question: Question,
+    faults: Evidence['faults'] | number,
+    others: OtherRuns,
+  ): Promise<ClusterGrade> {
+    const entries = await this.entriesOf(cluster);
+    const stretches = await this.#stretchesOf(cluster, question, entries);
+    const period = typeof faults === 'number' ? faultsAfter(entries, faults) : faults;
+    return gradeOf(question, evidenceOf(cluster.sequencer.fold, period, stretches), others);
   }
 
-  async #observe(recording: Recording, end: number): Promise<readonly Stretch[]> {
-    const { observation } = await this.#inPieces(observing(recording, end));
+  async #stretchesOf(
+    cluster: Cluster,
+    question: Question,
+    entries: readonly Entry[],
+  ): Promise<readonly Stretch[]> {
+    await this.#background.pause();
+    if (!isWatched(question)) return [];
+    const { header, now } = cluster.sequencer.fold;
+    const { observation } = await this.#background.run(observing({ header, entries }, now));
     return observation.stretches;
-  }
-
-  async #inPieces<T>(work: Generator<unknown, T>): Promise<T> {
-    for (;;) {
-      const { done, value } = work.next();
-      if (done === true) return value;
-      await sleep(this.#clock, 0);
-    }
   }
 }
 
-/** Whether the answer depends on how the cluster stood when. */
+function gradeOf(question: Question, main: Evidence, others: OtherRuns): ClusterGrade {
+  const { right, by } = grade(question, { ...others, main });
+  // Nobody in the cluster has seen the operations of other runs.
+  const own = by.findLast((operation) => main.operations.includes(operation));
+  return { right, by: own === undefined ? null : describeOperation(own) };
+}
+
+/** Whether the answer depends on how the cluster stood over time. */
 function isWatched({ choices = [], number, goal }: Question): boolean {
   const facts = [goal, ...choices.map(({ when }) => when)].filter((fact) => fact !== undefined);
   return facts.some(needsStretches) || (number?.of !== undefined && 'divergence' in number.of);
-}
-
-function describe({ node, returned, result, error, ...operation }: OperationRecord): Deciding {
-  const { kind, key, value, expected, to, options } = operation;
-  const got = result?.values ?? (result?.value === undefined ? [] : [result.value]);
-  return {
-    node,
-    request: {
-      ...{ kind, key },
-      ...(value === null ? {} : { value }),
-      ...(expected === undefined ? {} : { expected }),
-      ...(to === undefined ? {} : { to }),
-      ...(options === null ? {} : { options }),
-    },
-    got: got.length === 0 ? null : got.map(textOf).join(' | '),
-    class: returned === null ? 'info' : operation.class,
-    error,
-  };
-}
-
-/** Nothing is an empty text. */
-function textOf(value: unknown): string {
-  if (value === null) return '';
-  return Array.isArray(value)
-    ? value.map(textOf).join(', ')
-    : typeof value === 'string'
-      ? value
-      : JSON.stringify(value);
 }

@@ -1,176 +1,313 @@
-import { instructorRef } from '../../../shared/classroom/requesters.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { pointsOf, type Point, type Scene } from '../../../shared/teaching/points.ts';
-import { questionOf } from '../../../shared/teaching/scripted-runs.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
-import { sleep, type Clock } from '../../clock.ts';
+import type { Table } from '../../../shared/base/table.ts';
+import type { Entry } from '../../../shared/engine/command.ts';
+import { isRight } from '../../../shared/teaching/answers.ts';
+import type { Asked, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked.ts';
+import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import { find, needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
+import { evidenceOf } from '../../../shared/teaching/grading.ts';
+import {
+  advance,
+  applyGrades,
+  canVoteAgain,
+  review,
+  voteAgain,
+  type Graded,
+  type LessonPosition,
+} from '../../../shared/teaching/lesson-progress.ts';
+import { predictionOf } from '../../../shared/teaching/lesson-questions.ts';
+import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
+import { pointAt, pointsOf, type Point } from '../../../shared/teaching/points.ts';
+import { indexOfRole } from '../../../shared/teaching/question-events.ts';
+import { faultPeriod, type Rehearsal } from '../../../shared/teaching/rehearsal.ts';
+import { MAIN } from '../../../shared/teaching/scripts.ts';
+import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { describeError, type Log } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
-import { Cards } from './cards.ts';
-import type { Part } from '../acts/seated-cluster.ts';
-import type { People } from '../state/people.ts';
-import type { Questions } from './questions.ts';
+import type { Store } from '../../stores/store.ts';
+import type { LessonProgress } from '../state/lesson-progress.ts';
+import type { QuestionLog } from '../state/question-log.ts';
+import { Background, Cancelled } from '../../clusters/background.ts';
+import { Grader, momentsOf } from './grader.ts';
+import type { LessonLibrary } from './lesson-library.ts';
+import { ScriptPlayer } from './script-player.ts';
 
-/** Time in which nobody has to click passes within about so long, real milliseconds, and at most this fast. */
-const WAIT_MS = 3000;
-const PACE_MAX = 10_000;
-/** So long people have for a card before a bot asks it. */
-const PATIENCE_MS = 30_000;
-const LOOK_EVERY_MS = 50;
+export interface DriverDeps {
+  /** The number of the act that the lesson is. */
+  readonly act: number;
+  readonly progress: LessonProgress;
+  readonly questions: QuestionLog;
+  readonly library: LessonLibrary;
+  readonly store: Store;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** The students of this cluster have something new to see. */
+  readonly onChange: (cluster: Cluster) => void;
+}
+
+const OK = { ok: true } as const;
 
 /**
- * A lesson that is given to a class: each of its points happens at one press, in every cluster at the same virtual
- * times as when it was tried. Time stands while somebody has to ask something, so that a slow reader changes nothing.
+ * Gives the lesson of one act: it stores the teacher's moves, and a player for each cluster follows them. The caller makes
+ * one move at a time. Moves throw StoreError and Cancelled.
  */
-export class LessonRun {
-  readonly cards: Cards;
-  readonly #people: People;
-  readonly #present: () => readonly Part[];
-  readonly #questions: Questions;
-  readonly #clock: Clock;
-  readonly #onChange: () => void;
-  /** How many happenings of the point are done; null when nothing is going on. */
-  #done: number | null = null;
-  #closed = false;
+export class LessonDriver {
+  readonly plan: LessonPlan;
+  readonly points: readonly Point[];
+  readonly act: number;
+  readonly #deps: DriverDeps;
+  readonly #background: Background;
+  readonly #grader: Grader;
+  readonly #players = new Map<string, ScriptPlayer>();
+  readonly #rehearsing: Promise<Rehearsal | null>;
+  #rehearsal: Rehearsal | null = null;
+  #position: LessonPosition;
+  /** For clusters that have left the script: whether the `when` of a slide was true at its end. */
+  readonly #outcomes = new WeakMap<ScriptPlayer, { readonly slide: number; readonly holds: boolean }>();
 
-  constructor(parts: {
-    people: People;
-    present: () => readonly Part[];
-    questions: Questions;
-    clock: Clock;
-    onChange: () => void;
-  }) {
-    this.#people = parts.people;
-    this.#present = parts.present;
-    this.#questions = parts.questions;
-    this.#clock = parts.clock;
-    this.#onChange = parts.onChange;
-    this.cards = new Cards(parts.present, parts.onChange);
+  constructor(position: LessonPosition, clusters: readonly Cluster[], deps: DriverDeps) {
+    this.#deps = deps;
+    this.#position = position;
+    this.act = deps.act;
+    this.plan = planOf(position.lesson);
+    this.points = pointsOf(this.plan);
+    this.#background = new Background(deps.clock);
+    this.#grader = new Grader(deps.store, this.#background);
+    for (const cluster of clusters) this.add(cluster);
+    this.#rehearsing = this.#rehearse(clusters[0]?.sequencer.fold.header.engine ?? 0);
   }
 
-  /** Begins a point, from 0. Asked again while it is going on, it goes on without those who have not clicked. */
-  async begin(number: number): Promise<Answer<object>> {
-    const given = this.#people.lesson;
-    if (given === null) return refusal('refused', 'no lesson is given');
-    if (this.#done !== null) {
-      this.cards.makeUp();
-      return { ok: true };
-    }
-    if (number === given.point) return { ok: true };
-    const point = pointsOf(given.lesson)[number];
-    if (point === undefined) return refusal('refused', `point: the lesson has no point ${number}`);
-    // Two presses may come before the first is written down, and a scene must not be played twice.
-    this.#done = 0;
-    try {
-      if (!('happenings' in point)) return await this.#turnToQuestion(point.kind, number, given.lesson);
-      await this.#questions.close();
-      await this.#people.beginPoint(number);
-    } catch (error) {
-      this.#rest();
-      throw error;
-    }
-    void this.#play(point, startOf(given.lesson, number)).finally(() => this.#rest());
-    return { ok: true };
+  get position(): LessonPosition {
+    return this.#position;
   }
 
-  /** What cannot be written down has not begun: the same press does it again. */
-  async #turnToQuestion(kind: 'ask' | 'grade', number: number, lesson: Lesson): Promise<Answer<object>> {
-    const answer =
-      kind === 'ask'
-        ? await this.#questions.ask(questionOf(lesson), newSecret(16))
-        : await this.#questions.grade(lesson);
-    if (answer.ok) await this.#people.beginPoint(number);
-    this.#rest();
-    return answer;
+  /** Null until bots have played the lesson. */
+  get rehearsal(): Rehearsal | null {
+    return this.#rehearsal;
   }
 
-  #rest(): void {
-    this.#done = null;
-    this.#onChange();
+  /** In the order of the act's clusters. */
+  get players(): ScriptPlayer[] {
+    return [...this.#players.values()];
   }
 
-  close(): void {
-    this.#closed = true;
-    this.cards.makeUp();
+  /** Whether some cluster is still on its way through one of the class's own scenes. */
+  get isPlaying(): boolean {
+    const slide = this.plan.slides[this.#position.reached];
+    return slide?.spec.kind === 'scene' && slide.run === MAIN && this.players.some(({ isDone }) => !isDone);
   }
 
-  get news(): ServerPayload<'lesson'> {
-    const given = this.#people.lesson;
-    if (given === null) return { lesson: null };
-    const { id, minutes, words } = given.lesson;
-    return {
-      lesson: {
-        id,
-        minutes,
-        words,
-        points: pointsOf(given.lesson).map((point) => ({ kind: point.kind, happenings: toldOf(point) })),
-        point: given.point,
-        done: this.#done,
-        waitsFor: this.cards.dealt.map(({ person, node, request }) => {
-          return { name: this.#people.nameOf(person) ?? '', node, request };
-        }),
-      },
-    };
+  /** Whether the class is at a question, and has seen nothing that follows it. */
+  get isAtQuestion(): boolean {
+    const kind = this.plan.slides[this.#position.reached]?.spec.kind;
+    return kind === 'question' || kind === 'apply';
   }
 
-  /** `from`: virtual time of the script at which the point begins. */
-  async #play({ happenings, until }: Scene, from: number): Promise<void> {
-    const clusters = this.#present().map(({ cluster }) => ({
+  get canVoteAgain(): boolean {
+    return canVoteAgain({ position: this.#position, questions: this.#deps.questions.current }, this.act);
+  }
+
+  /** Whether requests or faults have reached a cluster before the lesson began. */
+  get isLobbyTouched(): boolean {
+    return (
+      this.#position.reached === 0 && this.players.some(({ progress }) => progress?.isDisturbed === true)
+    );
+  }
+
+  /** The current point of socket contract 4, and the step that the slowest cluster is at; null if none is under way. */
+  get point(): { readonly index: number; readonly step: number | null } {
+    const index = pointAt(this.points, this.#position.reached);
+    const { kind = 'ask', firstStep = 0, stepsEnd = 0 } = this.points[index] ?? {};
+    const steps = this.players
+      .filter(({ isDone }) => !isDone)
+      .map(({ progress }) => progress?.next ?? firstStep);
+    const isUnderWay = steps.length > 0 && kind !== 'ask' && kind !== 'grade';
+    return { index, step: isUnderWay ? Math.max(firstStep, Math.min(stepsEnd, ...steps)) : null };
+  }
+
+  playerOf(cluster: string): ScriptPlayer | null {
+    return this.#players.get(cluster) ?? null;
+  }
+
+  /** One of the lesson's questions; null until it has been asked. */
+  asked(kind: QuestionRole['kind']): Asked | null {
+    const { current } = this.#deps.questions;
+    return current.asked[indexOfRole(current, { act: this.act, kind }) ?? -1] ?? null;
+  }
+
+  rehearsed(): Promise<Rehearsal | null> {
+    return this.#rehearsing;
+  }
+
+  /** Whether the `when` of the furthest slide is true in a cluster that has finished it. */
+  holdsIn(player: ScriptPlayer): boolean {
+    const { reached } = this.#position;
+    const own = this.#outcomes.get(player);
+    return own?.slide === reached ? own.holds : this.#rehearsal?.stills[reached]?.holds === true;
+  }
+
+  /** Plays the lesson in a cluster, from where its recording stands. */
+  add(cluster: Cluster): void {
+    this.#players.get(cluster.id)?.stop();
+    const player: ScriptPlayer = new ScriptPlayer({
       cluster,
-      offset: cluster.sequencer.fold.now - from,
-    }));
-    for (const { at, command, card } of happenings) {
-      await this.#pass(clusters, at);
-      // The next act has begun: its clusters play something else.
-      if (this.#closed || !this.#present().some(({ cluster }) => cluster === clusters[0]?.cluster)) return;
-      if (card !== null && command.kind === 'operate') await this.#deal(command.node, card);
-      else
-        await Promise.allSettled(
-          clusters.map(({ cluster }) => cluster.ask(command, instructorRef(newSecret(16)), false)),
-        );
-      this.#done = (this.#done ?? 0) + 1;
-      this.#onChange();
+      plan: this.plan,
+      act: this.act,
+      timeline: this.#position.timelines[cluster.id],
+      position: () => this.#position,
+      readEntries: () => this.#grader.entriesOf(cluster),
+      clock: this.#deps.clock,
+      onChange: () => this.#playerChanged(player),
+    });
+    this.#players.set(cluster.id, player);
+    player.update();
+  }
+
+  applied(cluster: Cluster, entries: readonly Entry[]): void {
+    this.#players.get(cluster.id)?.applied(entries);
+  }
+
+  tick(cluster: Cluster): void {
+    this.#players.get(cluster.id)?.update();
+  }
+
+  async next(): Promise<void> {
+    const { reached, shown } = this.#position;
+    if (shown < reached) return this.#show(shown + 1);
+    await this.#releaseHolds();
+    if (this.isPlaying || reached + 1 >= this.plan.slides.length) return;
+    await this.#advance(reached + 1, this.plan.slides[reached]?.stepsEnd ?? 0);
+  }
+
+  back(): Promise<void> {
+    return this.#show(this.#position.shown - 1);
+  }
+
+  skipCards(): void {
+    for (const player of this.players) player.skipCards();
+  }
+
+  voteAgain(): Promise<void> {
+    return this.#change((teaching, isPresent) => voteAgain(teaching, this.act, isPresent));
+  }
+
+  /** The `point` cue of socket contract 4. While a point is under way, it has bots play the waiting cards. */
+  async goToPoint(index: number): Promise<Answer<object>> {
+    const point = this.points[index];
+    if (this.point.step !== null) this.skipCards();
+    else if (point === undefined) return refusal('refused', `point: the lesson has no point ${index}`);
+    else if (point.lastSlide > this.#position.reached) await this.#advance(point.lastSlide, point.firstStep);
+    else await this.#show(point.lastSlide);
+    return OK;
+  }
+
+  /** Everybody is graded by the rehearsal, that is, on the question as it was asked. Only a goal is each cluster's own. */
+  async gradesFor(kind: QuestionRole['kind']): Promise<Graded> {
+    const { lesson } = this.plan;
+    if (kind === 'apply') return applyGrades(lesson, [...this.#players.keys()]);
+    const question = predictionOf(lesson);
+    const asked = this.asked('prediction');
+    const rehearsal = await this.#rehearsing;
+    const others = rehearsal?.runs ?? {};
+    const last = rehearsal?.evidence.findLast(({ run }) => run === MAIN)?.operation;
+    const scripted = {
+      right: rehearsal?.answer ?? null,
+      by: last === undefined ? null : describeOperation(last),
+    };
+    const grades: Table<ClusterGrade> = {};
+    const changed: string[] = [];
+    for (const player of this.players) {
+      const { cluster, progress } = player;
+      if (question.goal !== undefined) {
+        const reached = asked?.grades[cluster.id]?.right === 0 ? asked.grades[cluster.id] : undefined;
+        grades[cluster.id] =
+          reached ?? (await this.#grader.gradeSince(cluster, question, asked?.askedAt[cluster.id], others));
+        continue;
+      }
+      grades[cluster.id] = scripted;
+      if (scripted.right !== null && (progress?.isExact !== false || progress.next < this.plan.steps.length))
+        continue;
+      const faults =
+        player.timeline === undefined ? this.#faultsIn(player) : (asked?.askedAt[cluster.id]?.at ?? 0);
+      const own = await this.#grader.gradeWhole(cluster, question, faults, others);
+      if (scripted.right === null) grades[cluster.id] = own;
+      else if (own.right === null || !isRight(question, own.right, scripted.right)) changed.push(cluster.id);
     }
-    await this.#pass(clusters, until);
-    for (const { cluster } of clusters) cluster.passUntil(null);
+    return { grades, changed };
   }
 
-  async #deal(node: string, request: Parameters<Cards['deal']>[1]): Promise<void> {
-    const cancel = this.#clock.after(PATIENCE_MS, () => this.cards.makeUp());
-    await this.cards.deal(node, request);
-    cancel();
+  stop(): void {
+    this.#background.cancel();
+    for (const player of this.players) player.stop();
   }
 
-  /** Lets time pass in every cluster up to a moment of the script, faster where it is far. */
-  async #pass(clusters: readonly { cluster: Cluster; offset: number }[], at: number): Promise<void> {
-    const left = () =>
-      Math.max(0, ...clusters.map(({ cluster, offset }) => at + offset - cluster.sequencer.fold.now));
-    const before = clusters[0]?.cluster.sequencer.fold.class.pacePerMille ?? 1000;
-    const perMille = Math.min(PACE_MAX, Math.ceil((1000 * left()) / WAIT_MS));
-    const isFar = perMille > before;
-    for (const { cluster, offset } of clusters) cluster.passUntil(at + offset);
-    if (isFar) await this.#setPace(clusters, perMille);
-    while (left() > 0 && !this.#closed && clusters.some(({ cluster }) => !cluster.ended)) {
-      await sleep(this.#clock, LOOK_EVERY_MS);
+  #show(slide: number): Promise<void> {
+    return this.#change((teaching, isPresent) => review(teaching, this.act, slide, isPresent));
+  }
+
+  async #advance(to: number, firstCard: number): Promise<void> {
+    const { resultSlide } = this.plan;
+    const { reached } = this.#position;
+    const graded = reached < resultSlide && to >= resultSlide ? await this.gradesFor('prediction') : null;
+    const clusters = momentsOf(this.players.map(({ cluster }) => cluster));
+    const free =
+      reached < resultSlide
+        ? this.players.filter(({ isFree }) => isFree).map(({ cluster }) => cluster.id)
+        : [];
+    const move = { act: this.act, to, firstCard, clusters, free, graded };
+    await this.#change((teaching, isPresent) => advance(teaching, move, isPresent));
+  }
+
+  async #change(change: Parameters<LessonProgress['change']>[1]): Promise<void> {
+    let position = this.#position;
+    await this.#deps.progress.change(this.act, (teaching, isPresent) => {
+      const next = change(teaching, isPresent);
+      position = next.position;
+      return next;
+    });
+    this.#position = position;
+    for (const player of this.players) {
+      if (player.timeline === position.timelines[player.cluster.id]) player.update();
+      else this.add(player.cluster);
     }
-    if (isFar) await this.#setPace(clusters, before);
   }
 
-  async #setPace(clusters: readonly { cluster: Cluster }[], perMille: number): Promise<void> {
-    const pace = { kind: 'pace', perMille } as const;
-    await Promise.allSettled(clusters.map(({ cluster }) => cluster.ask(pace, newSecret(16), false)));
+  async #releaseHolds(): Promise<void> {
+    const held = this.players.filter(({ cluster }) => cluster.sequencer.fold.class.held);
+    await Promise.allSettled(
+      held.map(({ cluster }) => cluster.ask({ kind: 'hold', held: false }, newSecret(16), false)),
+    );
   }
-}
 
-/** Virtual time of the script at which a point begins: where the one before it has ended. */
-function startOf(lesson: Lesson, number: number): number {
-  return pointsOf(lesson)
-    .slice(0, number)
-    .reduce((at, point) => ('until' in point ? point.until : at), 0);
-}
+  #playerChanged(player: ScriptPlayer): void {
+    const { reached } = this.#position;
+    const slide = this.plan.slides[reached];
+    const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
+    if (when !== undefined && player.isDone && player.progress?.isExact === false) {
+      const main = evidenceOf(player.cluster.sequencer.fold, this.#faultsIn(player), []);
+      // A fact about the cluster's history would take a replay. It is trusted only if nobody has interfered.
+      const holds = needsStretches(when) ? !player.progress.isDisturbed : find(when, { main }).is === true;
+      this.#outcomes.set(player, { slide: reached, holds });
+    }
+    this.#deps.onChange(player.cluster);
+  }
 
-function toldOf(point: Point) {
-  if (!('happenings' in point)) return [];
-  return point.happenings.map(({ at, command, card }) => ({ at, command, isCard: card !== null }));
+  /** The script's period of faults, in the cluster's own time. */
+  #faultsIn({ timeline }: ScriptPlayer): Evidence['faults'] {
+    const { from, until } = faultPeriod(this.plan, MAIN);
+    const offset = timeline?.offset ?? 0;
+    return { from: from + offset, until: until + offset };
+  }
+
+  async #rehearse(engine: number): Promise<Rehearsal | null> {
+    const { library, log } = this.#deps;
+    try {
+      this.#rehearsal = await library.rehearsalOf(this.plan.lesson, engine, this.#background);
+    } catch (error) {
+      // Without a rehearsal each cluster is graded by its own run.
+      if (!(error instanceof Cancelled)) log.error(describeError(error), 'a lesson could not be rehearsed');
+    }
+    return this.#rehearsal;
+  }
 }

@@ -1,14 +1,14 @@
 import type { Clock } from '../../clock.ts';
 import type { Connection } from '../../clusters/seats/audience.ts';
 import { isLoopback } from '../../network/addresses.ts';
-import type { People } from '../state/people.ts';
+import type { InstructorKeys } from '../state/instructor-keys.ts';
 import type { Onlookers } from './onlookers.ts';
 
 const AGAIN_MS = 2000;
 
 /** The instructor's consoles, and the secret that each of them has. */
 export class Consoles {
-  readonly #people: People;
+  readonly #keys: InstructorKeys;
   readonly #onlookers: Onlookers;
   readonly #clock: Clock;
   readonly #secrets = new WeakMap<Connection, string>();
@@ -17,8 +17,8 @@ export class Consoles {
   #cancelRetry: (() => void) | null = null;
   #closed = false;
 
-  constructor(people: People, onlookers: Onlookers, clock: Clock) {
-    this.#people = people;
+  constructor(keys: InstructorKeys, onlookers: Onlookers, clock: Clock) {
+    this.#keys = keys;
     this.#onlookers = onlookers;
     this.#clock = clock;
   }
@@ -52,7 +52,7 @@ export class Consoles {
 
   /** A new secret for the console that asks. Throws StoreError, and then there is none. */
   async rotate(asking: Connection): Promise<string> {
-    const secret = await this.#people.offerSecret();
+    const secret = await this.#keys.offer();
     this.#secrets.set(asking, secret);
     return secret;
   }
@@ -64,7 +64,7 @@ export class Consoles {
 
   async #use(secret: string): Promise<void> {
     try {
-      await this.#people.useSecret(secret);
+      await this.#keys.use(secret);
     } catch {
       // Until it can be written down, the secret before stays good.
       this.#cancelRetry?.();
@@ -74,7 +74,7 @@ export class Consoles {
     this.#onlookers.tell((connection, role) => {
       if (role !== 'instructor') return;
       const own = this.#secrets.get(connection);
-      if (own === undefined || !this.#people.isInstructor(own)) connection.sendAway('rotated');
+      if (own === undefined || !this.#keys.isInstructor(own)) connection.sendAway('rotated');
     });
   }
 }

@@ -92,6 +92,11 @@ export class Sequencer {
     return answer;
   }
 
+  /** Whether a command with this request ID is recorded or on its way. */
+  knows(ref: string): boolean {
+    return this.#references.find(ref) !== undefined;
+  }
+
   /** Does something with the fold while no line is being written: an entry under way is stamped with this moment. */
   exclusive(task: () => void): Promise<void> {
     if (!this.#working) {

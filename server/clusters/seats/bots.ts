@@ -25,32 +25,20 @@ const NODE_DRAW = 100;
 export class Bots {
   readonly #sequencer: Recording;
   readonly #clock: Clock;
-  readonly #onChange: () => void;
-  #load: BotLoad = 'off';
+  load: BotLoad = 'off';
   /** Virtual and real time of the last operation. */
   #last = { virtual: -Infinity, real: -Infinity };
   #asking = false;
 
-  /** `onChange`: told when the load is another one. */
-  constructor(sequencer: Recording, clock: Clock, onChange: () => void) {
+  constructor(sequencer: Recording, clock: Clock) {
     this.#sequencer = sequencer;
     this.#clock = clock;
-    this.#onChange = onChange;
-  }
-
-  get load(): BotLoad {
-    return this.#load;
-  }
-
-  set load(load: BotLoad) {
-    this.#load = load;
-    this.#onChange();
   }
 
   /** Asks for one operation if it is time. To be called often. */
   tick(): void {
     const { fold, health } = this.#sequencer;
-    const every = EVERY_MS[this.#load];
+    const every = EVERY_MS[this.load];
     const isStill = fold.class.held || fold.class.ended || health.kind !== 'well';
     if (every === null || isStill || this.#asking) return;
     const real = this.#clock.now();

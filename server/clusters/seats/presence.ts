@@ -54,12 +54,10 @@ export class Presence {
     this.#bringBack(node);
   }
 
-  /** `onAway` is called once the absence is one. */
-  departed(node: NodeId, onAway: () => void = () => undefined, patienceMs = 0): void {
+  departed(node: NodeId, patienceMs = 0): void {
     this.#settle(node);
     this.#goneSince.set(node, this.#clock.now());
     this.#wait(node, this.#times.awayAfterMs + patienceMs, () => {
-      onAway();
       if (!this.#isTaken(node)) return;
       if (this.#fold.class.seats[node]?.is === 'here') {
         this.#record({ kind: 'presence', node, is: 'away' }, null);

@@ -2,16 +2,18 @@ import { keysOf, lookUp } from '../../../shared/base/table.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 
-/** Gives away the bots' nodes: where the group has fewest students, then in the order of the nodes. */
+/** Gives away the bots' nodes: the preferred ones first, then where the group has fewest students, then in the order of the nodes. */
 export class Seating {
   readonly #fold: Fold;
+  readonly #preferred: readonly NodeId[];
   /** Free seats in the order in which they are given away, while nobody stands up and groups stay as they are. */
   #order: NodeId[] = [];
   #groups: Fold['world']['groups'] | null = null;
   readonly #reserved = new Set<NodeId>();
 
-  constructor(fold: Fold) {
+  constructor(fold: Fold, preferred: readonly NodeId[] = []) {
     this.#fold = fold;
+    this.#preferred = preferred;
   }
 
   /** Keeps the next free seat for somebody until it is taken or released; null when there is none. */
@@ -56,10 +58,11 @@ export class Seating {
       else crowd.free.push(node);
     }
     const open = [...crowds.values()].filter(({ free }) => free.length > 0);
-    this.#order = open
+    const balanced = open
       .flatMap(({ free, students }) => free.map((node, index) => ({ node, crowd: students + index })))
       .sort((a, b) => a.crowd - b.crowd)
       .map(({ node }) => node);
+    this.#order = [...new Set([...this.#preferred.filter((node) => !this.#isTaken(node)), ...balanced])];
   }
 }
 

@@ -15,15 +15,13 @@ export class Seats {
   readonly #feeds: Feeds;
   readonly #presence: Presence;
   readonly #clock: Clock;
-  readonly #onChange: () => void;
   readonly #sitting = new Map<PersonId, Sitting>();
   readonly #agrees = new Map<PersonId, boolean>();
 
-  constructor(feeds: Feeds, presence: Presence, clock: Clock, onChange: () => void) {
+  constructor(feeds: Feeds, presence: Presence, clock: Clock) {
     this.#feeds = feeds;
     this.#presence = presence;
     this.#clock = clock;
-    this.#onChange = onChange;
   }
 
   get connected(): number {
@@ -95,7 +93,6 @@ export class Seats {
   report(person: PersonId, inputs: number, digest: string): boolean {
     const agrees = this.#feeds.get(person)?.compare(inputs, digest);
     if (agrees === undefined) return true;
-    if (this.#agrees.get(person) !== agrees) this.#onChange();
     this.#agrees.set(person, agrees);
     if (!agrees) this.#feeds.get(person)?.sendWhole(this.#clock.now());
     return agrees;
@@ -138,7 +135,6 @@ export class Seats {
     this.#agrees.delete(person);
     if (isLast) this.#presence.vacated(node);
     if (reason !== null) connection?.sendAway(reason, retryAfterMs);
-    this.#onChange();
   }
 
   #sit(sitting: Sitting): void {
@@ -146,6 +142,5 @@ export class Seats {
     this.#sitting.set(sitting.person, sitting);
     old?.sendAway('superseded');
     this.#presence.arrived(sitting.node);
-    this.#onChange();
   }
 }

@@ -1,0 +1,16 @@
+import type { ClusterParts, ClusterSettings } from '../clusters/cluster-parts.ts';
+import type { LessonLibrary } from './teaching/lesson-library.ts';
+
+/** What a classroom needs from the server around it. */
+export interface ClassroomDeps extends ClusterParts {
+  readonly settings: ClusterSettings & { readonly unconfirmedAfterMs: number };
+  /** Where students join, the best address first. `openedAt`: where the instructor has opened the console. */
+  readonly joinUrls: (code: string, openedAt: string | null) => string[];
+  /** The name of this server among those that share their classes; null for one alone. */
+  readonly serverName: () => string | null;
+  /** Ends this server as a crash would; null where instructors may not. */
+  readonly killServer: (() => void) | null;
+  /** Nodes that one classroom may have at a time. */
+  readonly nodesMax: number;
+  readonly library: LessonLibrary;
+}

@@ -1,0 +1,50 @@
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Questions } from '../../../shared/teaching/asked.ts';
+import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
+import type { ActResult } from '../../../shared/wire/act-result.ts';
+import type { Overflow } from '../../../shared/wire/classroom.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+
+/** A node of one of the classroom's clusters, which is named by its recording ID. */
+export type Place = { readonly cluster: string; readonly node: NodeId };
+
+/** `token` and `ref` are hashes. `ref`, the request ID of the join, is null once the seat is confirmed. */
+export type Student = {
+  readonly name: string;
+  readonly skeleton: string;
+  readonly token: string;
+  readonly ref: string | null;
+  /** Where they have sat, act by act. The last is their seat now. */
+  readonly places: readonly Place[];
+};
+
+/** The lesson of an act. `roles`: the nodes that get cards, the leading role first. */
+export type ActLesson = { readonly id: string; readonly title: string; readonly roles: readonly NodeId[] };
+
+/** The clusters that are played at the same time. */
+export type Act = {
+  readonly clusters: readonly string[];
+  readonly overflow: Overflow;
+  /** The request ID of the cue that began it; null for a classroom's first. */
+  readonly ref: string | null;
+  /** Null until the act is over and summed up. */
+  readonly results: readonly ActResult[] | null;
+  readonly lesson: ActLesson | null;
+};
+
+/** Everything about a classroom that is not in its recordings. `secret`, `offered` and `blocked` are hashes. */
+export type ClassroomState = {
+  readonly code: string;
+  readonly secret: string;
+  /** Newer instructor secrets that nobody has used yet. */
+  readonly offered: readonly string[];
+  readonly namesShown: boolean;
+  /** The address at which students join, if the instructor has chosen one. */
+  readonly joinUrl: string | null;
+  /** The last one is the current one. */
+  readonly acts: readonly Act[];
+  readonly questions: Questions;
+  readonly lesson: LessonPosition | null;
+  readonly students: ReadonlyMap<PersonId, Student>;
+  readonly blocked: ReadonlySet<string>;
+};

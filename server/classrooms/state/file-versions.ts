@@ -1,0 +1,81 @@
+import * as v from 'valibot';
+import { isName } from '../../../shared/base/table.ts';
+import { Reference } from '../../../shared/engine/reference.ts';
+import { Asked } from '../../../shared/teaching/asked.ts';
+import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
+import { Lesson } from '../../../shared/teaching/lesson.ts';
+import { ActResult, RecordingId } from '../../../shared/wire/act-result.ts';
+import { Overflow } from '../../../shared/wire/classroom.ts';
+import { Count } from '../../../shared/wire/event.ts';
+import { PersonId } from '../../../shared/wire/watch.ts';
+
+const Hash = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{43}$/));
+const Node = v.pipe(v.string(), v.check(isName));
+export const Code = v.pipe(v.string(), v.regex(/^[0-9A-Z]{6}$/));
+
+const COMMON = {
+  code: Code,
+  secret: Hash,
+  offered: v.optional(v.array(Hash)),
+  namesShown: v.boolean(),
+  joinUrl: v.optional(v.string()),
+  blocked: v.array(Hash),
+};
+const PERSON = { name: v.string(), token: Hash, ref: v.optional(Hash) };
+const People = v.array(
+  v.strictObject({
+    id: PersonId,
+    ...PERSON,
+    places: v.pipe(v.array(v.strictObject({ cluster: RecordingId, node: Node })), v.minLength(1)),
+  }),
+);
+const ACT = {
+  clusters: v.pipe(v.array(RecordingId), v.minLength(1)),
+  overflow: Overflow,
+  ref: v.optional(Reference),
+  results: v.optional(v.array(ActResult)),
+};
+
+/** Release 0.1: one cluster, and one person a node. */
+const Version1 = v.strictObject({
+  version: v.literal(1),
+  ...COMMON,
+  seats: v.array(v.strictObject({ node: Node, ...PERSON })),
+});
+export type Version1 = v.InferOutput<typeof Version1>;
+
+/** Release 0.2: acts, questions, and a lesson with the point that began last. */
+const Version2 = v.strictObject({
+  version: v.literal(2),
+  ...COMMON,
+  acts: v.pipe(v.array(v.strictObject(ACT)), v.minLength(1)),
+  asked: v.optional(
+    v.array(
+      v.strictObject({
+        ...v.pick(Asked, ['question', 'ref', 'votes', 'grades']).entries,
+        is: v.picklist(['open', 'closed', 'revealed', 'graded', 'away']),
+        closedAt: v.nullable(v.record(RecordingId, Count)),
+      }),
+    ),
+  ),
+  lesson: v.optional(v.strictObject({ lesson: Lesson, point: v.pipe(v.number(), v.minValue(-1)) })),
+  people: People,
+});
+export type Version2 = v.InferOutput<typeof Version2>;
+
+const ActLesson = v.strictObject({ id: v.string(), title: v.string(), roles: v.array(Node) });
+
+/** The version that is written: a lesson by its slides, with questions of its own. */
+const Version3 = v.strictObject({
+  version: v.literal(3),
+  ...COMMON,
+  acts: v.pipe(v.array(v.strictObject({ ...ACT, lesson: v.optional(ActLesson) })), v.minLength(1)),
+  asked: v.array(Asked),
+  shown: v.nullable(Count),
+  lesson: v.nullable(LessonPosition),
+  people: People,
+});
+export type Version3 = v.InferOutput<typeof Version3>;
+
+export const VERSION = 3;
+export const AnyVersion = v.variant('version', [Version1, Version2, Version3]);

@@ -1,0 +1,27 @@
+import type { LessonPosition, Teaching } from '../../../shared/teaching/lesson-progress.ts';
+import type { IsPresent } from '../../../shared/teaching/question-events.ts';
+import type { ClassroomFile } from './classroom-file.ts';
+
+/** Where the class is in its lesson. */
+export class LessonProgress {
+  readonly #file: ClassroomFile;
+
+  constructor(file: ClassroomFile) {
+    this.#file = file;
+  }
+
+  /** Null without a lesson. */
+  get position(): LessonPosition | null {
+    return this.#file.state.lesson;
+  }
+
+  /** Changes the position and the lesson's questions in one write. Does nothing once another act has begun. */
+  change(act: number, change: (teaching: Teaching, isPresent: IsPresent) => Teaching): Promise<void> {
+    return this.#file.change((state) => {
+      if (state.lesson === null || state.acts.length !== act) return state;
+      const before = { position: state.lesson, questions: state.questions };
+      const { position, questions } = change(before, (person) => state.students.has(person));
+      return { ...state, lesson: position, questions };
+    });
+  }
+}

@@ -1,0 +1,56 @@
+import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
+import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
+import { pointsOf } from '../../../shared/teaching/points.ts';
+import type { Version1, Version2, Version3 } from './file-versions.ts';
+
+/** `id`: the classroom's, which is that of its first recording. */
+export function migrate(file: Version1 | Version2 | Version3, id: string): Version3 {
+  if (file.version === 1) return fromVersion2(fromVersion1(file, id));
+  return file.version === 2 ? fromVersion2(file) : file;
+}
+
+function fromVersion1({ seats, ...rest }: Version1, id: string): Version2 {
+  const people = seats.map(({ node, ...person }, i) => {
+    return { id: `p${i + 1}`, ...person, places: [{ cluster: id, node }] };
+  });
+  return { ...rest, version: 2, acts: [{ clusters: [id], overflow: 'refuse' }], people };
+}
+
+function fromVersion2({ asked: stored = [], lesson: given, ...rest }: Version2): Version3 {
+  const last = stored.at(-1);
+  const shown = last === undefined || last.is === 'away' ? null : stored.length - 1;
+  const asked = stored.map(({ closedAt, is, ...one }): Asked => {
+    const moments = Object.entries(closedAt ?? {}).map(([id, at]) => [id, { at, isBroken: false }] as const);
+    const wasGraded = Object.keys(one.grades).length > 0;
+    const state = is !== 'away' ? is : wasGraded ? 'graded' : 'closed';
+    return { ...one, role: null, is: state, askedAt: Object.fromEntries(moments), changed: [] };
+  });
+  if (given === undefined) return { ...rest, version: 3, asked, shown, lesson: null };
+
+  const { lesson } = given;
+  const plan = planOf(lesson);
+  const act = rest.acts.length;
+  // Version 2 did not store how far a point had got, so the one that began last counts as finished.
+  const reached = pointsOf(plan)[given.point]?.lastSlide ?? 0;
+  const step = plan.slides[reached]?.stepsEnd ?? 0;
+  const timelines = (rest.acts.at(-1)?.clusters ?? []).map((id) => [id, { step, offset: null }] as const);
+  const position: LessonPosition = {
+    lesson,
+    reached,
+    shown: reached,
+    firstCard: step,
+    timelines: Object.fromEntries(timelines),
+  };
+  const own =
+    reached < plan.questionSlide ? -1 : asked.findLastIndex(({ question }) => question.lesson === lesson.id);
+  const label = { id: lesson.id, title: lesson.words.title, roles: rolesOf(plan) };
+  return {
+    ...rest,
+    version: 3,
+    acts: rest.acts.map((one, i) => (i === act - 1 ? { ...one, lesson: label } : one)),
+    asked: asked.map((one, i): Asked => (i === own ? { ...one, role: { act, kind: 'prediction' } } : one)),
+    shown,
+    lesson: position,
+  };
+}

@@ -1,0 +1,211 @@
+import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
+import { uniqueName } from '../../../shared/classroom/names.ts';
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import { hashSecret, newSecret } from '../../secrets.ts';
+import type { ClassroomFile } from './classroom-file.ts';
+import type { ClassroomState, Place, Student } from './classroom-state.ts';
+
+/** How many browsers can be blocked. A class that needs more should be locked. */
+const BLOCKED_MAX = 1000;
+
+type Students = ClassroomState['students'];
+
+/** The students: who sits where under which name, and the token that proves it. */
+export class Roster {
+  readonly #file: ClassroomFile;
+  /** The highest person number so far. The number of someone who has left is never reused. */
+  #count: number;
+  #index: { readonly of: Students; readonly byPlace: ReadonlyMap<string, readonly PersonId[]> } | null = null;
+
+  constructor(file: ClassroomFile) {
+    this.#file = file;
+    const { students, questions } = file.state;
+    const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
+    this.#count = [...students.keys(), ...voters].reduce((max, id) => Math.max(max, Number(id.slice(1))), 0);
+  }
+
+  get all(): PersonId[] {
+    return [...this.#students.keys()];
+  }
+
+  get size(): number {
+    return this.#students.size;
+  }
+
+  /** How many browsers may not join again. */
+  get blocked(): number {
+    return this.#file.state.blocked.size;
+  }
+
+  has(person: PersonId): boolean {
+    return this.#students.has(person);
+  }
+
+  /** Everybody who sits in a cluster, or at one of its nodes, in the order in which they joined. */
+  at(cluster: string, node?: NodeId): readonly PersonId[] {
+    if (this.#index?.of !== this.#students)
+      this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
+    return this.#index.byPlace.get(node === undefined ? cluster : `${cluster} ${node}`) ?? [];
+  }
+
+  /** Where someone has sat, act by act; empty once they have left. */
+  placesOf(person: PersonId): readonly Place[] {
+    return this.#students.get(person)?.places ?? [];
+  }
+
+  clustersOf(person: PersonId): string[] {
+    return this.placesOf(person).map(({ cluster }) => cluster);
+  }
+
+  placeOf(person: PersonId): Place | null {
+    return this.placesOf(person).at(-1) ?? null;
+  }
+
+  nameOf(person: PersonId): string | null {
+    return this.#students.get(person)?.name ?? null;
+  }
+
+  isBlocked(token: string): boolean {
+    return this.#file.state.blocked.has(hashSecret(token));
+  }
+
+  /** Whose browser has this token. */
+  find(token: string): PersonId | null {
+    const hash = hashSecret(token);
+    return this.#findWhere((student) => student.token === hash);
+  }
+
+  /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
+  findJoin(ref: string): PersonId | null {
+    const hash = hashSecret(ref);
+    return this.#findWhere((student) => student.ref === hash);
+  }
+
+  /** Whether their browser has yet to say that it has stored its token. */
+  isUnconfirmed(person: PersonId): boolean {
+    return typeof this.#students.get(person)?.ref === 'string';
+  }
+
+  /** Seats someone under the name they want, or a similar free one. `shares`: others may sit there as well. */
+  async sit(
+    place: Place,
+    wanted: string,
+    ref: string,
+    shares = false,
+  ): Promise<{ person: PersonId; token: string }> {
+    const person = `p${++this.#count}`;
+    const token = newSecret(16);
+    const hashes = { token: hashSecret(token), ref: hashSecret(ref) };
+    await this.#file.change((state) => {
+      // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
+      const students = new Map(
+        [...state.students].filter(
+          ([, other]) => other.ref !== hashes.ref && (shares || !isAt(other, place)),
+        ),
+      );
+      students.set(person, { ...freeName(wanted, students), ...hashes, places: [place] });
+      return { ...state, students };
+    });
+    return { person, token };
+  }
+
+  /** Replaces someone's token. Null if they have left. */
+  async renew(person: PersonId): Promise<string | null> {
+    const token = newSecret(16);
+    const renewed = await this.#edit(person, (student) => ({ ...student, token: hashSecret(token) }));
+    return renewed ? token : null;
+  }
+
+  async confirm(person: PersonId): Promise<void> {
+    await this.#edit(person, (student) => (student.ref === null ? student : { ...student, ref: null }));
+  }
+
+  /** Returns the new name: the wanted one, or a similar free one. Null if they have left. */
+  async rename(person: PersonId, wanted: string): Promise<string | null> {
+    let name = wanted;
+    const renamed = await this.#edit(person, (student, others) => {
+      const free = freeName(wanted, others);
+      name = free.name;
+      return { ...student, ...free };
+    });
+    return renamed ? name : null;
+  }
+
+  /** False if they had left already. */
+  async remove(person: PersonId, isBlocked = false): Promise<boolean> {
+    let removed = false;
+    await this.#file.change((state) => {
+      const student = state.students.get(person);
+      removed = student !== undefined;
+      if (student === undefined) return state;
+      const students = new Map(state.students);
+      students.delete(person);
+      const tokens = isBlocked ? [...state.blocked, student.token].slice(-BLOCKED_MAX) : state.blocked;
+      return { ...state, students, blocked: new Set(tokens) };
+    });
+    return removed;
+  }
+
+  /** Removes someone whose browser never confirmed its seat. False if it has, or they had left. */
+  removeUnconfirmed(person: PersonId): Promise<boolean> {
+    const absent = this.#students.get(person);
+    // Someone who has just asked for the seat again is no longer absent.
+    return this.#edit(person, (student) => (student === absent && student.ref !== null ? null : student));
+  }
+
+  async unblockAll(): Promise<void> {
+    await this.#file.change((state) => (state.blocked.size === 0 ? state : { ...state, blocked: new Set() }));
+  }
+
+  get #students(): Students {
+    return this.#file.state.students;
+  }
+
+  #findWhere(matches: (student: Student) => boolean): PersonId | null {
+    for (const [person, student] of this.#students) if (matches(student)) return person;
+    return null;
+  }
+
+  /** Replaces a student, or removes them if `edit` returns null. False if that changes nothing. */
+  async #edit(
+    person: PersonId,
+    edit: (student: Student, others: Students) => Student | null,
+  ): Promise<boolean> {
+    let changed = false;
+    await this.#file.change((state) => {
+      const student = state.students.get(person);
+      const others = new Map(state.students);
+      others.delete(person);
+      const edited = student === undefined ? undefined : edit(student, others);
+      changed = edited !== student;
+      if (!changed) return state;
+      return { ...state, students: edited ? new Map(state.students).set(person, edited) : others };
+    });
+    return changed;
+  }
+}
+
+function indexOf(students: Students): Map<string, PersonId[]> {
+  const index = new Map<string, PersonId[]>();
+  for (const [person, { places }] of students) {
+    const { cluster = '', node = '' } = places.at(-1) ?? {};
+    for (const key of [cluster, `${cluster} ${node}`]) {
+      const people = index.get(key) ?? [];
+      people.push(person);
+      index.set(key, people);
+    }
+  }
+  return index;
+}
+
+function isAt({ places }: Student, { cluster, node }: Place): boolean {
+  const last = places.at(-1);
+  return last?.cluster === cluster && last.node === node;
+}
+
+/** The wanted name, or a similar one that neither is nor looks like anyone else's. */
+function freeName(wanted: string, others: Students): Pick<Student, 'name' | 'skeleton'> {
+  const name = uniqueName(wanted, new Set([...others.values()].map(({ skeleton }) => skeleton)));
+  return { name, skeleton: skeletonOf(name) };
+}

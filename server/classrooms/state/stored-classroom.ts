@@ -1,0 +1,81 @@
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import type { Overflow } from '../../../shared/wire/classroom.ts';
+import { hashSecret, newSecret } from '../../secrets.ts';
+import type { Store } from '../../stores/store.ts';
+import { ActHistory, lessonState } from './act-history.ts';
+import { ClassroomFile } from './classroom-file.ts';
+import { InstructorKeys } from './instructor-keys.ts';
+import { LessonProgress } from './lesson-progress.ts';
+import { QuestionLog } from './question-log.ts';
+import { Roster } from './roster.ts';
+import { WallSettings } from './wall-settings.ts';
+
+/** The sections of one classroom file. Every change throws StoreError if it cannot be written, and then has no effect. */
+export class StoredClassroom {
+  readonly roster: Roster;
+  readonly keys: InstructorKeys;
+  readonly wall: WallSettings;
+  readonly history: ActHistory;
+  readonly questions: QuestionLog;
+  readonly lesson: LessonProgress;
+  readonly #file: ClassroomFile;
+
+  private constructor(file: ClassroomFile) {
+    this.#file = file;
+    this.roster = new Roster(file);
+    this.keys = new InstructorKeys(file);
+    this.wall = new WallSettings(file);
+    this.history = new ActHistory(file);
+    this.questions = new QuestionLog(file);
+    this.lesson = new LessonProgress(file);
+  }
+
+  /** A new classroom with one cluster. Nothing is written before `save`. */
+  static create(
+    store: Store,
+    id: string,
+    code: string,
+    overflow: Overflow = 'refuse',
+    lesson: Lesson | null = null,
+  ): { stored: StoredClassroom; secret: string } {
+    const secret = newSecret(32);
+    const { label, position } = lessonState(lesson);
+    const file = new ClassroomFile(store, id, {
+      code,
+      secret: hashSecret(secret),
+      offered: [],
+      namesShown: false,
+      joinUrl: null,
+      acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label }],
+      questions: { asked: [], shown: null },
+      lesson: position,
+      students: new Map(),
+      blocked: new Set(),
+    });
+    return { stored: new StoredClassroom(file), secret };
+  }
+
+  /** Null if the file is missing or cannot be parsed. */
+  static async load(store: Store, id: string): Promise<StoredClassroom | null> {
+    const file = await ClassroomFile.load(store, id);
+    return file === null ? null : new StoredClassroom(file);
+  }
+
+  /** The classroom's ID: that of its first recording. */
+  get id(): string {
+    return this.#file.id;
+  }
+
+  get code(): string {
+    return this.#file.state.code;
+  }
+
+  save(): Promise<void> {
+    return this.#file.change((state) => ({ ...state }));
+  }
+
+  /** Writes what is queued and accepts no more changes: another server may own the file from now on. */
+  close(): Promise<void> {
+    return this.#file.close();
+  }
+}

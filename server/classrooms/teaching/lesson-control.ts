@@ -1,0 +1,137 @@
+import { unreachable } from '../../../shared/base/assert.ts';
+import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
+import { cardRef, isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import type { SlideCue } from '../../../shared/wire/slides.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { newSecret } from '../../secrets.ts';
+import type { Acts } from '../acts/acts.ts';
+import { clusterOfLesson } from '../setup/opening-lesson.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import { LessonDriver, type DriverDeps } from './lesson-driver.ts';
+
+/** Presses that may wait for a stalled store. */
+const QUEUE_MAX = 20;
+const OK = { ok: true } as const;
+
+export interface LessonControlDeps extends Omit<DriverDeps, 'act'> {
+  readonly history: ActHistory;
+  readonly acts: Acts;
+  readonly clusters: () => readonly Cluster[];
+}
+
+/** Takes the teacher's presses one at a time, and the students' cards. It has a driver while the act has a lesson. */
+export class LessonControl {
+  readonly #deps: LessonControlDeps;
+  #driver: LessonDriver | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+  #queued = 0;
+
+  constructor(deps: LessonControlDeps) {
+    this.#deps = deps;
+  }
+
+  get driver(): LessonDriver | null {
+    return this.#driver;
+  }
+
+  /** To be called when the classroom has opened and whenever an act has begun, before any time passes. */
+  start(): void {
+    const { progress, history, clusters } = this.#deps;
+    this.stop();
+    const { position } = progress;
+    this.#driver =
+      position === null
+        ? null
+        : new LessonDriver(position, clusters(), { ...this.#deps, act: history.number });
+  }
+
+  stop(): void {
+    this.#driver?.stop();
+  }
+
+  /** Begins a lesson as the next act. Throws StoreError. */
+  give(lesson: Lesson, ref: string, keepsSeats = false): Promise<Answer<object>> {
+    const { form, commands } = clusterOfLesson(lesson);
+    return this.#deps.acts.begin({ forms: [form], overflow: 'grow', lesson, commands, keepsSeats }, ref);
+  }
+
+  /** Throws StoreError and Cancelled. */
+  press(cue: SlideCue, ref: string): Promise<Answer<object>> {
+    return this.#inTurn(async () => {
+      const driver = this.#driver;
+      // The press was meant for a slide that is gone: a double click, a retry, or a second console.
+      if (driver?.act !== cue.act) return OK;
+      const isCurrent = driver.position.shown === cue.from;
+      switch (cue.move) {
+        case 'restart':
+          return this.give(driver.plan.lesson, ref);
+        case 'free-play': {
+          const { form, commands } = clusterOfLesson(driver.plan.lesson);
+          return this.#deps.acts.begin({ forms: [form], overflow: 'grow', commands }, ref);
+        }
+        case 'next':
+          if (isCurrent) await (await this.#leaveLobby(driver)).next();
+          return OK;
+        case 'back':
+          if (isCurrent) await driver.back();
+          return OK;
+        case 'skip-cards':
+          if (isCurrent) driver.skipCards();
+          return OK;
+        case 'vote-again':
+          await driver.voteAgain();
+          return OK;
+        default:
+          return unreachable(cue.move);
+      }
+    });
+  }
+
+  /** The `point` cue. Throws StoreError and Cancelled. */
+  goToPoint(point: number): Promise<Answer<object>> {
+    return this.#inTurn(async () => {
+      if (this.#driver === null) return refusal('refused', 'no lesson is given');
+      return (await this.#leaveLobby(this.#driver)).goToPoint(point);
+    });
+  }
+
+  /** A student's request. If it is their card it completes the card; anything else is accepted as an extra request. */
+  async operate(
+    cluster: Cluster,
+    node: NodeId,
+    ref: string,
+    request: OperationRequest,
+  ): ReturnType<Cluster['operate']> {
+    const send = (): ReturnType<Cluster['operate']> => cluster.operate(node, ref, request);
+    if (cluster.sequencer.knows(ref)) return send();
+    const player = this.#driver?.playerOf(cluster.id) ?? null;
+    const card = player?.cardAt(node, request) ?? null;
+    const isOwnRef = card !== null && ref === cardRef(this.#deps.history.number, card.step);
+    const played = card === null || (isLessonRef(ref) && !isOwnRef) ? null : player?.playCard(card, send);
+    if (played !== null && played !== undefined) return played;
+    return card === null && !isLessonRef(ref)
+      ? send()
+      : refusal('refused', 'ref: this card has already been played');
+  }
+
+  /** What happened in the lobby must not count: clusters that were used there are replaced by fresh ones. */
+  async #leaveLobby(driver: LessonDriver): Promise<LessonDriver> {
+    if (driver.isLobbyTouched) await this.give(driver.plan.lesson, newSecret(16), true);
+    return this.#driver ?? driver;
+  }
+
+  async #inTurn(task: () => Promise<Answer<object>>): Promise<Answer<object>> {
+    if (this.#queued >= QUEUE_MAX)
+      return refusal('too-fast', 'earlier presses are still being stored: wait a moment');
+    this.#queued++;
+    const done = this.#queue.then(task);
+    this.#queue = done.catch(() => undefined);
+    try {
+      return await done;
+    } finally {
+      this.#queued--;
+    }
+  }
+}

@@ -1,0 +1,109 @@
+import type { Table } from '../../../shared/base/table.ts';
+import type { ClusterGrade } from '../../../shared/teaching/asked.ts';
+import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
+import { isGradable, type Question } from '../../../shared/teaching/question.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { QuestionLog } from '../state/question-log.ts';
+import { momentsOf, type Grader } from './grader.ts';
+import type { LessonDriver } from './lesson-driver.ts';
+
+export interface PollDeps {
+  readonly questions: QuestionLog;
+  readonly history: ActHistory;
+  readonly clusters: () => readonly Cluster[];
+  readonly grader: Grader;
+  /** Null without a lesson. */
+  readonly lesson: () => LessonDriver | null;
+}
+
+const OK = { ok: true } as const;
+const NONE = refusal('refused', 'no question is asked');
+
+/** Votes, and the instructor's cues about the question on the screens. Every method throws StoreError. */
+export class Polls {
+  readonly #deps: PollDeps;
+
+  constructor(deps: PollDeps) {
+    this.#deps = deps;
+  }
+
+  ask(question: Question, ref: string): Promise<Answer<object>> {
+    const { questions, clusters } = this.#deps;
+    return questions.apply({ kind: 'ask', question, ref, role: null, askedAt: momentsOf(clusters()) });
+  }
+
+  /** `number`: of the question, from 1. */
+  vote(person: PersonId, number: number, answer: number): Promise<Answer<object>> {
+    return this.#deps.questions.apply({ kind: 'vote', index: number - 1, person, answer });
+  }
+
+  async again(): Promise<Answer<object>> {
+    const { questions, lesson } = this.#deps;
+    const { shown } = questions;
+    if (shown === null) return NONE;
+    if (shown.asked.role !== null && lesson()?.isAtQuestion !== true) {
+      return refusal(
+        'refused',
+        'the class has seen the run, so it cannot predict it again: restart the lesson instead',
+      );
+    }
+    return questions.apply({ kind: 'again', index: shown.index });
+  }
+
+  async close(): Promise<Answer<object>> {
+    const { questions } = this.#deps;
+    return questions.shown === null ? OK : questions.apply({ kind: 'close', index: questions.shown.index });
+  }
+
+  /** Someone who has seen a fault predicts nothing any more. That also holds for a question that a poll covers. */
+  async closeBeforeFault(): Promise<void> {
+    const { questions } = this.#deps;
+    const open = [...questions.current.asked.entries()].filter(
+      ([, { is, role }]) => is === 'open' && role?.kind !== 'apply',
+    );
+    await Promise.all(open.map(([index]) => questions.apply({ kind: 'close', index })));
+  }
+
+  async reveal(): Promise<Answer<object>> {
+    const { questions } = this.#deps;
+    return questions.shown === null ? OK : questions.apply({ kind: 'reveal', index: questions.shown.index });
+  }
+
+  /** Grades each cluster by its own run. Asked again, it includes what has happened since. Throws Cancelled. */
+  async grade(): Promise<Answer<object>> {
+    const { questions, clusters, grader } = this.#deps;
+    const { shown } = questions;
+    if (shown === null) return NONE;
+    const { index, asked } = shown;
+    await questions.apply({ kind: 'reveal', index });
+    const lesson = this.#deps.lesson();
+    if (asked.role !== null && lesson !== null) {
+      return questions.apply({ kind: 'grade', index, ...(await lesson.gradesFor(asked.role.kind)) });
+    }
+    if (!isGradable(asked.question)) return refusal('refused', 'question: nothing in it says what is right');
+    const others = (await lesson?.rehearsed())?.runs ?? {};
+    const grades: Table<ClusterGrade> = {};
+    for (const cluster of clusters()) {
+      grades[cluster.id] = await grader.gradeSince(
+        cluster,
+        asked.question,
+        asked.askedAt[cluster.id],
+        others,
+      );
+    }
+    return questions.apply({ kind: 'grade', index, grades, changed: [] });
+  }
+
+  /** Takes the question off the screens. Dismissing a poll uncovers the lesson's question. */
+  dismiss(): Promise<Answer<object>> {
+    const { questions, history } = this.#deps;
+    const isPoll = questions.shown?.asked.role === null;
+    return questions.apply({
+      kind: 'show',
+      index: isPoll ? latestOfLesson(questions.current, history.number) : null,
+    });
+  }
+}

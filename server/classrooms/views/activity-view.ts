@@ -1,0 +1,99 @@
+import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
+import type { Asked } from '../../../shared/teaching/asked.ts';
+import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
+import type { LessonPlan } from '../../../shared/teaching/plan.ts';
+import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
+import { headlineOf, labelOf, storyName } from '../../../shared/teaching/slide-text.ts';
+import type { Activity } from '../../../shared/teaching/slide.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import type { ScriptPlayer } from '../teaching/script-player.ts';
+
+/** Keys of which a phone shows its node's copy. */
+const KEYS_MAX = 3;
+
+export type Participant = {
+  readonly person: PersonId;
+  readonly node: NodeId;
+  readonly player: ScriptPlayer;
+  /** The clusters in which they have sat. */
+  readonly clusters: readonly string[];
+};
+
+/** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
+export function activityView(
+  driver: LessonDriver,
+  history: readonly Asked[],
+  student: Participant,
+): Activity {
+  const { plan, position, act } = driver;
+  const { node, player } = student;
+  const slide = plan.slides[position.reached];
+  const card = player.cardAt(node);
+  const task = taskOf(driver);
+  const next = player.progress?.next ?? 0;
+  const role = storyName(plan.lesson, node);
+  const marks = history.flatMap(
+    (asked) => isAnswerRight(asked, answerOf(asked, student.person), student.clusters) ?? [],
+  );
+  return {
+    lesson: labelOf(plan.lesson),
+    section: slide?.section ?? 'lobby',
+    task,
+    caption: task === 'watch' ? (slide?.words.caption ?? null) : null,
+    role: role === node ? null : role,
+    card:
+      card === null
+        ? null
+        : { ref: cardRef(act, card.step), request: card.request, button: card.button, prompt: card.prompt },
+    hasTurnAhead: [...plan.cards.values()].some((one) => {
+      return (
+        one.node === node &&
+        one !== card &&
+        one.step >= next &&
+        player.progress?.ahead.includes(one.step) !== true
+      );
+    }),
+    keys: keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) })),
+    isPaused: player.isPaused,
+    allowsFreePlay: slide?.isFree === true,
+    result: task === 'result' ? resultOf(driver, student) : null,
+    score: { right: marks.filter(Boolean).length, of: marks.length },
+  };
+}
+
+function taskOf(driver: LessonDriver): Activity['task'] {
+  const { plan, position } = driver;
+  const kind = plan.slides[position.reached]?.spec.kind;
+  if (kind === 'lobby') return 'wait';
+  if (kind === 'apply') return 'vote';
+  if (position.reached >= plan.resultSlide) return 'result';
+  if (plan.lesson.goal !== undefined && position.reached >= plan.questionSlide) return 'goal';
+  return kind === 'question' ? 'vote' : 'watch';
+}
+
+function resultOf(driver: LessonDriver, { person, clusters, player }: Participant): Activity['result'] {
+  const { lesson } = driver.plan;
+  const asked =
+    [driver.asked('apply'), driver.asked('prediction')].find((one) => one?.is === 'graded') ?? null;
+  if (asked === null) return null;
+  const { question } = asked;
+  const mine = answerOf(asked, person);
+  const right = gradeFor(asked, clusters)?.right ?? null;
+  return {
+    question: question.text,
+    headline: headlineOf(lesson, asked, right),
+    mine: mine === null ? null : answerText(question, mine),
+    isRight: question.goal === undefined ? isAnswerRight(asked, mine, clusters) : right !== null,
+    explanation: question.explains ?? '',
+    term: lesson.words.term ?? null,
+    changed: asked.changed.includes(player.cluster.id),
+  };
+}
+
+function keysOf({ lesson, cards }: LessonPlan): string[] {
+  const requested = [...cards.values()].flatMap(({ request: { kind, key, to } }) => {
+    return isAdministration(kind) ? [] : [key, ...(to === undefined ? [] : [to])];
+  });
+  return lesson.view?.keys ?? [...new Set(requested)].slice(0, KEYS_MAX);
+}

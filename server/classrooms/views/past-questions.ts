@@ -1,0 +1,64 @@
+import { optionAt, optionsOf } from '../../../shared/teaching/answers.ts';
+import type { Asked } from '../../../shared/teaching/asked.ts';
+import {
+  allGrades,
+  answerOf,
+  describeQuestion,
+  findingsOf,
+  gradeFor,
+  isAnswerRight,
+  standingVotes,
+  voteResults,
+} from '../../../shared/teaching/question-results.ts';
+import type { PastQuestion } from '../../../shared/wire/past-question.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { QuestionLog } from '../state/question-log.ts';
+import type { Roster } from '../state/roster.ts';
+
+/** Whoever asks what a class was asked: anybody with the code, one of its students, or the instructor. */
+export type Asker =
+  | { readonly is: 'anybody' }
+  | { readonly is: 'student'; readonly person: PersonId }
+  | { readonly is: 'instructor'; readonly names: boolean };
+
+type Sections = { readonly questions: QuestionLog; readonly roster: Roster };
+
+/**
+ * What a class was asked, and what came true. Students see their own answers, and only the instructor sees those of
+ * others. Questions that are still open are left out.
+ */
+export function pastQuestions({ questions, roster }: Sections, asker: Asker): PastQuestion[] {
+  const person = asker.is === 'student' ? asker.person : null;
+  const clusters = person === null ? [] : roster.clustersOf(person);
+  return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
+    const last = person === null ? null : answerOf(asked, person);
+    const isDecided = Object.keys(asked.grades).length > 0;
+    if (asked.is === 'open' || !(asker.is === 'instructor' || isDecided || last !== null)) return [];
+    const { question, votes } = asked;
+    return [
+      {
+        number: i + 1,
+        lesson: question.lesson ?? null,
+        ...describeQuestion(asked),
+        unit: question.number?.unit ?? '',
+        ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),
+        mine: person === null ? null : standingVotes(votes).map((round) => round[person] ?? null),
+        isRight: isAnswerRight(asked, last, clusters),
+        votes: asker.is === 'instructor' ? votesOf(asked, roster, asker.names) : null,
+      },
+    ];
+  });
+}
+
+function votesOf(asked: Asked, roster: Roster, withNames: boolean): NonNullable<PastQuestion['votes']> {
+  const rounds = standingVotes(asked.votes);
+  return voteResults(asked, (person) => roster.clustersOf(person)).map(({ counts, right, voters }, i) => {
+    const namesAt = (place: number): string[] =>
+      Object.entries(rounds[i] ?? {})
+        .filter(([, answer]) => optionAt(asked.question, answer) === place)
+        .map(([person]) => roster.nameOf(person) ?? '')
+        .filter((name) => name !== '');
+    const names = withNames ? optionsOf(asked.question).map((_, place) => namesAt(place)) : null;
+    return { counts: [...counts], right, graded: voters, names };
+  });
+}

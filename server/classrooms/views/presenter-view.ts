@@ -1,0 +1,143 @@
+import { optionsOf } from '../../../shared/teaching/answers.ts';
+import { applyQuestionOf, predictionOf } from '../../../shared/teaching/lesson-questions.ts';
+import type { Card, PlannedSlide } from '../../../shared/teaching/plan.ts';
+import { answerText, countsOf } from '../../../shared/teaching/question-results.ts';
+import type { PresenterNotes, SlideContent } from '../../../shared/teaching/slide.ts';
+import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { Roster } from '../state/roster.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import { turnout } from './question-view.ts';
+
+const CONTENT_KINDS: Readonly<Record<PlannedSlide['spec']['kind'], SlideContent['kind']>> = {
+  lobby: 'lobby',
+  scene: 'scene',
+  question: 'question',
+  result: 'result',
+  compare: 'compare',
+  apply: 'question',
+  'apply-result': 'result',
+  summary: 'summary',
+};
+
+/** What only the teacher sees of a lesson. */
+export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterNotes {
+  const { plan, position, act } = driver;
+  const { words } = plan.lesson;
+  const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
+  // A lesson without notes for its slides still has these.
+  const fallbacks: Partial<Record<PlannedSlide['spec']['kind'], string | undefined>> = {
+    result: words.explains,
+    'apply-result': words.apply?.explains,
+    summary: words.hint,
+  };
+  const interview = spec?.kind === 'summary' ? [{ question: words.interview, answer: words.answer }] : [];
+  return {
+    act,
+    say: own.say ?? fallbacks[spec?.kind ?? 'lobby'] ?? null,
+    faq: own.faq ?? interview,
+    question: currentQuestion(driver, roster),
+    waitingFor: waitingFor(driver, roster).map(({ name, card: { node, button } }) => ({
+      name,
+      node,
+      button,
+    })),
+    sections: [...new Set(plan.slides.map(({ section }) => section))],
+    next: nextOf(driver, roster),
+    canVoteAgain: driver.canVoteAgain,
+  };
+}
+
+/** The lesson as socket contract 4 describes it. `key` changes whenever the payload does, and is much shorter. */
+export function pointsView(
+  driver: LessonDriver,
+  roster: Roster,
+): { payload: () => ServerPayload<'lesson'>; key: string } {
+  const { plan, points, act } = driver;
+  const { index, step } = driver.point;
+  // The load is left out, so that the event neither grows with it nor changes with each of its requests.
+  const happenings = (from: number, until: number): typeof plan.steps =>
+    plan.steps.slice(from, until).filter(({ kind }) => kind !== 'load');
+  const done = step === null ? null : happenings(points[index]?.firstStep ?? 0, step).length;
+  const waitsFor = waitingFor(driver, roster).map(({ name, card: { node, request } }) => ({
+    name,
+    node,
+    request,
+  }));
+  const payload = (): ServerPayload<'lesson'> => {
+    const { id, minutes, words } = plan.lesson;
+    const { title, question, choices, decides, explains, hint, interview, answer, unit } = words;
+    return {
+      lesson: {
+        id,
+        minutes,
+        words: {
+          title,
+          question,
+          choices,
+          decides,
+          explains,
+          hint,
+          interview,
+          answer,
+          ...(unit === undefined ? {} : { unit }),
+        },
+        points: points.map(({ kind, firstStep, stepsEnd }) => ({
+          kind,
+          happenings: happenings(firstStep, stepsEnd).map(({ at, command, kind: by }) => ({
+            at,
+            command,
+            isCard: by === 'card',
+          })),
+        })),
+        point: index,
+        done,
+        waitsFor,
+      },
+    };
+  };
+  return { payload, key: JSON.stringify([act, index, done, waitsFor]) };
+}
+
+function waitingFor({ players }: LessonDriver, roster: Roster): { name: string; card: Card }[] {
+  return players.flatMap(({ cluster, cards }) =>
+    cards.flatMap((card) => {
+      const person = cluster.seats.whoIsAt(card.node) ?? roster.at(cluster.id, card.node)[0];
+      return person === undefined ? [] : [{ name: roster.nameOf(person) ?? '', card }];
+    }),
+  );
+}
+
+function currentQuestion(driver: LessonDriver, roster: Roster): PresenterNotes['question'] {
+  const { plan, position, rehearsal } = driver;
+  const closing = plan.slides[position.shown]?.section === 'apply' ? applyQuestionOf(plan.lesson) : null;
+  const question = closing ?? predictionOf(plan.lesson);
+  const asked = driver.asked(closing === null ? 'prediction' : 'apply');
+  const expected = (closing === null ? rehearsal?.answer : null) ?? question.expected;
+  return {
+    text: question.text,
+    choices: optionsOf(question).map(({ text }) => text),
+    counts: asked === null ? [] : countsOf(question, turnout(asked, roster).votes),
+    expected: expected === undefined || question.goal !== undefined ? null : answerText(question, expected),
+  };
+}
+
+function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
+  const { plan, position, players } = driver;
+  const isReview = position.shown < position.reached;
+  if (!isReview && driver.isPlaying) {
+    if (players.some(({ cluster }) => cluster.sequencer.fold.class.held)) return { does: 'resume' };
+    return { does: players.some(({ cards }) => cards.length > 0) ? 'skip-cards' : 'wait' };
+  }
+  const next = plan.slides[position.shown + 1];
+  if (next === undefined) return { does: 'end' };
+  const asked = driver.asked('apply') ?? driver.asked('prediction');
+  // In the second round the first answers still stand.
+  const vote = !isReview && asked?.is === 'open' ? turnout(asked, roster) : null;
+  const voters = new Set(vote?.votes.flatMap((round) => Object.keys(round))).size;
+  const connected = players.reduce((sum, { cluster }) => sum + cluster.seats.connected, 0);
+  return {
+    does: 'slide',
+    to: CONTENT_KINDS[next.spec.kind],
+    closesSparseVote: vote !== null && 2 * voters < connected,
+  };
+}

@@ -1,0 +1,104 @@
+import type { Asked, ClusterGrade } from '../../../shared/teaching/asked.ts';
+import { countedVotes } from '../../../shared/teaching/question-events.ts';
+import {
+  allGrades,
+  answerOf,
+  countsOf,
+  describeQuestion,
+  findingsOf,
+  gradeFor,
+  isAnswerRight,
+} from '../../../shared/teaching/question-results.ts';
+import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { Roster } from '../state/roster.ts';
+
+type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
+type Shown = { readonly index: number; readonly asked: Asked };
+
+/** The votes of a question that count, and how many have answered in this round, of how many. */
+export function turnout(asked: Asked, roster: Roster): { votes: Asked['votes']; count: number; of: number } {
+  const votes = countedVotes(asked, (person) => roster.has(person));
+  const count = Object.keys(votes.at(-1) ?? {}).length;
+  return { votes, count, of: Math.max(count, roster.size) };
+}
+
+/** Before the reveal, nothing in a student's view depends on others. `counts`: computed once for all students. */
+export function studentQuestion(
+  shown: Shown,
+  person: PersonId,
+  roster: Roster,
+  counts: () => number[][],
+): QuestionView {
+  const { asked } = shown;
+  const clusters = roster.clustersOf(person);
+  const own = gradeFor(asked, clusters);
+  const mine = answerOf(asked, person);
+  // A cluster that has reached the goal need not wait for the others to hear it.
+  const is = asked.question.goal !== undefined && (own?.right ?? null) !== null ? 'graded' : asked.is;
+  return {
+    ...commonPart({ ...shown, asked: { ...asked, is } }, [own]),
+    mine,
+    isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
+    answered: null,
+    counts: isRevealed(asked) ? counts() : null,
+  };
+}
+
+/** The instructor sees the counts before they are revealed. */
+export function watcherQuestion(
+  shown: Shown,
+  roster: Roster,
+  clusters: readonly Cluster[],
+  isInstructor: boolean,
+): QuestionView {
+  const { asked } = shown;
+  const isGoal = asked.question.goal !== undefined;
+  // A wall shows a goal large until somebody begins to try.
+  const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasBegun(asked, clusters);
+  const { votes, count, of } = turnout(asked, roster);
+  return {
+    ...commonPart(isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown, allGrades(asked)),
+    mine: null,
+    isRight: null,
+    answered: isGoal ? null : { count, of },
+    counts: isInstructor || isRevealed(asked) ? countsOf(asked.question, votes) : null,
+  };
+}
+
+function commonPart(
+  { index, asked }: Shown,
+  grades: readonly (ClusterGrade | undefined)[],
+): Omit<QuestionView, 'mine' | 'isRight' | 'answered' | 'counts'> {
+  const { question, votes, is } = asked;
+  const { right, found, by, why } = findingsOf(asked, grades);
+  const isGraded = is === 'graded';
+  // How far the class has come towards a goal is worth knowing while it still tries.
+  const isKnown = isGraded || (question.goal !== undefined && Object.keys(asked.grades).length > 0);
+  const { number } = question;
+  return {
+    number: index + 1,
+    vote: votes.length === 1 ? 1 : 2,
+    ...describeQuestion(asked),
+    span:
+      number === undefined
+        ? null
+        : { min: number.min, max: number.max, unit: number.unit ?? '', found: isGraded ? found : null },
+    is,
+    right: isKnown ? right : null,
+    by: isKnown ? by : null,
+    why: isGraded ? why : null,
+  };
+}
+
+function hasBegun({ askedAt }: Asked, clusters: readonly Cluster[]): boolean {
+  return clusters.some(({ id, sequencer }) => {
+    const last = sequencer.fold.world.operations.at(-1);
+    return last !== undefined && last.invoked >= (askedAt[id]?.at ?? 0);
+  });
+}
+
+function isRevealed({ is }: Asked): boolean {
+  return is === 'revealed' || is === 'graded';
+}

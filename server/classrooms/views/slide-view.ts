@@ -1,0 +1,227 @@
+import { sceneOf } from '../../../shared/scene/scene.ts';
+import { dataOperations } from '../../../shared/sim/operation.ts';
+import { optionAt } from '../../../shared/teaching/answers.ts';
+import type { Asked } from '../../../shared/teaching/asked.ts';
+import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
+import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
+import type { Still } from '../../../shared/teaching/rehearsal.ts';
+import { MAIN } from '../../../shared/teaching/scripts.ts';
+import type { SlideSpec } from '../../../shared/teaching/slide-spec.ts';
+import {
+  evidenceLine,
+  headlineOf,
+  labelOf,
+  rightAnswer,
+  runLabel,
+  runLabelIfSeveral,
+  storyName,
+} from '../../../shared/teaching/slide-text.ts';
+import type {
+  ComparedRun,
+  EvidenceLine,
+  GoalProgress,
+  Slide,
+  SlideContent,
+  SlideQuestion,
+  VoteResult,
+} from '../../../shared/teaching/slide.ts';
+import { defaultWords } from '../../../shared/teaching/words.ts';
+import type { Roster } from '../state/roster.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import type { ScriptPlayer } from '../teaching/script-player.ts';
+import { turnout } from './question-view.ts';
+
+/** Requests that the result quotes. An answer that rests on many more is a statistic, and quotes none. */
+const EVIDENCE_MAX = 3;
+const STATISTIC_MIN = 13;
+
+export interface SlideSources {
+  readonly driver: LessonDriver;
+  readonly roster: Roster;
+  readonly hasPoll: boolean;
+  /** The cluster that the instructor has chosen for the wall. */
+  readonly chosen: string | null;
+}
+
+type SceneContent = Extract<SlideContent, { kind: 'scene' }>;
+
+/** What the wall shows of a lesson. */
+export function slideView(sources: SlideSources): Slide | null {
+  const { plan, position } = sources.driver;
+  const slide = plan.slides[position.shown];
+  const content = slide === undefined ? null : contentOf(slide, sources);
+  if (slide === undefined || content === null) return null;
+  return {
+    lesson: labelOf(plan.lesson),
+    index: position.shown,
+    count: plan.slides.length,
+    section: slide.section,
+    isReview: position.shown < position.reached,
+    hasPoll: sources.hasPoll,
+    content,
+  };
+}
+
+function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | null {
+  const { driver, roster } = sources;
+  const { lesson } = driver.plan;
+  const still = driver.rehearsal?.stills[driver.position.shown];
+  const scene = still?.scenes.get(slide.run) ?? null;
+  const [prediction, apply] = [driver.asked('prediction'), driver.asked('apply')];
+  const { spec } = slide;
+  if (spec.kind === 'lobby') return { kind: 'lobby', students: roster.size, scene };
+  if (spec.kind === 'scene') return sceneContent(slide, still, sources);
+  if (spec.kind === 'compare') return compareContent(slide, spec, still, driver);
+  const asked = spec.kind === 'apply' || spec.kind === 'apply-result' ? apply : prediction;
+  if (asked === null) return null;
+  const question = slideQuestion(asked, roster);
+  const goal = asked === prediction ? goalProgress(driver) : null;
+  if (spec.kind === 'question' || spec.kind === 'apply') return { kind: 'question', question, scene, goal };
+  const votesOf = (one: Asked | null): VoteResult[] =>
+    one === null || one.question.goal !== undefined
+      ? []
+      : voteResults(one, (person) => roster.clustersOf(person));
+  const lessonsPoint = {
+    headline: headlineOf(lesson, asked),
+    explanation: asked.question.explains ?? '',
+    term: lesson.words.term ?? null,
+  };
+  if (spec.kind === 'summary')
+    return { kind: 'summary', ...lessonsPoint, prediction: votesOf(asked), apply: votesOf(apply) };
+  const right = rightAnswer(asked);
+  return {
+    kind: 'result',
+    ...lessonsPoint,
+    question,
+    rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
+    votes: votesOf(asked),
+    evidence: asked === prediction ? evidenceOf(asked, driver) : [],
+    scene,
+    changed: asked.changed.length,
+    clusters: driver.players.length,
+    goal,
+  };
+}
+
+function slideQuestion(asked: Asked, roster: Roster): SlideQuestion {
+  const { text, kind, choices } = describeQuestion(asked);
+  const { number } = asked.question;
+  const { count, of } = turnout(asked, roster);
+  return {
+    ...{ text, kind, choices },
+    range: number === undefined ? null : { min: number.min, max: number.max, unit: number.unit ?? '' },
+    isOpen: asked.is === 'open',
+    round: asked.votes.length === 1 ? 1 : 2,
+    answered: count,
+    students: of,
+  };
+}
+
+function goalProgress(driver: LessonDriver): GoalProgress | null {
+  const asked = driver.asked('prediction');
+  if (asked?.question.goal === undefined) return null;
+  const reached = allGrades(asked).filter(({ right }) => right !== null).length;
+  return { text: asked.question.text, reached, clusters: driver.players.length };
+}
+
+function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLine[] {
+  if (asked.question.goal !== undefined) {
+    const by = allGrades(asked).find((grade) => grade.by !== null)?.by ?? null;
+    return by === null ? [] : [evidenceLine(plan, MAIN, by)];
+  }
+  const shown = plan.slides
+    .slice(0, plan.resultSlide)
+    .flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run]));
+  const unique = new Map((rehearsal?.evidence ?? []).map(({ run, operation }) => [operation, run]));
+  if (unique.size >= STATISTIC_MIN) return [];
+  return [...unique]
+    .filter(([, run]) => shown.includes(run))
+    .slice(-EVIDENCE_MAX)
+    .map(([operation, run]) => evidenceLine(plan, run, describeOperation(operation)));
+}
+
+/** Whether extra requests or faults have reached a cluster. Where time has run freely, they were the point. */
+function isDisturbed({ progress, timeline, isFree }: ScriptPlayer): boolean {
+  return progress?.isDisturbed === true && timeline === undefined && !isFree;
+}
+
+function sceneContent(
+  slide: PlannedSlide,
+  still: Still | undefined,
+  { driver, chosen }: SlideSources,
+): SceneContent {
+  const { plan, position, players } = driver;
+  const { caption = '', outcome = null } = slide.words;
+  const featured =
+    driver.playerOf(chosen ?? '') ?? players.find((player) => !isDisturbed(player)) ?? players[0];
+  const isOwn = slide.run === MAIN;
+  const common = { kind: 'scene', caption, run: runLabelIfSeveral(plan.lesson, slide.run) } as const;
+  const goal = isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null;
+  if (featured === undefined || !isOwn || position.shown < position.reached) {
+    return {
+      ...common,
+      outcome: still?.holds === true ? outcome : null,
+      scene: still?.scenes.get(slide.run) ?? null,
+      ...{ isPlaying: false, waiting: [], tally: null, goal },
+      disturbance: isOwn && featured !== undefined && isDisturbed(featured) ? 'replaced' : null,
+    };
+  }
+  const hasFact = slide.spec.kind === 'scene' && slide.spec.when !== undefined;
+  const finished = players.filter(({ isDone }) => isDone);
+  const isSame = (player: ScriptPlayer): boolean =>
+    hasFact
+      ? driver.holdsIn(player) === driver.holdsIn(featured)
+      : player === featured || !(isDisturbed(player) || isDisturbed(featured));
+  const since = slide.picture.since + (featured.timeline?.offset ?? 0);
+  const tally = { shown: players.indexOf(featured) + 1, clusters: players.length, finished: finished.length };
+  return {
+    ...common,
+    outcome: featured.isDone && driver.holdsIn(featured) ? outcome : null,
+    scene: sceneOf(featured.cluster.sequencer.fold, { ...slide.picture, since }),
+    isPlaying: driver.isPlaying,
+    waiting: waitingCards(driver),
+    tally: players.length > 1 ? { ...tally, same: finished.filter(isSame).length } : null,
+    disturbance: isDisturbed(featured) ? 'live' : null,
+    goal,
+  };
+}
+
+function waitingCards({ players, plan }: LessonDriver): SceneContent['waiting'] {
+  const cards = players.flatMap((player) => player.cards);
+  return [...new Set(cards)]
+    .sort((a, b) => a.step - b.step)
+    .map((card) => ({
+      who: storyName(plan.lesson, card.node),
+      button: card.button,
+      clusters: cards.filter((other) => other === card).length,
+    }));
+}
+
+function compareContent(
+  { words, section }: PlannedSlide,
+  { runs, checks }: Extract<SlideSpec, { kind: 'compare' }>,
+  still: Still | undefined,
+  { plan: { lesson }, rehearsal }: LessonDriver,
+): SlideContent {
+  const texts = checks.map(({ id }) => words.checks?.[id] ?? { label: id, yes: '', no: '' });
+  const compared = runs.map((run): ComparedRun => {
+    const requests = { ok: 0, fail: 0, info: 0 };
+    for (const operation of dataOperations(rehearsal?.runs[run]?.operations ?? [])) {
+      requests[operation.returned === null ? 'info' : operation.class]++;
+    }
+    const cells = texts.map(({ yes, no }, i) => {
+      const holds = still?.checks.get(run)?.[i] ?? null;
+      return { holds, text: holds === null ? defaultWords.untested : holds ? yes : no };
+    });
+    return { label: runLabel(lesson, run), scene: still?.scenes.get(run) ?? null, cells, requests };
+  });
+  return {
+    kind: 'compare',
+    caption: words.caption ?? '',
+    outcome: still?.holds === true ? (words.outcome ?? null) : null,
+    checks: texts.map(({ label }) => label),
+    runs: compared,
+    term: section === 'fix' ? (lesson.words.term ?? null) : null,
+  };
+}

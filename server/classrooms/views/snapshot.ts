@@ -1,0 +1,188 @@
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Card } from '../../../shared/teaching/plan.ts';
+import { countsOf } from '../../../shared/teaching/question-results.ts';
+import type { Slide } from '../../../shared/teaching/slide.ts';
+import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { SeatedCluster } from '../acts/seated-cluster.ts';
+import type { Tallies } from '../acts/tallies.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import { activityView } from './activity-view.ts';
+import { pointsView, presenterNotes } from './presenter-view.ts';
+import { message, type Message } from './publisher.ts';
+import { studentQuestion, watcherQuestion } from './question-view.ts';
+import { slideView } from './slide-view.ts';
+
+/** Everything that views are computed from. */
+export interface ViewSources {
+  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall'>;
+  readonly act: CurrentAct;
+  readonly driver: LessonDriver | null;
+  readonly tallies: Tallies;
+  /** The clusters that the instructor has chosen for the wall. */
+  readonly onWall: readonly string[];
+  /** Students who have found no free node. */
+  readonly waiting: () => number;
+  readonly joinUrls: () => string[];
+  readonly isInstructorHere: () => boolean;
+  /** Null for a server that shares no classes. */
+  readonly owner: ServerPayload<'owner'> | null;
+}
+
+/** The views of a classroom at one moment. They alone decide who may see what. Shared parts are computed once, on demand. */
+export class Snapshot {
+  readonly #sources: ViewSources;
+  readonly #counts = once(() => {
+    const { shown } = this.#sources.stored.questions;
+    return shown === null ? [] : countsOf(shown.asked.question, shown.asked.votes);
+  });
+  readonly #slide = once(() => this.#computeSlide());
+  readonly #classroom = once(() => this.#computeClassroom());
+
+  constructor(sources: ViewSources) {
+    this.#sources = sources;
+  }
+
+  studentView(seated: SeatedCluster, person: PersonId, node: NodeId): Message[] {
+    const { stored, act, driver } = this.#sources;
+    const { roster, history, questions } = stored;
+    const { id, seats } = seated.cluster;
+    const { clusters } = history.current;
+    // When the class is over, phones list everything that was asked.
+    const shown = act.ended ? null : questions.shown;
+    const player = act.ended ? null : (driver?.playerOf(id) ?? null);
+    const participant =
+      player === null ? null : { person, node, player, clusters: roster.clustersOf(person) };
+    // Pages of release 0.2 play a card under a request ID of their own, so only one of those who share a node gets it.
+    const isFirst = (seats.whoIsAt(node) ?? person) === person;
+    return [
+      message('part', {
+        act: history.number,
+        cluster: clusters.indexOf(id) + 1,
+        clusters: clusters.length,
+        sharing: Math.max(0, roster.at(id, node).length - 1),
+      }),
+      message('question', {
+        question: shown === null ? null : studentQuestion(shown, person, roster, this.#counts),
+      }),
+      cardMessage(isFirst ? (player?.cardAt(node) ?? null) : null),
+      message('activity', {
+        activity:
+          driver === null || participant === null
+            ? null
+            : activityView(driver, questions.current.asked, participant),
+      }),
+      message('class', seated.classNews(person, node)),
+    ];
+  }
+
+  wallView(seated: SeatedCluster): Message[] {
+    const { stored, joinUrls, isInstructorHere } = this.#sources;
+    const people = stored.wall.current.namesShown ? seated.roll.persons() : [];
+    const names = Object.fromEntries(
+      people.flatMap(({ node, name }) => (name === null ? [] : [[node, name] as const])),
+    );
+    const payload = { names, joinUrls: joinUrls(), instructorHere: isInstructorHere() };
+    return [
+      message('names', payload, JSON.stringify([seated.cluster.id, payload])),
+      ...this.#watcherView(seated, false),
+      message('slide', { slide: this.#slide(), notes: null }),
+    ];
+  }
+
+  /** `wantsPoints`: the console follows a lesson by the `lesson` event. */
+  consoleView(seated: SeatedCluster, wantsPoints: boolean): Message[] {
+    const { stored, driver, joinUrls } = this.#sources;
+    const { cluster, roll } = seated;
+    const { health } = cluster.sequencer;
+    const people = {
+      people: roll.persons(),
+      namesShown: stored.wall.current.namesShown,
+      bots: cluster.bots.load,
+      joinUrls: joinUrls(),
+      trouble: health.kind === 'well' ? null : health.message,
+    };
+    const readiness = { ...roll.readiness(), blocked: stored.roster.blocked };
+    // Consoles count an absence on by themselves, and start afresh when they look at another cluster.
+    const key = JSON.stringify([cluster.id, people, readiness], (name, value: unknown) =>
+      name === 'awayMs' ? value !== 0 : value,
+    );
+    const slide = this.#slide();
+    return [
+      message('people', people, key),
+      message('readiness', readiness, key),
+      ...this.#watcherView(seated, true),
+      ...(wantsPoints ? [this.#pointsMessage()] : []),
+      message('slide', {
+        slide,
+        notes: slide === null || driver === null ? null : presenterNotes(driver, stored.roster),
+      }),
+    ];
+  }
+
+  #watcherView(seated: SeatedCluster, isInstructor: boolean): Message[] {
+    const { stored, act, owner } = this.#sources;
+    const { shown } = stored.questions;
+    return [
+      ...(owner === null ? [] : [message('owner', owner)]),
+      message('classroom', {
+        ...this.#classroom(),
+        looksAt: seated.cluster.id,
+        sharing: isInstructor ? this.#sharing() : [],
+      }),
+      message('question', {
+        question: shown === null ? null : watcherQuestion(shown, stored.roster, act.clusters, isInstructor),
+      }),
+    ];
+  }
+
+  #pointsMessage(): Message {
+    const { driver, stored } = this.#sources;
+    if (driver === null) return message('lesson', { lesson: null });
+    const { payload, key } = pointsView(driver, stored.roster);
+    return { event: 'lesson', key, send: (connection) => connection.send('lesson', payload()) };
+  }
+
+  #computeSlide(): Slide | null {
+    const { stored, driver, act, onWall } = this.#sources;
+    if (driver === null || act.ended) return null;
+    const hasPoll = stored.questions.shown?.asked.role === null;
+    return slideView({ driver, roster: stored.roster, hasPoll, chosen: onWall[0] ?? null });
+  }
+
+  #computeClassroom(): Omit<ServerPayload<'classroom'>, 'looksAt' | 'sharing'> {
+    const { stored, act, tallies, onWall, waiting } = this.#sources;
+    const { history, roster } = stored;
+    return {
+      act: history.number,
+      overflow: history.current.overflow,
+      clusters: act.seated.map((seated) => tallies.newsOf(seated)),
+      wall: [...onWall],
+      students: roster.size,
+      waiting: waiting(),
+      past: history.results.map((results) => [...results]),
+      ended: act.ended,
+    };
+  }
+
+  #sharing(): ServerPayload<'classroom'>['sharing'] {
+    const { roster } = this.#sources.stored;
+    return roster.all.flatMap((person) => {
+      const place = roster.placeOf(person);
+      if (place === null || roster.at(place.cluster, place.node).length < 2) return [];
+      return [{ person, name: roster.nameOf(person) ?? '', ...place }];
+    });
+  }
+}
+
+/** The same request may be dealt twice in a row, and is then a new card. */
+function cardMessage(card: Card | null): Message {
+  return message('card', { request: card?.request ?? null }, String(card?.step));
+}
+
+function once<T>(compute: () => T): () => T {
+  let known: { readonly value: T } | null = null;
+  return () => (known ??= { value: compute() }).value;
+}

@@ -1,0 +1,35 @@
+import * as v from 'valibot';
+import { Reference } from '../engine/reference.ts';
+import { Deciding } from './deciding.ts';
+import { Question } from './question.ts';
+
+const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** The right answer for one cluster, and the operation that decided it. `right` is null if nothing did. */
+export const ClusterGrade = v.strictObject({ right: v.nullable(v.number()), by: v.nullable(Deciding) });
+export type ClusterGrade = v.InferOutput<typeof ClusterGrade>;
+
+/** A cluster when a question was asked: its virtual time, and whether a fault already stood. */
+const ClusterMoment = v.strictObject({ at: Whole, isBroken: v.boolean() });
+export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
+
+/** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */
+export const Asked = v.strictObject({
+  question: Question,
+  /** The request ID of the cue that asked it. */
+  ref: Reference,
+  /** Which question of which act's lesson it is; null for a poll. */
+  role: v.nullable(v.strictObject({ act: Whole, kind: v.picklist(['prediction', 'apply']) })),
+  is: v.picklist(['open', 'closed', 'revealed', 'graded']),
+  /** Each person's answer: alone, and then after discussion. */
+  votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
+  askedAt: v.record(v.string(), ClusterMoment),
+  grades: v.record(v.string(), ClusterGrade),
+  /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */
+  changed: v.array(v.string()),
+});
+export type Asked = v.InferOutput<typeof Asked>;
+export type QuestionRole = NonNullable<Asked['role']>;
+
+/** Every question of a class in order, and the index of the one on the screens. */
+export type Questions = { readonly asked: readonly Asked[]; readonly shown: number | null };

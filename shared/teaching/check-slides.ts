@@ -1,0 +1,92 @@
+import { keysOf, lookUp } from '../base/table.ts';
+import { LessonError } from './lesson-error.ts';
+import type { Lesson } from './lesson.ts';
+import { MAIN, runNames, scriptOf } from './scripts.ts';
+import type { SlideSpec } from './slide-spec.ts';
+
+const BUILT_IN_IDS = ['lobby', 'question', 'result', 'apply', 'apply-result', 'summary'];
+
+/** Refuses slides that do not fit each other, their runs or their words. Throws LessonError. */
+export function checkSlides(lesson: Lesson): void {
+  checkApply(lesson);
+  const { slides } = lesson;
+  if (slides === undefined) return;
+  if (lesson.asks !== undefined) throw new LessonError('asks', 'leave it out: `slides` place the question');
+  const kinds = slides.map(({ kind }) => kind).filter((kind) => kind === 'question' || kind === 'result');
+  if (kinds.join() !== 'question,result') {
+    throw new LessonError(
+      'slides',
+      'there must be one slide of kind question, and after it one of kind result',
+    );
+  }
+  const ids = [...BUILT_IN_IDS];
+  const shownUntil = new Map<string, number>();
+  const result = slides.findIndex(({ kind }) => kind === 'result');
+  slides.forEach((slide, i) => {
+    if (!('id' in slide)) return;
+    const place = `slides[${i}]`;
+    if (ids.includes(slide.id)) throw new LessonError(`${place}.id`, `${slide.id} is taken: choose another`);
+    ids.push(slide.id);
+    checkRuns(lesson, slide, place);
+    checkWords(lesson, slide, place);
+    if (slide.kind !== 'scene') return;
+    const run = slide.run ?? MAIN;
+    if (run === MAIN && i > result)
+      throw new LessonError(place, "the class's own run must end before the result");
+    const [from, end] = [shownUntil.get(run) ?? 0, scriptOf(lesson, run).until];
+    if (slide.until <= from || slide.until > end) {
+      throw new LessonError(`${place}.until`, `must be after ${from} and at most ${end}, not ${slide.until}`);
+    }
+    shownUntil.set(run, slide.until);
+  });
+  const stray = keysOf(lesson.words.slides ?? {}).find((id) => !ids.includes(id));
+  if (stray !== undefined)
+    throw new LessonError(`words.slides.${stray}`, `there is no such slide, only ${ids.join(', ')}`);
+  checkEveryStepIsShown(lesson, slides, shownUntil.get(MAIN) ?? 0);
+}
+
+function checkApply({ apply, words }: Lesson): void {
+  if (apply === undefined && words.apply === undefined) return;
+  if (apply === undefined)
+    throw new LessonError('apply', 'is missing: give the index of the right choice as `expected`');
+  if (words.apply === undefined) throw new LessonError('words.apply', 'is missing');
+  const { length } = words.apply.choices;
+  if (apply.expected >= length) throw new LessonError('apply.expected', `must be from 0 to ${length - 1}`);
+}
+
+type Named = Extract<SlideSpec, { id: string }>;
+
+function checkRuns(lesson: Lesson, slide: Named, place: string): void {
+  const known = runNames(lesson);
+  const [field, runs] = slide.kind === 'scene' ? ['run', [slide.run ?? MAIN]] : ['runs', slide.runs];
+  const unknown = runs.find((run) => !known.includes(run));
+  if (unknown !== undefined)
+    throw new LessonError(`${place}.${field}`, `there is no run ${unknown}, only ${known.join(', ')}`);
+}
+
+function checkWords(lesson: Lesson, slide: Named, place: string): void {
+  const { caption, outcome, checks = {} } = lookUp(lesson.words.slides ?? {}, slide.id) ?? {};
+  if (caption === undefined) throw new LessonError(`words.slides.${slide.id}.caption`, 'is missing');
+  if (outcome !== undefined && slide.when === undefined) {
+    throw new LessonError(`${place}.when`, 'is missing: an outcome needs the fact that makes it true');
+  }
+  const unnamed =
+    slide.kind === 'compare' ? slide.checks.find(({ id }) => lookUp(checks, id) === undefined) : undefined;
+  if (unnamed !== undefined)
+    throw new LessonError(`words.slides.${slide.id}.checks.${unnamed.id}`, 'is missing');
+}
+
+/** The last scene after the question plays the rest of the script. Without one, nothing may be left. */
+function checkEveryStepIsShown(
+  { script, goal }: Lesson,
+  slides: readonly SlideSpec[],
+  shownUntil: number,
+): void {
+  const later = slides.slice(slides.findIndex(({ kind }) => kind === 'question'));
+  if (later.some((slide) => slide.kind === 'scene' && (slide.run ?? MAIN) === MAIN)) return;
+  const left = script.steps.findIndex(
+    (step) => step.at >= shownUntil && !(goal !== undefined && 'key' in step),
+  );
+  if (left !== -1)
+    throw new LessonError('slides', `script.steps[${left}] is in no scene: add one after the question`);
+}

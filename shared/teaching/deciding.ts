@@ -1,0 +1,43 @@
+import * as v from 'valibot';
+import { Request, type OperationRecord } from '../sim/operation.ts';
+
+/** An operation that decided a question, as people read it. */
+export const Deciding = v.strictObject({
+  node: v.string(),
+  request: Request,
+  /** What came back; null if the answer had no value. */
+  got: v.nullable(v.string()),
+  class: v.picklist(['ok', 'fail', 'info']),
+  error: v.nullable(v.string()),
+});
+export type Deciding = v.InferOutput<typeof Deciding>;
+
+export function describeOperation({
+  node,
+  returned,
+  result,
+  error,
+  ...operation
+}: OperationRecord): Deciding {
+  const { kind, key, value, expected, to, options } = operation;
+  const got = result?.values ?? (result?.value === undefined ? [] : [result.value]);
+  return {
+    node,
+    request: {
+      ...{ kind, key },
+      ...(value === null ? {} : { value }),
+      ...(expected === undefined ? {} : { expected }),
+      ...(to === undefined ? {} : { to }),
+      ...(options === null ? {} : { options }),
+    },
+    got: got.length === 0 ? null : got.map(textOf).join(' | '),
+    class: returned === null ? 'info' : operation.class,
+    error,
+  };
+}
+
+function textOf(value: unknown): string {
+  if (value === null) return '';
+  if (Array.isArray(value)) return value.map(textOf).join(', ');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}

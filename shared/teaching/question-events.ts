@@ -1,0 +1,141 @@
+import { unreachable } from '../base/assert.ts';
+import { keysOf, type Table } from '../base/table.ts';
+import { isAnswer } from './answers.ts';
+import type { Asked, ClusterGrade, QuestionRole, Questions } from './asked.ts';
+
+/** Polls in one class. The questions of lessons are bounded by the number of acts. */
+const POLLS_MAX = 100;
+
+/** `index` names a question. Events without one concern the question on the screens. */
+export type QuestionEvent =
+  | ({ readonly kind: 'ask' } & Pick<Asked, 'question' | 'ref' | 'role' | 'askedAt'>)
+  | { readonly kind: 'vote'; readonly index: number; readonly person: string; readonly answer: number }
+  | { readonly kind: 'close' | 'reveal' | 'again'; readonly index: number }
+  | {
+      readonly kind: 'grade';
+      readonly index: number;
+      readonly grades: Readonly<Table<ClusterGrade>>;
+      readonly changed: readonly string[];
+    }
+  /** A cluster has reached a goal. The question is graded once all of `clusters` have. */
+  | {
+      readonly kind: 'reach';
+      readonly index: number;
+      readonly cluster: string;
+      readonly grade: ClusterGrade;
+      readonly clusters: readonly string[];
+    }
+  /** Shows another question, or none. The one that leaves the screens takes no more answers. */
+  | { readonly kind: 'show'; readonly index: number | null };
+
+export type Refused = { readonly refusal: string };
+export type IsPresent = (person: string) => boolean;
+
+/** The only way in which questions change. Returns the same object if nothing does. */
+export function applyQuestionEvent(
+  questions: Questions,
+  event: QuestionEvent,
+  isPresent: IsPresent,
+): Questions | Refused {
+  if (event.kind === 'ask') return ask(questions, event, isPresent);
+  if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
+  const asked = questions.asked[event.index];
+  if (asked === undefined) return { refusal: 'question: there is no such question' };
+  const next = change(asked, event, isPresent);
+  return 'refusal' in next ? next : replace(questions, event.index, next);
+}
+
+/** The index of one of a lesson's questions; null if it has not been asked. */
+export function indexOfRole({ asked }: Questions, { act, kind }: QuestionRole): number | null {
+  const index = asked.findLastIndex(({ role }) => role?.act === act && role.kind === kind);
+  return index === -1 ? null : index;
+}
+
+/** The index of the question that an act's lesson asked last; null if it has asked none. */
+export function latestOfLesson(questions: Questions, act: number): number | null {
+  return (
+    indexOfRole(questions, { act, kind: 'apply' }) ?? indexOfRole(questions, { act, kind: 'prediction' })
+  );
+}
+
+/** The votes that count. Someone who leaves during a vote may join again under another ID, and must not count twice. */
+export function countedVotes({ is, votes }: Asked, isPresent: IsPresent): Asked['votes'] {
+  if (is !== 'open') return votes;
+  return votes.map((round) => {
+    const counted: Table<number> = {};
+    for (const person of keysOf(round)) if (isPresent(person)) counted[person] = round[person] ?? 0;
+    return counted;
+  });
+}
+
+function ask(
+  questions: Questions,
+  { question, ref, role, askedAt }: Extract<QuestionEvent, { kind: 'ask' }>,
+  isPresent: IsPresent,
+): Questions | Refused {
+  if (questions.asked.some((asked) => asked.ref === ref)) return questions;
+  if (role === null && questions.asked.filter((asked) => asked.role === null).length >= POLLS_MAX) {
+    return { refusal: `a classroom has at most ${POLLS_MAX} questions: open a new one` };
+  }
+  // A poll only covers a lesson's question, whose vote continues afterwards.
+  const covers = role === null && questions.asked[questions.shown ?? -1]?.role !== null;
+  const { asked } = covers ? questions : showQuestion(questions, null, isPresent);
+  // Nobody votes on a goal.
+  const is = question.goal === undefined ? 'open' : 'closed';
+  const added: Asked = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
+  return { asked: [...asked, added], shown: asked.length };
+}
+
+export function showQuestion(questions: Questions, index: number | null, isPresent: IsPresent): Questions {
+  const { shown } = questions;
+  if (shown === index) return questions;
+  const leaving = questions.asked[shown ?? -1];
+  const rest =
+    shown === null || leaving === undefined
+      ? questions
+      : replace(questions, shown, close(leaving, isPresent));
+  return { ...rest, shown: index };
+}
+
+function change(
+  asked: Asked,
+  event: Exclude<QuestionEvent, { kind: 'ask' | 'show' }>,
+  isPresent: IsPresent,
+): Asked | Refused {
+  const isGoal = asked.question.goal !== undefined;
+  switch (event.kind) {
+    case 'vote': {
+      if (asked.is !== 'open') return { refusal: 'question: the vote is closed' };
+      if (!isAnswer(asked.question, event.answer)) return { refusal: 'choice: there is no such choice' };
+      const round = { ...asked.votes.at(-1), [event.person]: event.answer };
+      return { ...asked, votes: [...asked.votes.slice(0, -1), round] };
+    }
+    case 'close':
+      return close(asked, isPresent);
+    case 'reveal':
+      return isGoal || asked.is === 'graded' ? asked : { ...close(asked, isPresent), is: 'revealed' };
+    case 'again':
+      if (isGoal) return { refusal: 'nobody votes on a goal' };
+      if (asked.is !== 'closed') return { refusal: 'close the question first' };
+      if (asked.votes.length > 1) return { refusal: 'there was a second vote already' };
+      return { ...asked, is: 'open', votes: [...asked.votes, {}] };
+    case 'grade':
+      return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };
+    case 'reach': {
+      if (asked.is !== 'closed') return asked;
+      const grades = { ...asked.grades, [event.cluster]: event.grade };
+      return { ...asked, grades, is: event.clusters.every((id) => id in grades) ? 'graded' : 'closed' };
+    }
+    default:
+      return unreachable(event);
+  }
+}
+
+function close(asked: Asked, isPresent: IsPresent): Asked {
+  return asked.is === 'open' ? { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) } : asked;
+}
+
+function replace(questions: Questions, index: number, asked: Asked): Questions {
+  if (questions.asked[index] === asked) return questions;
+  return { ...questions, asked: questions.asked.map((other, i) => (i === index ? asked : other)) };
+}

@@ -1,0 +1,112 @@
+import { keysOf, lookUp } from '../base/table.ts';
+import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
+import type { Asked, ClusterGrade } from './asked.ts';
+import type { Deciding } from './deciding.ts';
+import { isGradable, type Question } from './question.ts';
+import type { VoteResult } from './slide.ts';
+
+/** The clusters in which a person has sat. Empty once they have left. */
+export type ClustersOf = (person: string) => readonly string[];
+
+/** What the clusters have said to a question. */
+export type Findings = {
+  /** In how many clusters each choice came true, or the goal. */
+  readonly right: number[];
+  /** The number that came out in the first of them; null where none is asked for. */
+  readonly found: number | null;
+  readonly by: Deciding | null;
+  readonly why: string | null;
+};
+
+/** A question as screens present it. */
+export function describeQuestion({ question, role }: Pick<Asked, 'question' | 'role'>): {
+  text: string;
+  kind: 'choice' | 'number' | 'goal';
+  choices: string[];
+  gradable: boolean;
+} {
+  const { text, choices, number } = question;
+  return {
+    text,
+    kind: number !== undefined ? 'number' : choices === undefined ? 'goal' : 'choice',
+    choices: optionsOf(question).map((option) => option.text),
+    gradable: role !== null || isGradable(question),
+  };
+}
+
+export function allGrades({ grades }: Asked): ClusterGrade[] {
+  return keysOf(grades).flatMap((cluster) => lookUp(grades, cluster) ?? []);
+}
+
+/** The grade that applies to someone who sat in these clusters. */
+export function gradeFor(asked: Asked, clusters: readonly string[]): ClusterGrade | undefined {
+  const own = clusters.findLast((cluster) => cluster in asked.grades);
+  if (own !== undefined) return asked.grades[own];
+  if (asked.question.goal !== undefined) return undefined;
+  // Someone who has left or came later has no cluster here, and needs none if all clusters agree.
+  const [first, ...others] = allGrades(asked);
+  return others.every(({ right }) => right === first?.right) ? first : undefined;
+}
+
+/** A person's latest answer; null if they gave none. */
+export function answerOf({ votes }: Asked, person: string): number | null {
+  return votes.map((round) => lookUp(round, person)).findLast((answer) => answer !== undefined) ?? null;
+}
+
+/** Null where nothing has said what is right. */
+export function isAnswerRight(
+  asked: Asked,
+  answer: number | null,
+  clusters: readonly string[],
+): boolean | null {
+  const found = gradeFor(asked, clusters)?.right ?? null;
+  return answer === null || found === null ? null : isRight(asked.question, answer, found);
+}
+
+export function findingsOf(asked: Asked, grades: readonly (ClusterGrade | undefined)[]): Findings {
+  const { question, role } = asked;
+  const decided = grades.flatMap((grade) => {
+    return grade === undefined || grade.right === null ? [] : [{ ...grade, right: grade.right }];
+  });
+  const [first] = decided;
+  const places = decided.map(({ right }) => optionAt(question, right));
+  const options = question.goal === undefined ? optionsOf(question).length : 1;
+  const explained = first === undefined ? null : explanationOf(question, first.right);
+  return {
+    right: Array.from({ length: options }, (_, i) => places.filter((place) => place === i).length),
+    found: question.number === undefined ? null : (first?.right ?? null),
+    by: first?.by ?? null,
+    // A lesson explains itself to everybody.
+    why: role !== null && asked.is === 'graded' ? (question.explains ?? null) : explained,
+  };
+}
+
+/** The answers of each round. Someone who keeps their answer after the discussion need not tap again. */
+export function standingVotes([alone = {}, discussed]: Asked['votes']): Asked['votes'] {
+  return discussed === undefined ? [alone] : [alone, { ...alone, ...discussed }];
+}
+
+/** How often each choice was taken, round by round. */
+export function countsOf(question: Question, votes: Asked['votes']): number[][] {
+  const options = optionsOf(question);
+  return standingVotes(votes).map((round) => {
+    const chosen = keysOf(round).map((person) => optionAt(question, round[person] ?? 0));
+    return options.map((_, i) => chosen.filter((place) => place === i).length);
+  });
+}
+
+/** Each round's result. `voters` counts those whose answer could be graded. */
+export function voteResults(asked: Asked, clustersOf: ClustersOf): VoteResult[] {
+  const counts = countsOf(asked.question, asked.votes);
+  return standingVotes(asked.votes).map((round, i) => {
+    const marks = keysOf(round).flatMap((person) => {
+      return isAnswerRight(asked, round[person] ?? null, clustersOf(person)) ?? [];
+    });
+    return { counts: counts[i] ?? [], right: marks.filter(Boolean).length, voters: marks.length };
+  });
+}
+
+/** An answer as text: the choice, or the number with its unit. */
+export function answerText({ choices, number }: Question, answer: number): string {
+  return choices?.[answer]?.text ?? `${answer} ${number?.unit ?? ''}`.trim();
+}

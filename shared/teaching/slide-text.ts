@@ -1,0 +1,63 @@
+import { canonical } from '../base/json.ts';
+import { lookUp } from '../base/table.ts';
+import type { NodeId } from '../sim/operation.ts';
+import { isRight } from './answers.ts';
+import type { Asked } from './asked.ts';
+import type { Deciding } from './deciding.ts';
+import type { Lesson } from './lesson.ts';
+import type { LessonPlan } from './plan.ts';
+import { allGrades, answerText } from './question-results.ts';
+import { MAIN, runNames } from './scripts.ts';
+import type { EvidenceLine, LessonLabel } from './slide.ts';
+import { defaultWords, requestLabel } from './words.ts';
+
+export function labelOf({ id, minutes, words }: Lesson): LessonLabel {
+  return { id, title: words.title, minutes };
+}
+
+/** A node's or key's name in the story, or its own. */
+export function storyName({ words }: Lesson, name: NodeId): string {
+  return lookUp(words.labels ?? {}, name) ?? name;
+}
+
+export function runLabel(lesson: Lesson, run: string): string {
+  return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN ? defaultWords.mainRun : run);
+}
+
+/** The name of a run where it has to be told apart from others. */
+export function runLabelIfSeveral(lesson: Lesson, run: string): string | null {
+  return runNames(lesson).length > 1 ? runLabel(lesson, run) : null;
+}
+
+/** The right choice or number of a graded question; for a goal, 0 if some cluster has reached it. */
+export function rightAnswer(asked: Asked): number | null {
+  return allGrades(asked).find(({ right }) => right !== null)?.right ?? null;
+}
+
+/** The answer to one of a lesson's graded questions, as a sentence. */
+export function headlineOf({ words }: Lesson, asked: Asked, right = rightAnswer(asked)): string {
+  const { question, role } = asked;
+  if (right === null) return question.goal === undefined ? defaultWords.undecided : defaultWords.goalMissed;
+  const isExpected = question.expected === undefined || isRight(question, question.expected, right);
+  if (role?.kind === 'prediction' && isExpected && words.headline !== undefined) return words.headline;
+  if (question.goal !== undefined) return defaultWords.goalReached;
+  const text = answerText(question, right);
+  return question.number === undefined ? text : defaultWords.number(text);
+}
+
+export function evidenceLine(
+  { lesson, slides }: LessonPlan,
+  run: string,
+  { node, request, ...fate }: Deciding,
+): EvidenceLine {
+  const labelled = slides.findLast((slide) => slide.run === run)?.picture.requests ?? [];
+  const card = labelled.findLast((one) => one.node === node && canonical(one.request) === canonical(request));
+  return {
+    run: runLabelIfSeveral(lesson, run),
+    who: storyName(lesson, node),
+    action: card?.label ?? requestLabel(request),
+    outcome: fate.class,
+    got: fate.got,
+    error: fate.error,
+  };
+}

@@ -1,0 +1,227 @@
+import * as v from 'valibot';
+import type { Classroom } from '../../server/classrooms/classroom.ts';
+import { openingFrom, openingWithLesson } from '../../server/classrooms/setup/opening-form.ts';
+import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
+import { Background } from '../../server/clusters/background.ts';
+import { Registry } from '../../server/registry/registry.ts';
+import { HANDLERS } from '../../server/sockets/handlers.ts';
+import { readRecording } from '../../shared/recording/read.ts';
+import { CLIENT_EVENTS, SERVER_EVENTS } from '../../shared/wire/events.ts';
+import { FakeClock } from '../support/clock.ts';
+import { Medium, openMemoryStore } from './memory-store.ts';
+
+const VIEWS = ['question', 'card', 'activity', 'slide', 'lesson', 'part', 'classroom'];
+const nothing = () => undefined;
+/** Shared, so that each built-in lesson is rehearsed once for all tests. */
+const library = new LessonLibrary();
+let refs = 0;
+export const newRef = () => `test-ref-${++refs}`;
+
+/** A browser: it keeps the latest payload of each event, across connections, as a page does. */
+export class Screen {
+  readonly latest = {};
+  bytes = 0;
+  person = null;
+  token = null;
+  connection = null;
+  classroom: Classroom;
+  /** Plays each card as soon as it is dealt. */
+  obeys = false;
+
+  constructor(readonly role: 'student' | 'instructor' | 'screen') {}
+
+  get slide() {
+    return this.latest['slide']?.slide;
+  }
+
+  get notes() {
+    return this.latest['slide']?.notes;
+  }
+
+  get activity() {
+    return this.latest['activity']?.activity;
+  }
+
+  get question() {
+    return this.latest['question']?.question;
+  }
+
+  connect(classroom: Classroom, secret = ''): this {
+    const connection = {
+      ...{ open: true, congested: false, polls: false },
+      send: (event, payload) => {
+        if (!connection.open || !VIEWS.includes(event)) return;
+        const text = JSON.stringify(payload);
+        this.bytes += text.length;
+        this.latest[event] = v.parse(SERVER_EVENTS[event].schema, JSON.parse(text));
+        if (event === 'activity' && this.obeys) queueMicrotask(() => void this.playCard());
+      },
+      sendAway: () => this.disconnect(),
+    };
+    [this.connection, this.classroom] = [connection, classroom];
+    if (this.role === 'screen') classroom.attachScreen(connection, null);
+    if (this.role === 'instructor')
+      classroom.attachConsole(connection, { secret, cluster: null, address: null, wantsPoints: true });
+    if (this.person !== null) classroom.attachStudent(this.person, connection, null);
+    return this;
+  }
+
+  disconnect(): void {
+    if (this.connection?.open !== true) return;
+    this.connection.open = false;
+    this.classroom.detach(this.connection, this.person);
+  }
+
+  /** Sends an event through the real handler. */
+  async send(event, payload) {
+    return HANDLERS[event](this, v.parse(CLIENT_EVENTS[event].schema, payload));
+  }
+
+  async playCard() {
+    const card = this.activity?.card;
+    return card ? this.send('operate', { ref: card.ref, request: card.request }) : null;
+  }
+}
+
+/** The real classroom service on a virtual clock and a store in memory, without sockets. */
+export class VirtualClass {
+  readonly medium = new Medium();
+  readonly teacher = new Screen('instructor');
+  readonly wall = new Screen('screen');
+  readonly students: Screen[] = [];
+  /** What the server logged as an error. */
+  readonly errors: unknown[] = [];
+  clock: FakeClock;
+  classroom: Classroom;
+  #store;
+  #registry: Registry;
+  #code;
+  #secret: string;
+
+  /** `given`: a lesson's ID or file, or `{ form }` for a class without one. */
+  static async open(given, students = 0): Promise<VirtualClass> {
+    const room = new VirtualClass();
+    room.#start();
+    const { header, beginning } = given.form
+      ? openingFrom(given.form, 300, room.clock.wall())
+      : openingWithLesson(await room.#load(given), 300, room.clock.wall());
+    const { code, secret } = await room.#registry.create(header, beginning);
+    [room.#code, room.#secret] = [code, secret];
+    await room.#connectAll();
+    for (let i = 0; i < students; i++) await room.join();
+    await room.pass(300);
+    return room;
+  }
+
+  async join(): Promise<Screen> {
+    const student = new Screen('student').connect(this.classroom);
+    student.obeys = true;
+    const answer = await this.settle(
+      student.send('join', { ref: newRef(), name: `Student ${this.students.length + 1}` }),
+    );
+    if (!answer.ok) throw new Error(answer.message);
+    await student.send('confirm', {});
+    this.students.push(student);
+    return student;
+  }
+
+  at(node: string, cluster = 1): Screen {
+    const id = this.classroom.clusters[cluster - 1].id;
+    const [person] = this.classroom.stored.roster.at(id, node);
+    return this.students.find((student) => student.person === person);
+  }
+
+  pass(ms: number): Promise<void> {
+    return this.clock.pass(ms);
+  }
+
+  /** Lets time pass until something is true. */
+  async until(isTrue: () => unknown, limitMs = 120_000): Promise<void> {
+    for (let passed = 0; !isTrue(); passed += 50) {
+      if (passed >= limitMs) throw new Error(`still not true after ${limitMs} ms: ${isTrue.toString()}`);
+      await this.pass(50);
+    }
+  }
+
+  /** Lets time pass until a promise is settled. */
+  async settle<T>(promise: Promise<T>): Promise<T> {
+    let isSettled = false;
+    promise.then(nothing, nothing).finally(() => (isSettled = true));
+    await new Promise((resolve) => setImmediate(resolve));
+    await this.until(() => isSettled);
+    return promise;
+  }
+
+  cue(cue) {
+    return this.settle(this.teacher.send('cue', { ref: newRef(), cue }));
+  }
+
+  press(move: string) {
+    return this.cue({ kind: 'slide', move, act: this.teacher.notes.act, from: this.teacher.slide.index });
+  }
+
+  async give(given) {
+    return this.settle(this.classroom.giveLesson(await this.#load(given), newRef()));
+  }
+
+  /** Presses Next, each time the slide is over, until the wall shows a slide of this section and kind. */
+  async playTo(section: string, kind?: string): Promise<void> {
+    for (;;) {
+      await this.until(() => ['slide', 'end'].includes(this.teacher.notes.next.does));
+      const { slide, notes } = this.teacher;
+      if (slide.section === section && (kind === undefined || slide.content.kind === kind)) return;
+      if (notes.next.does === 'end') throw new Error(`the lesson has no ${section}`);
+      await this.press('next');
+    }
+  }
+
+  vote(student: Screen, choice: number) {
+    return this.settle(student.send('answer', { question: student.question.number, choice }));
+  }
+
+  /** What each cluster of the act has recorded, apart from seats, pace and time. */
+  commands(): { at: number; command: object; ref: string }[][] {
+    return this.classroom.clusters.map(({ id }) =>
+      readRecording(this.medium.recordings.get(id))
+        .recording.entries.filter(
+          ({ command }) => !['seat', 'presence', 'horizon', 'pace'].includes(command.kind),
+        )
+        .map(({ at, command, ref }) => ({ at, command, ref })),
+    );
+  }
+
+  /** Ends the server, as a crash or in good order, and starts another one. Everybody reconnects. */
+  async restart(how: 'kill' | 'stop'): Promise<void> {
+    if (how === 'stop') await this.settle(this.#registry.close());
+    this.#store.kill();
+    for (const { connection } of [this.teacher, this.wall, ...this.students]) connection.open = false;
+    this.#start();
+    await this.#connectAll();
+  }
+
+  #start(): void {
+    // The timers of the previous life stay behind on its clock.
+    this.clock = new FakeClock();
+    this.#store = openMemoryStore(this.medium);
+    const log = { debug: nothing, info: nothing, warn: nothing, error: (...line) => this.errors.push(line) };
+    const deps = {
+      ...{ clock: this.clock, log, store: this.#store, library, nodesMax: 300, killServer: null },
+      gauge: { appended: nothing, synced: nothing, recorded: nothing, disagreed: nothing, resumed: nothing },
+      settings: { awayAfterMs: 5000, lossAfterMs: 5000, unconfirmedAfterMs: 30_000, idleAfterMs: 60_000 },
+      joinUrls: (code) => [`http://192.168.1.2:3000/j/${code}`],
+      serverName: () => null,
+    };
+    this.#registry = new Registry(this.#store, deps, { roomsMax: 10, unloadAfterMs: 600_000 }, null);
+  }
+
+  async #connectAll(): Promise<void> {
+    this.classroom = await this.settle(this.#registry.find(this.#code));
+    if (this.classroom === null) return;
+    for (const screen of [this.teacher, this.wall, ...this.students])
+      screen.connect(this.classroom, this.#secret);
+  }
+
+  #load(given) {
+    return this.settle(library.load(given, new Background(this.clock)));
+  }
+}

@@ -1,7 +1,13 @@
 import { parseArgs } from 'node:util';
 import { anomaliesOf } from '../../shared/checker/anomalies.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
-import { HistoryError, MODELS, type Label, type Model } from '../../shared/checker/history.ts';
+import {
+  HistoryError,
+  MODELS,
+  type Label,
+  type Model,
+  type Operation,
+} from '../../shared/checker/history.ts';
 import type { Judgement } from '../../shared/checker/judgement.ts';
 import { partOf, partsOf, type Part } from '../../shared/checker/parts.ts';
 import { countedBy, readHistory } from '../../shared/checker/read-history.ts';
@@ -32,6 +38,9 @@ const STATUSES: Readonly<Record<Judgement['verdict'], number>> = {
   vacuous: 4,
 };
 
+const MODEL_HINT =
+  'nothing writes this key, so it was judged as a register that starts empty; if it is something else, use --model counter, set or bank';
+
 /** Judges a history that somebody recorded, here or elsewhere. */
 await runProgram(MANUAL, (args) => {
   const { file, model, consistency, bound, steps } = readArguments(args);
@@ -45,7 +54,9 @@ await runProgram(MANUAL, (args) => {
   const elapsedMs = Math.round(100 * (performance.now() - start)) / 100;
   process.exitCode = STATUSES[judgement.verdict];
   const { verdict, operations, keys, witness, ...more } = judgement;
-  const lines = witness?.map(({ line }) => line);
+  // The witness is printed as a history of our own, which `check` can read again.
+  const lines = witness?.map(({ line: { inferredFrom: _, ...line } }) => line);
+  const hint = model === null && isUnwritten(witness?.[0], parts) ? { hint: MODEL_HINT } : {};
   const shown = {
     model: parts.map(({ history }) => history.model).join(' + '),
     consistency,
@@ -54,6 +65,7 @@ await runProgram(MANUAL, (args) => {
     keys,
     ...(untested.length === 0 ? {} : { untested }),
     ...more,
+    ...hint,
   };
   const anomalies = parts
     .flatMap(({ history }) => anomaliesOf(history))
@@ -62,6 +74,17 @@ await runProgram(MANUAL, (args) => {
     });
   return { ...shown, ...(lines === undefined ? {} : { witness: lines }), anomalies, elapsedMs };
 });
+
+/** True for an operation on a register that the history only reads. */
+function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): boolean {
+  if (operation === undefined) return false;
+  return parts.some(({ history: { model, operations, failed } }) => {
+    const own = [...operations, ...failed].filter(({ key }) => key === operation.key);
+    return (
+      (model === 'register' || model === 'kv') && own.length > 0 && own.every(({ kind }) => kind === 'read')
+    );
+  });
+}
 
 type Arguments = {
   readonly file: string;

@@ -4,7 +4,16 @@ import { countAnomalies } from './anomalies-of-counts.ts';
 import { itemAnomalies, twiceTaken } from './anomalies-of-items.ts';
 import { twoHolders } from './anomalies-of-locks.ts';
 import { doubleSpends, moneyMadeOrLost } from './anomalies-of-money.ts';
-import { byCall, byKey, isCertain, isObserver, textOf, type History, type Operation } from './history.ts';
+import {
+  byCall,
+  byKey,
+  groupBy,
+  isCertain,
+  isObserver,
+  textOf,
+  type History,
+  type Operation,
+} from './history.ts';
 import { isText } from './models/index.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';
@@ -49,11 +58,7 @@ export function anomaliesOf(history: History, most = MOST_OF_A_KIND, ending = UN
 
 function registerAnomalies(part: readonly Operation[], failed: readonly Operation[]): Anomaly[] {
   const writes = part.filter((each) => isWrite(each));
-  const writers = new Map<string, Operation[]>();
-  for (const write of writes) {
-    const value = textOf(valueWritten(write));
-    writers.set(value, [...(writers.get(value) ?? []), write]);
-  }
+  const writers = groupBy(writes, (write) => textOf(valueWritten(write)));
   const overwrites = new Overwrites(writes);
   const reads = part.filter(({ kind }) => kind === 'read');
   return [

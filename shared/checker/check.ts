@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import { isProof } from './certificate.ts';
-import { byCall, byKey, type History } from './history.ts';
+import { byCall, byKey, type History, type HistoryLine } from './history.ts';
 import { impliedBy, linearizability } from './implied.ts';
 import { DEFAULT_BOUND, timeOf, type Judged, type Judgement, type Options } from './judgement.ts';
 import type { Part } from './parts.ts';
@@ -56,8 +56,18 @@ export function checkParts(
     NOTHING;
   const operations = judged.reduce((sum, each) => sum + each.operations, 0);
   const keys = judged.reduce((sum, each) => sum + each.keys, 0);
-  return { ...worst, operations, keys };
+  const inferences = new Set(worst.witness?.flatMap(({ line }) => line.inferredFrom ?? []));
+  const reason = [worst.reason, ...[...inferences].map((each) => STRICTER_THAN_MAELSTROM[each])].join('; ');
+  return { ...worst, reason, operations, keys };
 }
+
+const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferredFrom']>, string>> = {
+  'key-does-not-exist':
+    'key-does-not-exist says that the key was absent, whereas Maelstrom ignores failed operations and may pass this history',
+  'precondition-failed':
+    'precondition-failed says that the key held another value, whereas Maelstrom ignores failed operations and may pass this history',
+  nil: 'a read of nil says that the key was absent, whereas Maelstrom and Knossos accept nil for any value and may pass this history',
+};
 
 /** The question that the parts leave open of a model that is about all objects at once; null when there is none. */
 function openBetween(

@@ -26,6 +26,8 @@ export type HistoryLine = {
   readonly siblings?: true;
   /** No model says what is right under this key: the line is told, and not judged. */
   readonly judged?: false;
+  /** For another tool's history: the reply that `out` was inferred from, where Maelstrom's checker infers nothing. */
+  readonly inferredFrom?: 'key-does-not-exist' | 'precondition-failed' | 'nil';
 };
 
 /** The deed of an operation, whatever its author calls it. */

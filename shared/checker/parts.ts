@@ -29,8 +29,10 @@ export function partOf(lines: readonly Numbered[], model: Model | null = null): 
 export function partsOf(lines: readonly Numbered[]): Part[] {
   const judged = lines.filter(isJudged);
   const found = new Map<Model, Numbered[]>();
-  for (const part of byKey(judged).values()) {
-    const told = modelToldBy(part);
+  const keys = [...byKey(judged).values()].map((part) => ({ part, named: modelToldBy(part) }));
+  const hasCounters = keys.some(({ named }) => named === 'counter');
+  for (const { part, named } of keys) {
+    const told = hasCounters && part.every(isReadOfZero) ? 'counter' : named;
     const model = told === 'register' || told === 'append' ? 'kv' : told;
     const others = found.get(model) ?? [];
     found.set(model, others);
@@ -49,6 +51,11 @@ function byKey(lines: readonly Numbered[]): Map<string, Numbered[]> {
     else others.push(numbered);
   }
   return keys;
+}
+
+/** Beside other counters, a key with nothing but these is a counter that nobody has added to. */
+function isReadOfZero({ line: { op, status, out } }: Numbered): boolean {
+  return op === 'read' && (status !== 'ok' || out === 0);
 }
 
 function isJudged({ line }: Numbered): boolean {

@@ -12,7 +12,7 @@ import {
   type Operation,
 } from './history.ts';
 import { tellApart } from './identities.ts';
-import { isTransaction } from './models/transactions.ts';
+import { hasSameSteps, isTransaction } from './models/transactions.ts';
 import { hasLookalikes } from './lookalikes.ts';
 
 /** A line and where it stands. */
@@ -106,6 +106,13 @@ function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: K
   if (has('increment', 'take')) return 'counter';
   if (has('add', 'remove', 'contains')) return 'set';
   if (has('append')) return has('write', 'cas') ? 'kv' : 'append';
+  const answers = named.flatMap(({ numbered: { line } }) => (line.status === 'ok' ? [line] : []));
+  // With nothing but reads, only the answers tell a bank or an empty set from a register that nobody wrote.
+  if (answers.length > 0 && named.every(({ kind }) => kind === 'read')) {
+    if (answers.every(({ key, out }) => key === null && isBalances(out))) return 'bank';
+    if (answers.every(({ value, out }) => value === null && Array.isArray(out) && out.length === 0))
+      return 'set';
+  }
   const keys = new Set(named.map(({ numbered }) => textOf(numbered.line.key)));
   return keys.size > 1 ? 'kv' : 'register';
 }
@@ -169,6 +176,9 @@ function checkValue({ kind, value, out, at, line }: Operation, model: Model): vo
     throw wrong('the value of a transfer is {"from": account, "to": account, "amount": number}');
   }
   if (line.status !== 'ok') return;
+  if (kind === 'transact' && !hasSameSteps(value, out)) {
+    throw wrong('the out of a txn has other steps than its value: only the values of reads may differ');
+  }
   if (
     model === 'counter' &&
     kind === 'read' &&

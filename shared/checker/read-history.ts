@@ -19,7 +19,8 @@ export function readHistory(file: string): ReadHistory {
   const text = file.includes('\r') ? file.replace(/\r\n?/g, '\n') : file;
   if (text.trim() === '') return { lines: [], unit: 'line' };
   if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text));
-  if (isLog(text)) {
+  // A string in an EDN map may quote a log.
+  if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
     const { events, failures } = readLog(text);
     return { lines: linesOf(events, failures), unit: 'line' };
   }
@@ -54,8 +55,9 @@ function linesOfItems(items: readonly { readonly at: number; readonly value: Jso
   const [first] = all;
   const help = first === undefined ? null : otherThanHistory(first.fields);
   if (help !== null) throw new HistoryError(null, help);
-  // Our own lines name the operation `op`, and the events of others `f`.
-  const isOwn = first === undefined || first.fields['op'] !== undefined || first.fields['f'] === undefined;
+  // Our own lines name the operation `op`; events have a `type`, and most have an `f`.
+  const { op, type, f } = first?.fields ?? {};
+  const isOwn = op !== undefined || (type === undefined && f === undefined);
   if (isOwn) {
     return all.map(({ at, fields }) => ({ at, line: ownLine(fields, at) }));
   }
@@ -81,7 +83,7 @@ function otherFile(text: string): string {
   if (/^\S+ \{".*\}\s*$/.test(first) && second !== '') {
     return 'is a log for ShiViz, which has messages and no answers: write the history without `--format shiviz`';
   }
-  if (/^["\w ]+([,;\t]["\w ]*)+\s*$/.test(first)) {
+  if (/^["\w ]+[,;\t]["\w ,;\t]*$/.test(first)) {
     return 'is a table: a history has one JSON object a line, such as {"client":1,"op":"write","key":"x","value":1,"call":10,"ret":20}';
   }
   if (first.startsWith('JEPSEN'))

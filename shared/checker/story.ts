@@ -46,6 +46,7 @@ function verb(operation: Operation): string {
   const refused = out === false;
   switch (kind) {
     case 'read':
+      if (line.inferredFrom === 'key-does-not-exist') return 'was told that the key does not exist';
       return `read ${show(line.out, operation)}`;
     case 'write':
       return value === null ? 'deleted it' : `wrote ${show(line.value, operation)}`;

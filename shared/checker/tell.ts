@@ -5,79 +5,105 @@ import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 import { deed, nameOf, seconds, show, type Cut } from './story.ts';
 
+/** A sentence about a violation, and the operations that it accounts for. */
+type Account = { readonly sentence: string; readonly operations: readonly Operation[] };
+
 /**
  * Tells a witness in a sentence that names clients and times. Times are milliseconds. With the cuts of the run it
- * says when those involved were on opposite sides of one.
+ * says when those involved were on opposite sides of one. Every operation is named, except for the write that a stale
+ * read's value came from.
  */
-export function tell(model: Model, witness: readonly Operation[], cuts: readonly Cut[] = []): string {
-  const sentence =
-    staleRead(witness) ??
-    thinAir(witness) ??
-    named(model, witness) ??
-    sameCount(model, witness) ??
-    backwards(witness) ??
-    conflict(witness);
+export function tell(model: Model, operations: readonly Operation[], cuts: readonly Cut[] = []): string {
+  const isOneKey = operations.every(({ key }) => key === operations[0]?.key);
+  const witness = isOneKey ? operations : operations.map(withKeyShown);
+  const account = isOneKey
+    ? (staleRead(witness) ??
+      thinAir(model, witness) ??
+      named(model, witness) ??
+      sameCount(model, witness) ??
+      backwards(model, witness))
+    : null;
+  const told = new Set(account?.operations ?? witness);
+  const others = witness.filter((operation) => !told.has(operation));
+  const rest = others.length === 0 ? '' : `; also, ${others.map(deed).join('; ')}`;
   const between = cutBetween(witness, cuts);
   const tail =
     between === null ? '' : `; they were on opposite sides of the cut made at ${seconds(between.from)}`;
-  return `${sentence}${tail}.`;
+  return `${account?.sentence ?? conflict(witness)}${rest}${tail}.`;
 }
 
-/** A read after a newer write was acknowledged, or after somebody had read that write. */
-function staleRead(witness: readonly Operation[]): string | null {
+function withKeyShown(operation: Operation): Operation {
+  return { ...operation, alike: { values: operation.alike?.values ?? false, keys: true } };
+}
+
+/** A read of a value that a write had replaced, which was acknowledged before the read began. */
+function staleRead(witness: readonly Operation[]): Account | null {
   for (const read of witness) {
     if (read.kind !== 'read') continue;
     const value = valueSeenBy(read)[0];
     const newer = witness.find(
       (write) => isWrite(write) && write.ret < read.call && textOf(valueWritten(write)) !== value,
     );
-    if (newer === undefined || !isOlder(value, newer, witness)) continue;
+    if (newer === undefined) continue;
+    const sources = witness.filter((each) => isWrite(each) && textOf(valueWritten(each)) === value);
     const what = newer.kind === 'cas' ? 'change to' : 'write of';
     const write = valueShown(newer) === null ? 'deletion' : `${what} ${show(valueShown(newer), newer)}`;
-    return `${deed(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
+    const sentence = `${deed(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
+    const operations = [read, newer, ...sources];
+    const isOlder = sources.length === 0 ? value === 'null' : sources.every(({ ret }) => ret < newer.call);
+    if (isOlder) return { sentence, operations };
+    // Its own write may have had no answer by then, but somebody had seen the value.
+    const earlier = witness.find((each) => each.ret < newer.call && valueSeenBy(each)[0] === value);
+    if (earlier !== undefined && sources.length === 1)
+      return {
+        sentence: `${sentence}; before that write, ${deed(earlier)}`,
+        operations: [...operations, earlier],
+      };
   }
   return null;
 }
 
-/** True if the value was there before the newer write: unwritten, or written by somebody who had returned. */
-function isOlder(value: string | undefined, newer: Operation, witness: readonly Operation[]): boolean {
-  const writers = witness.filter((each) => isWrite(each) && textOf(valueWritten(each)) === value);
-  if (writers.length === 0) return value === 'null';
-  return writers.every((writer) => writer.ret < newer.call);
-}
-
-function thinAir(witness: readonly Operation[]): string | null {
+function thinAir(model: Model, witness: readonly Operation[]): Account | null {
   const [read, ...more] = witness;
   if (read?.kind !== 'read' || more.length > 0) return null;
-  if (Array.isArray(read.line.out)) return `${deed(read)}: several values at once, where there can be one`;
-  return `${deed(read)}, which nobody had written`;
+  const hasSiblings = read.line.siblings === true || (model === 'counter' && Array.isArray(read.out));
+  const ending = hasSiblings
+    ? ': several values at once, where there can be one'
+    : model === 'register' || model === 'kv'
+      ? ', which nobody had written'
+      : ', which no combination of the changes made by then produces';
+  return { sentence: deed(read) + ending, operations: witness };
 }
 
 /** A fault that people have a name for is told as they would. */
-function named(model: Model, witness: readonly Operation[]): string | null {
+function named(model: Model, witness: readonly Operation[]): Account | null {
   const found = anomaliesOf({ model, operations: witness, failed: [], size: witness.length });
   // How often something happened cannot be told by a few of the operations.
   const first = found.find(({ kind }) => kind !== 'done twice' && kind !== 'diverged replicas');
-  return first === undefined ? null : first.story.replace(/\.$/, '');
+  return first === undefined
+    ? null
+    : { sentence: first.story.replace(/\.$/, ''), operations: first.operations };
 }
 
 /** Two changes of a counter that were told the same; whether both count shows only later. */
-function sameCount(model: Model, witness: readonly Operation[]): string | null {
+function sameCount(model: Model, witness: readonly Operation[]): Account | null {
   const [pair] = model === 'counter' ? sameCounts(witness) : [];
-  return pair === undefined ? null : `${deed(pair[0])}, and ${deed(pair[1])}: both made it the same`;
+  if (pair === undefined) return null;
+  return { sentence: `${deed(pair[0])}, and ${deed(pair[1])}: both made it the same`, operations: pair };
 }
 
 /** A list that somebody had seen longer, or two that went different ways; a count that somebody had seen further on. */
-function backwards(witness: readonly Operation[]): string | null {
-  const [first, second, ...more] = witness.filter(
+function backwards(model: Model, witness: readonly Operation[]): Account | null {
+  const operations = witness.filter(
     ({ kind, out }) => kind !== 'transact' && (typeof out === 'number' || Array.isArray(out)),
   );
+  const [first, second, ...more] = operations;
   if (first === undefined || second === undefined || more.length > 0) return null;
+  if (textOf(first.out) === textOf(second.out)) return null;
   const [early, late] = second.ret < first.call ? [second, first] : [first, second];
-  if (Array.isArray(early.out) && Array.isArray(late.out)) {
-    return `${deed(early)} and ${deed(late)}: neither goes on where the other ends`;
-  }
-  return early.ret < late.call ? `${deed(late)}, after ${deed(early)}` : null;
+  if (Array.isArray(early.out) && Array.isArray(late.out) && model !== 'register' && witness.length === 2)
+    return { sentence: `${deed(early)} and ${deed(late)}: neither goes on where the other ends`, operations };
+  return early.ret < late.call ? { sentence: `${deed(late)}, after ${deed(early)}`, operations } : null;
 }
 
 function conflict(witness: readonly Operation[]): string {

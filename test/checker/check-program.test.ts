@@ -29,6 +29,10 @@ test('the exit status says the verdict', { timeout: 60_000 }, () => {
   expect(check([write(1, 0)]).status).toBe(4);
 });
 
+test('a key that is only read gets a hint at --model', { timeout: 60_000 }, () => {
+  expect(JSON.parse(check([read(0, 10)]).stdout).hint).toContain('--model counter');
+});
+
 test('a bad line is named, and nothing is printed', { timeout: 60_000 }, () => {
   const { status, stdout, stderr } = check([write(1, 0), '{"op":']);
   expect([status, stdout]).toEqual([2, '']);

@@ -1,21 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
+import { CONSISTENCIES } from '../../shared/checker/check.ts';
 import { toEdn } from '../../shared/checker/formats/to-edn.ts';
 import { toPorcupine } from '../../shared/checker/formats/to-porcupine.ts';
 import { MODELS, type HistoryLine } from '../../shared/checker/history.ts';
-import { partsOf } from '../../shared/checker/parts.ts';
-import { countedBy, readHistory } from '../../shared/checker/read-history.ts';
+import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
-
-/** What `check` says of a file. */
-function judged(text: string, consistency: Consistency = 'linearizable') {
-  const { lines, unit } = readHistory(text);
-  return checkParts(
-    countedBy(unit, () => partsOf(lines)),
-    consistency,
-  );
-}
 
 const textOf = (lines: readonly HistoryLine[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 const json = (...lines: object[]) => lines.map((line) => JSON.stringify(line)).join('\n');
@@ -231,7 +221,7 @@ describe('the forms of the trade', () => {
       'line 1: type is none of invoke, ok, fail, info, but "Invoke"',
     ],
     [`${maps[0] ?? ''}\n${maps[0] ?? ''}`, 'line 2: process 0 calls again before its call at 1 returned'],
-    [`${maps[0] ?? ''}\n{:type :ok, :f "`, 'line 2: is not EDN: a text has no end'],
+    [`${maps[0] ?? ''}\n{:type :ok, :f "`, 'line 2: is not EDN: a string has no closing quote'],
     ['{"op":"read"}\n'.repeat(1_000_001), 'has more than 1000000 operations: judge a part of it'],
     [`${maps[0] ?? ''}\n{:type ${'['.repeat(1e5)}`, 'line 2: is not EDN: is nested more than 100 deep'],
   ])('what is not read is named (%#)', (text, message) => {

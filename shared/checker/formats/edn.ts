@@ -1,14 +1,20 @@
 import type { Json } from '../../base/json.ts';
-import { HistoryError } from '../history.ts';
+import { HistoryError, textOf } from '../history.ts';
 import { DEPTH_MAX, demandItems } from './limits.ts';
 import { isExact, longNumber } from './numbers.ts';
+import { endOfString } from './strings.ts';
 
 /** The word for nothing in our own exports: Knossos takes nil for an answer that nobody knows. */
 export const ABSENT = ':absent';
 
-/** Blanks, commas and comments; then a text, a bracket, a tag, a character or any other word. */
-const TOKEN =
-  /(?:[\s,]+|;[^\n]*)*(?:("(?:[^"\\]+|\\[^])*")|(#[{_]|[()[\]{}])|(#[^\s,"()[\]{}]+)|([^\s,"()[\]{};]+|\\.))?/y;
+/** Whitespace and commas, then a bracket, a character literal, or any other word. Matches no word at a string or comment. */
+const TOKEN = /[\s,]*(#[{_]|[()[\]{}]|\\[^]\w*|[^\s,"()[\]{};]+)?/y;
+const NUMBER = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?[MN]?$/;
+const ESCAPE = /\\(?:u([\dA-Fa-f]{4})|([^]))/g;
+const ESCAPES: Readonly<Record<string, string>> = {
+  ...{ b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' },
+  ...{ '"': '"', '/': '/', '\\': '\\' },
+};
 
 /** A value of a file, and the line on which it begins. */
 export type Placed = { readonly line: number; readonly value: Json };
@@ -16,7 +22,9 @@ export type Placed = { readonly line: number; readonly value: Json };
 /**
  * Reads EDN (github.com/edn-format/edn), as Jepsen and Knossos write histories: one value after the other, or all of
  * them in one vector or list. A keyword is a text with its colon, and a plain name where it names a member; a set is a
- * list; a tag is left out; a number that cannot be held exactly is a text of its digits. Throws HistoryError.
+ * sorted list; a tag is left out; a number that cannot be held exactly is a text of its digits. Throws HistoryError.
+ *
+ * The edn-data package (1.2.2) is no substitute: it rounds large integers and returns null for a truncated file.
  */
 export class EdnReader {
   readonly #text: string;
@@ -57,13 +65,24 @@ export class EdnReader {
 
   /** The next token; null at the end. */
   #next(): string | null {
-    TOKEN.lastIndex = this.#at;
-    const [whole = '', text, bracket, tag, word] = TOKEN.exec(this.#text) ?? [];
-    const token = text ?? bracket ?? tag ?? word;
-    this.#at += whole.length;
-    if (token !== undefined) return token;
-    if (this.#at < this.#text.length) throw this.#error('a text has no end');
-    return null;
+    for (;;) {
+      TOKEN.lastIndex = this.#at;
+      const [whole = '', token] = TOKEN.exec(this.#text) ?? [];
+      this.#at += whole.length;
+      if (token !== undefined) return token;
+      if (this.#at === this.#text.length) return null;
+      if (this.#text[this.#at] === '"') return this.#string();
+      const endOfComment = this.#text.indexOf('\n', this.#at);
+      this.#at = endOfComment < 0 ? this.#text.length : endOfComment;
+    }
+  }
+
+  #string(): string {
+    const start = this.#at;
+    const end = endOfString(this.#text, start);
+    if (end < 0) throw this.#error('a string has no closing quote');
+    this.#at = end;
+    return this.#text.slice(start, end);
   }
 
   #need(): string {
@@ -79,19 +98,28 @@ export class EdnReader {
       case '(':
         return this.#list(')');
       case '#{':
-        return this.#list('}');
+        return this.#list('}').sort(compareItems);
       case '{':
         return this.#table();
       case '#_':
-        this.#value(this.#need());
-        return this.#value(this.#need());
+        this.#nested();
+        return this.#nested();
       case ']':
       case ')':
       case '}':
         throw this.#error(`there is a ${token} too many`);
     }
-    if (token.startsWith('#')) return this.#value(this.#need());
-    return token.startsWith('"') ? this.#unquote(token) : atom(token);
+    // ##Inf, ##NaN and #'a/var are values. Any other # is a tag, or starts a regular expression.
+    if (/^#(?![#'])/.test(token)) return this.#nested();
+    return token.startsWith('"') ? unquote(token) : atom(token);
+  }
+
+  /** The value after a tag or a discard mark. These can be chained, so they count towards the depth. */
+  #nested(): Json {
+    this.#enter();
+    const value = this.#value(this.#need());
+    this.#depth--;
+    return value;
   }
 
   #list(end: string): Json[] {
@@ -108,22 +136,17 @@ export class EdnReader {
   #table(): Json {
     const items = this.#list('}');
     if (items.length % 2 === 1) throw this.#error('a map has a key without a value');
-    const members: [string, Json][] = [];
-    for (let i = 0; i < items.length; i += 2) members.push([nameOf(items[i] ?? null), items[i + 1] ?? null]);
+    const members = new Map<string, Json>();
+    for (let i = 0; i < items.length; i += 2) {
+      const name = nameOf(items[i] ?? null);
+      if (members.has(name)) throw this.#error(`a map has the key ${name.slice(0, 40)} twice`);
+      members.set(name, items[i + 1] ?? null);
+    }
     return Object.fromEntries(members);
   }
 
   #enter(): void {
     if (++this.#depth > DEPTH_MAX) throw this.#error(`is nested more than ${DEPTH_MAX} deep`);
-  }
-
-  #unquote(token: string): string {
-    try {
-      // A text of EDN may go over several lines.
-      return JSON.parse(token.replace(/[\n\r\t]/g, (blank) => JSON.stringify(blank).slice(1, -1))) as string;
-    } catch {
-      throw this.#error(`${token.slice(0, 40)} is no text`);
-    }
   }
 
   #lineHere(): number {
@@ -138,16 +161,34 @@ export class EdnReader {
   }
 }
 
+/** An unknown escape, as in a regular expression, is kept as it is written. */
+function unquote(token: string): string {
+  return token
+    .slice(1, -1)
+    .replace(ESCAPE, (escape, code: string | undefined, character: string) =>
+      code === undefined ? (ESCAPES[character] ?? escape) : String.fromCharCode(Number.parseInt(code, 16)),
+    );
+}
+
+/** Numbers first and ascending, so that equal sets are equal lists. */
+function compareItems(a: Json, b: Json): number {
+  if (typeof a === 'number') return typeof b === 'number' ? a - b : -1;
+  if (typeof b === 'number') return 1;
+  const [first, second] = [textOf(a), textOf(b)];
+  return first < second ? -1 : Number(first > second);
+}
+
 function atom(word: string): Json {
   if (word === 'nil' || word === ABSENT) return null;
   if (word === 'true' || word === 'false') return word === 'true';
-  if (!/^[+-]?\d[\d.]*(?:[eE][+-]?\d+)?[MN]?$/.test(word)) return word;
+  if (!NUMBER.test(word)) return word;
   const digits = word.replace(/^\+|[MN]$/g, '');
   return isExact(digits) ? Number(digits) : longNumber(digits);
 }
 
 /** A member's name: without the colon of a keyword. */
 function nameOf(key: Json): string {
-  if (typeof key !== 'string') return JSON.stringify(key);
+  // Without its quotes: each level of maps that are keys would double the backslashes before them.
+  if (typeof key !== 'string') return textOf(key).replaceAll('"', "'");
   return key.startsWith(':') ? key.slice(1) : key;
 }

@@ -1,5 +1,6 @@
 import type { Json } from '../../base/json.ts';
 import { HistoryError, textOf, type HistoryLine, type Label } from '../history.ts';
+import { hasSameSteps, isTransaction } from '../models/transactions.ts';
 import type { Numbered } from '../prepare.ts';
 
 /** The fields of a call or a return as a file has them; what is missing is undefined. */
@@ -26,12 +27,15 @@ const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
 /** An event out of its fields; null for one of no client, such as a fault that was made. Throws HistoryError. */
 export function eventOf(fields: Fields, at: number): HistoryEvent | null {
-  const { type, process, f } = fields;
+  const { type, process, value = null } = fields;
   const told = TYPES.find((each) => each === word(type));
   if (told === undefined)
     throw new HistoryError(at, `type is none of invoke, ok, fail, info, but ${JSON.stringify(type ?? null)}`);
   if (process === undefined || process === null) throw new HistoryError(at, 'process is missing');
   if (word(process) === 'nemesis') return null;
+  // Elle's histories may leave out f, since all their operations are transactions.
+  const couldBeTxn = value === null ? told !== 'invoke' : isTransaction(valueOf('txn', value));
+  const f = fields['f'] ?? (couldBeTxn ? 'txn' : null);
   if (typeof f !== 'string') throw new HistoryError(at, 'f is missing: read, write, cas …');
   return { at, type: told, process: textOf(process), f: word(f), fields };
 }
@@ -40,15 +44,33 @@ export function eventOf(fields: Fields, at: number): HistoryEvent | null {
 export function linesOf(events: readonly HistoryEvent[], failures: Failures): Numbered[] {
   const ordered = inOrder(events);
   const times = timesOf(ordered);
-  const pairs = pair(ordered).filter(({ call }) => call.fields['opening'] !== true);
+  const hasCalls = ordered.some(({ type, f }) => type === 'invoke' || f !== 'txn');
+  const pairs = (hasCalls ? pair(ordered) : withEarliestCalls(ordered, times)).filter(
+    ({ call }) => call.fields['opening'] !== true,
+  );
   const calls = pairs.map(({ call }) => call);
-  const view: View = { isKeyed: isKeyed(calls), isPorcupine: isPorcupine(calls), failures };
-  const lines = pairs.map((each) => ({ at: each.call.at, line: lineOf(each, times, view) }));
-  return countersNamed(lines);
+  const view: View = {
+    isKeyed: isKeyed(calls),
+    isPorcupine: isPorcupine(calls),
+    isRegisters: calls.every(({ f }) => REGISTER_OPS.includes(f)),
+    failures,
+  };
+  const lines = countersNamed(pairs.map((each) => ({ at: each.call.at, line: lineOf(each, times, view) })));
+  for (const [index, { line }] of lines.entries()) checkReturn(pairs[index] as Pair, line, view);
+  return lines;
 }
 
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
-type View = { readonly isKeyed: boolean; readonly isPorcupine: boolean; readonly failures: Failures };
+type View = {
+  readonly isKeyed: boolean;
+  readonly isPorcupine: boolean;
+  readonly isRegisters: boolean;
+  readonly failures: Failures;
+};
+
+const REGISTER_OPS: readonly string[] = ['read', 'get', 'write', 'put', 'delete', 'cas'];
+/** Operations whose return repeats the value of the call. */
+const ECHOED_OPS: readonly string[] = ['write', 'put', 'cas', 'append', 'add', 'remove'];
 
 /** By `index`, else by `time`, else as they stand in the file. */
 function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
@@ -61,7 +83,7 @@ function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
  * Milliseconds for every event. Files have nanoseconds or nothing; without them an event is at as many seconds as its place
  * in the file. What the order says of who came first holds at equal times too: a call after a return is later than it.
  */
-function timesOf(events: readonly HistoryEvent[]): ReadonlyMap<HistoryEvent, number> {
+function timesOf(events: readonly HistoryEvent[]): Map<HistoryEvent, number> {
   const isTimed = events.every(({ fields }) => typeof fields['time'] === 'number');
   const first = isTimed ? Number(events[0]?.fields['time']) : 0;
   // A clock that counts from 1970 has more digits than can be told apart.
@@ -100,16 +122,45 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
   return events.flatMap((call) => (call.type === 'invoke' ? [{ call, end: ends.get(call) ?? null }] : []));
 }
 
-/** True if every value has its key with it, as those of jepsen.independent do: `["x" 1]`. */
+/** Elle also takes returns without calls. All that is known of such a call is that it follows its process's last return. */
+function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEvent, number>): Pair[] {
+  const returned = new Map<string, number>();
+  const start = ends.reduce((time, end) => Math.min(time, times.get(end) ?? 0), 0);
+  return ends.map((end) => {
+    const call: HistoryEvent = { ...end, type: 'invoke' };
+    const previous = returned.get(end.process);
+    const time = times.get(end) ?? 0;
+    times.set(call, previous === undefined ? start : Math.min(time, previous + NANOSECOND));
+    returned.set(end.process, time);
+    return { call, end };
+  });
+}
+
+/** In milliseconds. */
+const NANOSECOND = 1e-6;
+
+/** True if every value has its key with it, as those of jepsen.independent do: `["x" 1]`. Throws HistoryError if only some do. */
 function isKeyed(calls: readonly HistoryEvent[]): boolean {
-  const isPair = (value: Json | undefined) => Array.isArray(value) && value.length === 2;
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
-    isPair(value) && (f !== 'cas' || isPair((value as readonly Json[])[1]));
+    isPair(value) && (f !== 'cas' || isPair(value[1]));
   const others = calls.filter(({ f }) => f !== 'txn');
+  const keyless = others.find((call) => !isTuple(call));
   // A write alone may be one of a pair. Our own exports say who asked.
   const tells = ({ f, fields }: HistoryEvent) =>
     f === 'read' || f === 'cas' || fields['client'] !== undefined;
-  return others.some(tells) && others.every(isTuple);
+  if (keyless === undefined) return others.some(tells);
+  const keyed = others.find(
+    ({ f, fields: { value } }) => f === 'read' && isPair(value) && value[0] !== null && value[1] === null,
+  );
+  if (keyed === undefined) return false;
+  throw new HistoryError(
+    keyless.at,
+    `the value must be [key value], as in the read at ${keyed.at}; put a value of several words in quotes`,
+  );
+}
+
+function isPair(value: Json | undefined): value is readonly [Json, Json] {
+  return Array.isArray(value) && value.length === 2;
 }
 
 /** True for the form of Porcupine's key-value tests, where a key that is absent holds an empty text. */
@@ -125,11 +176,13 @@ function lineOf({ call, end }: Pair, times: ReadonlyMap<HistoryEvent, number>, v
   const ret = end === null || status === 'info' ? null : (times.get(end) ?? null);
   const own = end?.fields ?? {};
   const { order, version } = own;
+  // A client may choose what to write only after the call was recorded.
+  const chosen = status === 'ok' && op === 'write' ? contentOf(f, own, view).value : null;
   const base = {
     client: labelOf(fields['client'] === undefined ? fields['process'] : fields['client']),
     op,
     key: asked.key,
-    value: op === 'read' || op === 'get' ? null : valueOf(op, asked.value),
+    value: op === 'read' || op === 'get' ? null : valueOf(op, asked.value ?? chosen),
     call: times.get(call) ?? 0,
     ret,
     ...(typeof order === 'number' ? { order } : {}),
@@ -137,11 +190,40 @@ function lineOf({ call, end }: Pair, times: ReadonlyMap<HistoryEvent, number>, v
     ...(own['siblings'] === true ? { siblings: true as const } : {}),
     ...(fields['judged'] === false ? { judged: false as const } : {}),
   };
-  if (status !== 'ok') {
-    const sawAnother = op === 'cas' && status === 'fail' && isMismatch(own['error'], view.failures);
-    return { ...base, out: sawAnother ? false : null, status: sawAnother ? 'ok' : status };
+  if (status === 'ok') {
+    const out = answerOf(op, own, view);
+    const isNil = view.isRegisters && op === 'read' && out === null && fields['client'] === undefined;
+    return { ...base, out, status, ...(isNil ? { inferredFrom: 'nil' } : {}) };
   }
-  return { ...base, out: answerOf(op, own, view), status };
+  const error = status === 'fail' ? errorOf(own['error']) : 'other';
+  if (error === 'key-does-not-exist' && view.isRegisters && op !== 'write' && op !== 'put')
+    return { ...base, op: 'read', value: null, out: null, status: 'ok', inferredFrom: error };
+  if (op === 'cas' && error === 'precondition-failed')
+    return { ...base, out: false, status: 'ok', inferredFrom: error };
+  if (op === 'cas' && error === null && view.failures === 'by type')
+    return { ...base, out: false, status: 'ok' };
+  return { ...base, out: null, status };
+}
+
+/** Throws HistoryError for a return that belongs to another operation than its call: judging either one would be a guess. */
+function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
+  if (end === null || end.type === 'info') return;
+  const mismatch = (what: string) =>
+    new HistoryError(end.at, `the answer has ${what} than its call at ${call.at}`);
+  if ((NAMES.get(end.f) ?? end.f) !== (NAMES.get(call.f) ?? call.f)) throw mismatch('another f');
+  const { key, value } = contentOf(end.f, end.fields, view);
+  if (key !== null && key !== line.key) throw mismatch('another key');
+  if (end.type === 'fail') return;
+  const { value: whole } = end.fields;
+  if (view.isKeyed && end.f !== 'txn' && Array.isArray(whole) && !isPair(whole))
+    throw new HistoryError(end.at, 'the value must be [key value]; put a value of several words in quotes');
+  // `prepare` refuses a malformed transaction.
+  const isWellFormed =
+    line.op === 'txn' && isTransaction(line.value) && (line.out === null || isTransaction(line.out));
+  if (isWellFormed && !hasSameSteps(line.value, line.out)) throw mismatch('other steps');
+  // A value of another type is an acknowledgement, such as `true`.
+  const isEcho = ECHOED_OPS.includes(line.op) && value !== null && typeof value === typeof line.value;
+  if (isEcho && textOf(value) !== textOf(line.value)) throw mismatch('another value');
 }
 
 /** Other names for the same things. */
@@ -149,22 +231,25 @@ const NAMES: ReadonlyMap<string, string> = new Map([['broadcast', 'add']]);
 
 function answerOf(op: string, fields: Fields, view: View): Json {
   if (fields['out'] !== undefined) return fields['out'];
-  if (op === 'cas') return true;
+  if (op === 'cas') return contentOf(op, fields, view).value !== false;
   const isAnswered = op === 'read' || op === 'get' || op === 'txn';
   return isAnswered ? valueOf(op, contentOf(op, fields, view).value) : null;
 }
 
-/** `precondition-failed`, or number 22: so Maelstrom's protocol names it. */
-function isMismatch(error: Json | undefined, failures: Failures): boolean {
+/** The errors of Maelstrom's protocol that say something about the key, by their code or name; null for no error. */
+function errorOf(error: Json | undefined): 'key-does-not-exist' | 'precondition-failed' | 'other' | null {
   const [first] = Array.isArray(error) ? (error as readonly Json[]) : [error];
-  if (first === undefined || first === null) return failures === 'by type';
-  return first === 22 || word(first) === 'precondition-failed';
+  if (first === undefined || first === null) return null;
+  const { code, name = null, type = null } = typeof first === 'object' ? (first as Fields) : { code: first };
+  const is = (number: number, text: string) => code === number || [code, name, type].map(word).includes(text);
+  if (is(20, 'key-does-not-exist')) return 'key-does-not-exist';
+  return is(22, 'precondition-failed') ? 'precondition-failed' : 'other';
 }
 
 function contentOf(f: string, fields: Fields, { isKeyed, isPorcupine }: View): { key: Label; value: Json } {
   const { key, value = null } = fields;
   if (isKeyed && f !== 'txn' && Array.isArray(value))
-    return { key: labelOf(value[0] as Json), value: value[1] as Json };
+    return { key: labelOf(value[0] as Json), value: (value[1] ?? null) as Json };
   return { key: labelOf(key), value: isPorcupine && value === '' ? null : value };
 }
 

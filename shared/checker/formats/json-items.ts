@@ -3,6 +3,7 @@ import { HistoryError } from '../history.ts';
 import type { Fields } from './events.ts';
 import { DEPTH_MAX, demandItems } from './limits.ts';
 import { withLongNumbersAsTexts } from './numbers.ts';
+import { endOfString } from './strings.ts';
 
 /** An object of a file, and the line on which it begins. */
 export type Item = { readonly line: number; readonly value: Fields };
@@ -26,7 +27,8 @@ export function readJson(text: string): Item[] {
 
 /** False for the first line of an object that goes over several. */
 function isWhole(line: string): boolean {
-  return line.trimEnd().length > 1 && !/[{[,]\s*$/.test(line);
+  const trimmed = line.trimEnd();
+  return trimmed.length > 1 && !/[{[,]$/.test(trimmed);
 }
 
 function itemOf(json: string, line: number): Item {
@@ -43,15 +45,20 @@ function itemOf(json: string, line: number): Item {
   return { line, value: value as Fields };
 }
 
-/** Texts, brackets and line ends: all that it takes to find where an object ends. */
-const STRUCTURE = /"(?:[^"\\]+|\\[^])*"|[[\]{}\n]/g;
-
 /** The objects at a depth as they are written, with the lines on which they begin. */
 function pieces(text: string, depthOfItems: number): { readonly line: number; readonly piece: string }[] {
   const found: { line: number; piece: string }[] = [];
   let [line, depth, start, end, begun] = [1, 0, 0, 0, 1];
-  for (const { 0: token, index } of text.matchAll(STRUCTURE)) {
-    if (token === '{' || token === '[') {
+  // Strings, brackets and line ends are all that it takes to find where an object ends.
+  const tokens = /["[\]{}\n]/g;
+  for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
+    const { 0: token, index } = match;
+    if (token === '"') {
+      const after = endOfString(text, index);
+      if (after < 0 || text.slice(index, after).includes('\n'))
+        throw new HistoryError(line, 'is not JSON: a string has no closing quote');
+      tokens.lastIndex = after;
+    } else if (token === '{' || token === '[') {
       if (depth === depthOfItems) {
         if (!/^[\s,[]*$/.test(text.slice(end, index))) throw new HistoryError(line, 'is not JSON');
         [start, begun] = [index, line];
@@ -64,9 +71,7 @@ function pieces(text: string, depthOfItems: number): { readonly line: number; re
         found.push({ line: begun, piece: text.slice(start, end) });
         demandItems(found.length);
       }
-    }
-    // A text of JSON has no line end in it.
-    else if (token === '\n') line++;
+    } else line++;
   }
   if (depth !== 0 || !/^[\s,\]]*$/.test(text.slice(end)))
     throw new HistoryError(line, 'is not JSON: something is missing');

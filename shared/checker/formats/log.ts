@@ -5,59 +5,109 @@ import { eventOf, type Failures, type HistoryEvent } from './events.ts';
 import { demandItems } from './limits.ts';
 
 /**
- * A line of Jepsen's history.txt: process, type, f, value, and the error where there is one, with tabs between them; who
- * copies it from a terminal gets blanks. Its log has the same after the name of the logger.
+ * The start of a line of Jepsen's history.txt: process, type and f. The value and the error, if any, follow. Fields are
+ * separated by tabs, or by spaces in a copy from a terminal.
  */
-const LINE = /^(.*\bjepsen\.util\s*[-:]\s*)?:?([\w-]+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$/;
-
+const EVENT = /^\s*:?([\w-]+)\s+:(invoke|ok|fail|info)\s+(?::(\S+)|nil\b)/;
+/** A line that starts like an event is never skipped as other output: a verdict without it could be wrong. */
+const EVENT_START = /^\d+(?:\t| +:)/;
+/** In jepsen.log and on the console, an event follows the name of the logger. */
+const LOGGER = /\bjepsen\.(?:util|print)(?: -|:)?\s+/;
 /** The beginning of the lines in the logs of Porcupine's tests. */
 const PORCUPINE = /^INFO\s+jepsen\.util\s+-\s/;
+// eslint-disable-next-line no-control-regex -- terminal colours start with ESC
+const COLOUR = /\u001B\[[\d;]*m/g;
 
-/** True if a text has a line of such a log near its beginning. */
+/** A line without its logger prefix. */
+type Message = { readonly text: string; readonly isLogged: boolean };
+
+/** True if any line of the text is an event. */
 export function isLog(text: string): boolean {
-  return text
-    .slice(0, 20_000)
-    .split('\n')
-    .some((line) => LINE.test(line));
+  return text.split('\n').some((line) => EVENT.test(messageOf(line).text));
 }
 
-/** The events of a log, and how it tells of failures. Where a logger wrote it, it has other lines too. Throws HistoryError. */
-export function readLog(text: string): { readonly events: HistoryEvent[]; readonly failures: Failures } {
-  const lines = text.split('\n');
-  const isMixed = lines.some((line) => LINE.exec(line)?.[1] !== undefined);
-  const events = lines.flatMap((line, index): HistoryEvent[] => {
+/** The events of a log, and how it reports failures. Throws HistoryError. */
+export function readLog(file: string): { readonly events: HistoryEvent[]; readonly failures: Failures } {
+  const messages = file.split('\n').map(messageOf);
+  const hasOtherOutput = messages.some(({ text, isLogged }) => isLogged && EVENT.test(text));
+  const events: HistoryEvent[] = [];
+  // Jepsen prints an error as it is, so it may continue on the following lines.
+  let isInError = false;
+  for (const [index, { text }] of messages.entries()) {
     const at = index + 1;
-    const [, , process, type, f, rest = ''] = LINE.exec(line) ?? [];
-    if (process === undefined || type === undefined || f === undefined) {
-      if (isMixed || line.trim() === '') return [];
+    const [start = '', process, type, f] = EVENT.exec(text) ?? [];
+    if (process === undefined || type === undefined) {
+      if (text.trim() === '' || ((hasOtherOutput || isInError) && !EVENT_START.test(text))) continue;
       throw new HistoryError(at, 'is no event, such as `0 :invoke :write 1` with tabs in it');
     }
-    const { value, error } = contentOf(rest, type, at);
-    const named = { type, f, process: /^\d+$/.test(process) ? Number(process) : process };
-    const event = eventOf({ ...named, value, error }, at);
-    return event === null ? [] : [event];
-  });
-  demandItems(events.length);
-  return { events, failures: PORCUPINE.test(text) ? 'by type' : 'by error' };
+    isInError = true;
+    if (process === 'nemesis') continue;
+    const { value, error } = contentOf(text.slice(start.length), type, at);
+    isInError = error !== null;
+    const event = eventOf(
+      { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error },
+      at,
+    );
+    if (event !== null) demandItems(events.push(event));
+  }
+  return { events, failures: PORCUPINE.test(file) ? 'by type' : 'by error' };
 }
 
-/** The value and what is behind it. Of what did not end well the reason may stand in the place of the value. */
-function contentOf(text: string, type: string, at: number): { readonly value: Json; readonly error: Json } {
-  if (text.trim() === '') return { value: null, error: null };
+function messageOf(line: string): Message {
+  const text = line.replace(COLOUR, '');
+  const logger = EVENT.test(text) ? null : LOGGER.exec(text);
+  return logger === null
+    ? { text, isLogged: false }
+    : { text: text.slice(logger.index + logger[0].length), isLogged: true };
+}
+
+/** The value and the error of an event. In a failure, a keyword in the place of the value is the error. */
+function contentOf(rest: string, type: string, at: number): { readonly value: Json; readonly error: Json } {
+  const [value, error] = rest.startsWith('\t') ? splitAtTab(rest.slice(1)) : splitAtSpace(rest.trim(), type);
+  const isFailure = type === 'fail' || type === 'info';
+  const reason = isFailure && error === '' && value.startsWith(':') ? value : error;
+  return { value: valueIn(value, at), error: reasonIn(reason) };
+}
+
+function splitAtTab(text: string): [value: string, error: string] {
+  const tab = text.indexOf('\t');
+  return tab < 0 ? [text.trim(), ''] : [text.slice(0, tab).trim(), text.slice(tab).trim()];
+}
+
+/** Without tabs, further words belong to the value unless the operation failed or they look like Jepsen's errors. */
+function splitAtSpace(text: string, type: string): [value: string, error: string] {
+  const first = firstValue(text);
+  if (first instanceof HistoryError) return [text, ''];
+  const isError = type === 'ok' ? /^[:[{]/.test(first.rest) : type !== 'invoke';
+  return isError ? [text.slice(0, text.length - first.rest.length).trim(), first.rest] : [text, ''];
+}
+
+/** One EDN value, or else a string that was printed without quotes. */
+function valueIn(text: string, at: number): Json {
+  if (text === '') return null;
+  const first = firstValue(text);
+  if (!(first instanceof HistoryError)) return first.rest === '' ? first.value : text;
+  if (/^(?:["([{]|#\{)/.test(text)) throw new HistoryError(at, first.reason);
+  return text;
+}
+
+function firstValue(text: string): { readonly value: Json; readonly rest: string } | HistoryError {
   try {
     const reader = new EdnReader(text);
-    const value = reader.value();
-    const isReason =
-      (type === 'fail' || type === 'info') && typeof value === 'string' && value.startsWith(':');
-    return { value, error: isReason ? value : reasonIn(reader.rest()) };
+    return { value: reader.value(), rest: reader.rest() };
   } catch (error) {
-    throw error instanceof HistoryError ? new HistoryError(at, error.reason) : error;
+    if (error instanceof HistoryError) return error;
+    throw error;
   }
 }
 
-/** The name or the number of an error, which may have a sentence behind it: `[:precondition-failed expected 1]`. */
+/** The name or the code of an error, which may be followed by a sentence: `[:precondition-failed expected 1]`. */
 function reasonIn(text: string): Json {
-  const [, name] = /^\[?(:[\w-]+|\d+)/.exec(text) ?? [];
-  if (name === undefined) return text === '' ? null : text;
-  return name.startsWith(':') ? name : Number(name);
+  if (text === '') return null;
+  const name = /^\[?(:[\w-]+)/.exec(text)?.[1];
+  if (name !== undefined) return name;
+  const code = /^\[(\d+)\b/.exec(text)?.[1];
+  if (code !== undefined) return Number(code);
+  const first = firstValue(text);
+  return first instanceof HistoryError || first.rest !== '' ? text : first.value;
 }

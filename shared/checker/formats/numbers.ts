@@ -1,8 +1,7 @@
-/** Digits enough to be more than a number can hold: 2^53 has 16. */
-const LONG = /[\d.]{16,}/;
+import { endOfString } from './strings.ts';
 
-/** The texts and the numbers of JSON. */
-const TOKEN = /"(?:[^"\\]+|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
+/** More digits than a number can hold (2^53 has 16), or an exponent that may be out of range. */
+const LONG = /[\d.]{16}|\d[eE][+-]?\d{3}/;
 
 /**
  * JSON in which every number that would lose digits when it is read, as whole numbers beyond 2^53 do, is a text of its
@@ -10,9 +9,21 @@ const TOKEN = /"(?:[^"\\]+|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
  */
 export function withLongNumbersAsTexts(json: string): string {
   if (!LONG.test(json)) return json;
-  return json.replace(TOKEN, (token) =>
-    token.startsWith('"') || isExact(token) ? token : `"${longNumber(token)}"`,
-  );
+  const tokens = /"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
+  let result = '';
+  let copied = 0;
+  for (let match = tokens.exec(json); match !== null; match = tokens.exec(json)) {
+    const { 0: token, index } = match;
+    if (token === '"') {
+      const end = endOfString(json, index);
+      if (end < 0) break;
+      tokens.lastIndex = end;
+    } else if (!isExact(token)) {
+      result += `${json.slice(copied, index)}"${longNumber(token)}"`;
+      copied = tokens.lastIndex;
+    }
+  }
+  return result + json.slice(copied);
 }
 
 /** The text that stands for a number that cannot be held exactly. */
@@ -34,8 +45,6 @@ export function isExact(digits: string): boolean {
 }
 
 function significant(digits: string): string {
-  return digits
-    .replace(/[eE].*$/, '')
-    .replace(/[-+.]/g, '')
-    .replace(/^0+|0+$/g, '');
+  const [mantissa = ''] = digits.split(/e/i, 1);
+  return /[1-9](?:\d*[1-9])?/.exec(mantissa.replace('.', ''))?.[0] ?? '';
 }

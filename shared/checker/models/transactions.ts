@@ -42,6 +42,15 @@ export function isTransaction(value: Json): boolean {
   return Array.isArray(value) && value.every(isStep);
 }
 
+/** True if the answer has the steps of the call in the same order, with nothing changed but the values that were read. */
+export function hasSameSteps(call: Json, answer: Json): boolean {
+  const requested = (steps: Json): string =>
+    textOf(stepsOf(steps).map(({ kind, key, value }) => [kind, key, kind === 'read' ? null : value]));
+  // Without reads there is nothing to answer.
+  if (answer === null) return stepsOf(call).every(({ kind }) => kind !== 'read');
+  return requested(call) === requested(answer);
+}
+
 /** The number of what nobody has written. An empty list is the same. */
 const UNWRITTEN = 0;
 

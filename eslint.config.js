@@ -1,5 +1,6 @@
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
+import regexp from 'eslint-plugin-regexp';
 import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
@@ -8,6 +9,15 @@ import svelteConfig from './svelte.config.js';
 export default defineConfig(
   { ignores: ['dist', 'data', 'coverage', 'client/public/engines', 'shared/engine/released'] },
   js.configs.recommended,
+  {
+    // Whatever the product matches may come from a file or a student, and must take linear time.
+    files: ['bin/**', 'client/**', 'server/**', 'shared/**'],
+    plugins: { regexp },
+    rules: {
+      'regexp/no-super-linear-backtracking': ['error', { report: 'potential' }],
+      'regexp/no-super-linear-move': ['error', { report: 'potential' }],
+    },
+  },
   {
     files: ['**/*.ts', '**/*.svelte'],
     extends: [ts.configs.recommendedTypeChecked],

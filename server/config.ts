@@ -117,7 +117,7 @@ function placeOf(text: string): string | null {
   const origin = originOf(text);
   if (origin === null) return null;
   const { pathname, search, hash, username } = new URL(text);
-  const path = pathname.replace(/\/+$/, '');
+  const path = pathname.replace(/(^|[^/])\/+$/, '$1');
   return /^[\w\-.~/%]*$/.test(path) && search + hash + username === '' ? origin + path : null;
 }
 

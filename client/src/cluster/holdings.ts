@@ -140,7 +140,7 @@ function storedIn({ data, facts }: ReplicaView, key: string): readonly Stored[] 
 
 /** ZooKeeper counts the entries of a queue in their names, etcd by revision. */
 function placeIn(entry: string, version: string): number {
-  return Number(/-(\d{10})$/.exec(entry)?.[1] ?? /(\d+)$/.exec(version)?.[1] ?? 0);
+  return Number(/-(\d{10})$/.exec(entry)?.[1] ?? /(?:^|\D)(\d+)$/.exec(version)?.[1] ?? 0);
 }
 
 /** etcd's locks hold the id of the operation that took them: the node is what people know. */

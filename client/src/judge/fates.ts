@@ -59,6 +59,6 @@ function whyOf({ key, error }: OperationRecord, fate: Fate, system: System): str
 
 /** Tables name errors with places in angle brackets for what differs from case to case. */
 function matches(entry: string, error: string): boolean {
-  const parts = entry.split(/<[^>]*>|…/).filter((part) => part !== '');
+  const parts = entry.split(/<[^<>]*>|…/).filter((part) => part !== '');
   return parts.length > 0 && parts.every((part) => error.includes(part));
 }

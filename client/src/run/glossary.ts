@@ -197,5 +197,5 @@ const GENERAL = {
 
 /** An error without what differs from one time to the next: numbers, names, and what is quoted. */
 function shapeOf(error: string): string {
-  return error.replaceAll(/\[.*?\]|"[^"]*"|'[^']*'|\bn?\d+(\.\d+)?\b/g, '#');
+  return error.replaceAll(/\[.{0,1000}?\]|"[^"]*"|'[^']*'|\bn?\d+(\.\d+)?\b/g, '#');
 }

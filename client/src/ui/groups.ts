@@ -29,7 +29,7 @@ const SHAPES: Readonly<Record<Hue, Shape>> = {
 export function groupLook(name: string): GroupLook {
   const first = name.trim().toLowerCase();
   const last = /^(?:.*[\s_-])?([a-z])$/.exec(first)?.[1];
-  const number = /(\d+)$/.exec(first)?.[1];
+  const number = /(?:^|\D)(\d+)$/.exec(first)?.[1];
   let index: number;
   if (last !== undefined) index = last.charCodeAt(0) - 97;
   else if (number !== undefined) index = Number(number) - 1;

@@ -1,35 +1,71 @@
-import type { Table } from '../base/table.ts';
-import type { Command } from '../engine/command.ts';
 import type { Fold } from '../engine/door.ts';
-import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import { condense } from './condense.ts';
+import type { Note, Scene, SceneOptions } from './model.ts';
+import { NetworkPicture } from './network.ts';
+import { sceneNode } from './nodes.ts';
+import type { Overlay } from './overlay.ts';
+import { requestsOf } from './requests.ts';
+import { Subject } from './subject.ts';
 import type { View } from './view.ts';
+import { availability } from './views/availability.ts';
+import { clocks } from './views/clocks.ts';
+import { copies } from './views/copies.ts';
+import { latency } from './views/latency.ts';
+import { lease } from './views/lease.ts';
+import { locks } from './views/locks.ts';
+import { log } from './views/log.ts';
+import { quorum } from './views/quorum.ts';
+import { replies } from './views/replies.ts';
+import { siblings } from './views/siblings.ts';
+import { sceneWords as words } from './words.ts';
 
-export type SceneOptions = {
-  /** Null: choose by system and workload. */
-  readonly view: View | null;
-  /** Nodes to emphasise. */
-  readonly focus: readonly NodeId[];
-  /** Virtual time at which the step began. Requests since then are its subject. */
-  readonly since: number;
-  /** Story names for nodes, groups and keys. */
-  readonly labels: Readonly<Table<string>>;
-  /** Story names for requests, such as "Pay 20". */
-  readonly requests: readonly {
-    readonly node: NodeId;
-    readonly request: OperationRequest;
-    readonly label: string;
-  }[];
-  /** Faults and requests that are about to happen, for the picture of a question. */
-  readonly planned: readonly Command[];
+export type { Scene, SceneOptions };
+
+/** In a larger cluster, nodes that look alike are drawn as one. */
+const NODES_MAX = 9;
+const REQUESTS_PER_BUNDLE = 2;
+
+const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = {
+  copies,
+  quorum,
+  clocks,
+  siblings,
+  lease,
+  locks,
+  log,
+  replies,
+  availability,
+  latency,
 };
 
-/** A picture of a cluster at one moment, as plain data. */
-export type Scene = {
-  readonly nodes: readonly { readonly id: NodeId; readonly label: string; readonly isFocused: boolean }[];
-};
-
-export function sceneOf({ header }: Fold, { labels, focus }: SceneOptions): Scene {
-  return {
-    nodes: header.nodes.map((id) => ({ id, label: labels[id] ?? id, isFocused: focus.includes(id) })),
+/** The picture of a cluster as it stands. It does not change the fold. */
+export function sceneOf(fold: Fold, options: SceneOptions): Scene {
+  const subject = new Subject(fold, options);
+  const overlay = OVERLAYS[options.view?.kind ?? defaultView(fold)](subject);
+  const network = new NetworkPicture(subject);
+  const { blocks, rest } = network.split(overlay.blocks ?? network.namedBlocks());
+  const requests = requestsOf(subject, overlay);
+  const unplaced: Note[] = rest.length === 0 ? [] : [{ text: words.unplaced(rest.length), tone: 'plain' }];
+  const scene: Scene = {
+    groups: blocks.map(({ name, nodes }) => ({
+      name,
+      label: name === null ? null : (subject.storyName(name) ?? words.group(name)),
+      nodes: nodes.map((node) => sceneNode(subject, overlay, node, requests.get(node) ?? [])),
+      meter: overlay.group?.(nodes) ?? null,
+    })),
+    links: network.links(blocks),
+    summary: [...(overlay.summary ?? []), ...network.notes(blocks), ...unplaced],
+    meter: overlay.meter ?? null,
   };
+  return blocks.flatMap(({ nodes }) => nodes).length > NODES_MAX ? condense(scene, REQUESTS_PER_BUNDLE) : scene;
+}
+
+/** The view that says most about a system and its workload. */
+export function defaultView({ plan: { system, workload } }: Pick<Fold, 'plan'>): View['kind'] {
+  if (system.id === 'lease' || workload.id === 'lock') return 'lease';
+  if (system.id === 'two-phase-commit') return 'locks';
+  if (system.id === 'last-write-wins' && workload.id === 'key-value') return 'clocks';
+  if (['vector-clock', 'couchdb'].includes(system.id)) return 'siblings';
+  if (system.id === 'single-copy') return 'replies';
+  return ['majority', 'any'].includes(system.family) || system.id === 'quorum' ? 'quorum' : 'copies';
 }

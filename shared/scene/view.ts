@@ -1,17 +1,36 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 
-/** The mechanisms that a picture can draw on top of the nodes and their links. */
+/**
+ * The mechanisms that a picture can draw. Every view shows groups, partitions, roles, what each node holds (with changes
+ * since the previous slide marked), and the step's requests with their fate, including stale reads and lost writes.
+ */
 export const VIEW_KINDS = [
+  /** Nothing more, except totals: the money in the accounts, likes confirmed, goods sold. */
   'copies',
+  /**
+   * Replicas within reach, counted towards the number needed. Per side where a majority decides (etcd, ZooKeeper,
+   * MongoDB), per request where the request sets the number (Cassandra, Dynamo, Riak, Voldemort, MongoDB's `w`).
+   */
   'quorum',
+  /** Each node's clock, the timestamp on each value and write, and which timestamp won once all copies agree. */
   'clocks',
+  /** Concurrent versions side by side with their version vectors, and the value that they were merged into. */
   'siblings',
+  /**
+   * Who believes they hold the lock. With the `lease` system also the lock service, the resource and the time left,
+   * without the idle clients. Fencing tokens are drawn only if the resource checks them.
+   */
   'lease',
+  /** Two-phase commit: the coordinator's votes, and the accounts that are prepared and locked. */
   'locks',
+  /** The latest log entries of each node: committed, uncommitted or rolled back (etcd, MongoDB). Otherwise `copies`. */
   'log',
+  /** For a request without an answer: whether it arrived, whether its reply was lost, and whether it took effect. */
   'replies',
+  /** The share of successful requests, per node and in all, against `target`. Background load is not drawn as requests. */
   'availability',
+  /** How long each request took, as a bar. */
   'latency',
 ] as const;
 
@@ -22,5 +41,9 @@ export const View = v.strictObject({
   keys: v.optional(v.pipe(v.array(Name), v.minLength(1), v.maxLength(3))),
   /** For `availability`: the promised share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
+  /** For `availability`: count requests from this script time on. Default: the whole run. */
+  from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+  /** For `availability`: count the requests of these nodes only. Default: all. */
+  clients: v.optional(v.pipe(v.array(Name), v.minLength(1))),
 });
 export type View = v.InferOutput<typeof View>;

@@ -126,8 +126,20 @@ export type ReplicaView = {
   readonly facts: readonly (readonly [label: string, text: string])[];
   /** The nodes that this replica takes for the members, where members come and go. */
   readonly members?: MembersView;
+  /** The latest writes in its log, oldest first, where the system shows them. */
+  readonly log?: readonly LogView[];
   /** For a node with several stores: the view of each, by its name. */
   readonly parts?: Table<ReplicaView>;
+};
+
+/** How many entries at the end of a log a view looks at, and how many writes among them it shows. */
+export const LOG_VIEW = { entries: 40, writes: 4 };
+
+/** A write in a replica's log. A null value deletes. */
+export type LogView = {
+  readonly key: string;
+  readonly value: Value | readonly Value[];
+  readonly state: 'committed' | 'uncommitted' | 'rolled-back';
 };
 
 /** The members of a cluster, as one replica has it. */

@@ -139,7 +139,7 @@ class SlideBuilder {
         this.#until = Math.min(this.#askedAt, this.#lesson.script.until);
         const slide = this.#slide(spec, 'predict');
         const planned = this.#preview(spec.preview).map(({ command }) => command);
-        return { ...slide, picture: { ...slide.picture, since: this.#until, planned } };
+        return { ...slide, picture: { ...slide.picture, since: this.#until, planned, isQuestion: true } };
       }
       case 'result':
         this.#section = 'fix';

@@ -95,10 +95,13 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
   });
   const fold = foldOf({ ...header, engine });
   const observation = new Observation();
+  const earlier: Scene[] = [];
   const capture = (now: number): void => {
     for (const { slide, at, still } of pictured) {
       if (at !== now || still === undefined) continue;
-      still.scenes.set(run, sceneOf(fold, pictureOptions(plan, slide, run)));
+      const scene = sceneOf(fold, { ...pictureOptions(plan, slide, run), earlier });
+      still.scenes.set(run, scene);
+      if (slide.spec.kind === 'scene') earlier.push(scene);
       if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
       still.holds =
         find(slide.spec.when, { main: evidenceOf(fold, faults, observation.stretches) }).is === true;

@@ -1,6 +1,9 @@
 import type { Command } from '../engine/command.ts';
+import { requestLabel } from '../scene/words.ts';
 import type { Side } from '../sim/command.ts';
 import type { OperationRequest } from '../sim/operation.ts';
+
+export { requestLabel };
 
 /** Text for lesson files that bring no captions or cards of their own. */
 export const defaultWords = {
@@ -14,28 +17,6 @@ export const defaultWords = {
   goalMissed: 'The goal was not reached.',
   untested: 'Not tested',
 };
-
-/** The button of a card: "Write blue". */
-export function requestLabel({ kind, key, value, to }: OperationRequest): string {
-  const item = String(value ?? '');
-  switch (kind) {
-    case 'write':
-    case 'add':
-    case 'remove':
-    case 'append':
-    case 'post':
-    case 'send':
-      return `${capitalize(kind)} ${item}`;
-    case 'cas':
-      return `Change ${key} to ${item}`;
-    case 'increment':
-      return `Add ${value ?? 1} to ${key}`;
-    case 'transfer':
-      return `Send ${item} to ${to ?? ''}`;
-    default:
-      return `${capitalize(kind)} ${key}`;
-  }
-}
 
 /** A step as a caption. It says what is done, never how it turns out. */
 export function stepCaption(command: Command): string {
@@ -89,8 +70,4 @@ function operationCaption(node: string, request: OperationRequest): string {
 
 function sideName(side: Side): string {
   return 'group' in side ? `group ${side.group}` : side.nodes.join(', ');
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -8,7 +8,7 @@ import { asksOf, type Asking } from '../../client/src/wall/asks.ts';
 import BlocCard from '../../client/src/wall/BlocCard.svelte';
 import { blocsOf } from '../../client/src/wall/blocs.ts';
 import Headline from '../../client/src/wall/Headline.svelte';
-import { lostLately } from '../../client/src/wall/lost.ts';
+import { lostLately } from '../../shared/analysis/lost-writes.ts';
 import { Narrator } from '../../client/src/wall/narrator.ts';
 import { NewAddress } from '../../client/src/wall/new-address.svelte.ts';
 import { standingOf, type Standing } from '../../client/src/wall/standing.ts';

@@ -1,11 +1,11 @@
+import { copiesOf, openingValue } from '../../../shared/analysis/copies.ts';
 import { canonical } from '../../../shared/base/json.ts';
-import { keysOf, lookUp } from '../../../shared/base/table.ts';
+import { keysOf } from '../../../shared/base/table.ts';
 import type { Fold } from '../../../shared/engine/door.ts';
 import type { NodeId, Stored } from '../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../shared/sim/protocol.ts';
 import { systemFor } from '../../../shared/systems/system.ts';
-import { OPENING_BALANCE, OPENING_STOCK } from '../../../shared/workloads/programs.ts';
-import { keysOfWorkload } from '../../../shared/workloads/workload.ts';
+import { keysOfWorkload, type Workload } from '../../../shared/workloads/workload.ts';
 import { coloursOf } from './value-colours.ts';
 import { clusterWords as words } from './words.ts';
 
@@ -31,8 +31,6 @@ type Run = Pick<Fold, 'header' | 'world' | 'plan'>;
 const KEYS_MAX = 6;
 /** Workloads whose keys belong together: a balance says something beside the others only. */
 const WHOLE = ['transfer', 'reserve', 'checkout'];
-/** Roles of nodes that keep no copy of anything. */
-const WITHOUT = ['client', 'spare', 'arbiter', 'lock service'];
 
 /** Values that every running node holds under the keys in use. */
 export function holdingsOf(run: Run): Holdings {
@@ -68,42 +66,14 @@ function keptUnder(
   run: Run,
   views: ReadonlyMap<NodeId, ReplicaView>,
 ): Map<NodeId, readonly Kept[]> {
-  const { system: whole, workload, knobs } = run.plan;
-  const system = systemFor(whole, key);
-  const isList = system.kinds.includes('append');
-  const blank = blankOf(workload.offers.find(({ keys }) => keys.includes(key))?.kind);
-  const found = new Map([...views].map(([node, view]) => [node, storedIn(view, key)]));
-  const isSomewhere = [...found.values()].some((values) => values.length > 0);
-  const owners = whole.placement?.(key, run.header.nodes, knobs) ?? null;
-  const kept = new Map<NodeId, readonly Kept[]>();
-  for (const [node, values] of found) {
-    const view = views.get(node);
-    const isOwner = owners?.includes(node) ?? (system.judgeKey === undefined || !isSomewhere);
-    const standIn =
-      view !== undefined && keptForOthers(view).includes(key) ? lastHeard(key, node, run) : undefined;
-    if (values.length > 0)
-      kept.set(
-        node,
-        values.map((value) => keep(value, isList)),
-      );
-    else if (standIn !== undefined) kept.set(node, [keep(standIn, isList)]);
-    else if (isOwner && !WITHOUT.includes(view?.role ?? '')) kept.set(node, [blank]);
-  }
-  return kept;
-}
-
-/** The keys of which a node keeps something for others, until they can be reached: Dynamo's stand-ins, Cassandra's hints. */
-export function keptForOthers({ facts }: ReplicaView): readonly string[] {
-  return facts.flatMap(([label, text]) => (/^(kept|hints) for /.test(label) ? text.split(', ') : []));
-}
-
-/** A stand-in's values, which no view tells: those that were answered last, to somebody whom it can hear. */
-function lastHeard(key: string, node: NodeId, { world }: Run): Stored | undefined {
-  const last = world.operations.findLast(
-    (asked) =>
-      asked.key === key && asked.returned !== null && asked.class === 'ok' && !world.isCut(asked.node, node),
+  const isList = systemFor(run.plan.system, key).kinds.includes('append');
+  const blank = blankOf(run.plan.workload, key);
+  return new Map(
+    [...copiesOf(key, run, views)].map(([node, { values }]) => [
+      node,
+      values.length === 0 ? [blank] : values.map((value) => keep(value, isList)),
+    ]),
   );
-  return last?.result?.value ?? (last?.kind === 'write' ? last.value : undefined);
 }
 
 function keep(value: Stored, isList: boolean): Kept {
@@ -116,36 +86,13 @@ function keep(value: Stored, isList: boolean): Kept {
 }
 
 /** How a key reads that nobody has written: an application takes money and goods for granted. */
-function blankOf(kind: string | undefined): Kept {
-  const number =
-    kind === 'transfer' ? OPENING_BALANCE : kind === 'checkout' ? OPENING_STOCK : kind === 'like' ? 0 : null;
+function blankOf(workload: Workload, key: string): Kept {
+  const kind = workload.offers.find(({ keys }) => keys.includes(key))?.kind;
+  const number = openingValue(workload, key);
   if (number !== null) return { text: String(number), items: null, isBlank: false };
   const text =
     kind === 'reserve' || kind === 'lock' ? words.free : kind === 'add' ? words.empty : words.nothing;
   return { text, items: null, isBlank: true };
-}
-
-/** The values of a key; of a lock that is a queue of entries, or a fact of the lock service, whoever holds it. */
-function storedIn({ data, facts }: ReplicaView, key: string): readonly Stored[] {
-  const held = lookUp(data, key)?.values ?? [];
-  if (held.length > 0) return held;
-  const fact = facts.find(([label]) => label === `lock ${key}`)?.[1];
-  if (fact !== undefined) return [fact.split(',')[0] ?? fact];
-  const queue = keysOf(data).filter((entry) => entry.startsWith(`${key}/`));
-  const [first] = queue
-    .map((entry) => ({ entry, place: placeIn(entry, lookUp(data, entry)?.version ?? '') }))
-    .sort((a, b) => a.place - b.place);
-  return first === undefined ? [] : (lookUp(data, first.entry)?.values ?? []).map(asker);
-}
-
-/** ZooKeeper counts the entries of a queue in their names, etcd by revision. */
-function placeIn(entry: string, version: string): number {
-  return Number(/-(\d{10})$/.exec(entry)?.[1] ?? /(?:^|\D)(\d+)$/.exec(version)?.[1] ?? 0);
-}
-
-/** etcd's locks hold the id of the operation that took them: the node is what people know. */
-function asker(value: Stored): Stored {
-  return typeof value === 'string' ? value.replace(/^(n\d+)-\d+$/, '$1') : value;
 }
 
 function keysInUse({ world, plan }: Run, views: readonly ReplicaView[]): string[] {

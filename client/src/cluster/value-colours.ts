@@ -13,7 +13,14 @@ const NAMED: Readonly<Record<string, string | undefined>> = {
   grey: '#8b93a5',
   gray: '#8b93a5',
   brown: '#8a5a2b',
+  teal: '#0f766e',
+  navy: '#1e2f7a',
 };
+
+/** The colour that a word names; undefined for other words. */
+export function namedColour(text: string): string | undefined {
+  return Object.hasOwn(NAMED, text.toLowerCase()) ? NAMED[text.toLowerCase()] : undefined;
+}
 
 /** For every other value. None is the colour of a group. */
 const OTHERS = ['#0e9384', '#c11574', '#6938ef', '#ca8504', '#3538cd', '#4e5ba6', '#e62e05', '#099250'];
@@ -26,7 +33,7 @@ export function coloursOf(texts: readonly string[]): ReadonlyMap<string, string>
   const colours = new Map<string, string>();
   const taken = new Set<string>();
   for (const text of [...new Set(texts)].sort()) {
-    const named = Object.hasOwn(NAMED, text.toLowerCase()) ? NAMED[text.toLowerCase()] : undefined;
+    const named = namedColour(text);
     const first = hash(text) % OTHERS.length;
     const order = OTHERS.map((_, i) => OTHERS[(first + i) % OTHERS.length] ?? '');
     const colour = named ?? order.find((one) => !taken.has(one)) ?? order[0] ?? '';

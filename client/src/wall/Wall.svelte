@@ -11,7 +11,7 @@
   import { blocsOf } from './blocs.ts';
   import Headline from './Headline.svelte';
   import JoinStrip from './JoinStrip.svelte';
-  import { lostLately } from './lost.ts';
+  import { lostLately } from '../../../shared/analysis/lost-writes.ts';
   import { withStranded } from './stranded.ts';
   import { standingOf } from './standing.ts';
   import { wallWords as words } from './words.ts';

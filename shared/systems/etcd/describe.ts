@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import type { RaftState } from './types.ts';
 import { isMember, isVoter, votersOf } from './voters.ts';
 import { describeProposal } from './words.ts';
@@ -25,7 +25,18 @@ export function view(state: RaftState): ReplicaView {
       ...leaseFacts(state),
     ],
     members: { version: state.membership?.index ?? 0, voters: votersOf(state) },
+    log: logOf(state),
   };
+}
+
+function logOf({ log, commit }: RaftState): LogView[] {
+  const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, proposal }): LogView[] => {
+    const command = proposal?.command;
+    if (command === undefined || !('key' in command) || command.kind === 'lock') return [];
+    const value = 'value' in command ? command.value : null;
+    return [{ key: command.key, value, state: index <= commit ? 'committed' : 'uncommitted' }];
+  });
+  return writes.slice(-LOG_VIEW.writes);
 }
 
 function roleOf(state: RaftState): string {

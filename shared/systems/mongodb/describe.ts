@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { describeConfig, placeOf, type ReplicaSet } from './config.ts';
 import type { FetchMessage, Message } from './messages.ts';
 import { lastOf } from './oplog.ts';
@@ -28,7 +28,18 @@ export function view(state: MemberState): ReplicaView {
     data,
     facts: factsOf(state),
     members: { version: term * VERSIONS_PER_TERM + version, voters: state.set.voters },
+    log: logOf(state),
   };
+}
+
+/** The latest writes, and after them what the last rollback removed. */
+function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
+  const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, change }): LogView[] => {
+    const state = index <= commit ? 'committed' : 'uncommitted';
+    return change === null ? [] : [{ key: change.key, value: change.after?.value ?? null, state }];
+  });
+  const removed = (rollbackFiles.at(-1)?.documents ?? []).slice(-1);
+  return [...writes, ...removed.map((document): LogView => ({ ...document, state: 'rolled-back' }))].slice(-LOG_VIEW.writes);
 }
 
 /** One plain line, for traces, timelines and screens. */

@@ -1,9 +1,9 @@
-import { lostWrites } from '../../../shared/checker/losses.ts';
-import { heldBy } from '../../../shared/analysis/observation.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
-import { keptForOthers } from '../cluster/holdings.ts';
-import { judgeableOf } from '../../../shared/histories/judgeable.ts';
-import { dataOperations } from '../../../shared/sim/operation.ts';
+import { lostWrites } from '../checker/losses.ts';
+import { heldBy } from './observation.ts';
+import type { Fold } from '../engine/door.ts';
+import { keptForOthers } from './copies.ts';
+import { judgeableOf } from '../histories/judgeable.ts';
+import { dataOperations } from '../sim/operation.ts';
 
 /** So many of the latest operations are looked at: the wall tells of no others, and all of a long run would take long. */
 const LATEST = 60;

@@ -1,0 +1,36 @@
+<script lang="ts" module>
+  /** Drawn here because no font is sure to have them. */
+  const PATHS = {
+    ok: 'M4 13l5 5L20 6',
+    refused: 'M5 5l14 14M19 5L5 19',
+    unanswered: 'M7 8a5 5 0 1 1 7.5 4.3C12.7 13.3 12 14 12 16M12 21v.01',
+    waiting: 'M6 3h12M6 21h12M7 3c0 8 10 10 10 18M17 3c0 8-10 10-10 18',
+    planned: 'M4 12h15M13 5l7 7-7 7',
+    anomaly: 'M12 3L2 21h20zM12 10v4M12 17.5v.01',
+    clock: 'M12 2.5a9.5 9.5 0 1 0 0 19a9.5 9.5 0 1 0 0-19M12 7v5l3 3',
+    lock: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',
+    leader: 'M3 7l5 5 4-8 4 8 5-5-2 12H5z',
+    frozen: 'M8 4v16M16 4v16',
+  };
+</script>
+
+<script lang="ts">
+  const { name }: { readonly name: keyof typeof PATHS } = $props();
+</script>
+
+<svg viewBox="0 0 24 24"><path d={PATHS[name]} /></svg>
+
+<style>
+  svg {
+    display: inline-block;
+    width: 0.95em;
+    height: 0.95em;
+    margin-right: 0.25em;
+    vertical-align: -0.12em;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 3;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+</style>

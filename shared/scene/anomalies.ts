@@ -1,0 +1,102 @@
+import { openingValue } from '../analysis/copies.ts';
+import type { OperationRecord, Stored } from '../sim/operation.ts';
+import type { Subject } from './subject.ts';
+import { shorten } from './values.ts';
+import { sceneWords } from './words.ts';
+
+const words = sceneWords.request;
+const ADDING = ['add', 'append', 'post', 'send'];
+
+/** The values that a read returned. */
+export function valuesRead({ result }: OperationRecord): readonly Stored[] {
+  return result?.values ?? [result?.value ?? null];
+}
+
+/** Every value that some node holds under a key. */
+export function valuesHeld(subject: Subject, key: string): Stored[] {
+  return [...subject.copies(key).values()].flatMap(({ values }) => values);
+}
+
+/** How much an operation adds to the number under a key; null if it does no arithmetic on it. */
+export function amountOf({ kind, key, to, value }: OperationRecord, counted: string): number | null {
+  const amount = typeof value === 'number' ? value : 1;
+  if (kind === 'transfer' && to === counted) return key === counted ? 0 : amount;
+  if (key !== counted) return null;
+  if (kind === 'transfer' || kind === 'checkout') return -amount;
+  return kind === 'increment' || kind === 'like' ? amount : null;
+}
+
+export function tookPlace({ class: outcome, result }: OperationRecord): boolean {
+  return outcome === 'ok' && result?.applied !== false;
+}
+
+/** What is provably wrong with a read that succeeded; null if nothing is. */
+export function readAnomaly(subject: Subject, read: OperationRecord): string | null {
+  const others = subject.history.filter(
+    (other) =>
+      (other.key === read.key || other.to === read.key) &&
+      other.kind !== 'read' &&
+      other.class !== 'fail' &&
+      other.invoked <= (read.returned ?? Infinity),
+  );
+  const got = valuesRead(read);
+  if (others.some(({ kind }) => ADDING.includes(kind))) return itemAnomaly(read, got, others);
+  const [value = null] = got;
+  if (got.length > 1) return null;
+  const isStale = others.every(({ kind }) => kind === 'write')
+    ? isOldWrite(read, value, others)
+    : isOldSum(subject, read, value, others);
+  return isStale ? words.stale : null;
+}
+
+function precedes(one: OperationRecord, other: OperationRecord): boolean {
+  return tookPlace(one) && one.returned !== null && one.returned < other.invoked;
+}
+
+/** Some write began after every write of this value was over, and was acknowledged before the read began. */
+function isOldWrite(read: OperationRecord, value: Stored, writes: readonly OperationRecord[]): boolean {
+  const sources = writes.filter((write) => write.value === value);
+  return writes.some((write) => precedes(write, read) && sources.every((source) => precedes(source, write)));
+}
+
+/** The read missed the latest updates. If no node has their sum either, they are lost rather than late. */
+function isOldSum(
+  subject: Subject,
+  read: OperationRecord,
+  value: Stored,
+  updates: readonly OperationRecord[],
+): boolean {
+  let sum = openingValue(subject.fold.plan.workload, read.key) ?? 0;
+  for (const update of updates) {
+    const amount = amountOf(update, read.key);
+    if (amount === null || !precedes(update, read)) return false;
+    sum += amount;
+  }
+  return value !== sum && valuesHeld(subject, read.key).includes(sum);
+}
+
+function itemAnomaly(
+  read: OperationRecord,
+  got: readonly Stored[],
+  updates: readonly OperationRecord[],
+): string | null {
+  if (!updates.every(({ kind }) => kind === 'remove' || ADDING.includes(kind))) return null;
+  const items = got.flat();
+  for (const update of updates) {
+    const isLastWord = updates.every(
+      (other) => other.value !== update.value || other.kind === update.kind || precedes(other, update),
+    );
+    if (!isLastWord || !precedes(update, read)) continue;
+    const item = shorten(String(update.value));
+    if (update.kind !== 'remove' && !items.includes(update.value)) return words.missing(item);
+    // Siblings are not merged yet, so the removal may still win.
+    if (update.kind === 'remove' && got.length === 1 && items.includes(update.value))
+      return words.resurrected(item);
+  }
+  return null;
+}
+
+/** An acknowledged write whose value no node holds any more. */
+export function isOverwritten(subject: Subject, write: OperationRecord): boolean {
+  return write.kind === 'write' && tookPlace(write) && !valuesHeld(subject, write.key).includes(write.value);
+}

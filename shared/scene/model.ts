@@ -1,0 +1,129 @@
+import type { Table } from '../base/table.ts';
+import type { Command } from '../engine/command.ts';
+import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { View } from './view.ts';
+
+export type SceneOptions = {
+  /** Null: choose by system and workload. */
+  readonly view: View | null;
+  /** Nodes to emphasise. */
+  readonly focus: readonly NodeId[];
+  /** Virtual time at which the step began. Requests since then are its subject. */
+  readonly since: number;
+  /** Story names for nodes, groups and keys. */
+  readonly labels: Readonly<Table<string>>;
+  /** Story names for requests, such as "Pay 20". Equal requests take their labels in order. */
+  readonly requests: readonly {
+    readonly node: NodeId;
+    readonly request: OperationRequest;
+    readonly label: string;
+  }[];
+  /** Faults and requests that are about to happen, for the picture of a question. */
+  readonly planned: readonly Command[];
+  /** The picture of a question leaves out every verdict that could give the answer away. */
+  readonly isQuestion?: boolean;
+  /** The pictures of this run so far, oldest first. A cluster has no memory of what it held or could reach before. */
+  readonly earlier?: readonly Scene[];
+};
+
+/** A picture of a cluster at one moment, as plain data: a row of groups, the links between them, and a summary below. */
+export type Scene = {
+  readonly groups: readonly SceneGroup[];
+  readonly links: readonly SceneLink[];
+  readonly summary: readonly Note[];
+  readonly meter: Meter | null;
+};
+
+/** Nodes that the network treats alike. A partition inside a named group splits it into several of these. */
+export type SceneGroup = {
+  /** The group's own name, which gives it its colour; null for nodes outside any group. */
+  readonly name: string | null;
+  readonly label: string | null;
+  readonly nodes: readonly SceneNode[];
+  readonly meter: Meter | null;
+};
+
+/** The network between two groups, by index with `from` < `to`. All neighbours have one; others only where it is a surprise. */
+export type SceneLink = {
+  readonly from: number;
+  readonly to: number;
+  /** `forward`: only messages from `from` to `to` are lost. */
+  readonly cut: 'none' | 'both' | 'forward' | 'backward';
+  readonly isSlow: boolean;
+  readonly isPlanned: boolean;
+  readonly label: string | null;
+};
+
+export type SceneNode = {
+  /** More than one where nodes that look alike are drawn as one. */
+  readonly ids: readonly NodeId[];
+  readonly label: string;
+  readonly status: 'up' | 'crashed' | 'frozen' | 'spare';
+  /** Its role or status, unless that is the ordinary one. */
+  readonly role: string | null;
+  readonly isLeader: boolean;
+  readonly isFocused: boolean;
+  readonly holdings: readonly Holding[];
+  readonly log: readonly LogEntry[];
+  readonly notes: readonly Note[];
+  readonly meter: Meter | null;
+  readonly requests: readonly SceneRequest[];
+};
+
+/** What a node holds under one key. Several values are siblings; none means that it keeps no copy. */
+export type Holding = {
+  readonly key: string;
+  readonly label: string | null;
+  readonly values: readonly SceneValue[];
+  /** Changed since the previous picture. */
+  readonly isChanged: boolean;
+  /** The value that the change replaced, unless it is too long to repeat. */
+  readonly was: string | null;
+};
+
+export type SceneValue = {
+  readonly text: string;
+  /** The items of a cart, feed or chat; null for a single value. */
+  readonly items: readonly string[] | null;
+  readonly isEmpty: boolean;
+  /** Its timestamp, version or lock. */
+  readonly tag: Note | null;
+};
+
+export type LogEntry = {
+  readonly label: string | null;
+  readonly text: string;
+  readonly state: 'committed' | 'uncommitted' | 'rolled-back';
+};
+
+export type Fate = 'planned' | 'waiting' | 'ok' | 'refused' | 'unanswered';
+
+export type SceneRequest = {
+  readonly id: string;
+  readonly sender: string;
+  readonly label: string;
+  /** Its place among the requests in the picture, from 1; null where it is the only one. */
+  readonly order: number | null;
+  readonly fate: Fate;
+  readonly outcome: string | null;
+  /** What a read returned. */
+  readonly got: readonly SceneValue[];
+  /** What the client cannot see: the read was stale, the write was lost. */
+  readonly anomaly: string | null;
+  readonly notes: readonly Note[];
+  readonly meter: Meter | null;
+};
+
+export type Tone = 'plain' | 'good' | 'warning' | 'bad';
+
+export type Note = {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly icon?: 'clock' | 'lock' | 'planned';
+};
+
+export type Meter = { readonly text: string; readonly tone: Tone } & (
+  | { readonly kind: 'count'; readonly have: number; readonly need: number; readonly of: number }
+  /** `share` and `target` run from 0 to 1. */
+  | { readonly kind: 'bar'; readonly share: number; readonly target: number | null }
+);

@@ -1,0 +1,194 @@
+import { keysOf, lookUp } from '../base/table.ts';
+import type { Command } from '../engine/command.ts';
+import type { Traffic } from '../sim/command.ts';
+import { Faults, type Quality } from '../sim/faults.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { Note, SceneLink } from './model.ts';
+import type { Block } from './overlay.ts';
+import type { Subject } from './subject.ts';
+import { duration, sceneWords } from './words.ts';
+
+const words = sceneWords.link;
+
+/** More blocks than this do not fit side by side. */
+const BLOCKS_MAX = 7;
+/** In a larger cluster, nodes are compared by their links to a sample of this size. */
+const PROBES_MAX = 16;
+/** Links between groups that are not neighbours. */
+const DISTANT_LINKS_MAX = 3;
+
+/** The links of a cluster as they are, together with the faults that a question announces. */
+export class NetworkPicture {
+  readonly #subject: Subject;
+  readonly #plannedCuts = new Map<number, Traffic | 'all'>();
+  readonly #plannedQuality = new Map<number, Partial<Quality>>();
+  readonly #healsNext: boolean;
+
+  constructor(subject: Subject) {
+    this.#subject = subject;
+    const { planned } = subject.options;
+    this.#healsNext = planned.some(({ kind }) => kind === 'heal' || kind === 'undo');
+    if (planned.length > 0) this.#plan(planned);
+  }
+
+  /** The cluster's groups from left to right. Groups that overlap others, or stand alone, only serve grading. */
+  namedBlocks(): Block[] {
+    const { world } = this.#subject.fold;
+    const taken = new Set<NodeId>();
+    const blocks = keysOf(world.groups)
+      .map((name) => ({ name, nodes: world.nodes.filter((node) => lookUp(world.groups, name)?.includes(node)) }))
+      .filter(({ nodes }) => nodes.length > 0)
+      .sort((a, b) => a.nodes.length - b.nodes.length)
+      .filter(({ nodes }) => {
+        if (nodes.some((node) => taken.has(node))) return false;
+        for (const node of nodes) taken.add(node);
+        return true;
+      });
+    if (blocks.length < 2 || blocks.length >= BLOCKS_MAX) return [{ name: null, nodes: world.nodes }];
+    const isLettered = blocks.every(({ name }) => name.length === 1);
+    const place = ({ name, nodes }: (typeof blocks)[number]): number =>
+      isLettered ? name.charCodeAt(0) : world.nodes.indexOf(nodes[0] ?? '');
+    blocks.sort((a, b) => place(a) - place(b));
+    const rest = world.nodes.filter((node) => !taken.has(node));
+    return rest.length === 0 ? blocks : [...blocks, { name: null, nodes: rest }];
+  }
+
+  /** Splits blocks until the nodes of each have the same links. What does not fit is returned as `rest`. */
+  split(blocks: readonly Block[]): { blocks: Block[]; rest: NodeId[] } {
+    if (this.#subject.fold.world.faults.length === 0 && this.#plannedCuts.size === 0)
+      return { blocks: [...blocks], rest: [] };
+    const all = blocks.flatMap(({ nodes }) => nodes);
+    const stride = Math.ceil(all.length / PROBES_MAX);
+    const probes = all.filter((_, i) => i % stride === 0);
+    const parts: Block[] = [];
+    const rest: NodeId[] = [];
+    for (const [i, { name, nodes }] of blocks.entries()) {
+      const own: NodeId[][] = [];
+      const room = BLOCKS_MAX - parts.length - (blocks.length - 1 - i);
+      for (const node of nodes) {
+        const part = own.find(([first = node]) => this.#areAlike(first, node, probes));
+        if (part !== undefined) part.push(node);
+        else if (own.length < room) own.push([node]);
+        else rest.push(node);
+      }
+      parts.push(...own.map((part) => ({ name, nodes: part })));
+    }
+    return { blocks: parts, rest };
+  }
+
+  links(blocks: readonly Block[]): SceneLink[] {
+    const first = blocks.map(({ nodes }) => nodes[0] ?? '');
+    const between = (from: number, to: number): SceneLink => ({
+      from,
+      to,
+      ...this.#link(first[from] ?? '', first[to] ?? ''),
+    });
+    const near = first.slice(1).map((_, i) => this.#markHealed(between(i, i + 1)));
+    const distant = first.flatMap((_, from) =>
+      first.slice(from + 2).flatMap((__, i): SceneLink[] => {
+        const link = between(from, from + 2 + i);
+        const path = near.slice(from, link.to);
+        if (link.cut !== 'none') return path.some(({ cut }) => cut === link.cut) ? [] : [link];
+        if (path.some(({ cut }) => cut === 'both')) return [{ ...link, label: link.label ?? words.connected }];
+        return link.isSlow && path.every(({ label }) => label !== link.label) ? [link] : [];
+      }),
+    );
+    return [...near, ...distant.slice(0, DISTANT_LINKS_MAX)];
+  }
+
+  /** Slow links inside the only block, which have no gap to be drawn in. */
+  notes(blocks: readonly Block[]): Note[] {
+    const [one, other] = blocks.length === 1 ? (blocks[0]?.nodes ?? []) : [];
+    const label = one === undefined || other === undefined ? null : this.#qualityLabel(one, other);
+    return label === null ? [] : [{ text: words.everyLink(label), tone: 'plain' }];
+  }
+
+  #plan(planned: readonly Command[]): void {
+    const { world } = this.#subject.fold;
+    const faults = new Faults(world.nodes, {});
+    for (const name of keysOf(world.groups))
+      faults.apply({ kind: 'group', name, nodes: [...(lookUp(world.groups, name) ?? [])] }, world.now, () => null);
+    for (const command of planned) {
+      if (command.kind === 'isolate' && command.node === 'leader' && world.leader === null) continue;
+      switch (command.kind) {
+        case 'cut':
+        case 'isolate':
+        case 'shape':
+        case 'sever':
+        case 'link':
+          faults.apply(command, world.now, () => world.leader);
+          break;
+        default:
+      }
+    }
+    for (const fault of faults.standing) {
+      if (fault.kind === 'link')
+        for (const link of faults.resolve(fault.links)) this.#plannedQuality.set(link, fault.quality);
+      else for (const link of faults.linksCutBy(fault)) this.#plannedCuts.set(link, fault.traffic ?? 'all');
+    }
+  }
+
+  #linkNumber(from: NodeId, to: NodeId): number {
+    const { nodes } = this.#subject.fold.world;
+    return nodes.indexOf(from) * nodes.length + nodes.indexOf(to);
+  }
+
+  #isCut(from: NodeId, to: NodeId, traffic: Traffic): boolean {
+    if (this.#subject.fold.world.isCut(from, to, traffic)) return true;
+    const planned = this.#plannedCuts.size === 0 ? undefined : this.#plannedCuts.get(this.#linkNumber(from, to));
+    return planned === 'all' || planned === traffic;
+  }
+
+  #areAlike(one: NodeId, other: NodeId, probes: readonly NodeId[]): boolean {
+    const isCut = (from: NodeId, to: NodeId): boolean => this.#isCut(from, to, 'replicas');
+    if (isCut(one, other) || isCut(other, one)) return false;
+    return probes.every(
+      (probe) =>
+        probe === one ||
+        probe === other ||
+        (isCut(one, probe) === isCut(other, probe) && isCut(probe, one) === isCut(probe, other)),
+    );
+  }
+
+  #link(left: NodeId, right: NodeId): Omit<SceneLink, 'from' | 'to'> {
+    const { world } = this.#subject.fold;
+    const directions = (traffic: Traffic): SceneLink['cut'] => {
+      const isBackward = this.#isCut(right, left, traffic);
+      if (this.#isCut(left, right, traffic)) return isBackward ? 'both' : 'forward';
+      return isBackward ? 'backward' : 'none';
+    };
+    const [replicas, clients] = [directions('replicas'), directions('clients')];
+    const cut = replicas === 'none' ? clients : replicas;
+    if (cut === 'none') {
+      const label = this.#qualityLabel(left, right) ?? this.#qualityLabel(right, left);
+      const isPlanned = this.#plannedQuality.has(this.#linkNumber(left, right));
+      return { cut, isSlow: label !== null, isPlanned, label };
+    }
+    const isPlanned = (['replicas', 'clients'] as const).every(
+      (traffic) => !world.isCut(left, right, traffic) && !world.isCut(right, left, traffic),
+    );
+    let label = cut === 'both' ? words.cut : words.oneWay;
+    if (replicas === 'none') label = words.clientsOnly;
+    else if (clients === 'none') label = words.replicasOnly;
+    else if (this.#healsNext) label = isPlanned ? words.plannedCutAndHeal : words.plannedHeal;
+    else if (isPlanned && cut === 'both') label = words.plannedCut;
+    return { cut, isSlow: false, isPlanned, label };
+  }
+
+  #qualityLabel(from: NodeId, to: NodeId): string | null {
+    const { world, header } = this.#subject.fold;
+    const { delay, loss } = { ...world.quality(from, to), ...this.#plannedQuality.get(this.#linkNumber(from, to)) };
+    const parts = [
+      ...(delay > header.network.delay ? [duration(delay)] : []),
+      ...(loss > 0 ? [words.loss(loss / 1_000_000)] : []),
+    ];
+    return parts.length === 0 ? null : parts.join(', ');
+  }
+
+  /** Names the heal where the previous picture had a partition. */
+  #markHealed(link: SceneLink): SceneLink {
+    const before = this.#subject.options.earlier?.at(-1)?.links.find(({ from }) => from === link.from);
+    const wasCut = before !== undefined && before.cut !== 'none' && !before.isPlanned;
+    return wasCut && link.label === null ? { ...link, label: words.healed } : link;
+  }
+}

@@ -1,0 +1,106 @@
+import type { Command } from '../engine/command.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { Holding, Note, SceneNode, SceneRequest } from './model.ts';
+import type { Overlay } from './overlay.ts';
+import type { Subject } from './subject.ts';
+import { shownValues, textOf } from './values.ts';
+import { sceneWords as words } from './words.ts';
+
+const LEADING_ROLES = ['leader', 'primary', 'master'];
+const ORDINARY_ROLES = ['follower', 'replica', 'shard'];
+const ELECTING_ROLES = ['candidate', 'pre-candidate', 'looking'];
+
+export function sceneNode(
+  subject: Subject,
+  overlay: Overlay,
+  node: NodeId,
+  requests: readonly SceneRequest[],
+): SceneNode {
+  const status = statusOf(subject, node);
+  const { notes = [], role = roleOf(subject, node), ...detail } = overlay.node?.(node) ?? {};
+  return {
+    ids: [node],
+    label: subject.label(node),
+    status,
+    role: status === 'up' ? role : words.status[status],
+    isLeader: status === 'up' && LEADING_ROLES.includes(subject.view(node).role),
+    isFocused: subject.options.focus.includes(node),
+    holdings: holdingsOf(subject, overlay, node),
+    log: [],
+    meter: null,
+    ...detail,
+    notes: [...notes, ...subject.options.planned.flatMap((command) => plannedNote(subject, command, node))],
+    requests,
+  };
+}
+
+function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
+  const { up, paused } = subject.fold.world.node(node);
+  if (!up) return 'crashed';
+  if (paused) return 'frozen';
+  return subject.view(node).role === 'spare' ? 'spare' : 'up';
+}
+
+function roleOf(subject: Subject, node: NodeId): string | null {
+  const { role, leader } = subject.view(node);
+  if (ELECTING_ROLES.includes(role)) return words.noLeader;
+  // Where there are several masters, a replica means little without its own.
+  if (role === 'replica' && leader !== null && subject.fold.plan.system.family === 'owner')
+    return words.replicaOf(subject.label(leader));
+  return ORDINARY_ROLES.includes(role) ? null : role;
+}
+
+function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[] {
+  const before = subject.options.earlier
+    ?.at(-1)
+    ?.groups.flatMap(({ nodes }) => nodes)
+    .find(({ ids }) => ids.includes(node));
+  const holdings = subject.keys.flatMap((key): Holding[] => {
+    const copy = subject.copies(key).get(node);
+    if (copy === undefined) return [];
+    const values = shownValues(subject, key, copy.values).map((value, sibling) => {
+      const standIn: Note = { text: words.standIn, tone: 'warning' };
+      if (copy.isStandIn) return { ...value, tag: standIn };
+      return value.isEmpty ? value : { ...value, tag: overlay.tag?.(node, key, sibling) ?? null };
+    });
+    const old = before?.holdings.find((holding) => holding.key === key)?.values ?? [];
+    const isChanged = old.length > 0 && textOf(old) !== textOf(values);
+    const isReplaced = [old, values].every(([first, second]) => first?.items === null && second === undefined);
+    const needsLabel = subject.keys.length > 1 || values.some(({ text }) => /^-?\d+$/.test(text));
+    return [
+      {
+        key,
+        label: needsLabel ? keyLabel(subject, key) : null,
+        values,
+        isChanged,
+        was: isChanged && isReplaced && old[0]?.isEmpty === false ? textOf(old) : null,
+      },
+    ];
+  });
+  const [key] = subject.keys;
+  if (holdings.length > 0 || key === undefined) return holdings;
+  return [{ key, label: null, values: [], isChanged: false, was: null }];
+}
+
+/** A key without the name of its store. */
+export function keyLabel(subject: Subject, key: string): string {
+  return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
+}
+
+function plannedNote({ fold }: Subject, command: Command, node: NodeId): Note[] {
+  if (!('node' in command) || command.node !== node) return [];
+  const note = (text: string): Note[] => [{ text, tone: 'warning', icon: 'planned' }];
+  switch (command.kind) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return note(words.planned[command.kind]);
+    case 'skew':
+      return note(words.planned.clock(command.offset - fold.world.node(node).clockOffset));
+    case 'jump':
+      return note(words.planned.clock(command.by));
+    default:
+      return [];
+  }
+}

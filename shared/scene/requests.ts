@@ -1,0 +1,148 @@
+import { lostLately } from '../analysis/lost-writes.ts';
+import { equal } from '../base/json.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
+import { readAnomaly, valuesRead } from './anomalies.ts';
+import { importanceOf } from './condense.ts';
+import type { SceneRequest } from './model.ts';
+import { keyLabel } from './nodes.ts';
+import type { Overlay } from './overlay.ts';
+import type { Subject } from './subject.ts';
+import { shorten, shownValues } from './values.ts';
+import { requestLabel, sceneWords } from './words.ts';
+
+const words = sceneWords.request;
+
+/** The latest operations, among which those in the picture are chosen. */
+const CANDIDATES_MAX = 24;
+const REQUESTS_MAX = 6;
+const PER_NODE_MAX = 3;
+/** A request that took this long says so, in any view. Milliseconds. */
+const SLOW = 5000;
+const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
+
+type Sent = { readonly node: NodeId; readonly request: SceneRequest };
+
+/** The requests of the step and those that a question announces, by the node that sends them. */
+export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
+  const chosen = choose([...pastRequests(subject, overlay), ...plannedRequests(subject)]);
+  const byNode = new Map<NodeId, SceneRequest[]>();
+  for (const [i, { node, request }] of chosen.entries()) {
+    const order = chosen.length > 1 ? i + 1 : null;
+    byNode.set(node, [...(byNode.get(node) ?? []), { ...request, order }]);
+  }
+  return byNode;
+}
+
+/** The most important requests that fit, the latest first among equals, in their original order. */
+function choose(all: readonly Sent[]): Sent[] {
+  const kept: Sent[] = [];
+  for (const sent of [...all].reverse().sort((a, b) => importanceOf(b.request) - importanceOf(a.request))) {
+    const hasRoom = kept.filter(({ node }) => node === sent.node).length < PER_NODE_MAX;
+    if (hasRoom && kept.length < REQUESTS_MAX) kept.push(sent);
+  }
+  return all.filter((sent) => kept.includes(sent));
+}
+
+function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
+  const { fold, options } = subject;
+  const operations = fold.world.operations
+    .slice(-CANDIDATES_MAX)
+    .filter(({ kind }) => kind !== 'lead')
+    .filter(({ invoked, returned }) => invoked >= options.since || returned === null || returned > options.since);
+  const hasUpdates = operations.some(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
+  const lost = hasUpdates ? lostLately(fold) : new Set<string>();
+  const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
+    groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests)),
+  );
+  return operations.flatMap((operation): Sent[] => {
+    const { id, node, kind } = operation;
+    const before = subject.history.filter(({ invoked }) => invoked < operation.invoked);
+    const storyLabel = storyLabelOf(subject, node, operation, before);
+    if (storyLabel === undefined && overlay.hidesLoad === true) return [];
+    const isRead = kind === 'read' && operation.class === 'ok';
+    const detail = overlay.request?.(operation) ?? {};
+    // After a heal only an earlier picture knows what the request could reach.
+    const remembered = subject.sawCurrentNetwork(operation) ? undefined : drawnBefore.findLast((old) => old.id === id);
+    const anomaly = isRead ? readAnomaly(subject, operation) : lost.has(id) ? words.lost : null;
+    const request: SceneRequest = {
+      id,
+      sender: subject.label(node),
+      label: storyLabel ?? defaultLabel(subject, operation),
+      order: null,
+      ...fateOf(operation),
+      got: isRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
+      anomaly: anomaly ?? detail.anomaly ?? null,
+      notes: detail.notes ?? [],
+      meter: detail.meter ?? (remembered?.meter?.kind === 'count' ? remembered.meter : null),
+    };
+    return [{ node, request }];
+  });
+}
+
+function plannedRequests(subject: Subject): Sent[] {
+  const before: Asked[] = [...subject.history];
+  let isAfterHeal = false;
+  return subject.options.planned.flatMap((command, i): Sent[] => {
+    if (command.kind === 'heal') isAfterHeal = true;
+    if (command.kind !== 'operate' || command.operation.kind === 'lead') return [];
+    const { node, operation } = command;
+    const label = storyLabelOf(subject, node, operation, before) ?? defaultLabel(subject, operation);
+    before.push({ node, ...operation });
+    const request: SceneRequest = {
+      id: `planned-${i}`,
+      sender: subject.label(node),
+      label,
+      order: null,
+      fate: 'planned',
+      outcome: null,
+      got: [],
+      anomaly: null,
+      notes: isAfterHeal ? [{ text: sceneWords.planned.afterHeal, tone: 'plain' }] : [],
+      meter: null,
+    };
+    return [{ node, request }];
+  });
+}
+
+function fateOf(operation: OperationRecord): Pick<SceneRequest, 'fate' | 'outcome'> {
+  const { kind, invoked, returned, error, result } = operation;
+  if (returned === null) return { fate: 'waiting', outcome: words.waiting };
+  if (operation.class === 'ok') {
+    if (result?.applied === false) return { fate: 'refused', outcome: words.notApplied };
+    if (kind === 'read') return { fate: 'ok', outcome: words.got };
+    return { fate: 'ok', outcome: returned - invoked < SLOW ? words.ok : words.okAfter(returned - invoked) };
+  }
+  if (TIMED_OUT.test(error ?? '')) return { fate: 'unanswered', outcome: words.unanswered };
+  return operation.class === 'info'
+    ? { fate: 'unanswered', outcome: words.unknown }
+    : { fate: 'refused', outcome: words.refused };
+}
+
+type AnyRequest = OperationRequest | OperationRecord;
+type Asked = AnyRequest & { readonly node: NodeId };
+
+function isSameRequest(one: AnyRequest, other: AnyRequest): boolean {
+  return (
+    one.kind === other.kind &&
+    one.key === other.key &&
+    (one.value ?? null) === (other.value ?? null) &&
+    one.to === other.to &&
+    equal(one.options ?? {}, other.options ?? {})
+  );
+}
+
+function storyLabelOf(
+  { options }: Subject,
+  node: NodeId,
+  request: AnyRequest,
+  before: readonly Asked[],
+): string | undefined {
+  const labels = options.requests.filter((named) => named.node === node && isSameRequest(named.request, request));
+  const repeats = before.filter((other) => other.node === node && isSameRequest(other, request)).length;
+  return (labels[repeats] ?? labels.at(-1))?.label;
+}
+
+function defaultLabel(subject: Subject, { kind, key, value = null, to }: AnyRequest): string {
+  const target = to === undefined ? {} : { to: subject.label(to) };
+  return shorten(requestLabel({ kind, key: keyLabel(subject, key), value, ...target }));
+}

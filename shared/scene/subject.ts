@@ -1,0 +1,94 @@
+import { copiesOf, type Copy } from '../analysis/copies.ts';
+import { lookUp } from '../base/table.ts';
+import type { Fold } from '../engine/door.ts';
+import type { Traffic } from '../sim/command.ts';
+import { dataOperations, type NodeId, type OperationRecord } from '../sim/operation.ts';
+import type { ReplicaView } from '../sim/protocol.ts';
+import type { SceneOptions } from './model.ts';
+
+/** Only the latest operations are examined, so that a picture of a long run stays cheap. */
+const HISTORY_MAX = 500;
+const KEYS_MAX = 3;
+
+/** The cluster that a picture is drawn of, with the look-ups that its parts share. */
+export class Subject {
+  readonly fold: Fold;
+  readonly options: SceneOptions;
+  /** The latest data operations, oldest first. */
+  readonly history: readonly OperationRecord[];
+  /** The keys in view. */
+  readonly keys: readonly string[];
+  readonly views: ReadonlyMap<NodeId, ReplicaView>;
+  readonly isQuestion: boolean;
+  /** `history` reaches back to the start, so sums over it are exact. */
+  readonly isHistoryComplete: boolean;
+  readonly #copies = new Map<string, ReadonlyMap<NodeId, Copy>>();
+
+  constructor(fold: Fold, options: SceneOptions) {
+    this.fold = fold;
+    this.options = options;
+    this.history = dataOperations(fold.world.operations.slice(-HISTORY_MAX));
+    this.isHistoryComplete = fold.world.operations.length <= HISTORY_MAX;
+    this.keys = options.view?.keys ?? namedKeys(this.history, options);
+    this.views = new Map(fold.header.nodes.map((node) => [node, fold.world.view(node)]));
+    this.isQuestion = options.isQuestion === true || options.planned.length > 0;
+  }
+
+  label(name: string): string {
+    return this.storyName(name) ?? name;
+  }
+
+  storyName(name: string): string | undefined {
+    return lookUp(this.options.labels, name);
+  }
+
+  view(node: NodeId): ReplicaView {
+    return this.views.get(node) ?? this.fold.world.view(node);
+  }
+
+  fact(node: NodeId, label: string): string | undefined {
+    return this.view(node).facts.find(([name]) => name === label)?.[1];
+  }
+
+  /** The copies of a key, by the nodes that keep one. */
+  copies(key: string): ReadonlyMap<NodeId, Copy> {
+    const copies = this.#copies.get(key) ?? copiesOf(key, this.fold, this.views);
+    this.#copies.set(key, copies);
+    return copies;
+  }
+
+  /** What a node's clock shows at a virtual time, given its present skew and drift. */
+  clock(node: NodeId, at = this.fold.now): number {
+    const { clockOffset, drift } = this.fold.world.node(node);
+    const gained = drift === undefined ? 0 : Math.trunc(((at - drift.since) * drift.perMillion) / 1_000_000);
+    return at + clockOffset + gained;
+  }
+
+  isRunning(node: NodeId): boolean {
+    const { up, paused } = this.fold.world.node(node);
+    return up && !paused;
+  }
+
+  /** Whether a message to a node would be answered now. */
+  reaches(from: NodeId, to: NodeId, traffic: Traffic = 'replicas'): boolean {
+    const { world } = this.fold;
+    if (!this.isRunning(to)) return false;
+    return from === to || !(world.isCut(from, to, traffic) || world.isCut(to, from, traffic));
+  }
+
+  /** False if a partition has healed since the operation began: the links then say nothing about its fate. */
+  sawCurrentNetwork({ invoked }: OperationRecord): boolean {
+    return invoked >= (this.fold.world.wholeSince ?? 0);
+  }
+}
+
+/** The keys that were named last, in the order in which they first came up. Locks are not values. */
+function namedKeys(history: readonly OperationRecord[], { planned }: SceneOptions): string[] {
+  const coming = planned.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
+  const named = [...history, ...coming].flatMap(({ kind, key, to }) => {
+    if (['lock', 'unlock', 'join', 'leave', 'lead', 'reshard'].includes(kind)) return [];
+    return to === undefined ? [key] : [key, to];
+  });
+  const latest = [...new Set([...named].reverse())].slice(0, KEYS_MAX);
+  return [...new Set(named)].filter((key) => latest.includes(key));
+}

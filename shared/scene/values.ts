@@ -1,0 +1,42 @@
+import { openingValue } from '../analysis/copies.ts';
+import type { Stored } from '../sim/operation.ts';
+import type { SceneValue } from './model.ts';
+import type { Subject } from './subject.ts';
+import { sceneWords as words } from './words.ts';
+
+const ITEMS_MAX = 5;
+const SIBLINGS_MAX = 3;
+const TEXT_MAX = 32;
+
+/** Stored values as people read them. A key that holds nothing gives one value that says so. */
+export function shownValues(subject: Subject, key: string, stored: readonly Stored[]): SceneValue[] {
+  const { workload } = subject.fold.plan;
+  const isSet = workload.offers.some(({ kind, keys }) => kind === 'add' && keys.includes(key));
+  const values = stored.length === 0 ? [null] : stored;
+  const shown = values
+    .slice(0, SIBLINGS_MAX)
+    .map((value) => shownValue(value ?? openingValue(workload, key), isSet));
+  const rest = values.length - shown.length;
+  return rest === 0 ? shown : [...shown, { ...shownValue(null, false), text: words.moreItems(rest) }];
+}
+
+export function shorten(text: string): string {
+  const characters = [...text];
+  return characters.length <= TEXT_MAX ? text : `${characters.slice(0, TEXT_MAX - 1).join('')}…`;
+}
+
+export function textOf(values: readonly SceneValue[]): string {
+  return values.map(({ text }) => text).join(' | ');
+}
+
+function shownValue(value: Stored, isSet: boolean): SceneValue {
+  if (value === null || (typeof value === 'object' && value.length === 0))
+    return { text: words.empty, items: null, isEmpty: true, tag: null };
+  if (typeof value !== 'object') return { text: shorten(String(value)), items: null, isEmpty: false, tag: null };
+  const all = value.map((item) => shorten(String(item)));
+  // A set comes in any order; a list in another order is another list.
+  if (isSet) all.sort();
+  const hidden = all.length > ITEMS_MAX ? all.length - ITEMS_MAX + 1 : 0;
+  const items = hidden === 0 ? all : [words.moreItems(hidden), ...all.slice(hidden)];
+  return { text: items.join(', '), items, isEmpty: false, tag: null };
+}

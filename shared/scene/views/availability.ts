@@ -1,0 +1,51 @@
+import { isAdministration, type NodeId } from '../../sim/operation.ts';
+import type { Meter, Note, Tone } from '../model.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.availability;
+
+type Tally = { ok: number; all: number };
+
+export function availability({ fold, options, isQuestion }: Subject): Overlay {
+  const promised = fold.class.promised?.availabilityPerMille ?? null;
+  const { from = 0, clients = fold.world.nodes, target = promised === null ? null : promised / 1000 } = options.view ?? {};
+  const byNode = new Map<NodeId, Tally>(clients.map((node) => [node, { ok: 0, all: 0 }]));
+  const total: Tally = { ok: 0, all: 0 };
+  for (const { node, kind, invoked, returned, class: outcome } of fold.world.operations) {
+    const own = byNode.get(node);
+    if (own === undefined || invoked < from || returned === null || isAdministration(kind)) continue;
+    for (const tally of [own, total]) {
+      tally.all++;
+      if (outcome === 'ok') tally.ok++;
+    }
+  }
+  const toneOf = ({ ok, all }: Tally): Tone => {
+    if (target === null) return ok === all ? 'good' : 'warning';
+    return ok / all >= target ? 'good' : 'bad';
+  };
+  const meterOf = (tally: Tally, text: string): Meter => ({
+    kind: 'bar',
+    share: tally.all === 0 ? 0 : tally.ok / tally.all,
+    target,
+    text,
+    tone: tally.all === 0 ? 'plain' : toneOf(tally),
+  });
+  const verdict = (share: number): Note => {
+    if (total.all === 0 || isQuestion) return { text: words.target(share), tone: 'plain' };
+    const tone = toneOf(total);
+    return { text: tone === 'good' ? words.met(share) : words.missed(share), tone };
+  };
+  return {
+    hidesLoad: true,
+    node: (node) => {
+      const own = byNode.get(node);
+      const holdings = options.view?.keys === undefined ? { holdings: [] } : {};
+      if (own === undefined) return { ...holdings, notes: [{ text: words.notCounted, tone: 'plain' }] };
+      return { ...holdings, meter: own.all === 0 ? null : meterOf(own, words.node(own.ok / own.all)) };
+    },
+    meter: meterOf(total, total.all === 0 ? words.none : words.overall(total.ok, total.all)),
+    summary: target === null ? [] : [verdict(target)],
+  };
+}

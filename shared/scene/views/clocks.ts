@@ -1,0 +1,80 @@
+import { lookUp } from '../../base/table.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { isOverwritten, tookPlace, valuesHeld } from '../anomalies.ts';
+import type { Note } from '../model.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { shorten } from '../values.ts';
+import { sceneWords, timeOfDay } from '../words.ts';
+
+const words = sceneWords.clocks;
+
+/** A clock that is less far off looks right. Milliseconds. */
+const SKEW_MIN = 1000;
+
+export function clocks(subject: Subject): Overlay {
+  const [key] = subject.keys;
+  return {
+    node: (node) => ({ notes: clockNotes(subject, node) }),
+    tag: (node, shown) => stampNote(timestampIn(subject, lookUp(subject.view(node).data, shown)?.version)),
+    request: (operation) => {
+      const stamp = operation.kind === 'read' ? null : stampNote(stampOf(subject, operation));
+      const anomaly = isOverwritten(subject, operation) ? sceneWords.request.overwritten : null;
+      return { notes: stamp === null ? [] : [stamp], anomaly };
+    },
+    summary: key === undefined || subject.isQuestion ? [] : verdict(subject, key),
+  };
+}
+
+function clockNotes(subject: Subject, node: NodeId): Note[] {
+  const { now } = subject.fold;
+  const offset = subject.clock(node) - now;
+  const text = timeOfDay(now + offset);
+  if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock' }];
+  return [
+    { text, tone: 'bad', icon: 'clock' },
+    { text: words.skew(offset), tone: 'bad' },
+  ];
+}
+
+/** The wall-clock time in a version, in milliseconds; null for versions that are counters or vectors. */
+function timestampIn({ fold: { plan } }: Subject, version = ''): number | null {
+  const seconds = /^@(-?[\d.]+) s$/.exec(version)?.[1];
+  if (seconds !== undefined) return Math.round(Number(seconds) * 1000);
+  const pattern = plan.knobs['clock'] === 'wall' ? /^(-?\d+) by / : /^@(-?\d+)$/;
+  const milliseconds = pattern.exec(version)?.[1];
+  return milliseconds === undefined ? null : Number(milliseconds);
+}
+
+function stampOf(subject: Subject, operation: OperationRecord): number | null {
+  const { key, node, invoked, result } = operation;
+  if (!tookPlace(operation)) return null;
+  if (result?.version !== undefined) return timestampIn(subject, result.version);
+  // Some systems stamp values without telling the client.
+  const isStamped = [...subject.views.values()].some(
+    ({ data }) => timestampIn(subject, lookUp(data, key)?.version) !== null,
+  );
+  return isStamped ? subject.clock(node, invoked) : null;
+}
+
+function stampNote(time: number | null): Note | null {
+  return time === null ? null : { text: words.stamp(timeOfDay(time)), tone: 'plain' };
+}
+
+/** Compares the last two writes, once every copy holds the one with the higher timestamp. */
+function verdict(subject: Subject, key: string): Note[] {
+  const [winner, loser] = subject.history
+    .filter((operation) => operation.key === key && operation.kind !== 'read')
+    .flatMap((operation) => {
+      const time = stampOf(subject, operation);
+      const value = operation.kind === 'write' ? operation.value : (operation.result?.value ?? null);
+      return time === null || value === null ? [] : [{ text: String(value), time }];
+    })
+    .slice(-2)
+    .sort((a, b) => b.time - a.time);
+  if (winner === undefined || loser === undefined || winner.text === loser.text) return [];
+  if (!valuesHeld(subject, key).every((value) => String(value) === winner.text)) return [];
+  const describe = ({ text, time }: typeof winner): string =>
+    words.stamped(shorten(text.replaceAll(',', ', ')), timeOfDay(time));
+  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain' }];
+}

@@ -1,0 +1,49 @@
+import { openingValue } from '../../analysis/copies.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { amountOf, tookPlace } from '../anomalies.ts';
+import type { Note } from '../model.ts';
+import { keyLabel } from '../nodes.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { sceneWords as words } from '../words.ts';
+
+/** Adds the totals that an application's invariant is about. */
+export function copies(subject: Subject): Overlay {
+  const { history, keys } = subject;
+  const transfers = history.filter(({ kind }) => kind === 'transfer');
+  const hasAllAccounts =
+    subject.isHistoryComplete &&
+    keys.length > 1 &&
+    transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
+  return {
+    node: (node) => ({ notes: hasAllAccounts ? moneyAt(subject, node) : [] }),
+    summary: subject.isHistoryComplete ? keys.flatMap((key) => confirmedTotal(subject, key)) : [],
+  };
+}
+
+function moneyAt(subject: Subject, node: NodeId): Note[] {
+  const { workload } = subject.fold.plan;
+  const accounts = workload.offers.find(({ kind }) => kind === 'transfer')?.keys ?? [];
+  let [sum, opening] = [0, 0];
+  for (const key of subject.keys) {
+    const values = subject.copies(key).get(node)?.values;
+    const start = openingValue(workload, key) ?? 0;
+    const balance = values?.[0] ?? start;
+    if (!accounts.includes(key) || values === undefined || values.length > 1 || typeof balance !== 'number') return [];
+    sum += balance;
+    opening += start;
+  }
+  return [sum === opening ? { text: words.total(sum), tone: 'plain' } : { text: words.totalWas(sum, opening), tone: 'bad' }];
+}
+
+function confirmedTotal(subject: Subject, key: string): Note[] {
+  const updates = subject.history.filter(
+    (update) => update.key === key && update.kind !== 'transfer' && tookPlace(update),
+  );
+  const sum = updates.reduce((total, update) => total + (amountOf(update, key) ?? 0), 0);
+  if (sum === 0) return [];
+  const label = keyLabel(subject, key);
+  if (!updates.some(({ kind }) => kind === 'checkout')) return [{ text: words.confirmed(label, sum), tone: 'plain' }];
+  const stock = openingValue(subject.fold.plan.workload, key) ?? 0;
+  return [{ text: words.sold(label, -sum, stock), tone: -sum > stock ? 'bad' : 'plain' }];
+}

@@ -1,0 +1,126 @@
+import { keysOf, lookUp } from '../../base/table.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { isOverwritten } from '../anomalies.ts';
+import type { Meter, Note } from '../model.ts';
+import type { Block, NodeDetail, Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.lease;
+
+/** The lock as the lock service has it. `left`: milliseconds by the service's clock. */
+type Lease = { readonly holder: NodeId; readonly token: number; readonly left: number };
+
+export function lease(subject: Subject): Overlay {
+  const { history, fold } = subject;
+  const lock = history.findLast(({ kind }) => kind === 'lock')?.key ?? '';
+  const believers = fold.world.nodes.filter(
+    (node) => fold.world.node(node).hasClient && grantOf(subject, node, lock, Infinity) !== undefined,
+  );
+  const hasRivals = believers.length > 1;
+  const summary: Note[] =
+    hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
+  const belief = (node: NodeId): Note[] =>
+    believers.includes(node) ? [{ text: words.belief, tone: 'plain', icon: 'lock' }] : [];
+  const withRole = (role: string): NodeId | undefined =>
+    fold.world.nodes.find((node) => subject.view(node).role === role);
+  const [service, resource] = [withRole('lock service'), withRole('resource')];
+  if (service === undefined || resource === undefined) return { summary, node: (node) => ({ notes: belief(node) }) };
+
+  const current = leaseAt(subject, service, lock);
+  const isFenced = fold.plan.knobs['checkTokens'] === true;
+  const tokenNotes = (token: number | undefined): Note[] =>
+    isFenced && token !== undefined ? [{ text: words.token(token), tone: 'plain' }] : [];
+  const client = (node: NodeId): NodeDetail => {
+    const token = grantOf(subject, node, lock, Infinity)?.result?.token;
+    return {
+      label: clientName(subject, node),
+      role: null,
+      holdings: [],
+      notes: [...belief(node), ...(believers.includes(node) ? tokenNotes(token) : [])],
+      meter: believers.includes(node) ? leaseMeter(subject, current?.token === token ? current : null) : null,
+    };
+  };
+  return {
+    summary,
+    blocks: arrange(subject, service, resource),
+    node: (node) => {
+      if (node === resource) return resourceDetail(subject, node, isFenced);
+      if (node !== service) return client(node);
+      const text = current === null ? words.free : words.holder(clientName(subject, current.holder));
+      return {
+        label: subject.storyName(node) ?? words.service,
+        role: null,
+        holdings: [],
+        notes: [{ text, tone: 'plain', icon: 'lock' }, ...tokenNotes(current?.token)],
+      };
+    },
+    request: (operation) => {
+      if (operation.kind !== 'write') return {};
+      const token = grantOf(subject, operation.node, lock, operation.invoked)?.result?.token;
+      const last = history.findLast((other) => other.kind === 'write' && other.key === operation.key && other.class === 'ok');
+      const isLost = last?.node !== operation.node && isOverwritten(subject, operation);
+      return { notes: tokenNotes(token), anomaly: isLost ? sceneWords.request.overwritten : null };
+    },
+  };
+}
+
+/** The lock request on the strength of which a node believed, at some time, that it held the lock. */
+function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): OperationRecord | undefined {
+  const last = history.findLast(
+    ({ node: sender, key, kind, class: outcome, invoked }) =>
+      sender === node && key === lock && invoked <= at && (kind === 'unlock' || (kind === 'lock' && outcome === 'ok')),
+  );
+  return last?.kind === 'lock' ? last : undefined;
+}
+
+/** Null if the lock is free, or its lease has run out. */
+function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null {
+  const [, holder, token, until] =
+    /^([^#,]+).*, token (\d+), until (-?\d+)$/.exec(subject.fact(service, `lock ${lock}`) ?? '') ?? [];
+  const left = Number(until) - subject.clock(service);
+  return holder === undefined || left <= 0 ? null : { holder, token: Number(token), left };
+}
+
+function leaseMeter({ fold }: Subject, own: Lease | null): Meter {
+  if (own === null) return { kind: 'bar', share: 0, target: null, text: words.expired, tone: 'bad' };
+  const share = Math.min(1, own.left / Number(fold.plan.knobs['leaseMs']));
+  return { kind: 'bar', share, target: null, text: words.left(own.left), tone: 'good' };
+}
+
+function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): NodeDetail {
+  const seen = Number(subject.fact(node, 'newest token seen') ?? 0);
+  const text = seen > 0 ? words.highestToken(seen) : words.checksTokens;
+  return {
+    label: subject.storyName(node) ?? words.resource,
+    role: null,
+    notes: isFenced ? [{ text, tone: 'plain' }] : [],
+  };
+}
+
+/** A group of one node gives that node its name. */
+function ownGroup({ fold: { world } }: Subject, node: NodeId): string | undefined {
+  return keysOf(world.groups).find((name) => name.length > 1 && lookUp(world.groups, name)?.join() === node);
+}
+
+function clientName(subject: Subject, node: NodeId): string {
+  return subject.storyName(node) ?? subject.label(ownGroup(subject, node) ?? node);
+}
+
+/** The two servers in the middle, and the clients that take part on either side. */
+function arrange(subject: Subject, service: NodeId, resource: NodeId): Block[] {
+  const { history, options, fold } = subject;
+  const clients = fold.world.nodes.filter((node) => node !== service && node !== resource);
+  const involved = clients.filter(
+    (node) =>
+      clientName(subject, node) !== node ||
+      options.focus.includes(node) ||
+      [...history, ...options.planned].some((action) => 'node' in action && action.node === node),
+  );
+  const filled = [...new Set([...involved, ...clients])].slice(0, Math.max(2, involved.length));
+  const shown = clients.filter((node) => filled.includes(node));
+  const half = Math.ceil(shown.length / 2);
+  return [shown.slice(0, half), [service, resource], shown.slice(half)]
+    .filter((nodes) => nodes.length > 0)
+    .map((nodes) => ({ name: null, nodes }));
+}

@@ -1,0 +1,63 @@
+import { openingValue } from '../../analysis/copies.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { amountOf, tookPlace, valuesHeld } from '../anomalies.ts';
+import type { Note } from '../model.ts';
+import { keyLabel } from '../nodes.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { shownValues, textOf } from '../values.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.replies;
+
+export function replies(subject: Subject): Overlay {
+  const [key] = subject.keys;
+  if (subject.isQuestion || key === undefined) return {};
+  return {
+    request: (operation) => {
+      if (operation.class === 'ok') return {};
+      const anomaly = operation.returned !== null && tookEffect(subject, operation) ? words.tookEffect : null;
+      return { notes: journeyOf(subject, operation), anomaly };
+    },
+    summary: compare(subject, key),
+  };
+}
+
+/** Where the network stops a request to the node that leads, or its reply. */
+function journeyOf(subject: Subject, operation: OperationRecord): Note[] {
+  const { node } = operation;
+  const { world } = subject.fold;
+  const server = subject.view(node).leader;
+  if (server === null || server === node || !subject.sawCurrentNetwork(operation)) return [];
+  if (world.isCut(node, server, 'clients')) return [{ text: words.requestLost, tone: 'plain' }];
+  const isReplyLost = subject.isRunning(server) && world.isCut(server, node, 'clients');
+  return isReplyLost ? [{ text: words.replyLost, tone: 'plain' }] : [];
+}
+
+/** True only where the stored data cannot be explained without this operation. */
+function tookEffect(subject: Subject, operation: OperationRecord): boolean {
+  const { key, kind, value } = operation;
+  if (kind === 'read' || operation.class !== 'info' || !subject.isHistoryComplete) return false;
+  const held = valuesHeld(subject, key);
+  const updates = subject.history.filter((other) => other.kind !== 'read' && other.class !== 'fail');
+  if (amountOf(operation, key) === null) {
+    const isOnlySource = updates.every((other) => other === operation || other.key !== key || other.value !== value);
+    return kind !== 'remove' && value !== null && isOnlySource && held.flat().includes(value);
+  }
+  const opening = openingValue(subject.fold.plan.workload, key) ?? 0;
+  return held.includes(updates.reduce((sum, update) => sum + (amountOf(update, key) ?? 0), opening));
+}
+
+/** What the clients were told, beside what is stored, once the two can differ. */
+function compare(subject: Subject, key: string): Note[] {
+  const updates = subject.history.filter(
+    (update) => update.key === key && update.kind !== 'read' && update.returned !== null,
+  );
+  if (updates.every((update) => update.class !== 'info')) return [];
+  const told: Note = { text: words.confirmed(updates.filter(tookPlace).length, updates.length), tone: 'plain' };
+  const [stored, ...others] = new Set(
+    [...subject.copies(key).values()].map(({ values }) => textOf(shownValues(subject, key, values))),
+  );
+  if (stored === undefined || others.length > 0) return [told];
+  return [told, { text: words.stored(keyLabel(subject, key), stored), tone: 'plain' }];
+}

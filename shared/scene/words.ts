@@ -1,0 +1,162 @@
+import type { OperationRequest } from '../sim/operation.ts';
+
+const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+export const sceneWords = {
+  group: (name: string): string => (name.length <= 2 ? `Group ${name}` : name),
+  mixed: 'in various states',
+  unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
+  nodes: (count: number): string => plural(count, 'node'),
+  status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
+  noLeader: 'no leader',
+  replicaOf: (node: string): string => `replica of ${node}`,
+  empty: 'empty',
+  standIn: 'stand-in',
+  moreItems: (count: number): string => `+${count} more`,
+  total: (sum: number): string => `total ${sum}`,
+  totalWas: (sum: number, opening: number): string => `total ${sum}, was ${opening}`,
+  confirmed: (key: string, sum: number): string => `${key}: ${sum} confirmed`,
+  sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} sold of ${stock} in stock`,
+
+  link: {
+    cut: 'partition',
+    oneWay: 'one-way partition',
+    clientsOnly: 'clients blocked',
+    replicasOnly: 'replicas cut off',
+    connected: 'connected',
+    plannedCut: 'partition next',
+    plannedCutAndHeal: 'partition, then heal',
+    plannedHeal: 'heals next',
+    healed: 'healed',
+    loss: (share: number): string => `${percent(share)} lost`,
+    everyLink: (quality: string): string => `Every link: ${quality}`,
+  },
+  planned: {
+    crash: 'will crash',
+    restart: 'will restart',
+    pause: 'will freeze',
+    resume: 'will wake up',
+    clock: (by: number): string => `clock goes ${duration(Math.abs(by))} ${by < 0 ? 'back' : 'ahead'}`,
+    afterHeal: 'after the heal',
+  },
+  request: {
+    waiting: 'waiting',
+    ok: 'OK',
+    okAfter: (took: number): string => `OK after ${duration(took)}`,
+    got: 'got',
+    notApplied: 'not applied',
+    refused: 'refused',
+    unanswered: 'no answer',
+    unknown: 'outcome unknown',
+    stale: 'stale read',
+    lost: 'write lost',
+    overwritten: 'overwritten',
+    missing: (item: string): string => `missing: ${item}`,
+    resurrected: (item: string): string => `back again: ${item}`,
+  },
+  quorum: {
+    majorityRule: (need: number, of: number): string => `A write needs a majority: ${need} of ${of} nodes`,
+    majority: (need: number, of: number): string => `A majority is ${need} of ${of} nodes`,
+    rule: (copies: number, write: number | null, read: number | null): string =>
+      [
+        `N = ${plural(copies, 'replica')}`,
+        ...(write === null ? [] : [`a write needs W = ${write}`]),
+        ...(read === null ? [] : [`a read needs R = ${read}`]),
+      ].join(' · '),
+    side: (have: number, of: number, isMajority: boolean): string =>
+      `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
+    leaderOutOfReach: 'cannot reach the leader',
+    request: (have: number, need: number): string => `needs ${need}, reaches ${have}`,
+  },
+  clocks: {
+    skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,
+    stamp: (time: string): string => `stamp ${time}`,
+    winner: (winner: string, loser: string): string => `The highest timestamp wins: ${winner} beats ${loser}`,
+    stamped: (value: string, time: string): string => `${value} (${time})`,
+  },
+  siblings: {
+    conflict: (count: number): string => `${count} siblings: concurrent versions, kept side by side`,
+    merged: (versions: readonly string[], result: string): string =>
+      `${versions.map((version) => `[${version}]`).join(' + ')} became [${result}]`,
+  },
+  lease: {
+    service: 'Lock service',
+    resource: 'Storage',
+    belief: '“I hold the lock”',
+    holder: (node: string): string => `holder: ${node}`,
+    free: 'lock is free',
+    left: (time: number): string => `lease: ${Math.ceil(time / 1000)} s left`,
+    expired: 'lease expired',
+    token: (token: number): string => `token ${token}`,
+    highestToken: (token: number): string => `rejects tokens below ${token}`,
+    checksTokens: 'checks tokens',
+    rivals: (count: number): string => `${count} clients believe they hold the lock`,
+  },
+  locks: {
+    locked: 'locked',
+    prepared: 'voted yes',
+    pending: (value: string): string => `${value} if committed`,
+    votes: (have: number, of: number): string => `${have} of ${of} votes`,
+    undecided: 'no decision',
+    committed: 'decided: commit',
+    blocked: 'account is locked',
+    inDoubt: 'Prepared nodes keep their locks until they learn the decision',
+  },
+  replies: {
+    requestLost: 'request lost',
+    replyLost: 'arrived, reply lost',
+    tookEffect: 'took effect',
+    confirmed: (ok: number, sent: number): string => `The client saw ${ok} of ${plural(sent, 'update')} succeed`,
+    stored: (key: string, value: string): string => `Stored: ${key} = ${value}`,
+  },
+  availability: {
+    node: (share: number): string => `${percent(share)} OK`,
+    overall: (ok: number, all: number): string => `${percent(ok / all)} OK (${ok} of ${plural(all, 'request')})`,
+    none: 'No requests yet',
+    notCounted: 'not counted',
+    target: (share: number): string => `Target: ${percent(share)}`,
+    met: (share: number): string => `Target of ${percent(share)} met`,
+    missed: (share: number): string => `Below the target of ${percent(share)}`,
+  },
+};
+
+/** The button of a card: "Write blue". */
+export function requestLabel({ kind, key, value, to }: OperationRequest): string {
+  const item = String(value ?? '');
+  const verb = kind.charAt(0).toUpperCase() + kind.slice(1);
+  switch (kind) {
+    case 'write':
+    case 'add':
+    case 'remove':
+    case 'append':
+    case 'post':
+    case 'send':
+      return `${verb} ${item}`;
+    case 'cas':
+      return `Change ${key} to ${item}`;
+    case 'increment':
+      return `Add ${value ?? 1} to ${key}`;
+    case 'transfer':
+      return `Send ${item} to ${to ?? ''}`;
+    default:
+      return `${verb} ${key}`;
+  }
+}
+
+export function duration(milliseconds: number): string {
+  if (milliseconds < 1000) return `${milliseconds} ms`;
+  return `${milliseconds < 10_000 ? Math.round(milliseconds / 100) / 10 : Math.round(milliseconds / 1000)} s`;
+}
+
+/** Virtual time as a time of day, for a run that starts at noon. */
+export function timeOfDay(milliseconds: number): string {
+  const day = 86_400;
+  const seconds = (((Math.floor(milliseconds / 1000) + day / 2) % day) + day) % day;
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts.map((part) => String(part).padStart(2, '0')).join(':');
+}
+
+/** Rounds down, so that a share just below a target never reads as the target. */
+function percent(share: number): string {
+  return `${Math.floor(share * 1000 + 1e-9) / 10}%`;
+}

@@ -35,6 +35,20 @@ export function condense(scene: Scene, requestsMax: number): Scene {
   return { ...scene, groups };
 }
 
+/** The picture for a small box, such as one of two runs side by side. */
+export function miniature(scene: Scene): Scene {
+  const cards = condense(scene, 1).groups.flatMap(({ nodes }) => nodes).length;
+  const condensed = condense(scene, cards > 2 ? 1 : 2);
+  const groups = condensed.groups.map((group) => ({
+    ...group,
+    nodes: group.nodes.map((node) => ({
+      ...node,
+      requests: node.requests.map((request) => ({ ...request, order: null, notes: [] })),
+    })),
+  }));
+  return { ...condensed, groups };
+}
+
 function bundlesOf(nodes: readonly SceneNode[]): SceneNode[][] {
   const bundles = new Map<string, SceneNode[]>();
   for (const node of nodes) {
@@ -71,8 +85,7 @@ function mostImportant(requests: readonly SceneRequest[], count: number): SceneR
 }
 
 /** Which requests give way first where there is no room for all: the lowest. */
-export function importanceOf({ fate, anomaly }: SceneRequest): number {
-  if (anomaly !== null || fate === 'planned') return 2;
-  return fate === 'ok' ? 0 : 1;
+export function importanceOf({ fate, anomaly, isRead }: SceneRequest): number {
+  const surprise = anomaly !== null || fate === 'planned' ? 4 : fate === 'ok' ? 0 : 2;
+  return surprise + (isRead ? 0 : 1);
 }
-

@@ -104,6 +104,7 @@ export type SceneRequest = {
   readonly label: string;
   /** Its place among the requests in the picture, from 1; null where it is the only one. */
   readonly order: number | null;
+  readonly isRead: boolean;
   readonly fate: Fate;
   readonly outcome: string | null;
   /** What a read returned. */

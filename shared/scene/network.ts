@@ -36,7 +36,10 @@ export class NetworkPicture {
     const { world } = this.#subject.fold;
     const taken = new Set<NodeId>();
     const blocks = keysOf(world.groups)
-      .map((name) => ({ name, nodes: world.nodes.filter((node) => lookUp(world.groups, name)?.includes(node)) }))
+      .map((name) => ({
+        name,
+        nodes: world.nodes.filter((node) => lookUp(world.groups, name)?.includes(node)),
+      }))
       .filter(({ nodes }) => nodes.length > 0)
       .sort((a, b) => a.nodes.length - b.nodes.length)
       .filter(({ nodes }) => {
@@ -83,13 +86,14 @@ export class NetworkPicture {
       to,
       ...this.#link(first[from] ?? '', first[to] ?? ''),
     });
-    const near = first.slice(1).map((_, i) => this.#markHealed(between(i, i + 1)));
+    const near = first.slice(1).map((_, i) => this.#markHealed(between(i, i + 1), first.length === 2));
     const distant = first.flatMap((_, from) =>
       first.slice(from + 2).flatMap((__, i): SceneLink[] => {
         const link = between(from, from + 2 + i);
         const path = near.slice(from, link.to);
         if (link.cut !== 'none') return path.some(({ cut }) => cut === link.cut) ? [] : [link];
-        if (path.some(({ cut }) => cut === 'both')) return [{ ...link, label: link.label ?? words.connected }];
+        if (path.some(({ cut }) => cut === 'both'))
+          return [{ ...link, label: link.label ?? words.connected }];
         return link.isSlow && path.every(({ label }) => label !== link.label) ? [link] : [];
       }),
     );
@@ -107,7 +111,11 @@ export class NetworkPicture {
     const { world } = this.#subject.fold;
     const faults = new Faults(world.nodes, {});
     for (const name of keysOf(world.groups))
-      faults.apply({ kind: 'group', name, nodes: [...(lookUp(world.groups, name) ?? [])] }, world.now, () => null);
+      faults.apply(
+        { kind: 'group', name, nodes: [...(lookUp(world.groups, name) ?? [])] },
+        world.now,
+        () => null,
+      );
     for (const command of planned) {
       if (command.kind === 'isolate' && command.node === 'leader' && world.leader === null) continue;
       switch (command.kind) {
@@ -135,7 +143,8 @@ export class NetworkPicture {
 
   #isCut(from: NodeId, to: NodeId, traffic: Traffic): boolean {
     if (this.#subject.fold.world.isCut(from, to, traffic)) return true;
-    const planned = this.#plannedCuts.size === 0 ? undefined : this.#plannedCuts.get(this.#linkNumber(from, to));
+    const planned =
+      this.#plannedCuts.size === 0 ? undefined : this.#plannedCuts.get(this.#linkNumber(from, to));
     return planned === 'all' || planned === traffic;
   }
 
@@ -177,7 +186,10 @@ export class NetworkPicture {
 
   #qualityLabel(from: NodeId, to: NodeId): string | null {
     const { world, header } = this.#subject.fold;
-    const { delay, loss } = { ...world.quality(from, to), ...this.#plannedQuality.get(this.#linkNumber(from, to)) };
+    const { delay, loss } = {
+      ...world.quality(from, to),
+      ...this.#plannedQuality.get(this.#linkNumber(from, to)),
+    };
     const parts = [
       ...(delay > header.network.delay ? [duration(delay)] : []),
       ...(loss > 0 ? [words.loss(loss / 1_000_000)] : []),
@@ -185,10 +197,17 @@ export class NetworkPicture {
     return parts.length === 0 ? null : parts.join(', ');
   }
 
-  /** Names the heal where the previous picture had a partition. */
-  #markHealed(link: SceneLink): SceneLink {
-    const before = this.#subject.options.earlier?.at(-1)?.links.find(({ from }) => from === link.from);
-    const wasCut = before !== undefined && before.cut !== 'none' && !before.isPlanned;
+  /** Names the heal where there was a partition. Between two groups it can have been nowhere else. */
+  #markHealed(link: SceneLink, isOnlyLink: boolean): SceneLink {
+    const { fold, options } = this.#subject;
+    const wasCut =
+      (isOnlyLink && (fold.world.wholeSince ?? 0) > 0) ||
+      (options.earlier ?? []).some(({ links }) =>
+        links.some(
+          ({ from, to, cut, isPlanned }) =>
+            from === link.from && to === link.to && cut !== 'none' && !isPlanned,
+        ),
+      );
     return wasCut && link.label === null ? { ...link, label: words.healed } : link;
   }
 }

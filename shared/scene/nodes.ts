@@ -65,7 +65,9 @@ function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[]
     });
     const old = before?.holdings.find((holding) => holding.key === key)?.values ?? [];
     const isChanged = old.length > 0 && textOf(old) !== textOf(values);
-    const isReplaced = [old, values].every(([first, second]) => first?.items === null && second === undefined);
+    const isReplaced = [old, values].every(
+      ([first, second]) => first?.items === null && second === undefined,
+    );
     const needsLabel = subject.keys.length > 1 || values.some(({ text }) => /^-?\d+$/.test(text));
     return [
       {

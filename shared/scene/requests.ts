@@ -48,7 +48,9 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   const operations = fold.world.operations
     .slice(-CANDIDATES_MAX)
     .filter(({ kind }) => kind !== 'lead')
-    .filter(({ invoked, returned }) => invoked >= options.since || returned === null || returned > options.since);
+    .filter(
+      ({ invoked, returned }) => invoked >= options.since || returned === null || returned > options.since,
+    );
   const hasUpdates = operations.some(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
   const lost = hasUpdates ? lostLately(fold) : new Set<string>();
   const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
@@ -59,18 +61,21 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     const before = subject.history.filter(({ invoked }) => invoked < operation.invoked);
     const storyLabel = storyLabelOf(subject, node, operation, before);
     if (storyLabel === undefined && overlay.hidesLoad === true) return [];
-    const isRead = kind === 'read' && operation.class === 'ok';
+    const hasRead = kind === 'read' && operation.class === 'ok';
     const detail = overlay.request?.(operation) ?? {};
     // After a heal only an earlier picture knows what the request could reach.
-    const remembered = subject.sawCurrentNetwork(operation) ? undefined : drawnBefore.findLast((old) => old.id === id);
-    const anomaly = isRead ? readAnomaly(subject, operation) : lost.has(id) ? words.lost : null;
+    const remembered = subject.sawCurrentNetwork(operation)
+      ? undefined
+      : drawnBefore.findLast((old) => old.id === id);
+    const anomaly = hasRead ? readAnomaly(subject, operation) : lost.has(id) ? words.lost : null;
     const request: SceneRequest = {
       id,
       sender: subject.label(node),
       label: storyLabel ?? defaultLabel(subject, operation),
       order: null,
+      isRead: kind === 'read',
       ...fateOf(operation),
-      got: isRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
+      got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
       anomaly: anomaly ?? detail.anomaly ?? null,
       notes: detail.notes ?? [],
       meter: detail.meter ?? (remembered?.meter?.kind === 'count' ? remembered.meter : null),
@@ -93,6 +98,7 @@ function plannedRequests(subject: Subject): Sent[] {
       sender: subject.label(node),
       label,
       order: null,
+      isRead: operation.kind === 'read',
       fate: 'planned',
       outcome: null,
       got: [],
@@ -137,7 +143,9 @@ function storyLabelOf(
   request: AnyRequest,
   before: readonly Asked[],
 ): string | undefined {
-  const labels = options.requests.filter((named) => named.node === node && isSameRequest(named.request, request));
+  const labels = options.requests.filter(
+    (named) => named.node === node && isSameRequest(named.request, request),
+  );
   const repeats = before.filter((other) => other.node === node && isSameRequest(other, request)).length;
   return (labels[repeats] ?? labels.at(-1))?.label;
 }

@@ -57,7 +57,9 @@ export function sceneOf(fold: Fold, options: SceneOptions): Scene {
     summary: [...(overlay.summary ?? []), ...network.notes(blocks), ...unplaced],
     meter: overlay.meter ?? null,
   };
-  return blocks.flatMap(({ nodes }) => nodes).length > NODES_MAX ? condense(scene, REQUESTS_PER_BUNDLE) : scene;
+  return blocks.flatMap(({ nodes }) => nodes).length > NODES_MAX
+    ? condense(scene, REQUESTS_PER_BUNDLE)
+    : scene;
 }
 
 /** The view that says most about a system and its workload. */

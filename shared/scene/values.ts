@@ -32,7 +32,8 @@ export function textOf(values: readonly SceneValue[]): string {
 function shownValue(value: Stored, isSet: boolean): SceneValue {
   if (value === null || (typeof value === 'object' && value.length === 0))
     return { text: words.empty, items: null, isEmpty: true, tag: null };
-  if (typeof value !== 'object') return { text: shorten(String(value)), items: null, isEmpty: false, tag: null };
+  if (typeof value !== 'object')
+    return { text: shorten(String(value)), items: null, isEmpty: false, tag: null };
   const all = value.map((item) => shorten(String(item)));
   // A set comes in any order; a list in another order is another list.
   if (isSet) all.sort();

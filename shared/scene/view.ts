@@ -13,7 +13,7 @@ export const VIEW_KINDS = [
    * MongoDB), per request where the request sets the number (Cassandra, Dynamo, Riak, Voldemort, MongoDB's `w`).
    */
   'quorum',
-  /** Each node's clock, the timestamp on each value and write, and which timestamp won once all copies agree. */
+  /** The timestamp on each value and write, which one won once all copies agree, and the nodes' clocks if they differ. */
   'clocks',
   /** Concurrent versions side by side with their version vectors, and the value that they were merged into. */
   'siblings',

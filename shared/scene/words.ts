@@ -70,7 +70,7 @@ export const sceneWords = {
   },
   clocks: {
     skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,
-    stamp: (time: string): string => `stamp ${time}`,
+    stamp: (time: string): string => `at ${time}`,
     winner: (winner: string, loser: string): string => `The highest timestamp wins: ${winner} beats ${loser}`,
     stamped: (value: string, time: string): string => `${value} (${time})`,
   },
@@ -106,12 +106,14 @@ export const sceneWords = {
     requestLost: 'request lost',
     replyLost: 'arrived, reply lost',
     tookEffect: 'took effect',
-    confirmed: (ok: number, sent: number): string => `The client saw ${ok} of ${plural(sent, 'update')} succeed`,
+    confirmed: (ok: number, sent: number): string =>
+      `The client saw ${ok} of ${plural(sent, 'update')} succeed`,
     stored: (key: string, value: string): string => `Stored: ${key} = ${value}`,
   },
   availability: {
     node: (share: number): string => `${percent(share)} OK`,
-    overall: (ok: number, all: number): string => `${percent(ok / all)} OK (${ok} of ${plural(all, 'request')})`,
+    overall: (ok: number, all: number): string =>
+      `${percent(ok / all)} OK (${ok} of ${plural(all, 'request')})`,
     none: 'No requests yet',
     notCounted: 'not counted',
     target: (share: number): string => `Target: ${percent(share)}`,

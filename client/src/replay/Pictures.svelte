@@ -1,5 +1,7 @@
 <script lang="ts">
   import Cluster from '../cluster/Cluster.svelte';
+  import LiveScene from '../scene/LiveScene.svelte';
+  import type { ViewChoice } from '../scene/view-choice.ts';
   import { replayWords as words } from './words.ts';
   import Diagram from './ReplayDiagram.svelte';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -8,10 +10,12 @@
   type Props = {
     readonly run: ReplayRun;
     readonly stage: 'cluster' | 'diagram';
+    /** The mechanism to draw instead of the messages. */
+    readonly view: ViewChoice | null;
     /** The truth stands beside the picture that one node had. */
     readonly beside: boolean;
   };
-  let { run, stage, beside }: Props = $props();
+  let { run, stage, view, beside }: Props = $props();
 </script>
 
 <div class={['pictures', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
@@ -19,6 +23,8 @@
     <p>{words.loading}</p>
   {:else if stage === 'diagram' && run.history !== null}
     <Diagram {run} history={run.history} />
+  {:else if view !== null && (run.knowledge === null || beside)}
+    <div class="picture"><LiveScene fold={run.fold} revision={run.situation} {view} /></div>
   {:else if run.picture !== null && (run.knowledge === null || beside)}
     <div class="picture">
       <Cluster

@@ -8,6 +8,8 @@
   import { spacetimeWords } from '../spacetime/words.ts';
   import { beginningOf } from './beginning.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
+  import type { ViewChoice } from '../scene/view-choice.ts';
+  import ViewSelect from '../scene/ViewSelect.svelte';
   import Segmented from '../ui/Segmented.svelte';
   import { steerReplay } from './player-keys.ts';
   import Pictures from './Pictures.svelte';
@@ -23,6 +25,7 @@
   let tab: Tab = $state('moments');
   let beside = $state(true);
   let stage = $state<'cluster' | 'diagram'>('cluster');
+  let view = $state<ViewChoice | null>(null);
   onMount(() => {
     run.seek(beginningOf(run.recording));
     reveal(new URLSearchParams(location.search).get('node'));
@@ -60,6 +63,7 @@
         ]}
         bind:value={stage}
       />
+      {#if stage === 'cluster'}<ViewSelect bind:value={view} />{/if}
       {#if run.situation !== null}
         <p class={['state', run.situation.headline]}>
           {clusterWords.headline[run.situation.headline]}
@@ -67,9 +71,9 @@
         </p>
       {/if}
     </div>
-    <Pictures {run} {stage} {beside} />
+    <Pictures {run} {stage} {view} {beside} />
     <div class="below">
-      {#if stage === 'cluster'}<Legend small />{/if}
+      {#if stage === 'cluster' && view === null}<Legend small />{/if}
       <Scrubber
         at={run.at}
         end={run.end}

@@ -12,7 +12,9 @@
     </svg>
   {:else if link.cut === 'none'}
     <svg class="wire" viewBox="0 0 60 24">
-      <path d={link.isSlow ? 'M2 12q7-14 14 0t14 0t14 0t14 0' : 'M3 12H57M11 4L3 12L11 20M49 4L57 12L49 20'} />
+      <path
+        d={link.isSlow ? 'M2 12q7-14 14 0t14 0t14 0t14 0' : 'M3 12H57M11 4L3 12L11 20M49 4L57 12L49 20'}
+      />
     </svg>
   {:else}
     <svg class="wire" class:mirrored={link.cut === 'backward'} viewBox="0 0 60 60">

@@ -11,7 +11,7 @@
   const isSingle = $derived(node.holdings.length === 1 && node.holdings[0]?.values.length === 1);
 </script>
 
-<div class={['card', node.status]} class:focused={node.isFocused} class:bundle={node.ids.length > 1}>
+<div class={['machine', node.status]} class:focused={node.isFocused} class:bundle={node.ids.length > 1}>
   <div class="head" class:leader={node.isLeader}>
     <span class="name">{node.label}</span>
     {#if node.role !== null}
@@ -28,14 +28,18 @@
         {#if holding.label !== null}<span class="key">{holding.label}</span>{/if}
         {#each holding.values as value, i (i)}
           <div class="value">
-            <span class:large={isSingle && value.items === null && value.text.length < 8}><ValueChip {value} /></span>
+            <span class:large={isSingle && value.items === null && value.text.length < 8}
+              ><ValueChip {value} /></span
+            >
             {#if value.tag !== null}<NoteLine note={value.tag} />{/if}
           </div>
         {:else}
           <span class="key">{words.noCopy}</span>
         {/each}
         {#if holding.was !== null}
-          <span class="was">{#if isSingle}{words.was(holding.was)}{:else}<s>{holding.was}</s>{/if}</span>
+          <span class="was"
+            >{#if isSingle}{words.was(holding.was)}{:else}<s>{holding.was}</s>{/if}</span
+          >
         {/if}
       </div>
     {/each}
@@ -43,7 +47,8 @@
       <div class={['entry', entry.state]}>
         {#if entry.label !== null}<span class="key">{entry.label}</span>{/if}
         <span class="written"><ValueChip value={{ text: entry.text, items: null, isEmpty: false }} /></span>
-        {#if entry.state === 'committed'}<SceneIcon name="ok" />{:else}<span>{words.log[entry.state]}</span>{/if}
+        {#if entry.state === 'committed'}<SceneIcon name="ok" />{:else}<span>{words.log[entry.state]}</span
+          >{/if}
       </div>
     {/each}
     {#if node.notes.length > 0}
@@ -56,7 +61,7 @@
 </div>
 
 <style>
-  .card {
+  .machine {
     display: flex;
     flex-direction: column;
     height: 100%;

@@ -37,7 +37,10 @@
     {/if}
   </div>
   {#each request.notes as note, i (i)}<NoteLine {note} />{/each}
-  {#if request.meter !== null}<MeterView meter={request.meter} isInline={request.meter.kind === 'count'} />{/if}
+  {#if request.meter !== null}<MeterView
+      meter={request.meter}
+      isInline={request.meter.kind === 'count'}
+    />{/if}
   {#if request.anomaly !== null}
     <div class="anomaly"><SceneIcon name="anomaly" />{request.anomaly}</div>
   {/if}

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { condense } from '../../../shared/scene/condense.ts';
+  import { miniature } from '../../../shared/scene/condense.ts';
   import type { Scene } from '../../../shared/scene/model.ts';
   import { groupLook } from '../ui/groups.ts';
   import { describeScene } from './describe.ts';
-  import { fitInto } from './fit.ts';
+  import { fitText } from './fit.ts';
   import LinkGap from './LinkGap.svelte';
   import MeterView from './MeterView.svelte';
   import NodeCard from './NodeCard.svelte';
@@ -17,34 +17,45 @@
   /** A box narrower than this many pixels, or than this share of the window, gets the condensed picture. */
   const SMALL = { width: 760, share: 0.6 };
   /** The width of the box in em, at the largest font size. */
-  const WIDTH_IN_EM = { full: 42, small: 23 };
+  const WIDTH_IN_EM = { full: 44, small: 23 };
   /** With more groups there is no room to name the links between them. */
   const LABELLED_GROUPS_MAX = 4;
+  /** With more cards, those with requests get wider columns. */
+  const EVEN_COLUMNS_MAX = 5;
 
-  let box = $state<HTMLElement>();
   let content = $state<HTMLElement>();
   let size = $state({ width: 0, height: 0, window: 0 });
 
   const isSmall = $derived(size.width > 0 && size.width < Math.max(SMALL.width, SMALL.share * size.window));
-  const shown = $derived(isSmall ? condense(scene, 2) : scene);
-  const hasWideGaps = $derived(!isSmall && shown.groups.length <= LABELLED_GROUPS_MAX);
+  const shown = $derived(isSmall ? miniature(scene) : scene);
+  const hasWideGaps = $derived(
+    !isSmall &&
+      shown.groups.length <= LABELLED_GROUPS_MAX &&
+      (shown.groups.some(({ name }) => name !== null) || shown.links.some(({ label }) => label !== null)),
+  );
   const distant = $derived(shown.links.filter(({ from, to }) => to - from > 1));
   /** Each group has a column per node and one on either side as padding; then comes the gap. */
   const starts = $derived(
-    shown.groups.map((_, i) => shown.groups.slice(0, i).reduce((sum, { nodes }) => sum + nodes.length + 3, 1)),
+    shown.groups.map((_, i) =>
+      shown.groups.slice(0, i).reduce((sum, { nodes }) => sum + nodes.length + 3, 1),
+    ),
   );
+  const isCrowded = $derived(shown.groups.flatMap(({ nodes }) => nodes).length > EVEN_COLUMNS_MAX);
   const columns = $derived(
     shown.groups
       .map(({ nodes }) => {
-        const own = nodes.map(({ requests }) => `minmax(min-content, ${requests.length > 0 ? 1.45 : 1}fr)`);
+        const own = nodes.map(
+          ({ requests }) => `minmax(min-content, ${isCrowded && requests.length > 0 ? 1.5 : 1}fr)`,
+        );
         return `0.2em ${own.join(' ')} 0.2em`;
       })
       .join(' minmax(var(--gap), min-content) '),
   );
-  const endOf = (group: number): number => (starts[group] ?? 1) + (shown.groups[group]?.nodes.length ?? 0) + 2;
+  const endOf = (group: number): number =>
+    (starts[group] ?? 1) + (shown.groups[group]?.nodes.length ?? 0) + 2;
 
   $effect(() => {
-    const element = box;
+    const element = content;
     if (element === undefined || typeof ResizeObserver === 'undefined') return;
     const measure = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
@@ -61,26 +72,28 @@
   });
 
   $effect(() => {
-    if (box === undefined || content === undefined || size.width === 0 || shown.groups.length === 0) return;
-    fitInto(box, content, size.width / WIDTH_IN_EM[isSmall ? 'small' : 'full']);
+    if (content === undefined || size.width === 0 || shown.groups.length === 0) return;
+    fitText(content, size.width / WIDTH_IN_EM[isSmall ? 'small' : 'full']);
   });
 </script>
 
-<div class="scene" bind:this={box} role="img" aria-label={describeScene(scene)}>
+<div class="scene" role="img" aria-label={describeScene(scene)}>
   <div class="content" bind:this={content} style:--gap={hasWideGaps ? '4.7em' : '1.9em'}>
     {#each distant as link (`${link.from} ${link.to}`)}
-      <div class="row" style:grid-template-columns={columns}>
+      <div class="columns" style:grid-template-columns={columns}>
         <div
           class="distant"
           class:planned={link.isPlanned}
           data-tone={link.cut !== 'none' ? 'bad' : link.isSlow ? 'warning' : 'plain'}
           style:grid-column="{starts[link.from]} / {endOf(link.to)}"
         >
-          <span>{#if link.cut !== 'none'}<SceneIcon name="refused" />{/if}{link.label}</span>
+          <span
+            >{#if link.cut !== 'none'}<SceneIcon name="refused" />{/if}{link.label}</span
+          >
         </div>
       </div>
     {/each}
-    <div class="row cluster" style:grid-template-columns={columns}>
+    <div class="columns cluster" style:grid-template-columns={columns}>
       {#each shown.groups as group, i (i)}
         {@const start = starts[i] ?? 1}
         {@const span = `${start} / ${endOf(i)}`}
@@ -145,20 +158,20 @@
   .scene :global([data-tone='bad']) {
     --tone: var(--fail);
   }
-  /* As high as the box, unless its contents need more: that is what the fitting measures. */
   .content {
     position: absolute;
-    inset: 0 0 auto;
+    inset: 0;
     display: flex;
     flex-direction: column;
-    min-height: 100%;
   }
-  .row {
+  .columns {
     display: grid;
+    flex: none;
   }
   .cluster {
-    flex: 1;
-    grid-template-rows: auto minmax(min-content, 1fr) minmax(min-content, 1fr) auto;
+    flex: 1 1 0;
+    grid-template-rows: min-content minmax(min-content, 6.5em) minmax(min-content, 1fr) min-content;
+    min-height: 0;
   }
   .group {
     --edge: var(--line-strong);
@@ -199,8 +212,11 @@
     padding: 0 0.3em 0.3em;
   }
   .distant {
-    height: 0.8em;
-    margin: 0.6em 2.5em 0;
+    display: flex;
+    align-items: flex-start;
+    justify-content: center;
+    height: 1em;
+    margin: 0.65em 2.5em 0;
     border: 0.16em solid;
     border-bottom: 0;
     border-radius: 0.8em 0.8em 0 0;
@@ -211,8 +227,7 @@
     border-style: dashed dashed none;
   }
   .distant span {
-    position: relative;
-    top: -0.7em;
+    margin-top: -0.7em;
     padding: 0 0.5em;
     border-radius: 0.6em;
     background: var(--ground);

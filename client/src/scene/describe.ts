@@ -28,7 +28,13 @@ function describeGroup({ label, nodes, meter }: SceneGroup): string[] {
 
 function describeNode({ label, role, holdings, log, notes, meter }: SceneNode): string {
   const entries = log.map((entry) => join([entry.label, entry.text, words.log[entry.state]], ' '));
-  const facts = [role, ...holdings.map(describeHolding), ...entries, ...notes.map(({ text }) => text), meter?.text];
+  const facts = [
+    role,
+    ...holdings.map(describeHolding),
+    ...entries,
+    ...notes.map(({ text }) => text),
+    meter?.text,
+  ];
   return join([label, join(facts, ', ')], ': ');
 }
 

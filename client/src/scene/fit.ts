@@ -2,10 +2,12 @@
 const FONT_MIN = 6;
 const STEP = 0.96;
 
-/** Gives `content` the largest font size up to `largest` at which it fits into `box`. Everything in it is sized in em. */
-export function fitInto(box: HTMLElement, content: HTMLElement, largest: number): void {
+/** Gives an element the largest font size up to `largest` at which none of its children overflows. */
+export function fitText(element: HTMLElement, largest: number): void {
+  const fits = (part: Element): boolean =>
+    part.scrollHeight <= part.clientHeight + 1 && part.scrollWidth <= part.clientWidth + 1;
   for (let size = largest; size >= FONT_MIN; size *= STEP) {
-    content.style.fontSize = `${size}px`;
-    if (content.offsetHeight <= box.clientHeight && content.scrollWidth <= box.clientWidth + 1) return;
+    element.style.fontSize = `${size}px`;
+    if ([...element.children].every(fits)) return;
   }
 }

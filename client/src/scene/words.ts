@@ -1,8 +1,25 @@
 import type { LogEntry, SceneLink } from '../../../shared/scene/model.ts';
+import type { ViewChoice } from './view-choice.ts';
 
 const ORDINALS = ['1st', '2nd', '3rd'];
 
 export const pictureWords = {
+  explain: 'Show',
+  noView: 'Messages',
+  views: {
+    auto: 'How this system works',
+    copies: 'Copies',
+    quorum: 'Quorums',
+    clocks: 'Timestamps',
+    siblings: 'Siblings',
+    lease: 'Lock and lease',
+    locks: 'Two-phase commit',
+    log: 'Logs',
+    replies: 'Lost replies',
+    availability: 'Availability',
+    latency: 'Latency',
+  } satisfies Record<ViewChoice, string>,
+
   noCopy: 'no copy',
   was: (value: string): string => `was ${value}`,
   changed: 'changed',

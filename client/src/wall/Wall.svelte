@@ -4,6 +4,9 @@
   import { holdingsOf } from '../cluster/holdings.ts';
   import Legend from '../cluster/Legend.svelte';
   import { momentWords as moments } from '../run/moment-words.ts';
+  import LiveScene from '../scene/LiveScene.svelte';
+  import type { ViewChoice } from '../scene/view-choice.ts';
+  import ViewSelect from '../scene/ViewSelect.svelte';
   import { clockTime } from '../ui/format.ts';
   import type { Watch } from '../live/watch.svelte.ts';
   import { asksOf } from './asks.ts';
@@ -34,6 +37,7 @@
 
   /** So many questions have room under what a bloc holds, by the number of blocs. */
   const ASKS = [3, 4, 2, 1, 1];
+  let view = $state<ViewChoice | null>(null);
   const moment = $derived(watch.moment);
   const picture = $derived(moment?.picture ?? watch.picture);
   const situation = $derived.by(() => {
@@ -77,10 +81,12 @@
           ? { word: words.held, text: words.heldText }
           : null}
   />
-  <main>
+  <main class={{ explained: view !== null }}>
     <div class="seen">
       <div class="picture">
-        {#if picture !== null}
+        {#if view !== null}
+          <LiveScene fold={data.shown} revision={data} {view} names={watch.names} />
+        {:else if picture !== null}
           <Cluster
             {picture}
             inFlight={moment === null ? watch.inFlight : null}
@@ -95,7 +101,8 @@
         {#if !lesson.ended}<JoinStrip {code} {url} {address} {isNew} />{/if}
         <div class="legend">
           {#if place !== null}<p class="place">{place}</p>{/if}
-          <Legend />
+          {#if view === null}<Legend />{/if}
+          <ViewSelect bind:value={view} />
         </div>
       </footer>
     </div>
@@ -127,6 +134,12 @@
     gap: 1.6vh;
     min-height: 0;
     padding: 1.6vh;
+  }
+  .explained {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .explained .blocs {
+    display: none;
   }
   .seen,
   .blocs {

@@ -10,7 +10,11 @@ type Tally = { ok: number; all: number };
 
 export function availability({ fold, options, isQuestion }: Subject): Overlay {
   const promised = fold.class.promised?.availabilityPerMille ?? null;
-  const { from = 0, clients = fold.world.nodes, target = promised === null ? null : promised / 1000 } = options.view ?? {};
+  const {
+    from = 0,
+    clients = fold.world.nodes,
+    target = promised === null ? null : promised / 1000,
+  } = options.view ?? {};
   const byNode = new Map<NodeId, Tally>(clients.map((node) => [node, { ok: 0, all: 0 }]));
   const total: Tally = { ok: 0, all: 0 };
   for (const { node, kind, invoked, returned, class: outcome } of fold.world.operations) {

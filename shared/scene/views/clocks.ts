@@ -14,8 +14,11 @@ const SKEW_MIN = 1000;
 
 export function clocks(subject: Subject): Overlay {
   const [key] = subject.keys;
+  const { world } = subject.fold;
+  const isSkewed = world.nodes.some((node) => Math.abs(subject.clock(node) - world.now) >= SKEW_MIN);
   return {
-    node: (node) => ({ notes: clockNotes(subject, node) }),
+    // Clocks that agree add nothing to the timestamps on the values.
+    node: (node) => ({ notes: isSkewed || subject.history.length === 0 ? clockNotes(subject, node) : [] }),
     tag: (node, shown) => stampNote(timestampIn(subject, lookUp(subject.view(node).data, shown)?.version)),
     request: (operation) => {
       const stamp = operation.kind === 'read' ? null : stampNote(stampOf(subject, operation));

@@ -29,11 +29,16 @@ function moneyAt(subject: Subject, node: NodeId): Note[] {
     const values = subject.copies(key).get(node)?.values;
     const start = openingValue(workload, key) ?? 0;
     const balance = values?.[0] ?? start;
-    if (!accounts.includes(key) || values === undefined || values.length > 1 || typeof balance !== 'number') return [];
+    if (!accounts.includes(key) || values === undefined || values.length > 1 || typeof balance !== 'number')
+      return [];
     sum += balance;
     opening += start;
   }
-  return [sum === opening ? { text: words.total(sum), tone: 'plain' } : { text: words.totalWas(sum, opening), tone: 'bad' }];
+  return [
+    sum === opening
+      ? { text: words.total(sum), tone: 'plain' }
+      : { text: words.totalWas(sum, opening), tone: 'bad' },
+  ];
 }
 
 function confirmedTotal(subject: Subject, key: string): Note[] {
@@ -43,7 +48,8 @@ function confirmedTotal(subject: Subject, key: string): Note[] {
   const sum = updates.reduce((total, update) => total + (amountOf(update, key) ?? 0), 0);
   if (sum === 0) return [];
   const label = keyLabel(subject, key);
-  if (!updates.some(({ kind }) => kind === 'checkout')) return [{ text: words.confirmed(label, sum), tone: 'plain' }];
+  if (!updates.some(({ kind }) => kind === 'checkout'))
+    return [{ text: words.confirmed(label, sum), tone: 'plain' }];
   const stock = openingValue(subject.fold.plan.workload, key) ?? 0;
   return [{ text: words.sold(label, -sum, stock), tone: -sum > stock ? 'bad' : 'plain' }];
 }

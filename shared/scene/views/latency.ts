@@ -15,7 +15,9 @@ export function latency({ fold, history }: Subject): Overlay {
     request: (operation) => {
       const time = timeOf(operation);
       const tone = time < NOTICEABLE ? 'plain' : 'warning';
-      return { meter: { kind: 'bar', share: Math.min(1, time / scale), target: null, text: duration(time), tone } };
+      return {
+        meter: { kind: 'bar', share: Math.min(1, time / scale), target: null, text: duration(time), tone },
+      };
     },
   };
 }

@@ -15,7 +15,9 @@ export function lease(subject: Subject): Overlay {
   const { history, fold } = subject;
   const lock = history.findLast(({ kind }) => kind === 'lock')?.key ?? '';
   const believers = fold.world.nodes.filter(
-    (node) => fold.world.node(node).hasClient && grantOf(subject, node, lock, Infinity) !== undefined,
+    (node) =>
+      (fold.world.node(node).up || fold.world.node(node).hasClient) &&
+      grantOf(subject, node, lock, Infinity) !== undefined,
   );
   const hasRivals = believers.length > 1;
   const summary: Note[] =
@@ -25,7 +27,8 @@ export function lease(subject: Subject): Overlay {
   const withRole = (role: string): NodeId | undefined =>
     fold.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];
-  if (service === undefined || resource === undefined) return { summary, node: (node) => ({ notes: belief(node) }) };
+  if (service === undefined || resource === undefined)
+    return { summary, node: (node) => ({ notes: belief(node) }) };
 
   const current = leaseAt(subject, service, lock);
   const isFenced = fold.plan.knobs['checkTokens'] === true;
@@ -58,8 +61,12 @@ export function lease(subject: Subject): Overlay {
     request: (operation) => {
       if (operation.kind !== 'write') return {};
       const token = grantOf(subject, operation.node, lock, operation.invoked)?.result?.token;
-      const last = history.findLast((other) => other.kind === 'write' && other.key === operation.key && other.class === 'ok');
-      const isLost = last?.node !== operation.node && isOverwritten(subject, operation);
+      const last = history.findLast(
+        (other) => other.kind === 'write' && other.key === operation.key && other.class === 'ok',
+      );
+      const lastToken = last && grantOf(subject, last.node, lock, last.invoked)?.result?.token;
+      // A later holder may overwrite it; an earlier one may not.
+      const isLost = (lastToken ?? Infinity) < (token ?? 0) && isOverwritten(subject, operation);
       return { notes: tokenNotes(token), anomaly: isLost ? sceneWords.request.overwritten : null };
     },
   };
@@ -69,7 +76,10 @@ export function lease(subject: Subject): Overlay {
 function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): OperationRecord | undefined {
   const last = history.findLast(
     ({ node: sender, key, kind, class: outcome, invoked }) =>
-      sender === node && key === lock && invoked <= at && (kind === 'unlock' || (kind === 'lock' && outcome === 'ok')),
+      sender === node &&
+      key === lock &&
+      invoked <= at &&
+      (kind === 'unlock' || (kind === 'lock' && outcome === 'ok')),
   );
   return last?.kind === 'lock' ? last : undefined;
 }

@@ -18,7 +18,8 @@ export function locks(subject: Subject): Overlay {
     tag: (node, key) =>
       isLocked(node, key) && !subject.isQuestion ? { text: words.locked, tone: 'bad', icon: 'lock' } : null,
     request: ({ key, returned, error }) => {
-      const isBlocked = returned === null ? nodes.some((node) => isLocked(node, key)) : /\block/i.test(error ?? '');
+      const isBlocked =
+        returned === null ? nodes.some((node) => isLocked(node, key)) : /\block/i.test(error ?? '');
       return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
     },
     summary: isInDoubt && !subject.isQuestion ? [{ text: words.inDoubt, tone: 'plain' }] : [],
@@ -36,7 +37,10 @@ function detailOf(subject: Subject, node: NodeId): NodeDetail {
     if (pending !== '') notes.push({ text: words.pending(pending), tone: 'plain' });
   }
   if (find(/ is committed, /) !== undefined) notes.push({ text: words.committed, tone: 'good' });
-  const [have, of] = find(/^votes for /)?.split(' of ').map(Number) ?? [];
+  const [have, of] =
+    find(/^votes for /)
+      ?.split(' of ')
+      .map(Number) ?? [];
   if (have === undefined || of === undefined) return { notes };
   notes.push({ text: words.undecided, tone: 'warning' });
   return { notes, meter: { kind: 'count', have, need: of, of, text: words.votes(have, of), tone: 'plain' } };

@@ -20,7 +20,10 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
   const { header, plan } = subject.fold;
   const { id, voters } = { ...systemFor(plan.system, key) };
   const { store, knobs } = storeOf(subject, key);
-  const views = [...subject.views].map(([node, view]) => ({ node, view: lookUp(view.parts ?? {}, store) ?? view }));
+  const views = [...subject.views].map(([node, view]) => ({
+    node,
+    view: lookUp(view.parts ?? {}, store) ?? view,
+  }));
   const members = latestVoters(views, voters?.(membersOf(header), knobs) ?? membersOf(header));
   const replicas = plan.system.placement?.(key, members, plan.knobs) ?? members;
   const majority = quorumOf(replicas.length);
@@ -28,7 +31,12 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
     if (typeof level === 'number') return level;
     return level === 'one' ? 1 : level === 'all' ? replicas.length : majority;
   };
-  const byMajority = (need: QuorumRule['need']): QuorumRule => ({ replicas, isMajority: true, isSloppy: false, need });
+  const byMajority = (need: QuorumRule['need']): QuorumRule => ({
+    replicas,
+    isMajority: true,
+    isSloppy: false,
+    need,
+  });
   const tunable = (isSloppy: boolean, need: QuorumRule['need']): QuorumRule => ({
     replicas,
     isMajority: false,
@@ -41,7 +49,9 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
     case 'zookeeper':
       return byMajority((isRead, { sync }) => (isRead && sync !== true ? 1 : majority));
     case 'mongodb':
-      return byMajority((isRead, { w, readConcern }) => (isRead && readConcern !== 'linearizable' ? 1 : count(w)));
+      return byMajority((isRead, { w, readConcern }) =>
+        isRead && readConcern !== 'linearizable' ? 1 : count(w),
+      );
     case 'quorum':
       return byMajority(() => majority);
     case 'dynamo':
@@ -65,6 +75,7 @@ function storeOf({ fold: { header, plan } }: Subject, key: string): { store: str
   const given = lookUp(header.stores ?? {}, store)?.knobs;
   if (given === undefined) return { store: '', knobs: plan.knobs };
   const knobs: Knobs = {};
-  for (const knob of systemFor(plan.system, key).knobs) knobs[knob.name] = lookUp(given, knob.name) ?? knob.default;
+  for (const knob of systemFor(plan.system, key).knobs)
+    knobs[knob.name] = lookUp(given, knob.name) ?? knob.default;
   return { store, knobs };
 }

@@ -21,13 +21,16 @@ export function quorum(subject: Subject): Overlay {
   if (rule === null && !hasStores) return copies(subject);
   const request: Overlay['request'] = (operation) => {
     const own = isAdministration(operation.kind) ? null : ruleFor(operation.key);
-    return { meter: own === null ? null : requestMeter(subject, own, operation, own.isMajority && !hasStores) };
+    return {
+      meter: own === null ? null : requestMeter(subject, own, operation, own.isMajority && !hasStores),
+    };
   };
   if (rule === null) return { request };
   const summary: Note[] = [{ text: describeRule(subject, rule), tone: 'plain' }];
   if (!rule.isMajority || subject.isQuestion) return { request, summary };
   const { world } = subject.fold;
-  if (world.wholeSince === null) return { request, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
+  if (world.wholeSince === null)
+    return { request, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
   return { request, summary, meter: sideMeter(subject, rule, world.nodes) };
 }
 
@@ -44,16 +47,27 @@ function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRu
   const [writes, reads] = [needs(false), needs(true)];
   if (isMajority) {
     const majority = Math.floor(length / 2) + 1;
-    return writes.every((count) => count === majority) ? words.majorityRule(majority, length) : words.majority(majority, length);
+    return writes.every((count) => count === majority)
+      ? words.majorityRule(majority, length)
+      : words.majority(majority, length);
   }
   // Without a read so far, the default says nothing about the reads to come.
-  const hasRead = subject.history.some(({ kind }) => kind === 'read') || subject.history.every(({ options }) => options === null);
-  const only = (counts: readonly number[]): number | null => (counts.length === 1 ? (counts[0] ?? null) : null);
-  return words.rule(length, subject.history.length === 0 ? null : only(writes), hasRead && subject.history.length > 0 ? only(reads) : null);
+  const hasRead =
+    subject.history.some(({ kind }) => kind === 'read') ||
+    subject.history.every(({ options }) => options === null);
+  const only = (counts: readonly number[]): number | null =>
+    counts.length === 1 ? (counts[0] ?? null) : null;
+  return words.rule(
+    length,
+    subject.history.length === 0 ? null : only(writes),
+    hasRead && subject.history.length > 0 ? only(reads) : null,
+  );
 }
 
 function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
-  const candidates = isSloppy ? subject.fold.world.nodes.filter((node) => subject.view(node).role !== 'spare') : replicas;
+  const candidates = isSloppy
+    ? subject.fold.world.nodes.filter((node) => subject.view(node).role !== 'spare')
+    : replicas;
   return Math.min(replicas.length, candidates.filter((node) => subject.reaches(from, node)).length);
 }
 
@@ -66,17 +80,32 @@ function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[])
   const { leader } = subject.fold.world;
   // In a partial partition a node can reach a majority and still not the leader that this majority follows.
   const isShutOut =
-    have >= need && leader !== null && !subject.reaches(from, leader) && reachOf(subject, rule, leader) >= need;
+    have >= need &&
+    leader !== null &&
+    !subject.reaches(from, leader) &&
+    reachOf(subject, rule, leader) >= need;
   const text = isShutOut ? words.leaderOutOfReach : words.side(have, of, have >= need);
   return { kind: 'count', have, need, of, text, tone: have >= need && !isShutOut ? 'good' : 'bad' };
 }
 
-function requestMeter(subject: Subject, rule: QuorumRule, operation: OperationRecord, hasSides: boolean): Meter | null {
+function requestMeter(
+  subject: Subject,
+  rule: QuorumRule,
+  operation: OperationRecord,
+  hasSides: boolean,
+): Meter | null {
   const of = rule.replicas.length;
   const need = rule.need(operation.kind === 'read', operation.options ?? {});
   if ((hasSides && need === Math.floor(of / 2) + 1) || !subject.sawCurrentNetwork(operation)) return null;
   const have = reachOf(subject, rule, operation.node);
   // A count that contradicts the outcome is not its cause: the links were different then, or something else decided.
   if (operation.returned !== null && (operation.class === 'ok') !== have >= need) return null;
-  return { kind: 'count', have, need, of, text: words.request(have, need), tone: have >= need ? 'good' : 'bad' };
+  return {
+    kind: 'count',
+    have,
+    need,
+    of,
+    text: words.request(have, need),
+    tone: have >= need ? 'good' : 'bad',
+  };
 }

@@ -41,7 +41,9 @@ function tookEffect(subject: Subject, operation: OperationRecord): boolean {
   const held = valuesHeld(subject, key);
   const updates = subject.history.filter((other) => other.kind !== 'read' && other.class !== 'fail');
   if (amountOf(operation, key) === null) {
-    const isOnlySource = updates.every((other) => other === operation || other.key !== key || other.value !== value);
+    const isOnlySource = updates.every(
+      (other) => other === operation || other.key !== key || other.value !== value,
+    );
     return kind !== 'remove' && value !== null && isOnlySource && held.flat().includes(value);
   }
   const opening = openingValue(subject.fold.plan.workload, key) ?? 0;
@@ -54,7 +56,10 @@ function compare(subject: Subject, key: string): Note[] {
     (update) => update.key === key && update.kind !== 'read' && update.returned !== null,
   );
   if (updates.every((update) => update.class !== 'info')) return [];
-  const told: Note = { text: words.confirmed(updates.filter(tookPlace).length, updates.length), tone: 'plain' };
+  const told: Note = {
+    text: words.confirmed(updates.filter(tookPlace).length, updates.length),
+    tone: 'plain',
+  };
   const [stored, ...others] = new Set(
     [...subject.copies(key).values()].map(({ values }) => textOf(shownValues(subject, key, values))),
   );

@@ -16,9 +16,15 @@ export function siblings(subject: Subject): Overlay {
       const { values = [], version = '' } = lookUp(subject.view(node).data, key) ?? {};
       const versions = version.split(' | ');
       const text = versions[sibling] ?? '';
-      return versions.length === values.length && VECTOR.test(text) ? { text, tone: 'plain' } : null;
+      // A cart fills its card already.
+      const hasRoom = !values.some((value) => Array.isArray(value));
+      return hasRoom && versions.length === values.length && VECTOR.test(text)
+        ? { text, tone: 'plain' }
+        : null;
     },
-    summary: subject.isQuestion ? [] : subject.keys.flatMap((key) => describeConflict(subject, key)).slice(0, 1),
+    summary: subject.isQuestion
+      ? []
+      : subject.keys.flatMap((key) => describeConflict(subject, key)).slice(0, 1),
   };
 }
 

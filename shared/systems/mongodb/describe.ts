@@ -39,7 +39,9 @@ function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
     return change === null ? [] : [{ key: change.key, value: change.after?.value ?? null, state }];
   });
   const removed = (rollbackFiles.at(-1)?.documents ?? []).slice(-1);
-  return [...writes, ...removed.map((document): LogView => ({ ...document, state: 'rolled-back' }))].slice(-LOG_VIEW.writes);
+  return [...writes, ...removed.map((document): LogView => ({ ...document, state: 'rolled-back' }))].slice(
+    -LOG_VIEW.writes,
+  );
 }
 
 /** One plain line, for traces, timelines and screens. */

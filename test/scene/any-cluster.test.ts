@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest';
+import { bringEngine } from '../../server/engines.ts';
+import type { Fold } from '../../shared/engine/door.ts';
+import { currentEngine } from '../../shared/engine/engines.ts';
+import { endOf } from '../../shared/recording/recording.ts';
+import { Replay } from '../../shared/recording/replay.ts';
+import { miniature } from '../../shared/scene/condense.ts';
+import { sceneOf } from '../../shared/scene/scene.ts';
+import { VIEW_KINDS } from '../../shared/scene/view.ts';
+import { ScriptError } from '../../shared/simulate/script.ts';
+import { golden, GOLDEN } from '../support/golden.ts';
+import { nodesIn, PLAIN, run } from '../support/scenes.ts';
+
+function checkEveryView(fold: Fold): void {
+  const before = fold.digest();
+  for (const view of [null, ...VIEW_KINDS.map((kind) => ({ kind }))]) {
+    const scene = sceneOf(fold, { ...PLAIN, view });
+    const json = JSON.stringify(scene);
+    expect(JSON.parse(json)).toEqual(scene);
+    expect(json).not.toMatch(/undefined|NaN|Infinity|\[object/);
+    expect(json.length).toBeLessThan(15_000);
+    for (const picture of [scene, miniature(scene)]) {
+      const ids = nodesIn(picture).flatMap((node) => node.ids);
+      expect(new Set(ids).size).toBe(ids.length);
+      expect(ids.length).toBeGreaterThan(0);
+      expect(nodesIn(picture).length).toBeLessThanOrEqual(14);
+    }
+  }
+  expect(fold.digest()).toBe(before);
+}
+
+test.each(currentEngine.systems.map(({ id }) => id))(
+  '%s is drawn in every view, with every workload',
+  (system) => {
+    let drawn = 0;
+    for (const { id: workload } of currentEngine.workloads) {
+      let cluster;
+      try {
+        cluster = run({
+          system,
+          workload,
+          load: { from: 2000, until: 8000, every: 500 },
+          steps: [
+            { at: 4000, do: 'cut', between: ['A', 'B'] },
+            { at: 6000, do: 'crash', node: 'n2' },
+            { at: 6000, do: 'pause', node: 'n5' },
+          ],
+        });
+      } catch (error) {
+        // Not every system offers what every workload needs.
+        if (error instanceof ScriptError) continue;
+        throw error;
+      }
+      cluster.at(7000);
+      checkEveryView(cluster.fold);
+      drawn++;
+    }
+    expect(drawn).toBeGreaterThan(0);
+  },
+);
+
+test.each(GOLDEN)('the released recording %s is drawn in every view', async (file) => {
+  const recording = golden(file);
+  await bringEngine(recording.header);
+  const replay = new Replay(recording);
+  for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
+});
+
+test.each([1, 2, 13, 120])('%i nodes fit into a picture, whatever the partition', (nodes) => {
+  for (const system of ['etcd', 'lease', 'single-copy']) {
+    for (const shape of nodes < 3 ? [null] : ([null, 'ring', 'bridge', 'sides'] as const)) {
+      const steps = shape === null ? [] : [{ at: 2500, do: 'shape' as const, shape }];
+      const cluster = run({
+        system,
+        nodes,
+        groups: {},
+        load: { from: 2000, until: 3000, every: 100 },
+        steps,
+      });
+      cluster.at(3000);
+      checkEveryView(cluster.fold);
+    }
+  }
+});
+
+test('a large cluster is summarised without losing a node or its leader', () => {
+  const scene = run({
+    system: 'etcd',
+    nodes: 30,
+    groups: {},
+    steps: [{ at: 4000, do: 'crash', node: 'n30' }],
+  }).at(9000);
+  expect(nodesIn(scene).map(({ ids, role }) => [ids.length, role])).toEqual(
+    expect.arrayContaining([
+      [1, 'leader'],
+      [28, null],
+      [1, 'crashed'],
+    ]),
+  );
+});

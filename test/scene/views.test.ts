@@ -1,0 +1,265 @@
+import { describe, expect, test } from 'vitest';
+import type { Step } from '../../shared/simulate/script.ts';
+import { held, nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
+
+const write = (at: number, node: string, value: string, options?: Record<string, string | number>): Step => ({
+  at,
+  do: 'write',
+  node,
+  key: 'colour',
+  value,
+  ...(options && { options }),
+});
+const read = (at: number, node: string, key = 'colour'): Step => ({ at, do: 'read', node, key });
+const cut = (at: number): Step => ({ at, do: 'cut', between: ['A', 'B'] });
+const heal = (at: number): Step => ({ at, do: 'heal' });
+
+const splitEtcd = () =>
+  run({
+    system: 'etcd',
+    steps: [
+      { at: 4000, do: 'lead', node: 'n1' },
+      write(8000, 'n4', 'red'),
+      cut(12_000),
+      write(12_100, 'n1', 'blue'),
+      write(22_000, 'n4', 'green'),
+    ],
+  });
+
+describe('the base picture', () => {
+  test('a question announces faults and requests, and no verdict', () => {
+    const etcd = splitEtcd();
+    etcd.at(12_000);
+    const before = etcd.fold.digest();
+    const scene = etcd.at(12_000, { since: 12_000, planned: etcd.planned() });
+    expect(scene.links).toMatchObject([{ cut: 'both', isPlanned: true }]);
+    expect(nodesIn(scene).flatMap(({ requests }) => requests)).toMatchObject([
+      { label: 'Write blue', fate: 'planned', order: 1, outcome: null, meter: null },
+      { label: 'Write green', fate: 'planned', order: 2, outcome: null, meter: null },
+    ]);
+    expect([scene.meter, ...scene.groups.map(({ meter }) => meter)]).toEqual([null, null, null]);
+    expect(etcd.fold.digest()).toBe(before);
+  });
+
+  test('changes since the previous picture are marked, and stale reads named', () => {
+    const lww = run({
+      system: 'last-write-wins',
+      steps: [
+        write(1000, 'n1', 'red'),
+        cut(3000),
+        write(4000, 'n1', 'blue'),
+        read(5000, 'n2'),
+        read(5000, 'n5'),
+      ],
+    });
+    const scene = lww.at(6000, { since: 3000, earlier: [lww.at(3000)] });
+    expect(nodeIn(scene, 'n2').holdings).toMatchObject([{ isChanged: true, was: 'red' }]);
+    expect(nodeIn(scene, 'n5').holdings).toMatchObject([{ isChanged: false, was: null }]);
+    expect(nodeIn(scene, 'n2').requests).toMatchObject([{ got: [{ text: 'blue' }], anomaly: null }]);
+    expect(nodeIn(scene, 'n5').requests).toMatchObject([{ got: [{ text: 'red' }], anomaly: 'stale read' }]);
+  });
+
+  test('an isolated node leaves its group, a bridge is drawn, and groups for grading are not', () => {
+    const isolated = run({ system: 'etcd', steps: [{ at: 1, do: 'isolate', node: 'n5' }] }).at(10);
+    expect(isolated.groups.map(({ nodes }) => nodes.length)).toEqual([2, 2, 1]);
+    expect(isolated.links.map((link) => link.cut)).toEqual(['none', 'both']);
+    const groups = { A: ['n1'], B: ['n2'], C: ['n3'], all: ['n1', 'n2', 'n3'] };
+    const bridge = run({
+      system: 'etcd',
+      nodes: 3,
+      groups,
+      steps: [
+        { at: 3000, do: 'lead', node: 'n1' },
+        { at: 9000, do: 'cut', between: ['A', 'C'] },
+      ],
+    }).at(15_000);
+    expect(bridge.groups.map(({ name }) => name)).toEqual(['A', 'B', 'C']);
+    expect(bridge.links.filter((link) => link.cut !== 'none')).toMatchObject([{ from: 0, to: 2 }]);
+    expect(bridge.groups[2]?.meter).toMatchObject({ have: 2, tone: 'bad', text: 'cannot reach the leader' });
+  });
+
+  test('money that appears from nowhere shows in the total', () => {
+    const pay = (at: number, node: string, to: string): Step => ({
+      at,
+      do: 'transfer',
+      node,
+      key: 'alice',
+      to,
+      value: 100,
+    });
+    const bank = run({
+      system: 'last-write-wins',
+      workload: 'bank',
+      steps: [cut(1000), pay(2000, 'n1', 'bob'), pay(3000, 'n4', 'carol'), heal(5000)],
+    });
+    expect(nodeIn(bank.at(4000), 'n1').notes).toEqual([{ text: 'total 300', tone: 'plain' }]);
+    expect(nodeIn(bank.at(20_000), 'n1').notes).toEqual([{ text: 'total 400, was 300', tone: 'bad' }]);
+  });
+});
+
+describe('views', () => {
+  test('quorum: each side is counted towards the majority', () => {
+    const scene = splitEtcd().at(30_000, { since: 12_000 });
+    expect(scene.groups.map(({ meter }) => meter)).toMatchObject([
+      { have: 2, need: 3, of: 5, tone: 'bad' },
+      { have: 3, need: 3, of: 5, tone: 'good' },
+    ]);
+    expect(nodeIn(scene, 'n1').requests).toMatchObject([{ fate: 'unanswered' }]);
+    expect([held(scene, 'n1'), held(scene, 'n4')]).toEqual([['red'], ['green']]);
+  });
+
+  test('quorum: a request is counted by its own level, and keeps that count after the heal', () => {
+    const cassandra = run({
+      system: 'cassandra',
+      nodes: 3,
+      groups: { A: ['n1'], B: ['n2', 'n3'] },
+      steps: [
+        cut(1000),
+        write(2000, 'n1', 'red', { consistency: 'ONE' }),
+        write(3000, 'n1', 'blue', { consistency: 'QUORUM' }),
+        heal(10_000),
+      ],
+    });
+    const counts = [{ meter: { have: 1, need: 1 } }, { meter: { have: 1, need: 2 } }];
+    const during = cassandra.at(10_000);
+    expect(nodeIn(during, 'n1').requests).toMatchObject(counts);
+    expect(nodeIn(cassandra.at(11_000, { earlier: [during] }), 'n1').requests).toMatchObject(counts);
+    expect(nodeIn(cassandra.at(11_000), 'n1').requests).toMatchObject([{ meter: null }, { meter: null }]);
+  });
+
+  test('clocks: a fast clock makes the earlier write win', () => {
+    const scene = run({
+      system: 'cassandra',
+      nodes: 3,
+      groups: {},
+      steps: [
+        { at: 1000, do: 'skew', node: 'n1', offset: 60_000 },
+        write(5000, 'n1', 'red'),
+        write(12_000, 'n2', 'blue'),
+      ],
+    }).at(15_000, { view: { kind: 'clocks' } });
+    expect(texts(nodeIn(scene, 'n1').notes)).toEqual(['12:01:15', '60 s fast']);
+    expect(nodeIn(scene, 'n2').requests).toMatchObject([{ fate: 'ok', anomaly: 'write lost' }]);
+    expect(scene.summary[0]?.text).toContain('red (12:01:05) beats blue (12:00:12)');
+  });
+
+  test('siblings: both versions with their vectors, then the merge', () => {
+    const vectors = run({
+      system: 'vector-clock',
+      steps: [
+        cut(1000),
+        write(2000, 'n1', 'blue'),
+        write(3000, 'n4', 'green'),
+        heal(4000),
+        read(9000, 'n4'),
+        write(10_000, 'n4', 'teal'),
+      ],
+    });
+    const conflict = vectors.at(9000);
+    expect(
+      nodeIn(conflict, 'n3')
+        .holdings[0]?.values.map(({ text, tag }) => `${text} ${tag?.text}`)
+        .sort(),
+    ).toEqual(['blue n1:1', 'green n4:1']);
+    expect(vectors.at(15_000, { earlier: [conflict] }).summary[0]?.text).toContain('became [teal]');
+  });
+
+  test.each([false, true])('lease: two clients believe they hold the lock (fencing: %s)', (checkTokens) => {
+    const scene = run({
+      system: 'lease',
+      workload: 'lock',
+      knobs: { checkTokens },
+      groups: {},
+      steps: [
+        { at: 3000, do: 'lock', node: 'n3', key: 'printer' },
+        { at: 7000, do: 'pause', node: 'n3' },
+        { at: 10_000, do: 'lock', node: 'n4', key: 'printer' },
+        { at: 24_000, do: 'write', node: 'n4', key: 'page', value: 'new' },
+        { at: 27_000, do: 'resume', node: 'n3' },
+        { at: 30_000, do: 'write', node: 'n3', key: 'page', value: 'old' },
+      ],
+    }).at(31_000, { since: 24_000 });
+    expect(nodesIn(scene).flatMap(({ ids }) => ids)).toEqual(['n3', 'n1', 'n2', 'n4']);
+    expect(texts(scene.summary)).toEqual(['2 clients believe they hold the lock']);
+    expect(nodeIn(scene, 'n3').meter).toMatchObject({ share: 0, text: 'lease expired' });
+    expect(nodeIn(scene, 'n4').meter?.text).toMatch(/^lease: \d+ s left$/);
+    expect(held(scene, 'n2')).toEqual([checkTokens ? 'new' : 'old']);
+    expect(nodeIn(scene, 'n4').requests[0]?.anomaly).toBe(checkTokens ? null : 'overwritten');
+  });
+
+  test('locks: a dead coordinator leaves the accounts locked', () => {
+    const options = { crash: 'before-deciding' };
+    const scene = run({
+      system: 'two-phase-commit',
+      workload: 'bank',
+      nodes: 4,
+      groups: {},
+      steps: [
+        { at: 1000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 25, options },
+        read(2000, 'n2', 'alice'),
+      ],
+    }).at(3000);
+    expect(nodeIn(scene, 'n1')).toMatchObject({ status: 'crashed', meter: { have: 2, of: 2 } });
+    expect(nodeIn(scene, 'n3').holdings).toMatchObject([
+      { values: [{ text: '100', tag: { text: 'locked' } }] },
+    ]);
+    expect(texts(nodeIn(scene, 'n3').notes)).toContain('75 if committed');
+    expect(nodeIn(scene, 'n2').requests).toMatchObject([
+      { fate: 'waiting', notes: [{ text: 'account is locked' }] },
+    ]);
+  });
+
+  test('log: an entry is uncommitted, then rolled back', () => {
+    const view = { kind: 'log' } as const;
+    const states = (scene: Parameters<typeof nodeIn>[0]) =>
+      nodeIn(scene, 'n1').log.map(({ text, state }) => `${text} ${state}`);
+    expect(states(splitEtcd().at(12_500, { view }))).toEqual(['red committed', 'blue uncommitted']);
+    const mongo = run({
+      system: 'mongodb',
+      knobs: { priority: 2 },
+      steps: [write(30_000, 'n4', 'red'), cut(35_000), write(38_000, 'n1', 'blue', { w: 1 }), heal(78_000)],
+    });
+    expect(states(mongo.at(40_000, { view }))).toEqual(['red committed', 'blue uncommitted']);
+    expect(states(mongo.at(112_000, { view }))).toEqual(['red committed', 'blue rolled-back']);
+  });
+
+  test.each([
+    ['A', 'B', 'arrived, reply lost', 'took effect', '40'],
+    ['B', 'A', 'request lost', null, '20'],
+  ])('replies: with messages from %s to %s lost: %s', (from, to, note, anomaly, bill) => {
+    const pay = (at: number): Step => ({ at, do: 'increment', node: 'n4', key: 'bill', value: 20 });
+    const request = { kind: 'increment', key: 'bill', value: 20 } as const;
+    const requests = ['Pay 20', 'Pay again'].map((label) => ({ node: 'n4', request, label }));
+    const scene = run({
+      system: 'single-copy',
+      steps: [pay(1000), { at: 2000, do: 'cut', from, to }, pay(3000)],
+    }).at(15_000, { requests });
+    expect(nodeIn(scene, 'n4').requests).toMatchObject([
+      { label: 'Pay 20', fate: 'ok' },
+      { label: 'Pay again', fate: 'unanswered', notes: [{ text: note }], anomaly },
+    ]);
+    expect(held(scene, 'n1')).toEqual([bill]);
+  });
+
+  test('availability: the share of the chosen clients and period, against the target', () => {
+    const etcd = splitEtcd();
+    const view = { kind: 'availability', target: 0.6 } as const;
+    expect(etcd.at(30_000, { view }).meter).toMatchObject({ share: 2 / 3, target: 0.6, tone: 'good' });
+    expect(etcd.at(30_000, { view: { ...view, from: 12_000 } }).meter).toMatchObject({
+      share: 0.5,
+      tone: 'bad',
+    });
+    expect(etcd.at(30_000, { view: { ...view, clients: ['n4'] } }).meter).toMatchObject({ share: 1 });
+  });
+
+  test('latency: the time that a request took', () => {
+    const far = run({
+      system: 'etcd',
+      steps: [{ at: 1, do: 'link', from: 'A', to: 'B', delay: 80 }, write(8000, 'n1', 'red')],
+    });
+    const scene = far.at(9000, { view: { kind: 'latency' } });
+    const { invoked, returned } = far.fold.world.operations[0]!;
+    expect(nodeIn(scene, 'n1').requests[0]?.meter?.text).toBe(`${returned! - invoked} ms`);
+    expect(scene.links).toMatchObject([{ isSlow: true, label: '80 ms' }]);
+  });
+});

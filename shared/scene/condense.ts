@@ -35,18 +35,29 @@ export function condense(scene: Scene, requestsMax: number): Scene {
   return { ...scene, groups };
 }
 
-/** The picture for a small box, such as one of two runs side by side. */
+/** The picture for a small box, such as one of two runs side by side: the copies, and the requests that matter most. */
 export function miniature(scene: Scene): Scene {
-  const cards = condense(scene, 1).groups.flatMap(({ nodes }) => nodes).length;
-  const condensed = condense(scene, cards > 2 ? 1 : 2);
-  const groups = condensed.groups.map((group) => ({
-    ...group,
-    nodes: group.nodes.map((node) => ({
-      ...node,
-      requests: node.requests.map((request) => ({ ...request, order: null, notes: [] })),
-    })),
-  }));
-  return { ...condensed, groups };
+  const { groups } = condense(scene, 1);
+  const all = groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests));
+  const notable = all.filter((request) => importanceOf(request) > 0);
+  const shown = notable.length > 0 ? notable : all;
+  const trim = (node: SceneNode): SceneNode => ({
+    ...node,
+    requests: node.requests
+      .filter((request) => shown.includes(request))
+      .map((request) => ({
+        ...request,
+        order: null,
+        notes: [],
+        meter: request.meter?.kind === 'bar' ? request.meter : null,
+      })),
+  });
+  return {
+    groups: groups.map((group) => ({ ...group, nodes: group.nodes.map(trim) })),
+    links: scene.links,
+    summary: scene.summary.filter(({ isRule }) => isRule !== true),
+    meter: scene.meter?.kind === 'bar' ? scene.meter : null,
+  };
 }
 
 function bundlesOf(nodes: readonly SceneNode[]): SceneNode[][] {

@@ -121,6 +121,8 @@ export type Note = {
   readonly text: string;
   readonly tone: Tone;
   readonly icon?: 'clock' | 'lock' | 'planned';
+  /** It explains the system rather than reports on the run, so a small picture can do without it. */
+  readonly isRule?: boolean;
 };
 
 export type Meter = { readonly text: string; readonly tone: Tone } & (

@@ -44,6 +44,8 @@ function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
 function roleOf(subject: Subject, node: NodeId): string | null {
   const { role, leader } = subject.view(node);
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
+  if (role === 'leader') return words.leaders[subject.fold.plan.system.id] ?? role;
+  if (role === 'client' && subject.storyName(node) !== undefined) return null;
   // Where there are several masters, a replica means little without its own.
   if (role === 'replica' && leader !== null && subject.fold.plan.system.family === 'owner')
     return words.replicaOf(subject.label(leader));
@@ -80,7 +82,8 @@ function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[]
     ];
   });
   const [key] = subject.keys;
-  if (holdings.length > 0 || key === undefined) return holdings;
+  const isExpected = !['client', 'coordinator'].includes(subject.view(node).role);
+  if (holdings.length > 0 || key === undefined || !isExpected) return holdings;
   return [{ key, label: null, values: [], isChanged: false, was: null }];
 }
 

@@ -15,10 +15,11 @@ const words = sceneWords.request;
 /** The latest operations, among which those in the picture are chosen. */
 const CANDIDATES_MAX = 24;
 const REQUESTS_MAX = 6;
-const PER_NODE_MAX = 3;
+/** Lines of text under one node. */
+const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 const SLOW = 5000;
-const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
+const TIMED_OUT = /(?<!lock wait )time[d ]*out|deadline|no answer/i;
 
 type Sent = { readonly node: NodeId; readonly request: SceneRequest };
 
@@ -37,10 +38,18 @@ export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, Scen
 function choose(all: readonly Sent[]): Sent[] {
   const kept: Sent[] = [];
   for (const sent of [...all].reverse().sort((a, b) => importanceOf(b.request) - importanceOf(a.request))) {
-    const hasRoom = kept.filter(({ node }) => node === sent.node).length < PER_NODE_MAX;
+    const stack = [...kept.filter(({ node }) => node === sent.node), sent];
+    const hasRoom =
+      stack.length === 1 || stack.reduce((sum, { request }) => sum + linesOf(request), 0) <= LINES_MAX;
     if (hasRoom && kept.length < REQUESTS_MAX) kept.push(sent);
   }
   return all.filter((sent) => kept.includes(sent));
+}
+
+/** Roughly: long labels wrap. */
+function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
+  const items = got.filter((value) => value.items !== null).length;
+  return 2 + items + notes.length + (meter === null ? 0 : 2) + (anomaly === null ? 0 : 1);
 }
 
 function pastRequests(subject: Subject, overlay: Overlay): Sent[] {

@@ -8,6 +8,8 @@ export const sceneWords = {
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
   nodes: (count: number): string => plural(count, 'node'),
   status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
+  /** What a system calls its leader. */
+  leaders: { mongodb: 'primary', hbase: 'master' } as Readonly<Record<string, string | undefined>>,
   noLeader: 'no leader',
   replicaOf: (node: string): string => `replica of ${node}`,
   empty: 'empty',
@@ -20,7 +22,7 @@ export const sceneWords = {
 
   link: {
     cut: 'partition',
-    oneWay: 'one-way partition',
+    oneWay: 'one\u2011way partition',
     clientsOnly: 'clients blocked',
     replicasOnly: 'replicas cut off',
     connected: 'connected',
@@ -66,7 +68,7 @@ export const sceneWords = {
     side: (have: number, of: number, isMajority: boolean): string =>
       `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
-    request: (have: number, need: number): string => `needs ${need}, reaches ${have}`,
+    request: (have: number, need: number): string => `${have} of ${need} needed`,
   },
   clocks: {
     skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,
@@ -83,12 +85,12 @@ export const sceneWords = {
     service: 'Lock service',
     resource: 'Storage',
     belief: '“I hold the lock”',
-    holder: (node: string): string => `holder: ${node}`,
+    holder: (node: string): string => `holder: ${node.replaceAll(' ', '\u00a0')}`,
     free: 'lock is free',
     left: (time: number): string => `lease: ${Math.ceil(time / 1000)} s left`,
     expired: 'lease expired',
     token: (token: number): string => `token ${token}`,
-    highestToken: (token: number): string => `rejects tokens below ${token}`,
+    highestToken: (token: number): string => `rejects tokens below\u00a0${token}`,
     checksTokens: 'checks tokens',
     rivals: (count: number): string => `${count} clients believe they hold the lock`,
   },

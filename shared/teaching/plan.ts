@@ -164,7 +164,11 @@ class SlideBuilder {
     const stepsEnd = steps.filter(({ at }) => includesEnd || at < until).length;
     const own = steps.slice(first, stepsEnd);
     const cards = own.flatMap((step, i) => cardOf(step, first + i, this.#wordsOf(spec)));
-    const labelled = cards.map(({ node, request, button }) => ({ node, request, label: button }));
+    // A watched run borrows the words of the class's own cards for the requests that it does not name itself.
+    const named = cards.filter(
+      ({ node }) => run === MAIN || lookUp(this.#wordsOf(spec).cards ?? {}, node) !== undefined,
+    );
+    const labelled = named.map(({ node, request, button }) => ({ node, request, label: button }));
     this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...labelled]);
     if (run === MAIN) {
       for (const card of cards) this.cards.set(card.step, card);
@@ -180,7 +184,10 @@ class SlideBuilder {
   }
 
   #slide(spec: PlannedSlide['spec'], section: Section, run = MAIN): PlannedSlide {
-    const requests = (): SceneOptions['requests'] => this.#requests.get(run) ?? [];
+    const requests = (): SceneOptions['requests'] => [
+      ...(this.#requests.get(run) ?? []),
+      ...(run === MAIN ? [] : this.#allRequests()),
+    ];
     const staged = spec as Partial<Extract<SlideSpec, { kind: 'result' }>>;
     return {
       spec,

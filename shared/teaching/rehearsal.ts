@@ -148,5 +148,5 @@ function pictureTime({ spec, run: own, pictureAt }: PlannedSlide, run: string, e
 function pictureOptions(plan: LessonPlan, slide: PlannedSlide, run: string): PlannedSlide['picture'] {
   if (slide.run === run) return slide.picture;
   const own = plan.slides.findLast((other) => other.run === run)?.picture.requests ?? [];
-  return { ...slide.picture, requests: [...slide.picture.requests, ...own] };
+  return { ...slide.picture, requests: [...own, ...slide.picture.requests] };
 }

@@ -25,7 +25,7 @@ test('the text alternative tells what the picture shows', () => {
   const text = screen.getByRole('img').getAttribute('aria-label');
   expect(text).toContain('n3: crashed, holds red');
   expect(text).toContain('Ana sends “Read colour”: got red, stale read');
-  expect(text).toContain('one-way partition, from Paris to Group B');
+  expect(text).toContain('one\u2011way partition, from Paris to Group B');
 });
 
 test('the picture follows its scene, and values stay text', async () => {
@@ -33,7 +33,7 @@ test('the picture follows its scene, and values stay text', async () => {
   const { container, rerender } = render(ScenePicture, { scene: cluster.at(3000) });
   expect(container.textContent).not.toContain('partition');
   await rerender({ scene: cluster.at(6000, { since: 3000 }) });
-  for (const text of ['one-way partition', '<b>blue</b>', 'stale read', 'crashed'])
+  for (const text of ['one\u2011way partition', '<b>blue</b>', 'stale read', 'crashed'])
     expect(container.textContent).toContain(text);
   expect(container.querySelector('b')).toBeNull();
 });

@@ -124,7 +124,7 @@ describe('views', () => {
     const during = cassandra.at(10_000);
     expect(nodeIn(during, 'n1').requests).toMatchObject(counts);
     expect(nodeIn(cassandra.at(11_000, { earlier: [during] }), 'n1').requests).toMatchObject(counts);
-    expect(nodeIn(cassandra.at(11_000), 'n1').requests).toMatchObject([{ meter: null }, { meter: null }]);
+    expect(nodeIn(cassandra.at(11_000), 'n1').requests).toMatchObject([counts[0], { meter: null }]);
   });
 
   test('clocks: a fast clock makes the earlier write win', () => {

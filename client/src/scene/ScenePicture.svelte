@@ -56,7 +56,7 @@
 
   $effect(() => {
     const element = content;
-    if (element === undefined || typeof ResizeObserver === 'undefined') return;
+    if (element === undefined || !('fonts' in document)) return;
     const measure = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
       size = { width, height, window: window.innerWidth };

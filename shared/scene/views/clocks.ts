@@ -22,7 +22,8 @@ export function clocks(subject: Subject): Overlay {
     tag: (node, shown) => stampNote(timestampIn(subject, lookUp(subject.view(node).data, shown)?.version)),
     request: (operation) => {
       const stamp = operation.kind === 'read' ? null : stampNote(stampOf(subject, operation));
-      const anomaly = isOverwritten(subject, operation) ? sceneWords.request.overwritten : null;
+      const anomaly =
+        stamp !== null && isOverwritten(subject, operation) ? sceneWords.request.overwritten : null;
       return { notes: stamp === null ? [] : [stamp], anomaly };
     },
     summary: key === undefined || subject.isQuestion ? [] : verdict(subject, key),
@@ -79,5 +80,5 @@ function verdict(subject: Subject, key: string): Note[] {
   if (!valuesHeld(subject, key).every((value) => String(value) === winner.text)) return [];
   const describe = ({ text, time }: typeof winner): string =>
     words.stamped(shorten(text.replaceAll(',', ', ')), timeOfDay(time));
-  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain' }];
+  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain', isRule: true }];
 }

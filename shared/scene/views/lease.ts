@@ -19,11 +19,11 @@ export function lease(subject: Subject): Overlay {
       (fold.world.node(node).up || fold.world.node(node).hasClient) &&
       grantOf(subject, node, lock, Infinity) !== undefined,
   );
-  const hasRivals = believers.length > 1;
+  const hasRivals = believers.filter((node) => subject.isRunning(node)).length > 1;
   const summary: Note[] =
     hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
   const belief = (node: NodeId): Note[] =>
-    believers.includes(node) ? [{ text: words.belief, tone: 'plain', icon: 'lock' }] : [];
+    believers.includes(node) ? [{ text: words.belief, tone: 'plain' }] : [];
   const withRole = (role: string): NodeId | undefined =>
     fold.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];

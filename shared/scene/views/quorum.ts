@@ -1,6 +1,7 @@
 import { keysOf } from '../../base/table.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../sim/operation.ts';
-import type { Meter, Note } from '../model.ts';
+import { quorumOf } from '../../systems/cassandra/consistency.ts';
+import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { sceneWords } from '../words.ts';
@@ -26,7 +27,7 @@ export function quorum(subject: Subject): Overlay {
     };
   };
   if (rule === null) return { request };
-  const summary: Note[] = [{ text: describeRule(subject, rule), tone: 'plain' }];
+  const summary: Note[] = [{ text: describeRule(subject, rule), tone: 'plain', isRule: true }];
   if (!rule.isMajority || subject.isQuestion) return { request, summary };
   const { world } = subject.fold;
   if (world.wholeSince === null)
@@ -35,33 +36,21 @@ export function quorum(subject: Subject): Overlay {
 }
 
 function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRule): string {
-  const { length } = replicas;
-  const needs = (isRead: boolean): number[] => {
-    const sent = subject.history.filter(({ kind }) => (kind === 'read') === isRead);
-    const planned = subject.options.planned.flatMap((command) =>
-      command.kind === 'operate' && (command.operation.kind === 'read') === isRead ? [command.operation] : [],
-    );
-    const counts = [...sent, ...planned].map(({ options }) => need(isRead, options ?? {}));
-    return counts.length === 0 ? [need(isRead, {})] : [...new Set(counts)];
-  };
-  const [writes, reads] = [needs(false), needs(true)];
-  if (isMajority) {
-    const majority = Math.floor(length / 2) + 1;
-    return writes.every((count) => count === majority)
-      ? words.majorityRule(majority, length)
-      : words.majority(majority, length);
-  }
-  // Without a read so far, the default says nothing about the reads to come.
-  const hasRead =
-    subject.history.some(({ kind }) => kind === 'read') ||
-    subject.history.every(({ options }) => options === null);
-  const only = (counts: readonly number[]): number | null =>
-    counts.length === 1 ? (counts[0] ?? null) : null;
-  return words.rule(
-    length,
-    subject.history.length === 0 ? null : only(writes),
-    hasRead && subject.history.length > 0 ? only(reads) : null,
+  const { history, options, fold } = subject;
+  const planned = options.planned.flatMap((command) =>
+    command.kind === 'operate' ? [command.operation] : [],
   );
+  /** Null unless all requests agree. Where each request may choose, the default says nothing about those to come. */
+  const needed = (isRead: boolean): number | null => {
+    const sent = [...history, ...planned].filter(({ kind }) => (kind === 'read') === isRead);
+    if (sent.length === 0)
+      return isMajority || fold.plan.system.options.length === 0 ? need(isRead, {}) : null;
+    const [count = null, ...others] = new Set(sent.map((request) => need(isRead, request.options ?? {})));
+    return others.length === 0 ? count : null;
+  };
+  if (!isMajority) return words.rule(replicas.length, needed(false), needed(true));
+  const majority = quorumOf(replicas.length);
+  return (needed(false) === majority ? words.majorityRule : words.majority)(majority, replicas.length);
 }
 
 function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
@@ -75,7 +64,7 @@ function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[])
   const from = nodes.find((node) => subject.isRunning(node));
   if (from === undefined) return null;
   const of = rule.replicas.length;
-  const need = Math.floor(of / 2) + 1;
+  const need = quorumOf(of);
   const have = reachOf(subject, rule, from);
   const { leader } = subject.fold.world;
   // In a partial partition a node can reach a majority and still not the leader that this majority follows.
@@ -96,16 +85,18 @@ function requestMeter(
 ): Meter | null {
   const of = rule.replicas.length;
   const need = rule.need(operation.kind === 'read', operation.options ?? {});
-  if ((hasSides && need === Math.floor(of / 2) + 1) || !subject.sawCurrentNetwork(operation)) return null;
-  const have = reachOf(subject, rule, operation.node);
-  // A count that contradicts the outcome is not its cause: the links were different then, or something else decided.
-  if (operation.returned !== null && (operation.class === 'ok') !== have >= need) return null;
-  return {
+  if (hasSides && need === quorumOf(of)) return null;
+  const meter = (have: number, tone: Tone): Meter => ({
     kind: 'count',
     have,
     need,
     of,
     text: words.request(have, need),
-    tone: have >= need ? 'good' : 'bad',
-  };
+    tone,
+  });
+  // A request is answered as soon as it has the acknowledgements that it needs.
+  if (operation.class === 'ok') return meter(need, 'good');
+  const reach = reachOf(subject, rule, operation.node);
+  // With enough replicas in reach, or after a heal, the count does not explain why it has not succeeded.
+  return reach < need && subject.sawCurrentNetwork(operation) ? meter(reach, 'bad') : null;
 }

@@ -1,0 +1,82 @@
+import * as v from 'valibot';
+import { Lesson } from '../../../shared/teaching/lesson.ts';
+import { planOf } from '../../../shared/teaching/plan.ts';
+import { compileRun, MAIN } from '../../../shared/teaching/scripts.ts';
+import type { Slide, SlideQuestion } from '../../../shared/teaching/slide.ts';
+import { stepsOf } from '../../../shared/teaching/steps.ts';
+import type { Camera } from './camera.ts';
+import type { Server } from './server.ts';
+import { SimulatedClass } from './simulated-class.ts';
+
+/** Views are sent four times a second, and the server takes two presses a second. */
+const SETTLE_MS = 500;
+
+export type Picture = { readonly slide: Slide; readonly png: Buffer };
+
+/** Gives a lesson from its lobby to its summary, and yields the wall at the end of each slide. */
+export async function* giveLesson(
+  server: Server,
+  camera: Camera,
+  file: unknown,
+  students: number,
+): AsyncGenerator<Picture> {
+  const { clock, origin } = server;
+  const simulated = await SimulatedClass.open(server, file);
+  try {
+    const lesson = v.parse(Lesson, file);
+    await simulated.admit(students);
+    await clock.during('the wall', camera.openWall(origin + simulated.room.screenUrl));
+    for (;;) {
+      await clock.pass(SETTLE_MS);
+      await clock.until(`the end of slide ${simulated.view.slide.index}`, () => isOver(simulated));
+      await answer(server, simulated, lesson);
+      const { slide, notes } = simulated.view;
+      yield { slide, png: await camera.shoot(slide) };
+      if (notes.next.does === 'end') break;
+      await simulated.move('next');
+    }
+    await simulated.end();
+  } finally {
+    simulated.disconnect();
+  }
+}
+
+function isOver({ view: { slide, notes } }: SimulatedClass): boolean {
+  const isPlaying = slide.content.kind === 'scene' && slide.content.isPlaying;
+  return !isPlaying && (notes.next.does === 'slide' || notes.next.does === 'end');
+}
+
+/** Votes on an open question, twice on the prediction. Before the result of a goal, tries the script's way to it. */
+async function answer({ clock }: Server, simulated: SimulatedClass, lesson: Lesson): Promise<void> {
+  const { slide } = simulated.view;
+  const plan = planOf(lesson);
+  if (lesson.goal !== undefined && slide.index === plan.resultSlide - 1) {
+    let now = plan.askedAt;
+    for (const { at, command, kind } of stepsOf(compileRun(lesson, MAIN))) {
+      if (at < plan.askedAt || kind !== 'card' || command.kind !== 'operate') continue;
+      await clock.pass(at - now);
+      now = at;
+      await simulated.send(command.node, command.operation);
+    }
+    await clock.pass(lesson.script.until - now + SETTLE_MS);
+  }
+  if (slide.content.kind !== 'question' || slide.content.question.kind === 'goal') return;
+  const { question } = slide.content;
+  const isPrediction = slide.index === plan.questionSlide;
+  const expected = Math.round((isPrediction ? lesson.expected : lesson.apply?.expected) ?? 0);
+  if (isPrediction) {
+    await simulated.vote((student) => guess(question, student));
+    await simulated.move('vote-again');
+  }
+  // Made-up votes, so that the bars have something to show.
+  await simulated.vote((student) => (student % 5 < 3 ? expected : guess(question, student)));
+  await clock.pass(SETTLE_MS);
+}
+
+/** Spreads the students evenly over the possible answers. */
+function guess({ range, choices }: SlideQuestion, student: number): number {
+  const place = student % choices.length;
+  return range === null
+    ? place
+    : range.min + Math.floor((place * (range.max - range.min + 1)) / choices.length);
+}

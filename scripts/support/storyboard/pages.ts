@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Plugin } from 'vite';
+
+type Stamp = { readonly sources: readonly string[]; readonly hash: string };
+
+/**
+ * Builds the wall's page unless no file that went into it has changed, and returns the folder that a server takes as
+ * its root. The product's own build takes several times as long, and every edit of a lesson makes it stale.
+ */
+export async function buildPages(project: string): Promise<string> {
+  const root = path.join(project, 'dist/storyboard');
+  const stampFile = path.join(root, 'sources.json');
+  if (existsSync(stampFile)) {
+    const { sources, hash } = JSON.parse(readFileSync(stampFile, 'utf8')) as Stamp;
+    if (hashOf(sources) === hash) return root;
+  }
+  console.error('Building the wall …');
+  rmSync(stampFile, { force: true });
+  const files = new Set([path.join(project, 'package-lock.json')]);
+  const collectSources: Plugin = {
+    name: 'collect-sources',
+    buildEnd() {
+      for (const id of this.getModuleIds()) if (!id.includes('node_modules') && existsSync(id)) files.add(id);
+    },
+  };
+  const { build } = await import('vite');
+  await build({
+    configFile: path.join(project, 'vite.config.ts'),
+    root: path.join(project, 'client'),
+    logLevel: 'error',
+    plugins: [wallOnly, collectSources],
+    build: { outDir: path.join(root, 'dist/client'), minify: false, reportCompressedSize: false },
+  });
+  const sources = [...files];
+  writeFileSync(stampFile, JSON.stringify({ sources, hash: hashOf(sources) } satisfies Stamp));
+  return root;
+}
+
+/** Leaves out the other screens, which the app loads on demand. They are most of the build's work. */
+const wallOnly: Plugin = {
+  name: 'wall-only',
+  enforce: 'pre',
+  resolveId(source, importer, { kind }) {
+    const isScreen = kind === 'dynamic-import' && importer?.endsWith('/App.svelte') === true;
+    return isScreen && !source.includes('/wall/') ? { id: source, external: true } : null;
+  },
+};
+
+function hashOf(files: readonly string[]): string {
+  const hash = createHash('sha256');
+  for (const file of files) hash.update(existsSync(file) ? readFileSync(file) : 'missing');
+  return hash.digest('hex');
+}

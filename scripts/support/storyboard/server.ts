@@ -1,0 +1,40 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { createApp } from '../../../server/app.ts';
+import { readConfig } from '../../../server/config.ts';
+import { createLog } from '../../../server/log.ts';
+import { openFileStore } from '../../../server/stores/file.ts';
+import { SteppedClock } from './stepped-clock.ts';
+
+export type Server = { readonly origin: string; readonly clock: SteppedClock; stop(): Promise<void> };
+
+/** The product's server on the loopback interface, with a temporary data folder. `root` has the built pages. */
+export async function startServer(root: string): Promise<Server> {
+  const folder = await mkdtemp(path.join(tmpdir(), 'quorum-call-storyboard-'));
+  const config = readConfig({
+    HOST: '127.0.0.1',
+    PORT: '0',
+    DATA_DIR: folder,
+    CREATE_PER_HOUR: '10000',
+    // A machine that is busy with other work must not lose its class.
+    LAG_MAX_MS: '600000',
+    PING_TIMEOUT_MS: '60000',
+  });
+  const clock = new SteppedClock();
+  const app = await createApp({
+    config,
+    clock,
+    log: createLog('error'),
+    store: await openFileStore(folder),
+    root,
+  });
+  return {
+    origin: `http://127.0.0.1:${await app.listen()}`,
+    clock,
+    async stop() {
+      await clock.during('the server to stop', app.close());
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+}

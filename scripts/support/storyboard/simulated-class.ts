@@ -1,0 +1,130 @@
+import { randomUUID } from 'node:crypto';
+import { io, type Socket } from 'socket.io-client';
+import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
+import type { OperationRequest } from '../../../shared/sim/operation.ts';
+import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
+import { WIRE_VERSION } from '../../../shared/wire/event.ts';
+import type { ClientEventName, ClientPayload, ServerPayload } from '../../../shared/wire/events.ts';
+import type { SlideCue } from '../../../shared/wire/slides.ts';
+import type { Server } from './server.ts';
+
+type Room = { readonly code: string; readonly secret: string; readonly screenUrl: string };
+type Reply = { readonly ok: boolean; readonly message?: string; readonly node?: string };
+type Student = { readonly socket: Socket; readonly node: string };
+
+/** A teacher and students on real sockets. Students play each card as soon as they get it. */
+export class SimulatedClass {
+  readonly room: Room;
+  readonly #server: Server;
+  readonly #teacher: Socket;
+  readonly #students: Student[] = [];
+  readonly #sockets: Socket[] = [];
+  #view: ServerPayload<'slide'> = { slide: null, notes: null };
+  #question = 0;
+
+  /** `lesson`: the content of a lesson file. Throws with the server's message if it is refused. */
+  static async open(server: Server, lesson: unknown): Promise<SimulatedClass> {
+    const request = fetch(`${server.origin}/api/classrooms`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ lesson }),
+    });
+    const response = await server.clock.during('the class to open', request);
+    const body = (await response.json()) as Room & { readonly error?: { readonly message: string } };
+    if (body.error !== undefined) throw new Error(body.error.message);
+    const opened = new SimulatedClass(server, body);
+    await server.clock.during(
+      'the first slide',
+      new Promise((resolve) => opened.#teacher.once('slide', resolve)),
+    );
+    return opened;
+  }
+
+  private constructor(server: Server, room: Room) {
+    this.#server = server;
+    this.room = room;
+    this.#teacher = this.#connect({ role: 'instructor', secret: room.secret });
+    this.#teacher.on('slide', (view: ServerPayload<'slide'>) => (this.#view = view));
+    this.#teacher.on('question', ({ question }: ServerPayload<'question'>) => {
+      this.#question = question?.number ?? 0;
+    });
+  }
+
+  get view(): { readonly slide: Slide; readonly notes: PresenterNotes } {
+    const { slide, notes } = this.#view;
+    if (slide === null || notes === null) throw new Error('the class has no lesson');
+    return { slide, notes };
+  }
+
+  async admit(count: number): Promise<void> {
+    const joins = Array.from({ length: count }, async (_, index) => {
+      const socket = this.#connect({ role: 'student', token: null, resume: null });
+      let played = '';
+      socket.on('activity', ({ activity }: ServerPayload<'activity'>) => {
+        const card = activity?.card ?? null;
+        if (card === null || card.ref === played) return;
+        played = card.ref;
+        socket.emit('operate', { ref: card.ref, request: card.request });
+      });
+      const { node = '' } = await ask(socket, 'join', { ref: randomUUID(), name: `Student ${index + 1}` });
+      await ask(socket, 'confirm', {});
+      this.#students.push({ socket, node });
+    });
+    await this.#server.clock.during('students to join', Promise.all(joins));
+  }
+
+  /** `answerOf` gives the answer of each student, by their index. */
+  async vote(answerOf: (student: number) => number): Promise<void> {
+    const votes = this.#students.map(({ socket }, index) =>
+      ask(socket, 'answer', { question: this.#question, choice: answerOf(index) }),
+    );
+    await this.#server.clock.during('the votes', Promise.all(votes));
+  }
+
+  /** Everybody who has this node sends the request. */
+  async send(node: string, request: OperationRequest): Promise<void> {
+    const senders = this.#students.filter((student) => student.node === node);
+    const requests = senders.map(({ socket }) => ask(socket, 'operate', { ref: randomUUID(), request }));
+    await this.#server.clock.during('requests to be accepted', Promise.all(requests));
+  }
+
+  async move(move: SlideCue['move']): Promise<void> {
+    const { slide, notes } = this.view;
+    const cue = { kind: 'slide', move, act: notes.act, from: slide.index } as const;
+    await this.#server.clock.during(
+      `the move "${move}"`,
+      ask(this.#teacher, 'cue', { ref: randomUUID(), cue }),
+    );
+  }
+
+  /** Ends the class, so that its clusters take no time from the next one. */
+  async end(): Promise<void> {
+    const ending = ask(this.#teacher, 'everywhere', { ref: randomUUID(), command: { kind: 'end' } });
+    await this.#server.clock.during('the class to end', ending);
+  }
+
+  disconnect(): void {
+    for (const socket of this.#sockets) socket.close();
+  }
+
+  #connect(hello: object): Socket {
+    const socket = io(this.#server.origin, {
+      transports: ['websocket'],
+      forceNew: true,
+      query: { room: parseRoomCode(this.room.code) },
+      auth: { wire: WIRE_VERSION, ...hello },
+    });
+    this.#sockets.push(socket);
+    return socket;
+  }
+}
+
+async function ask<E extends ClientEventName>(
+  socket: Socket,
+  event: E,
+  payload: ClientPayload<E>,
+): Promise<Reply> {
+  const reply = (await socket.emitWithAck(event as string, payload)) as Reply;
+  if (!reply.ok) throw new Error(`${event} was refused: ${reply.message ?? ''}`);
+  return reply;
+}

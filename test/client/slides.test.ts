@@ -104,7 +104,7 @@ test('a summary leaves out a vote in which nobody took part', () => {
     prediction,
     apply,
   });
-  expect(text).toMatch(/Predicted right 3 of 5\s?Right on a new case 4 of 5$/);
+  expect(text).toMatch(/Answered right 3 of 5\s?Right on a new case 4 of 5$/);
 });
 
 test('in a long comparison, runs with the same results share a row', () => {

@@ -27,7 +27,7 @@
 </script>
 
 <div class="scene">
-  <Caption caption={content.caption} outcome={content.outcome} {waiting} />
+  <Caption caption={content.caption} outcome={content.outcome} />
   <Picture scene={content.scene} />
   <div class="below">
     {#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
@@ -35,6 +35,7 @@
       <Fitted>
         <div class="line">
           {#if content.run !== null}<p class="run">{words.run} <b dir="auto">{content.run}</b></p>{/if}
+          {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
           {#if content.disturbance !== null}<Notice text={words.disturbance[content.disturbance]} />{/if}
           <p class="tally tabular">{tally}</p>
         </div>
@@ -67,6 +68,14 @@
     border-radius: 0.5em;
     background: var(--ink);
     color: var(--on-ink);
+  }
+  .waiting {
+    padding: 0.15em 0.7em;
+    border-radius: 0.5em;
+    background: var(--accent);
+    color: var(--surface);
+    font-size: 1.12em;
+    font-weight: 650;
   }
   .tally {
     flex: none;

@@ -62,7 +62,7 @@ export const slideWords = {
   rightAnswer: 'Right answer',
   inClusters: (count: number): string => `in ${clusters(count)}`,
   bothVotes: 'First vote → after discussion',
-  rightOnce: 'Predicted right',
+  rightOnce: 'Answered right',
   rightFirst: 'Right at first',
   rightSecond: 'After discussion',
   rightApplied: 'Right on a new case',

@@ -6,6 +6,7 @@ import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import type { KeyService, SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
+import { expectedReplicas } from './replicas.ts';
 
 /** Nodes that can talk to each other both ways, directly or through each other, and what they can do. */
 export type SideReport = SideStatus & {
@@ -44,7 +45,7 @@ export type Situation = {
   readonly leaders: readonly NodeId[];
   /** Keys under which some replica holds more than one value. */
   readonly conflicts: number;
-  /** Keys of which two running replicas hold different versions. */
+  /** Keys of which two running replicas hold different versions, or that one of them lacks. */
   readonly diverged: number;
   /**
    * Messages that still wait although no link is cut, and when the next of them go out, virtual milliseconds from now;
@@ -55,6 +56,9 @@ export type Situation = {
 
 /** How long after the last cut a difference between replicas still counts as healing, virtual milliseconds. */
 const HEALING_MAX = 120_000;
+
+/** Roles that keep no copy of anything. */
+const WITHOUT_DATA: readonly string[] = ['spare', 'arbiter', 'client'];
 
 /** How many keys the service of a side is told for: more than a wall can show. */
 const KEYS_SHOWN = 24;
@@ -84,7 +88,7 @@ export function assess(fold: Fold): Situation {
     return { ...status, nodes, groups: groupsOf(world, nodes), keys: service };
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
-  const { conflicts, diverged } = compareData([...views.values()]);
+  const { conflicts, diverged } = compareData(views, expectedReplicas(fold));
   const rivals = rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
   const headline = pickHeadline(world, sides, rivals, conflicts, diverged);
@@ -208,17 +212,22 @@ function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): s
   return [...new Set([...offered, ...keysOf(stored)])];
 }
 
-/** Counts keys with concurrent values, and keys whose holders disagree on the version. */
-function compareData(views: readonly ReplicaView[]): { conflicts: number; diverged: number } {
+/** Counts keys with concurrent values, and keys that differ: their holders disagree, or a replica lacks its copy. */
+function compareData(
+  views: ReadonlyMap<NodeId, ReplicaView>,
+  replicasOf: (key: string) => readonly NodeId[],
+): { conflicts: number; diverged: number } {
   const versions = new Map<string, string>();
   const conflicting = new Set<string>();
   const diverging = new Set<string>();
-  for (const { role, data } of views) {
+  const stored = new Set<string>();
+  for (const { role, data } of views.values()) {
     // The data that a machine has left of its time as a member is nobody's copy any more.
     if (role === 'spare') continue;
     for (const key of keysOf(data)) {
       const held = lookUp(data, key);
       if (held === undefined) continue;
+      if (held.values.length > 0) stored.add(key);
       if (held.values.length > 1) conflicting.add(key);
       const version = `${held.version} ${canonical(held.values)}`;
       const other = versions.get(key);
@@ -226,6 +235,12 @@ function compareData(views: readonly ReplicaView[]): { conflicts: number; diverg
       else if (other !== version) diverging.add(key);
     }
   }
+  const lacks = (node: NodeId, key: string): boolean => {
+    const view = views.get(node);
+    return view !== undefined && !WITHOUT_DATA.includes(view.role) && lookUp(view.data, key) === undefined;
+  };
+  for (const key of stored)
+    if (!diverging.has(key) && replicasOf(key).some((node) => lacks(node, key))) diverging.add(key);
   return { conflicts: conflicting.size, diverged: diverging.size };
 }
 

@@ -10,7 +10,7 @@ import { find, type Evidence, type Runs, type Truth } from './facts.ts';
 import { evidenceOf, faultsAfter, grade } from './grading.ts';
 import { LessonError } from './lesson-error.ts';
 import { predictionOf } from './lesson-questions.ts';
-import type { LessonPlan, PlannedSlide } from './plan.ts';
+import { planOf, type LessonPlan, type PlannedSlide } from './plan.ts';
 import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 import { stepsOf } from './steps.ts';
 
@@ -68,6 +68,12 @@ export function* rehearse(
     still.holds = spec.when !== undefined && find(spec.when, runs).is === true;
   }
   const { right, by } = grade(predictionOf(plan.lesson), runs);
+  const { load, ...quiet } = plan.lesson.script;
+  if (right === null && load !== undefined && plan.lesson.choices !== undefined) {
+    // Background load can make several choices true. The question is then about the script's own requests.
+    const { answer } = yield* rehearse(planOf({ ...plan.lesson, script: quiet }), engine, names);
+    return { runs, answer, evidence: [], stills };
+  }
   const runOf = (operation: OperationRecord): string =>
     keysOf(runs).find((name) => runs[name]?.operations.includes(operation)) ?? MAIN;
   return {

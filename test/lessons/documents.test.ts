@@ -56,7 +56,7 @@ describe('docs/lessons.md', () => {
   });
 
   test('shows a lesson of one’s own that comes out as it promises', () => {
-    const [, shown = ''] = /```json\n(.*?)\n```/s.exec(lessonsPage) ?? [];
+    const [, shown = ''] = /```json\n(.*?)\n```/s.exec(read('lesson-files.md')) ?? [];
     const { lesson, rehearsal } = check(JSON.parse(shown));
     expect(rehearsal.answer).toBe(lesson.expected);
   });

@@ -42,7 +42,7 @@ test('a lesson is given by pressing one button: people act on their cards, bots 
   await idle(0);
   await teacher.ask('cue', point(1));
   const ana = students[0]?.line;
-  await ana?.next('question');
+  await ana?.next('question', ({ question }) => question !== null);
   for (const [i, { line }] of students.entries())
     await line.ask('answer', { question: 1, choice: i === 0 ? 3 : 0 });
   await teacher.ask('cue', point(2));
@@ -72,7 +72,9 @@ test('the same people are given one lesson after the other, and an act of the in
   await teacher.ask('cue', point(0));
   await teacher.next('lesson', (news) => news.lesson?.point === 0 && news.lesson.done === null);
   await teacher.ask('cue', point(1));
-  expect((await ana.line.next('question')).question?.text).toContain('blue');
+  expect((await ana.line.next('question', ({ question }) => question !== null)).question?.text).toContain(
+    'blue',
+  );
 
   expect((await give({ lesson: '01-who-may-write', ref: newRef() }, ana.token)).status).toBe(403);
   const wrong = await give({ lesson: { id: 'mine', minutes: 'five' }, ref: newRef() });
@@ -120,8 +122,9 @@ test('a scene that is begun twice at once is played once, and a disk that fails 
 
   await teacher.ask('cue', point(1));
   const people = path.join(folder, name.replace('.jsonl', '.people.json'));
+  const asked = JSON.parse(readFileSync(people, 'utf8')).lesson.reached;
   disk.onCall = () => {
-    if (readFileSync(people, 'utf8').includes('"point":2')) disk.failing.set('rename', 'ENOSPC');
+    if (JSON.parse(readFileSync(people, 'utf8')).lesson.reached > asked) disk.failing.set('rename', 'ENOSPC');
   };
   expect(await teacher.ask('cue', point(2))).toEqual({ ok: true });
   await idle(2);

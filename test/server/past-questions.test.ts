@@ -84,7 +84,7 @@ test('a number is right within its range, and a goal is reached when the class h
   const ben = await join(url, room.code, 'Ben');
   const number = { min: 0, max: 20, within: 1, unit: 'writes', of: { ops: { kind: 'write', class: 'ok' } } };
   await teacher.ask('cue', cue('ask', { question: { text: 'How many writes will succeed?', number } }));
-  const { question: asked } = await ana.line.next('question');
+  const { question: asked } = await ana.line.next('question', ({ question }) => question !== null);
   expect(asked).toMatchObject({ kind: 'number', span: { min: 0, max: 20, unit: 'writes', found: null } });
   expect(asked?.choices).toEqual(['0–3', '4–7', '8–11', '12–15', '16–19', '20']);
   expect(await ana.line.ask('answer', { question: 1, choice: 21 })).toMatchObject({ code: 'refused' });

@@ -34,7 +34,7 @@ test('a class predicts, cannot see what others chose, lives through the cut, and
   const students = [await join(url, room.code, 'Ana'), await join(url, room.code, 'Ben')];
   const [ana, ben] = students.map(({ line }) => line) as [typeof wall, typeof wall];
   expect(await teacher.ask('cue', cue('ask', { question: QUESTION }))).toEqual({ ok: true });
-  const { question: asked } = await ana.next('question');
+  const { question: asked } = await ana.next('question', ({ question }) => question !== null);
   expect(asked).toMatchObject({
     number: 1,
     vote: 1,
@@ -105,7 +105,7 @@ test('an opinion has no right answer, and a question that is put away is gone fr
   const { line } = await join(url, room.code);
   const question = { text: 'Shall we go on?', choices: [{ text: 'Yes' }, { text: 'No' }] };
   await teacher.ask('cue', cue('ask', { question }));
-  expect((await line.next('question')).question?.gradable).toBe(false);
+  expect((await line.next('question', ({ question }) => question !== null)).question?.gradable).toBe(false);
   expect(await teacher.ask('cue', cue('grade'))).toMatchObject({ code: 'refused' });
   await teacher.ask('cue', cue('dismiss'));
   await line.next('question', (news) => news.question === null);

@@ -25,6 +25,8 @@ export function testStoredClasses(
     const fixture = path.join(FIXTURES, store, name);
     const saved = readJson(fixture, 'class.json');
     const url = await serve(fixture);
+    // As a page does. Loading the old engine can take longer than a socket may wait to be admitted.
+    await get(`${url}/api/classrooms/${saved.code}`, saved.secret);
     const instructor = closedAfterTest(new Instructor(url, saved));
     const students: Student[] = [];
     for (const { token, name, part, vote } of saved.students) {

@@ -234,12 +234,12 @@ export class Acts {
     );
   }
 
-  /** How prominent someone's roles have been: 1 for each leading role, and less for the others. */
+  /** How prominent someone's roles have been: 1 for each leading role, and much less for the others. */
   #standing(person: PersonId): number {
     const { roster, history } = this.#deps;
     return roster.placesOf(person).reduce((sum, { cluster, node }) => {
       const roles = history.all.find(({ clusters }) => clusters.includes(cluster))?.lesson?.roles ?? [];
-      return roles.includes(node) ? sum + 1 - roles.indexOf(node) / roles.length : sum;
+      return roles.includes(node) ? sum + 1 / (roles.indexOf(node) + 1) ** 2 : sum;
     }, 0);
   }
 

@@ -1,4 +1,4 @@
-import { sceneOf } from '../../../shared/scene/scene.ts';
+import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { dataOperations } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { Asked } from '../../../shared/teaching/asked.ts';
@@ -178,13 +178,24 @@ function sceneContent(
   return {
     ...common,
     outcome: featured.isDone && driver.holdsIn(featured) ? outcome : null,
-    scene: sceneOf(featured.cluster.sequencer.fold, { ...slide.picture, since }),
+    scene: sceneOf(featured.cluster.sequencer.fold, {
+      ...slide.picture,
+      since,
+      earlier: earlierScenes(driver),
+    }),
     isPlaying: driver.isPlaying,
     waiting: waitingCards(driver),
     tally: players.length > 1 ? { ...tally, same: finished.filter(isSame).length } : null,
     disturbance: isDisturbed(featured) ? 'live' : null,
     goal,
   };
+}
+
+/** How the class's earlier scenes ended, so that the picture can mark what has changed. */
+function earlierScenes({ plan, position, rehearsal }: LessonDriver): Scene[] {
+  return plan.slides.slice(0, position.shown).flatMap(({ spec }, i) => {
+    return (spec.kind === 'scene' ? rehearsal?.stills[i]?.scenes.get(MAIN) : undefined) ?? [];
+  });
 }
 
 function waitingCards({ players, plan }: LessonDriver): SceneContent['waiting'] {

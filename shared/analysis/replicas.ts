@@ -1,0 +1,25 @@
+import type { Fold } from '../engine/door.ts';
+import { membersOf } from '../sim/members.ts';
+import { isAdministration, type NodeId } from '../sim/operation.ts';
+import { systemFor } from '../systems/system.ts';
+
+/** Systems without a `placement` in which one node alone keeps a key. */
+const SINGLE_COPY: readonly string[] = ['single-copy', 'lease', 'hbase'];
+
+/**
+ * For each key, the nodes that should have a copy of it. It names none once members or shards have moved, because only
+ * the initial placement is known outside a system.
+ */
+export function expectedReplicas({ header, plan, world }: Fold): (key: string) => readonly NodeId[] {
+  const members = membersOf(header);
+  const hasMoved = world.operations.some(({ kind }) => kind !== 'lead' && isAdministration(kind));
+  return (key) => {
+    const system = systemFor(plan.system, key);
+    if (hasMoved || SINGLE_COPY.includes(system.id)) return [];
+    const placed = plan.system.placement?.(key, members, plan.knobs) ?? null;
+    if (placed !== null) return placed;
+    if (system.id !== 'quorum') return members;
+    // Its voters are its replicas. A store's own settings are not known here.
+    return system === plan.system ? (system.voters?.(members, plan.knobs) ?? []) : [];
+  };
+}

@@ -2,8 +2,15 @@ import { copiesOf, type Copy } from '../analysis/copies.ts';
 import { lookUp } from '../base/table.ts';
 import type { Fold } from '../engine/door.ts';
 import type { Traffic } from '../sim/command.ts';
-import { dataOperations, type NodeId, type OperationRecord } from '../sim/operation.ts';
+import {
+  dataOperations,
+  isAdministration,
+  type NodeId,
+  type OperationKind,
+  type OperationRecord,
+} from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
+import type { Workload } from '../workloads/workload.ts';
 import type { SceneOptions } from './model.ts';
 
 /** Only the latest operations are examined, so that a picture of a long run stays cheap. */
@@ -29,7 +36,7 @@ export class Subject {
     this.options = options;
     this.history = dataOperations(fold.world.operations.slice(-HISTORY_MAX));
     this.isHistoryComplete = fold.world.operations.length <= HISTORY_MAX;
-    this.keys = options.view?.keys ?? namedKeys(this.history, options);
+    this.keys = options.view?.keys ?? namedKeys(this.history, options) ?? firstKey(fold.plan.workload);
     this.views = new Map(fold.header.nodes.map((node) => [node, fold.world.view(node)]));
     this.isQuestion = options.isQuestion === true || options.planned.length > 0;
   }
@@ -82,13 +89,23 @@ export class Subject {
   }
 }
 
-/** The keys that were named last, in the order in which they first came up. Locks are not values. */
-function namedKeys(history: readonly OperationRecord[], { planned }: SceneOptions): string[] {
+/** The key of a lock holds no value to draw. */
+function isLocking(kind: OperationKind): boolean {
+  return kind === 'lock' || kind === 'unlock';
+}
+
+function firstKey({ offers }: Workload): readonly string[] {
+  return offers.find(({ kind }) => !isLocking(kind))?.keys.slice(0, 1) ?? [];
+}
+
+/** The keys that were named last, in the order in which they first came up; null before the first request. */
+function namedKeys(history: readonly OperationRecord[], { planned }: SceneOptions): string[] | null {
   const coming = planned.flatMap((command) => (command.kind === 'operate' ? [command.operation] : []));
   const named = [...history, ...coming].flatMap(({ kind, key, to }) => {
-    if (['lock', 'unlock', 'join', 'leave', 'lead', 'reshard'].includes(kind)) return [];
+    if (isLocking(kind) || isAdministration(kind)) return [];
     return to === undefined ? [key] : [key, to];
   });
+  if (named.length === 0) return null;
   const latest = [...new Set([...named].reverse())].slice(0, KEYS_MAX);
   return [...new Set(named)].filter((key) => latest.includes(key));
 }

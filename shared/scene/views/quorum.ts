@@ -19,20 +19,23 @@ export function quorum(subject: Subject): Overlay {
   const hasStores = keysOf(subject.fold.header.stores ?? {}).length > 0;
   // With several stores no one rule holds for a whole side.
   const rule = hasStores ? null : ruleFor(subject.keys[0] ?? '');
-  if (rule === null && !hasStores) return copies(subject);
+  const totals = copies(subject);
+  if (rule === null && !hasStores) return totals;
   const request: Overlay['request'] = (operation) => {
     const own = isAdministration(operation.kind) ? null : ruleFor(operation.key);
     return {
       meter: own === null ? null : requestMeter(subject, own, operation, own.isMajority && !hasStores),
     };
   };
-  if (rule === null) return { request };
-  const summary: Note[] = [{ text: describeRule(subject, rule), tone: 'plain', isRule: true }];
-  if (!rule.isMajority || subject.isQuestion) return { request, summary };
+  const base = { ...totals, request };
+  if (rule === null) return base;
+  const described: Note = { text: describeRule(subject, rule), tone: 'plain', isRule: true };
+  const summary = [...(totals.summary ?? []), described];
+  if (!rule.isMajority || subject.isQuestion) return { ...base, summary };
   const { world } = subject.fold;
   if (world.wholeSince === null)
-    return { request, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
-  return { request, summary, meter: sideMeter(subject, rule, world.nodes) };
+    return { ...base, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
+  return { ...base, summary, meter: sideMeter(subject, rule, world.nodes) };
 }
 
 function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRule): string {

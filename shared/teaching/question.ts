@@ -10,7 +10,7 @@ const UNIT_MAX = 20;
 /** Words of a person, of at most so many characters. */
 export const words = (most: number) => v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(most));
 
-const ANSWER_MAX = 1_000_000;
+export const ANSWER_MAX = 1_000_000;
 const Answer = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(ANSWER_MAX));
 
 /** What a number has to be, and how the run gives the right one. */

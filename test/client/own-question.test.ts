@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import {
   GOALS,
   MEASURES,
-  questionFrom,
+  checkDraft,
   type QuestionDraft,
-} from '../../client/src/console/lesson/own-question.ts';
+} from '../../client/src/console/poll/own-question.ts';
 import { Question } from '../../shared/teaching/question.ts';
 
 const draft: QuestionDraft = {
@@ -19,6 +19,8 @@ const draft: QuestionDraft = {
   unit: 'requests',
   goal: 'stale',
 };
+
+const questionFrom = (typed: QuestionDraft) => checkDraft(typed).question;
 
 test('what an instructor types becomes a question that the server takes, or none', () => {
   const questions = [
@@ -38,4 +40,20 @@ test('what an instructor types becomes a question that the server takes, or none
     { kind: 'number', within: '-1' },
   ];
   expect(wrong.map((change) => questionFrom({ ...draft, ...change }))).toEqual(wrong.map(() => null));
+});
+
+test.each<[Partial<QuestionDraft>, Record<string, RegExp>]>([
+  [{ choices: ['A', 'x'.repeat(121)] }, { 'choice-1': /121 characters.*120/ }],
+  [{ kind: 'number', min: '5', max: '5' }, { max: /larger than 5/ }],
+  [
+    { kind: 'number', min: '', max: '1000001' },
+    { min: /whole number/, max: /0 to 1000000/ },
+  ],
+  [{ kind: 'number', within: 'two' }, { within: /0\.5/ }],
+  [{ kind: 'number', max: '1 000', within: '0,5' }, {}],
+  [{ kind: 'number', within: '', measure: 'none' }, {}],
+])('each mistake is named at its field: %j', (change, expected) => {
+  const { errors } = checkDraft({ ...draft, ...change });
+  expect(Object.keys(errors)).toEqual(Object.keys(expected));
+  for (const [field, text] of Object.entries(expected)) expect(errors[field]).toMatch(text);
 });

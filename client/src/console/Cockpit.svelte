@@ -1,47 +1,41 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { consoleWords } from './words.ts';
   import MomentBanner from './MomentBanner.svelte';
   import SituationStrip from './SituationStrip.svelte';
-  import { attend } from './attend.svelte.ts';
   import { controlsOf } from './controls.ts';
-  import type { InstructorKey } from './key.ts';
   import { consoleKeys } from './keys.ts';
   import type { Desk } from './desk.svelte.ts';
   import ClusterStrip from './acts/ClusterStrip.svelte';
   import Absent from './people/Absent.svelte';
   import Crowd from './acts/Crowd.svelte';
   import NextAct from './acts/NextAct.svelte';
-  import AskDialog from './lesson/AskDialog.svelte';
-  import LessonBar from './lesson/LessonBar.svelte';
-  import QuestionBar from './lesson/QuestionBar.svelte';
+  import QuestionBar from './poll/QuestionBar.svelte';
+  import LessonStrip from './presenter/LessonStrip.svelte';
   import CutDialog from './CutDialog.svelte';
   import Checklist from './Checklist.svelte';
-  import EndDialog from './EndDialog.svelte';
   import KillDialog from './KillDialog.svelte';
   import Essentials from './Essentials.svelte';
   import Header from './Header.svelte';
-  import JoinCard from './JoinCard.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import LinksDialog from './LinksDialog.svelte';
-  import Recovery from './Recovery.svelte';
   import Stage from './Stage.svelte';
+  import Troubles from './Troubles.svelte';
   import Workbench from './Workbench.svelte';
 
   /** The whole console: what is always in sight, the picture, and the panels around it. */
   type Props = {
     readonly desk: Desk;
-    readonly key: InstructorKey;
-    readonly secret: string;
+    /** Asks the teacher to save the private link, until they have. */
+    readonly privateLink: Snippet;
     readonly onrotated: (secret: string) => void;
   };
-  let { desk, key, secret, onrotated }: Props = $props();
+  let { desk, privateLink, onrotated }: Props = $props();
 
   const narrow = new MediaQuery('max-width: 64rem');
   let firstGroup: HTMLInputElement | undefined = $state();
-  let kept = $state(false);
-  const isKept = $derived(kept || key.isKept(secret));
+  const { lesson, poll } = $derived(desk.classroom);
   const controls = controlsOf(
     () => desk,
     () => void chooseGroups(),
@@ -54,17 +48,6 @@
     firstGroup?.scrollIntoView({ block: 'nearest' });
     firstGroup?.focus();
   }
-
-  function keep(): void {
-    key.setKept(secret);
-    kept = true;
-  }
-
-  $effect(() => attend(desk));
-  $effect(() => {
-    void secret;
-    kept = false;
-  });
 </script>
 
 <svelte:window
@@ -75,30 +58,15 @@
 <div class="cockpit" class:narrow={narrow.current}>
   <div class="top">
     <Header {desk} />
-    {#if desk.watch.trouble !== null}
-      <p class="trouble" role="alert">{consoleWords.trouble(desk.watch.trouble)}</p>
-    {/if}
-    {#if desk.watch.failure !== null}
-      <p class="trouble" role="alert">{consoleWords.stopped(desk.watch.failure)}</p>
-    {/if}
-    {#if !isKept}<Recovery link={key.linkTo(secret, desk.origin)} onkept={keep} />{/if}
+    <Troubles {desk} />
+    {@render privateLink()}
     <Absent {desk} />
     <Crowd classroom={desk.classroom} />
-    {#if desk.classroom.lesson !== null}
-      <LessonBar classroom={desk.classroom} lesson={desk.classroom.lesson} />
-    {/if}
-    {#if desk.classroom.question !== null}
-      <QuestionBar
-        classroom={desk.classroom}
-        question={desk.classroom.question}
-        isOfLesson={desk.classroom.lesson?.words.question === desk.classroom.question.text}
-      />
-    {/if}
+    {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
+    {#if poll !== null}<QuestionBar classroom={desk.classroom} question={poll} />{/if}
     <MomentBanner {desk} />
     <!-- The list is for a first lesson, and several clusters need the room. -->
-    {#if desk.classroom.lesson === null && !desk.classroom.isMany}<Checklist
-        checklist={desk.classroom.checklist}
-      />{/if}
+    {#if lesson === null && !desk.classroom.isMany}<Checklist checklist={desk.classroom.checklist} />{/if}
   </div>
   <section class="essentials" aria-label={consoleWords.essentials.title}>
     <Essentials {desk} {controls} {shortcuts} />
@@ -117,13 +85,10 @@
   </main>
 </div>
 
-<JoinCard {desk} />
 <CutDialog {desk} />
 <LinksDialog {desk} {onrotated} />
 <KeysDialog {desk} {shortcuts} />
 <NextAct {desk} />
-<AskDialog classroom={desk.classroom} />
-<EndDialog {desk} />
 <KillDialog {desk} />
 
 <style>
@@ -155,14 +120,6 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
     background: var(--surface);
-  }
-  .trouble {
-    padding: var(--space-2) var(--space-3);
-    border: 2px solid var(--fail);
-    border-radius: var(--radius-m);
-    background: var(--fail-tint);
-    color: var(--fail);
-    font-weight: 650;
   }
   /* In one hand: everything scrolls but the controls, which stay under the thumb. */
   .narrow {

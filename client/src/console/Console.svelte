@@ -1,7 +1,7 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
   import { consoleWords } from './words.ts';
-  import { InstructorKey } from './key.ts';
+  import { InstructorKey } from '../net/instructor-key.ts';
   import Door from './Door.svelte';
   import Connected from './Connected.svelte';
 

@@ -5,7 +5,7 @@
   import type { ClosedClass } from '../net/status.ts';
   import { common } from '../ui/words.ts';
   import { pathOf } from '../ui/router.ts';
-  import { readKey } from './key.ts';
+  import { readKey } from '../net/instructor-key.ts';
   import Button from '../ui/Button.svelte';
   import Field from '../ui/Field.svelte';
   import Page from '../ui/Page.svelte';

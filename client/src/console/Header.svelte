@@ -69,6 +69,11 @@
       {#snippet icon()}<SkipForward size={18} aria-hidden="true" />{/snippet}
       {words.nextAct}
     </Button>
+    {#if desk.classroom.lesson === null}
+      <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'lessons')}
+        >{words.lessons}</Button
+      >
+    {/if}
     <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'ask')}>{words.ask}</Button>
     <Button
       size="s"

@@ -1,4 +1,5 @@
 import type { Cue, Overflow } from '../../../shared/wire/classroom.ts';
+import type { SlideCue } from '../../../shared/wire/slides.ts';
 import type { Answer, Connection } from '../net/connection.ts';
 import { newReference } from '../net/reference.ts';
 import { Standings } from './standings.svelte.ts';
@@ -34,9 +35,9 @@ export class Cues extends Standings {
     return this.#call('wall', { kind: 'wall', clusters: [...clusters] });
   }
 
-  /** Goes on to a point of the lesson; while one is played, without those who have not clicked. */
-  point(point: number): Promise<boolean> {
-    return this.#call('point', { kind: 'point', point });
+  /** Moves through the lesson, or out of it. */
+  slide(cue: SlideCue): Promise<boolean> {
+    return this.#call('slide', cue);
   }
 
   /** Asks everybody a question of the instructor's own. */

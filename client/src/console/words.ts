@@ -75,6 +75,7 @@ export const consoleWords = {
     wall: 'Open the wall',
     nextAct: 'Next act',
     ask: 'Ask',
+    lessons: 'Lessons',
     people: 'Students',
     screens: 'Other screens',
     inClusters: (students: number, clusters: number): string =>

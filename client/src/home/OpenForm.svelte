@@ -1,12 +1,11 @@
 <script lang="ts">
+  import { goToConsole } from '../lessons/go-to-console.ts';
   import { HttpError, openClassroom } from '../net/http.ts';
   import ClusterForm from '../opening/ClusterForm.svelte';
   import type { OpeningDraft } from '../opening/draft.svelte.ts';
   import { opening } from '../opening/words.ts';
-  import { router } from '../ui/router.svelte.ts';
   import { rememberClassroom } from './recent.ts';
   import { home as t } from './words.ts';
-  import { serverPath } from '../ui/server-path.ts';
 
   /** The instructor's way in. */
   async function open({ forms, overflow, system }: OpeningDraft): Promise<string | null> {
@@ -15,7 +14,7 @@
     try {
       const opened = await openClassroom({ ...form, overflow });
       rememberClassroom({ code: opened.code, title: system?.title ?? '', openedAt: Date.now() });
-      router.go(serverPath(opened.consoleUrl));
+      goToConsole(opened);
       return null;
     } catch (error) {
       return `${opening.failed} ${error instanceof HttpError ? error.message : ''}`;

@@ -6,11 +6,7 @@ export const home = {
   openText: 'For the instructor. Students join with a code; nobody needs an account.',
   lessons: 'Give a lesson',
   lessonsText:
-    'Everything is prepared: a question, what happens, and who was right. One press opens the class.',
-  ownLesson: 'A lesson of your own:',
-  noLessons: 'The lessons could not be had. Try again.',
-  noText: (file: string, reason: string) => `${file} ${reason}.`,
-  noJson: (file: string, reason: string) => `${file} is no lesson: ${reason}`,
+    'Students predict, run the experiment on their phones, and see who was right. One press opens the class.',
   free: 'Or choose system and workload yourself',
   recent: 'Your recent classrooms',
   recentOpened: (when: string) => `opened ${when}`,

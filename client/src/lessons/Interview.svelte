@@ -7,10 +7,9 @@
   import { fetchQuestions } from '../net/questions.ts';
   import Button from '../ui/Button.svelte';
   import Page from '../ui/Page.svelte';
-  import { router } from '../ui/router.svelte.ts';
+  import { goToConsole } from './go-to-console.ts';
   import { sectionsOf } from './sections.ts';
   import { lessonsWords as t } from './words.ts';
-  import { serverPath } from '../ui/server-path.ts';
 
   /** `/interview` and `/interview/CODE`: a question for each lesson, with what the run of a class says to it. */
   let { code }: { readonly code: string | null } = $props();
@@ -32,7 +31,7 @@
   async function play(id: string): Promise<void> {
     failure = null;
     try {
-      router.go(serverPath((await openLesson(id)).consoleUrl));
+      goToConsole(await openLesson(id));
     } catch (error) {
       failure = error instanceof HttpError && error.message !== '' ? error.message : t.failed;
     }

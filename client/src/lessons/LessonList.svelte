@@ -1,6 +1,8 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { currentEngine } from '../../../shared/engine/engines.ts';
   import { fetchLessons, type OfferedLesson } from '../net/lessons.ts';
+  import Button from '../ui/Button.svelte';
   import Segmented from '../ui/Segmented.svelte';
   import { recall, remember } from '../ui/storage.ts';
   import { numberOf, sectionsOf, type Order } from './sections.ts';
@@ -9,18 +11,20 @@
 
   /** The lessons that come with the product, by topic, by time or by course: one press gives one. */
   type Props = {
-    /** Nothing can be chosen now. */
-    readonly disabled: boolean;
     /** Names of lessons that the class has had. */
-    readonly given?: readonly string[];
+    readonly given: readonly string[];
     readonly onchoose: (lesson: OfferedLesson) => void;
+    /** Shown beside the choice of order. */
+    readonly toolbar: Snippet;
+    /** Shown below the lesson with this ID. */
+    readonly status: Snippet<[string]>;
   };
-  let { disabled, given = [], onchoose }: Props = $props();
+  let { given, onchoose, toolbar, status }: Props = $props();
 
   const KEPT = 'lessons-order';
   const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
   let order = $state<Order>(orders.find(({ value }) => value === recall(KEPT))?.value ?? 'topic');
-  const lessons = fetchLessons();
+  let lessons = $state.raw(fetchLessons());
 
   function needs({ system, nodes, minutes }: OfferedLesson): string {
     const title = currentEngine.systems.find(({ id }) => id === system)?.title ?? system;
@@ -28,15 +32,18 @@
   }
 </script>
 
-<!-- Whoever gives a course finds it again for its next lesson. -->
-<Segmented
-  label={t.order}
-  hideLabel
-  compact
-  options={orders}
-  bind:value={order}
-  onchange={(chosen) => remember(KEPT, chosen)}
-/>
+<div class="toolbar">
+  <!-- Whoever gives a course finds it again for its next lesson. -->
+  <Segmented
+    label={t.order}
+    hideLabel
+    compact
+    options={orders}
+    bind:value={order}
+    onchange={(chosen) => remember(KEPT, chosen)}
+  />
+  {@render toolbar()}
+</div>
 {#if t.about[order] !== ''}<p class="soft">{t.about[order]}</p>{/if}
 {#await lessons then offered}
   {#each sectionsOf(offered, order) as section (section.title)}
@@ -44,7 +51,7 @@
     <ul>
       {#each section.lessons as lesson (lesson.id)}
         <li>
-          <button type="button" {disabled} onclick={() => onchoose(lesson)}>
+          <button type="button" onclick={() => onchoose(lesson)}>
             <b><span class="number">{numberOf(lesson)}</span> {lesson.title}</b>
             <span>{needs(lesson)}{given.includes(lesson.id) ? ` · ${t.given}` : ''}</span>
           </button>
@@ -54,6 +61,7 @@
             aria-label={t.file(lesson.title)}
             title={t.file(lesson.title)}>↓</a
           >
+          {@render status(lesson.id)}
         </li>
       {/each}
     </ul>
@@ -61,9 +69,17 @@
   {/each}
 {:catch}
   <p role="alert">{t.failed}</p>
+  <div><Button onclick={() => (lessons = fetchLessons())}>{t.retry}</Button></div>
 {/await}
 
 <style>
+  .toolbar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+  }
   h3 {
     margin-top: var(--space-2);
     font-size: var(--text-m);
@@ -75,6 +91,7 @@
   }
   li {
     display: flex;
+    flex-wrap: wrap;
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);

@@ -1,3 +1,18 @@
+/** By the error names of jsonc-parser. */
+const SYNTAX_CAUSES: Readonly<Record<string, string | undefined>> = {
+  CommaExpected: 'a comma is missing before this',
+  ColonExpected: 'a colon is missing before this',
+  PropertyNameExpected: 'expected a field name; check for an extra comma before this',
+  ValueExpected: 'expected a value; check for an extra comma before this',
+  CloseBraceExpected: 'a closing } is missing',
+  CloseBracketExpected: 'a closing ] is missing',
+  EndOfFileExpected: 'there is more text after the end of the lesson',
+  InvalidCommentToken: 'JSON does not allow comments',
+  UnexpectedEndOfString: 'a string has no closing quote on this line',
+  InvalidEscapeCharacter: 'a backslash in a string must be doubled',
+  InvalidCharacter: 'a string contains a tab or another control character',
+};
+
 /** Words of the lessons that can be given, wherever they are offered, and of the questions of an interview. */
 export const lessonsWords = {
   order: 'Order of the lessons',
@@ -30,7 +45,26 @@ export const lessonsWords = {
     `${minutes} minutes · ${system} · clusters of ${nodes}`,
   given: 'given',
   file: (title: string): string => `Download the lesson “${title}”, to make one of your own`,
-  failed: 'The lessons could not be had. Try again.',
+  failed: 'Couldn’t load the lessons. Check your connection.',
+  retry: 'Try again',
+  picker: 'Choose a lesson',
+  opening: 'Opening the lesson…',
+  refused: (reason: string): string => `Couldn’t open the lesson: ${reason}`,
+  unreachable: 'Couldn’t reach the server. Check your connection and try again.',
+  ownFile: {
+    choose: 'Open a lesson file…',
+    checking: (file: string): string => `Checking ${file} by playing it with bots…`,
+    refused: (file: string, reason: string): string => `Couldn’t open ${file}: ${reason}`,
+    tooLarge: (file: string, kib: number, max: number): string =>
+      `${file} is too large: it is ${kib} KiB, and the limit for a lesson file is ${max} KiB.`,
+    unreadable: (file: string, reason: string): string => `${file} ${reason}.`,
+    empty: (file: string): string => `${file} is empty.`,
+    noObject: (file: string): string => `${file} is not a lesson file: it must contain one JSON object.`,
+    syntax: (file: string, line: number, column: number, cause: string): string =>
+      `${file} is not valid JSON. Line ${line}, column ${column}: ${cause}.`,
+    unexpected: 'unexpected text; names and strings need straight double quotes',
+    syntaxCauses: SYNTAX_CAUSES,
+  },
 
   interview: 'Interview questions',
   interviewLead: 'What you may be asked about distributed systems, with good answers.',

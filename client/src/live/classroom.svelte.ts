@@ -4,9 +4,6 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
 import type { ToldQuestion } from './question-words.ts';
 
-/** A lesson as the server tells it. */
-export type ToldLesson = NonNullable<ServerPayload<'lesson'>['lesson']>;
-
 /** The server that has the class, and the one before it since this page was opened. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
 
@@ -16,8 +13,6 @@ export class ClassroomState {
   news: ServerPayload<'classroom'> | null = $state.raw(null);
   /** The question that the class is at. */
   question: ToldQuestion | null = $state.raw(null);
-  /** The lesson that is given; consoles alone are told. */
-  lesson: ToldLesson | null = $state.raw(null);
   /** The lesson's slide; null without a lesson. */
   slide: Slide | null = $state.raw(null);
   /** Sent to consoles only. */
@@ -45,7 +40,6 @@ export class ClassroomState {
         this.slide = slide;
         this.notes = notes;
       }),
-      connection.on('lesson', ({ lesson }) => (this.lesson = lesson)),
     ];
     return () => ends.forEach((end) => end());
   }

@@ -6,7 +6,6 @@ const Offered = v.object({
   id: v.string(),
   minutes: v.number(),
   title: v.string(),
-  question: v.string(),
   interview: v.string(),
   answer: v.string(),
   system: v.string(),

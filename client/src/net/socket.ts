@@ -33,7 +33,8 @@ export class LastingSocket {
       autoConnect: false,
       // A page has one connection; one that is closed and opened again must not share an old manager.
       forceNew: true,
-      query: { room },
+      // Our pages follow a lesson by its slides, so the server need not send the `lesson` event.
+      query: { room, lessons: 'slides' },
       auth: (give) =>
         void Promise.resolve(hello()).then((said) =>
           said === null ? this.sentAway({ reason: 'superseded', retryAfterMs: null }) : give(said),

@@ -14,6 +14,7 @@
   const { cues, news } = $derived(classroom);
 
   async function begin({ forms, overflow }: OpeningDraft): Promise<string | null> {
+    if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
     const act = (news?.act ?? 0) + 1;
     if (!(await cues.act(forms, overflow))) return cues.refusal('act');
     classroom.overlay = null;

@@ -19,9 +19,13 @@ export class InstructorKey {
    * walls by mistake. Not before: a mistyped link must not cost the good key.
    */
   accept(secret: string, place: Location): void {
+    if (this.store(secret)) removeKeyFromAddress(place);
+  }
+
+  /** False if this browser stores nothing. */
+  store(secret: string): boolean {
     remember(this.#name, secret);
-    const isRemembered = recall(this.#name) === secret;
-    if (isRemembered && place.hash !== '') history.replaceState(null, '', place.pathname + place.search);
+    return recall(this.#name) === secret;
   }
 
   /** The private link that opens the console anywhere. */
@@ -45,6 +49,10 @@ export class InstructorKey {
   get #keptName(): string {
     return `instructor-kept:${this.#code}`;
   }
+}
+
+export function removeKeyFromAddress(place: Location): void {
+  if (place.hash !== '') history.replaceState(null, '', place.pathname + place.search);
 }
 
 /** A secret out of what a person pastes: the whole private link, its fragment, or the secret itself. */

@@ -3,16 +3,16 @@
   import Refused from '../Refused.svelte';
   import type { ConsoleClassroom } from '../console-classroom.svelte.ts';
   import { questionWords, type ToldQuestion } from '../../live/question-words.ts';
-  import { lessonWords as t } from './words.ts';
+  import { pollWords as t } from './words.ts';
 
-  /** The question that the class is at: how it was answered so far, and what to do with it next. */
+  /** A question of the teacher's own: how it was answered so far, and what to do with it next. */
   type Props = {
     readonly classroom: ConsoleClassroom;
     readonly question: ToldQuestion;
-    /** The lesson goes on with it by itself, and its words stand there already. */
-    readonly isOfLesson: boolean;
+    /** For a narrow column. */
+    readonly stacked?: boolean;
   };
-  let { classroom, question, isOfLesson }: Props = $props();
+  let { classroom, question, stacked = false }: Props = $props();
 
   const { cues } = $derived(classroom);
   const counts = $derived(question.counts ?? []);
@@ -21,9 +21,9 @@
   const found = $derived(question.span?.found ?? null);
 </script>
 
-<section class="question" aria-label={t.text}>
+<section class={['question', { stacked }]} aria-label={t.text}>
   <div class="said">
-    {#if !isOfLesson || isGoal}<p class="text">{isGoal ? `${t.goal}: ` : ''}{question.text}</p>{/if}
+    <p class="text" dir="auto">{isGoal ? `${t.goal}: ` : ''}{question.text}</p>
     {#if isGoal}
       <p class={{ right: reached > 0 }} role="status">
         {reached > 0 ? t.reached(reached, classroom.news?.clusters.length ?? 1) : t.notYet}
@@ -36,8 +36,8 @@
     <ul>
       {#each question.choices as text, place (place)}
         <li class={{ right: (question.right?.[place] ?? 0) > 0 }} title={text}>
-          <b>{questionWords.letter(place)}</b>
-          <span>{text}</span>
+          <b>{place + 1}</b>
+          <span dir="auto">{text}</span>
           <strong class="tabular">{counts.map((vote) => vote[place] ?? 0).join(' → ')}</strong>
         </li>
       {/each}
@@ -57,7 +57,7 @@
     {#if question.is === 'closed' && !isGoal}
       <Button size="s" onclick={() => cues.question('reveal')}>{t.reveal}</Button>
     {/if}
-    {#if question.gradable && question.is !== 'open' && !isOfLesson && !isGoal}
+    {#if question.gradable && question.is !== 'open' && !isGoal}
       <Button size="s" onclick={() => cues.question('grade')}>{t.grade}</Button>
     {/if}
     <Button size="s" tone="quiet" onclick={() => cues.question('dismiss')}>{t.dismiss}</Button>
@@ -113,5 +113,27 @@
     justify-content: flex-end;
     gap: var(--space-1);
     max-width: 24rem;
+  }
+  .stacked,
+  .stacked ul {
+    flex-direction: column;
+    align-items: stretch;
+    gap: var(--space-1);
+  }
+  .stacked li span {
+    flex: 1;
+    white-space: normal;
+  }
+  .stacked .do {
+    justify-content: flex-start;
+    max-width: none;
+  }
+  @media (max-width: 40rem) {
+    .question {
+      flex-wrap: wrap;
+    }
+    .do {
+      flex: auto;
+    }
   }
 </style>

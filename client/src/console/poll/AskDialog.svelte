@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { CHOICE_MAX, CHOICES_MAX, TEXT_MAX } from '../../../../shared/teaching/question.ts';
+  import { tick } from 'svelte';
+  import { CHOICES_MAX } from '../../../../shared/teaching/question.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Refused from '../Refused.svelte';
   import type { ConsoleClassroom } from '../console-classroom.svelte.ts';
-  import { questionWords } from '../../live/question-words.ts';
-  import { questionFrom, type GoalName, type MeasureName, type QuestionDraft } from './own-question.ts';
-  import { lessonWords as t } from './words.ts';
+  import { checkDraft, type GoalName, type MeasureName, type QuestionDraft } from './own-question.ts';
+  import { pollWords as t } from './words.ts';
 
   /** A question of the instructor's own, typed while the class waits for it. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
@@ -24,12 +24,26 @@
     text: kind === 'goal' && text.trim() === '' ? t.goals[goal] : text,
     unit: t.units[measure],
   });
-  const question = $derived(questionFrom(draft));
+  const { question, errors } = $derived(checkDraft(draft));
+  let form = $state<HTMLFormElement>();
+  let isSubmitted = $state(false);
+
+  /** An empty field is not a mistake until the form is submitted. */
+  function errorOf(field: string, value: string): string | null {
+    return isSubmitted || value.trim() !== '' ? (errors[field] ?? null) : null;
+  }
 
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (question === null || !(await classroom.cues.ask(question))) return;
+    if (question === null) {
+      isSubmitted = true;
+      await tick();
+      form?.querySelector<HTMLElement>('[aria-invalid]')?.focus();
+      return;
+    }
+    if (classroom.cues.isPending('ask') || !(await classroom.cues.ask(question))) return;
     classroom.overlay = null;
+    isSubmitted = false;
     text = '';
     choices = ['', ''];
   }
@@ -39,7 +53,7 @@
   title={t.ask}
   bind:open={() => classroom.overlay === 'ask', (open: boolean) => (classroom.overlay = open ? 'ask' : null)}
 >
-  <form onsubmit={send}>
+  <form bind:this={form} onsubmit={send}>
     <p>{t.askText}</p>
     <Segmented
       label={t.kind}
@@ -63,15 +77,15 @@
     <Field
       label={kind === 'goal' ? t.goalText : t.text}
       bind:value={text}
-      maxlength={TEXT_MAX}
+      error={errorOf('text', text)}
       placeholder={kind === 'goal' ? t.goals[goal] : undefined}
     />
     {#if kind === 'choice'}
-      {#each choices as _, place (place)}
+      {#each choices as choice, place (place)}
         <Field
-          label={t.choice(questionWords.letter(place))}
+          label={t.choice(place + 1)}
           bind:value={choices[place] as string}
-          maxlength={CHOICE_MAX}
+          error={errorOf(`choice-${place}`, choice)}
         />
       {/each}
       {#if choices.length < CHOICES_MAX}
@@ -86,15 +100,15 @@
         </select>
       </label>
       <div class="numbers">
-        <Field label={t.min} bind:value={min} inputmode="numeric" maxlength={6} />
-        <Field label={t.max} bind:value={max} inputmode="numeric" maxlength={6} />
+        <Field label={t.min} bind:value={min} inputmode="numeric" error={errorOf('min', min)} />
+        <Field label={t.max} bind:value={max} inputmode="numeric" error={errorOf('max', max)} />
         {#if measure !== 'none'}
-          <Field label={t.within} bind:value={within} inputmode="numeric" maxlength={6} />
+          <Field label={t.within} bind:value={within} inputmode="decimal" error={errorOf('within', within)} />
         {/if}
       </div>
     {/if}
     <Refused commands={classroom.cues} control="ask" />
-    <Button type="submit" tone="primary" disabled={question === null}>{t.send}</Button>
+    <Button type="submit" tone="primary">{t.send}</Button>
   </form>
 </Dialog>
 
@@ -116,8 +130,8 @@
   }
   .numbers {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(7rem, 1fr));
-    align-items: end;
+    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
+    align-items: start;
     gap: var(--space-3);
   }
 </style>

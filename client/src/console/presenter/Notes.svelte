@@ -1,0 +1,83 @@
+<script lang="ts">
+  import QuestionBar from '../poll/QuestionBar.svelte';
+  import QuestionNotes from './QuestionNotes.svelte';
+  import { adviceFor } from './advice.ts';
+  import type { LessonProps } from './props.ts';
+  import { waitingLines } from './waiting.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** What only the teacher should read. */
+  let { classroom, slide, notes }: LessonProps = $props();
+
+  const advice = $derived(adviceFor(slide, notes));
+  const waiting = $derived(waitingLines(notes));
+  const { poll } = $derived(classroom);
+  const say = $derived(poll === null ? notes.say : null);
+</script>
+
+{#if say !== null}
+  <section>
+    <h2>{t.say}</h2>
+    <p class="lead" dir="auto">{say}</p>
+  </section>
+{/if}
+{#if advice !== null}
+  <section>
+    <h2>{t.todo}</h2>
+    <p class={{ lead: say === null }}>{advice}</p>
+  </section>
+{/if}
+{#if poll !== null}
+  <section>
+    <h2>{t.poll}</h2>
+    <QuestionBar {classroom} question={poll} stacked />
+  </section>
+{:else}
+  {#if waiting.length > 0}
+    <section class="waiting">
+      <h2>{t.waitingFor}</h2>
+      {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi>{names}</bdi></p>{/each}
+    </section>
+  {/if}
+  <section>
+    <h2>{t.question}</h2>
+    <!-- The answer is hidden again for each new question, also when the same lesson is restarted. -->
+    {#key `${notes.act} ${notes.question.text}`}<QuestionNotes question={notes.question} />{/key}
+  </section>
+  <!-- The projector may still mirror this screen in the lobby, and these answers can give the lesson away. -->
+  {#if notes.faq.length > 0 && slide.section !== 'lobby'}
+    <section>
+      <h2>{t.faq}</h2>
+      {#each notes.faq as { question, answer }, index (index)}
+        <p dir="auto"><b>{question}</b> {answer}</p>
+      {/each}
+    </section>
+  {/if}
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+    letter-spacing: 0.05em;
+    text-transform: uppercase;
+  }
+  .lead {
+    font-size: clamp(var(--text-m), 1.6vw, var(--text-xl));
+    line-height: 1.4;
+  }
+  .waiting {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--pending-tint);
+  }
+  .waiting h2 {
+    color: var(--pending);
+  }
+</style>

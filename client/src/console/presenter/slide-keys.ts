@@ -1,0 +1,31 @@
+import type { LessonControls } from './lesson-controls.svelte.ts';
+
+/** Clickers send PageDown and PageUp, or one pair of arrow keys. */
+const MOVES: Readonly<Record<string, 'next' | 'back' | undefined>> = {
+  PageDown: 'next',
+  PageUp: 'back',
+  ArrowRight: 'next',
+  ArrowLeft: 'back',
+  ArrowDown: 'next',
+  ArrowUp: 'back',
+};
+const FIELDS = 'input, textarea, select, [contenteditable]';
+
+/** Moves through the lesson by keyboard or clicker. Up and Down are left to a page or a `data-scrolls` element that scrolls. */
+export function pressSlideKey(
+  event: KeyboardEvent,
+  controls: Pick<LessonControls, 'next' | 'back'>,
+  pageScrolls: boolean,
+): void {
+  const target = event.target instanceof Element ? event.target : null;
+  // A held Enter key would click the focused button over and over.
+  if (event.key === 'Enter' && event.repeat && target?.closest('button')) event.preventDefault();
+  const move = MOVES[event.key];
+  if (move === undefined || event.defaultPrevented) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+  if (target?.closest(FIELDS) || document.querySelector('dialog[open]') !== null) return;
+  const isVertical = event.key === 'ArrowDown' || event.key === 'ArrowUp';
+  if (isVertical && (pageScrolls || target?.closest('[data-scrolls]'))) return;
+  event.preventDefault();
+  if (!event.repeat) controls[move]();
+}

@@ -1,0 +1,38 @@
+<script lang="ts">
+  /** Says that a chosen lesson is being opened, or why it was refused. */
+  let { pick }: { readonly pick: { readonly kind: 'busy' | 'refused'; readonly text: string } } = $props();
+
+  /** A file can be dropped far below the file chooser. */
+  function reveal(element: HTMLElement): void {
+    element.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#if pick.kind === 'busy'}
+  <p role="status" {@attach reveal}><progress aria-hidden="true"></progress> {pick.text}</p>
+{:else}
+  <p class="refused" role="alert" {@attach reveal}>{pick.text}</p>
+{/if}
+
+<style>
+  p {
+    flex: 1 0 100%;
+    min-width: 0;
+    max-width: 100%;
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--pending-tint);
+    font-size: var(--text-s);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  progress {
+    width: 3rem;
+    margin-right: var(--space-2);
+    accent-color: var(--accent);
+  }
+  .refused {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+</style>

@@ -1,0 +1,64 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import LessonPicker from '../../client/src/lessons/LessonPicker.svelte';
+import { readLessonFile } from '../../client/src/lessons/lesson-file.ts';
+import { HttpError } from '../../client/src/net/http.ts';
+
+const OFFERED = {
+  ...{ id: '05-both-said-yes', minutes: 7, title: 'Concurrent writes', system: 'etcd', nodes: 5 },
+  ...{ interview: 'Why is a write lost?', answer: 'The later timestamp wins.' },
+};
+const file = (content: BlobPart): File => new File([content], 'mine.json');
+
+beforeEach(() => vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ lessons: [OFFERED] }))));
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+test('a file with a BOM and CRLF reads like a clean one', async () => {
+  expect(await readLessonFile(file('\uFEFF{\r\n  "id": "mine"\r\n}\r\n'))).toEqual({ id: 'mine' });
+});
+
+test.each([
+  ['{\n "a": 1\n "b": 2\n}', 'Line 3, column 2: a comma is missing'],
+  ['{\r\n "a": [1,\r\n ]\r\n}', 'Line 3, column 2: expected a value; check for an extra comma'],
+  ['{\n "a": yes\n}', 'Line 2, column 7: unexpected text'],
+  ['{\n “a”: 1\n}', 'Line 2, column 2: unexpected text; names and strings need straight double quotes'],
+  ['{\n // mine\n}', 'Line 2, column 2: JSON does not allow comments'],
+  ['{\n "a": 1', 'Line 2, column 8: a closing } is missing'],
+  ['['.repeat(60_000), 'mine.json is not'],
+  ['"01-who-may-write"', 'must contain one JSON object'],
+  [' \n', 'mine.json is empty'],
+  [new Uint8Array([0xff, 0xfe, 0x7b, 0, 0x7d, 0]), 'mine.json is written in UTF-16: save it as UTF-8'],
+  [`{"a":"${'x'.repeat(65_536)}"}`, 'it is 65 KiB, and the limit for a lesson file is 64 KiB'],
+])('bad file %# is refused with its cause', async (content, message) => {
+  await expect(readLessonFile(file(content))).rejects.toThrow(message);
+});
+
+test('progress and the server’s refusal appear beside the file chooser', async () => {
+  let refuse = (_error: Error): void => undefined;
+  const start = vi.fn(() => new Promise<void>((_resolve, reject) => (refuse = reject)));
+  render(LessonPicker, { start });
+  const input = screen.getByLabelText('Open a lesson file…');
+  await fireEvent.change(input, { target: { files: [file('{"id":"mine"}')] } });
+  expect((await screen.findByRole('status')).textContent).toContain('Checking mine.json');
+  refuse(new HttpError('lesson.minutes: is missing'));
+  const alert = await screen.findByRole('alert');
+  expect(alert.textContent).toBe('Couldn’t open mine.json: lesson.minutes: is missing');
+  expect(alert.previousElementSibling).toBe(input.closest('label'));
+  expect(start).toHaveBeenCalledExactlyOnceWith({ id: 'mine' }, 'mine.json');
+});
+
+test('a built-in lesson is opened once, its failure is shown at it, and the list gives no answer away', async () => {
+  const start = vi.fn(() => Promise.reject(new HttpError('')));
+  render(LessonPicker, { start });
+  const lesson = await screen.findByRole('button', { name: /Concurrent writes/ });
+  expect(document.body.innerHTML).not.toMatch(/write lost|later timestamp/);
+  lesson.click();
+  lesson.click();
+  const alert = await screen.findByRole('alert');
+  expect(alert.textContent).toContain('Couldn’t reach the server');
+  expect(alert.closest('li')).toBe(lesson.closest('li'));
+  expect(start).toHaveBeenCalledOnce();
+});

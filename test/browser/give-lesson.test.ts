@@ -1,92 +1,219 @@
-import type { Page } from 'playwright-core';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
+import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage } from '../support/browser.ts';
+import { PHONE, Stage, type BrowserClass } from '../support/browser.ts';
 
 const stage = new Stage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const LESSON = '05-both-said-yes';
 
-/** Presses whatever the lesson asks of a phone, until the console has the next button. */
-async function act(phones: readonly Page[], desk: Page, next: string): Promise<void> {
-  const button = desk.getByRole('button', { name: next, exact: true });
-  while ((await button.count()) === 0) {
-    for (const phone of phones) {
-      const card = phone.getByRole('alert').getByRole('button');
-      if ((await card.count()) > 0) await card.click();
-    }
-    await desk.waitForTimeout(200);
-  }
-  await button.click();
+const button = (root: Page | Locator, name: string | RegExp): Locator =>
+  root.getByRole('button', { name, exact: true });
+const nextButton = (desk: Page): Locator =>
+  desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
+
+async function open(form: object): Promise<BrowserClass> {
+  const opened = await stage.open(form);
+  onTestFinished(() => opened.close());
+  return opened;
 }
 
-test('a lesson is given by one button, from the start page to who was right', async () => {
-  const opened = await stage.open({ system: 'etcd', nodes: 2 });
-  const desk = await opened.page('/', { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
-  await desk.getByRole('button', { name: /Two different values were accepted/ }).click();
-  await desk.getByRole('button', { name: 'Begin', exact: true }).waitFor();
-  const code = /console\/([^#/]+)/.exec(desk.url())?.[1] ?? '';
-  const phones: Page[] = [];
-  for (const name of ['Ana', 'Ben', 'Cem']) {
-    const phone = await opened.page(`/j/${code}`);
-    await phone.getByLabel('Your name').fill(name);
-    await phone.getByRole('button', { name: 'Join' }).click();
-    await phone.getByText(name).first().waitFor();
-    phones.push(phone);
+async function joinAs(opened: BrowserClass, code: string, name: string): Promise<Page> {
+  const phone = await opened.page(`/j/${code}`);
+  await phone.getByLabel('Your name').fill(name);
+  await button(phone, 'Join').click();
+  await phone.getByText(name).first().waitFor();
+  return phone;
+}
+
+async function fromMenu(desk: Page, item: string): Promise<void> {
+  await button(desk, /^(Menu|Lesson menu)$/).click();
+  await button(desk.getByRole('dialog'), item).click();
+}
+
+/** Everything in view that can be pressed or typed into. */
+function countControls(page: Page): Promise<number> {
+  return page
+    .locator('button, a[href], input, select, textarea, summary, [role=tab], [tabindex="0"]')
+    .filter({ visible: true })
+    .count();
+}
+
+/** Presses Next, and has students tap their cards, until Next has the label. Returns the number of cards tapped. */
+async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Promise<number> {
+  let cards = 0;
+  for (;;) {
+    for (const phone of phones) {
+      const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button', { disabled: false });
+      if ((await card.count()) === 0) continue;
+      await card.click();
+      cards++;
+    }
+    const [text = ''] = await nextButton(desk).and(desk.locator('[aria-disabled=false]')).allInnerTexts();
+    if (label.test(text)) return cards;
+    expect(await countControls(desk)).toBeLessThanOrEqual(12);
+    if (text !== '' && (phones.length === 0 || !text.includes('without them')))
+      await desk.keyboard.press('PageDown');
+    await desk.waitForTimeout(150);
   }
+}
+
+test('a whole lesson, from the start page to the grades, with a teacher who presses too much', async () => {
+  const opened = await open({ system: 'etcd', nodes: 2 });
+  const desk = await opened.page('/', LAPTOP);
+  const addresses: string[] = [];
+  desk.on('framenavigated', (frame) => addresses.push(frame.url()));
+  await desk.getByRole('button', { name: words.title }).click();
+  await button(desk, 'Start the lesson').waitFor();
+  expect(addresses.join()).not.toContain('#');
+  const code = /console\/([^#/]+)/.exec(desk.url())?.[1] ?? '';
+  const wall = await opened.page(`/screen/${code}`, LAPTOP);
+  const phones = [await joinAs(opened, code, 'Ana'), await joinAs(opened, code, 'Ben')];
   const [ana, ben] = phones as [Page, Page];
-  await act(phones, desk, 'Begin');
-  await act(phones, desk, 'Ask the question');
-  await ana.getByRole('button', { name: /Blue/ }).click();
-  await ben.getByRole('button', { name: /Green/ }).click();
-  await desk.getByText('2 of 3 answered').waitFor();
-  await expectAccessible(ana);
-  await act(phones, desk, 'Let it happen');
-  await act(phones, desk, 'Go on');
-  await act(phones, desk, 'Who was right?');
-  await ana.getByText('That is what happened.').waitFor();
-  await ben.getByText('Something else happened.').waitFor();
-  await desk.getByText('The lesson is over.').waitFor();
   await expectAccessible(desk);
 
-  await desk.getByRole('tab', { name: 'Judge' }).click();
-  await desk.getByRole('button', { name: 'Questions (CSV)' }).waitFor();
+  await button(desk, 'Start the lesson').dblclick({ delay: 100 });
+  await wall.getByText(/^Step 1 of/).waitFor();
+  let cards = await playUntil(desk, phones, /ask the question/);
+  await nextButton(desk).dblclick({ delay: 100 });
+  await wall.getByText('0 of 2 answered').waitFor();
+  await button(desk, 'Close the vote and run it').click();
+  await desk.getByText('Nobody has voted. Close the vote anyway?').waitFor();
+  await button(desk, 'Keep voting').click();
+
+  await button(ana, /Green everywhere/).click();
+  await button(ben, /Red everywhere/).click();
+  await desk.getByText('The class is split.').waitFor();
+  await button(desk, 'Show votes and expected answer').click();
+  await desk.getByText('Expected answer: Blue everywhere').waitFor();
+  expect(await countControls(desk)).toBeLessThanOrEqual(12);
+  await expectAccessible(desk);
+  await button(desk, 'Discuss and vote again').click();
+  await ana.getByText('vote again').waitFor();
+  await button(ana, /Blue everywhere/).click();
+  await button(ben, /Green everywhere/).click();
+  await wall.getByText('2 of 2 answered').waitFor();
+  await button(desk, 'Close the vote and run it').click();
+  cards += await playUntil(desk, phones, /^Next step/);
+
+  await button(desk, 'Back').click();
+  await wall.getByText('Looking back').waitFor();
+  await fromMenu(desk, 'Ask your own question');
+  await desk.getByRole('textbox', { name: 'Question' }).fill('Too fast?');
+  await desk.getByLabel('Answer 1').fill('Slow down');
+  await desk.getByLabel('Answer 2').fill('Go on');
+  await button(desk, 'Ask everybody').click();
+  await button(ben, /Slow down/).click();
+  await wall.getByText('Too fast?').waitFor();
+  expect(await countControls(desk)).toBeLessThanOrEqual(12);
+  await desk.reload();
+  await button(desk, 'Dismiss').click();
+  await wall.getByText('Too fast?').waitFor({ state: 'detached' });
+
+  cards += await playUntil(desk, phones, /^Next: show the answer/);
+  await nextButton(desk).click();
+  await wall.getByText(words.headline ?? '').waitFor();
+  await ana.getByText('You called it.').waitFor();
+  await ben.getByText('Not this time.').waitFor();
+  expect(cards).toBeGreaterThanOrEqual(2);
+  await playUntil(desk, phones, /^Close the vote and show the answer/);
+  await button(ana, /The laptop/).click();
+  await button(ben, /The laptop/).click();
+  await wall.getByText('2 of 2 answered').waitFor();
+  await playUntil(desk, phones, /^Another lesson/);
+
   const interview = await opened.page(`/interview/${code}`);
   await interview.getByText('What happened in this class').waitFor();
   await expectAccessible(interview);
-  await desk.getByRole('button', { name: 'Next lesson' }).click();
-  await desk.getByRole('dialog').getByText('given').waitFor();
+  await button(desk, 'All controls').click();
+  await desk.getByRole('tab', { name: 'Judge' }).click();
+  await button(desk, 'Questions (CSV)').waitFor();
   await expectAccessible(desk);
-  await desk
-    .getByRole('dialog')
-    .getByRole('button', { name: /Does that save us from a cut/ })
-    .click();
-  await desk.getByRole('button', { name: 'Begin', exact: true }).waitFor();
-  await desk.getByRole('button', { name: 'End class' }).click();
-  await desk.getByRole('button', { name: 'End the class' }).click();
-  await ben.getByText('0 of 1 came true.').waitFor();
-  await expectAccessible(ben);
+  await button(desk, 'Another lesson').click();
+  await desk.getByRole('dialog').getByText('· given').waitFor();
+  await expectAccessible(desk);
+  await button(desk.getByRole('dialog'), /^1 /).click();
+  await button(desk, 'Start the lesson').waitFor();
+  await button(desk, 'Show votes and expected answer').waitFor();
+  await fromMenu(desk, 'End class');
+  await button(desk, 'End the class').click();
+  await ben.getByText('1 of 2 right').waitFor();
   await ana.reload();
-  await ana.getByText('1 of 1 came true.').waitFor();
+  await ana.getByText('2 of 2 right').waitFor();
   expect(opened.complaints).toEqual([]);
-  await opened.close();
 });
 
-test('a lesson of one’s own is a file that is dropped on the start page, and its mistakes are named', async () => {
-  const { server, browser } = stage;
-  const page = await browser.newPage();
-  onTestFinished(() => page.close());
-  const url = `http://127.0.0.1:${server.port}`;
-  await page.goto(url);
-  const text = await (await fetch(`${url}/api/lessons/01-who-may-write`)).text();
+test('from a phone: a lesson for a class without one, a restart, a bad file, and free play', async () => {
+  const opened = await open({ system: 'etcd', nodes: 3 });
+  const desk = await opened.page(opened.room.consoleUrl, { ...PHONE, viewport: { width: 320, height: 568 } });
+  await button(desk, 'Lessons').click();
+  await desk.getByRole('button', { name: words.title }).click();
+  await playUntil(desk, [], /^Close the vote/);
+  const box = await nextButton(desk).boundingBox();
+  expect(box && box.x + box.width <= 320 && box.y + box.height <= 568).toBe(true);
+  expect(await desk.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectAccessible(desk);
+
+  await fromMenu(desk, 'Restart lesson');
+  await button(desk.getByRole('dialog'), 'Restart').click();
+  await button(desk, 'Start the lesson').click();
+
+  const text = await (await fetch(`${opened.origin}/api/lessons/${LESSON}`)).text();
+  const file = path.join(stage.server.dataDir, 'mine.json');
+  const choose = async (content: string): Promise<void> => {
+    writeFileSync(file, content);
+    await desk.getByLabel('Open a lesson file…').setInputFiles(file);
+    await button(desk, 'Switch lesson').click();
+  };
+  await button(desk, 'Next step').waitFor();
+  await fromMenu(desk, 'Another lesson');
+  await choose(text.replace('"choices"', '"chioces"'));
+  await desk.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
+  expect(await nextButton(desk).textContent()).toContain('Next step');
+  await choose(`\uFEFF${text.replace(words.title, 'My own lesson')}`);
+  await desk.getByRole('heading', { name: 'My own lesson' }).first().waitFor();
+
+  await fromMenu(desk, 'Present on this screen');
+  await desk.getByRole('region', { name: 'Your notes' }).waitFor({ state: 'detached' });
+  await desk.reload();
+  await button(desk, 'Start the lesson').waitFor();
+  expect(await desk.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
+  await expectAccessible(desk);
+  await fromMenu(desk, 'Free play');
+  await button(desk, 'Lessons').waitFor();
+  expect(opened.complaints.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
+});
+
+test('a lesson file can be dropped on the start page, and its mistakes are shown in view', async () => {
+  const opened = await open({ system: 'etcd', nodes: 2 });
+  const page = await opened.page('/', LAPTOP);
+  const text = await (await fetch(`${opened.origin}/api/lessons/${LESSON}`)).text();
   const drop = async (file: string): Promise<void> => {
     const dataTransfer = await page.evaluateHandle((content) => {
       const transfer = new DataTransfer();
       transfer.items.add(new File([content], 'mine.json', { type: 'application/json' }));
       return transfer;
     }, file);
-    await page.getByRole('region', { name: 'Give a lesson' }).dispatchEvent('drop', { dataTransfer });
+    await page.getByRole('group', { name: 'Choose a lesson' }).dispatchEvent('drop', { dataTransfer });
   };
-  await drop(text.replace('"choices"', '"chioces"'));
-  await page.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
+  await page.getByRole('button', { name: /^30 / }).scrollIntoViewIfNeeded();
+  await drop('{\n"id": mine\n}');
+  const box = await page.getByRole('alert').filter({ hasText: 'Line 2' }).boundingBox();
+  expect(box?.y).toBeGreaterThanOrEqual(-1);
   await drop(text);
-  await page.waitForURL(/\/console\//);
+  await button(page, 'Start the lesson').waitFor();
+});
+
+test('the private link of an ended class gives another browser its key', async () => {
+  const opened = await open({ system: 'etcd', nodes: 2 });
+  const desk = await opened.console();
+  await button(desk, 'End class').click();
+  await button(desk, 'End the class').click();
+  await desk.getByText('Ended').first().waitFor();
+  const other = await opened.page(opened.room.consoleUrl, LAPTOP);
+  await other.waitForURL((url) => url.hash === '');
+  expect(await other.evaluate(() => Object.values(localStorage) as string[])).toContain(opened.room.secret);
 });

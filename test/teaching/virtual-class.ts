@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Classroom } from '../../server/classrooms/classroom.ts';
 import { openingFrom, openingWithLesson } from '../../server/classrooms/setup/opening-form.ts';
 import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
+import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
 import { Background } from '../../server/clusters/background.ts';
 import { Registry } from '../../server/registry/registry.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';
@@ -54,9 +55,11 @@ export class Screen {
         const text = JSON.stringify(payload);
         this.bytes += text.length;
         this.latest[event] = v.parse(SERVER_EVENTS[event].schema, JSON.parse(text));
-        if (event === 'activity' && this.obeys) queueMicrotask(() => void this.playCard());
+        if (event === 'activity' && this.obeys) queueMicrotask(() => void this.playCard().catch(nothing));
       },
-      sendAway: () => this.disconnect(),
+      sendAway: () => {
+        if (this.connection === connection) this.disconnect();
+      },
     };
     [this.connection, this.classroom] = [connection, classroom];
     if (this.role === 'screen') classroom.attachScreen(connection, null);
@@ -131,8 +134,23 @@ export class VirtualClass {
     return this.students.find((student) => student.person === person);
   }
 
-  pass(ms: number): Promise<void> {
-    return this.clock.pass(ms);
+  /** Opens a screen's page afresh. */
+  reload(screen: Screen): Screen {
+    const old = screen.connection;
+    for (const event of Object.keys(screen.latest)) delete screen.latest[event];
+    screen.connect(this.classroom, this.#secret);
+    old.open = false;
+    this.classroom.detach(old, screen.person);
+    return screen;
+  }
+
+  pastQuestions({ person }: Screen) {
+    return pastQuestions(this.classroom.stored, { is: 'student', person });
+  }
+
+  async pass(ms: number): Promise<void> {
+    await new Promise((resolve) => setImmediate(resolve));
+    await this.clock.pass(ms);
   }
 
   /** Lets time pass until something is true. */
@@ -147,7 +165,7 @@ export class VirtualClass {
   async settle<T>(promise: Promise<T>): Promise<T> {
     let isSettled = false;
     promise.then(nothing, nothing).finally(() => (isSettled = true));
-    await new Promise((resolve) => setImmediate(resolve));
+    await this.pass(0);
     await this.until(() => isSettled);
     return promise;
   }
@@ -192,11 +210,12 @@ export class VirtualClass {
 
   /** Ends the server, as a crash or in good order, and starts another one. Everybody reconnects. */
   async restart(how: 'kill' | 'stop'): Promise<void> {
+    const asleep = this.students.filter(({ connection }) => !connection.open);
     if (how === 'stop') await this.settle(this.#registry.close());
     this.#store.kill();
     for (const { connection } of [this.teacher, this.wall, ...this.students]) connection.open = false;
     this.#start();
-    await this.#connectAll();
+    await this.#connectAll(asleep);
   }
 
   #start(): void {
@@ -214,10 +233,10 @@ export class VirtualClass {
     this.#registry = new Registry(this.#store, deps, { roomsMax: 10, unloadAfterMs: 600_000 }, null);
   }
 
-  async #connectAll(): Promise<void> {
+  async #connectAll(asleep: readonly Screen[] = []): Promise<void> {
     this.classroom = await this.settle(this.#registry.find(this.#code));
     if (this.classroom === null) return;
-    for (const screen of [this.teacher, this.wall, ...this.students])
+    for (const screen of [this.teacher, this.wall, ...this.students].filter((one) => !asleep.includes(one)))
       screen.connect(this.classroom, this.#secret);
   }
 

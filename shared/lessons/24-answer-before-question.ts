@@ -1,4 +1,15 @@
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const [QUESTION, REPLY] = ['Delete it?', 'Yes, do'];
+const lastReadAt = (at: string, has: string[], lacks: string[] = []): Fact => ({
+  ops: { at, kind: 'read' },
+  last: { has, lacks },
+});
+const duringPartition = (has: string[], lacks: string[] = []): Fact => ({
+  ops: { phase: 'during', at: 'n3', kind: 'read' },
+  are: { has, lacks },
+});
 
 export const answerBeforeQuestion: LessonFacts = {
   id: '24-answer-before-question',
@@ -8,39 +19,55 @@ export const answerBeforeQuestion: LessonFacts = {
     seed: 1,
     system: 'outbox',
     workload: 'chat',
-    nodes: 5,
-    groups: { A: ['n1', 'n2'], B: ['n3'], C: ['n4', 'n5'] },
-    until: 32000,
+    nodes: 3,
+    groups: { A: ['n1'], B: ['n2'], C: ['n3'] },
+    until: 26000,
     steps: [
+      { at: 1000, do: 'send', node: 'n3', key: 'room', value: 'Hi' },
       { at: 3000, do: 'cut', between: ['A', 'C'] },
-      { at: 7000, do: 'send', node: 'n1', key: 'room', value: 'Who has the key?' },
-      { at: 10000, do: 'read', node: 'n3', key: 'room' },
-      { at: 13000, do: 'send', node: 'n3', key: 'room', value: 'Ben has it.' },
-      { at: 17000, do: 'read', node: 'n4', key: 'room' },
-      { at: 21000, do: 'heal' },
-      { at: 28000, do: 'read', node: 'n4', key: 'room' },
+      { at: 5000, do: 'send', node: 'n1', key: 'room', value: QUESTION },
+      { at: 7000, do: 'read', node: 'n2', key: 'room' },
+      { at: 9000, do: 'send', node: 'n2', key: 'room', value: REPLY },
+      { at: 11000, do: 'read', node: 'n3', key: 'room' },
+      { at: 13000, do: 'heal' },
+      { at: 24000, do: 'read', node: 'n1', key: 'room' },
+      { at: 24000, do: 'read', node: 'n3', key: 'room' },
     ],
   },
-  choices: [
-    { ops: { phase: 'during', at: 'C', kind: 'read' }, are: { lacks: ['Ben has it.'] } },
+  runs: { causal: { system: 'vector-clock' } },
+  view: { kind: 'copies', keys: ['room'] },
+  slides: [
+    { kind: 'scene', id: 'hello', until: 3000, when: { held: 'room', is: ['Hi'] } },
+    { kind: 'question', preview: [3000, 5000, 9000] },
+    { kind: 'scene', id: 'partition', until: 5000 },
+    { kind: 'scene', id: 'ask', until: 9000, when: lastReadAt('n2', [QUESTION]) },
+    { kind: 'scene', id: 'reply', until: 11000 },
+    { kind: 'scene', id: 'read', until: 13000, when: lastReadAt('n3', [REPLY], [QUESTION]) },
+    { kind: 'scene', id: 'heal', until: 26000, when: lastReadAt('n3', [QUESTION, REPLY]) },
+    { kind: 'result' },
+    { kind: 'scene', id: 'history', run: 'causal', until: 13000, when: lastReadAt('n3', [QUESTION, REPLY]) },
     {
-      all: [
-        {
-          ops: { phase: 'during', at: 'C', kind: 'read', has: ['Ben has it.'], lacks: ['Who has the key?'] },
-          count: 1,
-        },
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'causal'],
+      checks: [
+        { id: 'order', when: duringPartition([QUESTION, REPLY]) },
+        { id: 'available', when: { ops: { phase: 'during' }, are: { class: 'ok' } } },
       ],
-    },
-    {
-      ops: { phase: 'during', at: 'C', kind: 'read', has: ['Ben has it.', 'Who has the key?'] },
-      count: { min: 1 },
+      when: {
+        all: [
+          { ops: {}, are: { class: 'ok' }, run: 'causal' },
+          { verdict: 'causal', run: 'causal' },
+        ],
+      },
     },
   ],
+  choices: [
+    duringPartition([], [QUESTION, REPLY]),
+    duringPartition([REPLY], [QUESTION]),
+    duringPartition([QUESTION, REPLY]),
+  ],
   expected: 1,
-  also: {
-    all: [
-      { verdict: 'causal', is: 'violated' },
-      { ops: { phase: 'after', kind: 'read', has: ['Ben has it.', 'Who has the key?'] }, count: 1 },
-    ],
-  },
+  also: { verdict: 'causal', is: 'violated' },
+  apply: { expected: 2 },
 };

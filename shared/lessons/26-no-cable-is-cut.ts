@@ -1,4 +1,23 @@
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const confirmed = (run = 'main'): Fact => ({ ops: { value: 'blue' }, are: { class: 'ok' }, run });
+const unconfirmed = (run = 'main'): Fact => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
+const stepsWith = (...fault: Step[]): Step[] => [
+  { at: 3000, do: 'lead', node: 'n4' },
+  { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+  ...fault,
+  { at: 12000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+  { at: 23000, do: 'read', node: 'n3', key: 'colour' },
+  { at: 23000, do: 'read', node: 'n4', key: 'colour' },
+  { at: 23000, do: 'read', node: 'n5', key: 'colour' },
+];
+const delayedBy = (delay: number): Step[] =>
+  stepsWith(
+    { at: 7000, do: 'link', from: 'A', to: 'B', delay },
+    { at: 7000, do: 'link', from: 'B', to: 'A', delay },
+  );
 
 export const noCableIsCut: LessonFacts = {
   id: '26-no-cable-is-cut',
@@ -9,82 +28,36 @@ export const noCableIsCut: LessonFacts = {
     system: 'etcd',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 36000,
-    steps: [
-      { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-      { at: 8000, do: 'cause', cause: 'firewall-rule', from: 'B', to: 'A' },
-      { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 23000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-    ],
+    until: 25000,
+    steps: stepsWith({ at: 7000, do: 'cause', cause: 'firewall-rule', from: 'B', to: 'A' }),
   },
+  runs: { busy: { steps: delayedBy(300) }, congested: { steps: delayedBy(6000) } },
+  view: { kind: 'copies', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'cluster', until: 5000, focus: ['n4'] },
+    { kind: 'scene', id: 'write', until: 7000, when: { held: 'colour', is: 'red' } },
+    { kind: 'question', preview: [12000] },
+    { kind: 'scene', id: 'firewall', until: 12000 },
+    { kind: 'scene', id: 'blocked', until: 23000, when: unconfirmed() },
+    { kind: 'scene', id: 'majority', until: 25000, when: { ops: { kind: 'read' }, are: { class: 'ok' } } },
+    { kind: 'scene', id: 'busy', run: 'busy', until: 23000, focus: ['n1'], when: confirmed() },
+    { kind: 'scene', id: 'congested', run: 'congested', until: 23000, focus: ['n1'], when: unconfirmed() },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'busy', 'congested'],
+      checks: [{ id: 'confirmed', when: confirmed() }],
+      when: { all: [unconfirmed(), unconfirmed('congested')] },
+    },
+    { kind: 'result' },
+  ],
   choices: [
-    {
-      all: [
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'main' },
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'configuration' },
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'congestion' },
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'names' },
-      ],
-    },
-    {
-      all: [
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'main' },
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'configuration' },
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'congestion' },
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'names' },
-      ],
-    },
-    {
-      all: [
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
-        { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'configuration' },
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'congestion' },
-        { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' }, run: 'names' },
-      ],
-    },
+    { all: [confirmed(), confirmed('busy'), confirmed('congested')] },
+    { all: [unconfirmed(), confirmed('busy'), confirmed('congested')] },
+    { all: [unconfirmed(), confirmed('busy'), unconfirmed('congested')] },
+    { all: [unconfirmed(), unconfirmed('busy'), unconfirmed('congested')] },
   ],
   expected: 2,
-  also: {
-    all: [
-      { ops: { phase: 'during', at: 'A' }, are: { class: 'info' }, run: 'late' },
-      { ops: { kind: 'read' }, last: { got: 'blue' }, run: 'late' },
-    ],
-  },
-  runs: {
-    configuration: {
-      steps: [
-        { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-        { at: 8000, do: 'cause', cause: 'misconfiguration', from: 'A' },
-        { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 23000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      ],
-    },
-    congestion: {
-      steps: [
-        { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-        { at: 8000, do: 'cause', cause: 'congestion', between: ['A', 'B'] },
-        { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 23000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      ],
-    },
-    names: {
-      steps: [
-        { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-        { at: 8000, do: 'cause', cause: 'dns-failure', from: 'A' },
-        { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 23000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      ],
-    },
-    late: {
-      until: 44000,
-      steps: [
-        { at: 3000, do: 'lead', node: 'n4' },
-        { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
-        { at: 8000, do: 'link', from: 'A', to: 'B', delay: 4000 },
-        { at: 8000, do: 'link', from: 'B', to: 'A', delay: 4000 },
-        { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 40000, do: 'read', node: 'n4', key: 'colour' },
-      ],
-    },
-  },
+  also: { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'congested' },
+  apply: { expected: 0 },
 };

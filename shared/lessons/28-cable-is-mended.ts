@@ -1,4 +1,17 @@
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const lastReadAtN1 = (got: string): Fact => ({ ops: { at: 'n1', kind: 'read' }, last: { got } });
+const everybodyReads = (at: number): Step[] =>
+  ['n1', 'n2', 'n3'].map((node) => ({ at, do: 'read', node, key: 'colour' }));
+const steps: Step[] = [
+  { at: 2000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+  { at: 5000, do: 'cut', between: ['A', 'B'] },
+  { at: 27000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
+  { at: 30000, do: 'heal' },
+  ...everybodyReads(90000),
+];
 
 export const cableIsMended: LessonFacts = {
   id: '28-cable-is-mended',
@@ -7,42 +20,83 @@ export const cableIsMended: LessonFacts = {
   script: {
     seed: 1,
     system: 'cassandra',
-    knobs: { maxHintWindow: 0, readRepair: 'NONE' },
+    knobs: { consistency: 'ONE', maxHintWindow: 0, readRepair: 'NONE' },
     nodes: 3,
     groups: { A: ['n1'], B: ['n2', 'n3'] },
-    until: 112000,
-    steps: [
-      { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
-      { at: 8000, do: 'cut', between: ['A', 'B'] },
-      { at: 30000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 38000, do: 'heal' },
-      { at: 98000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 103000, do: 'sync', node: 'n1', key: 'colour' },
-      { at: 108000, do: 'read', node: 'n1', key: 'colour' },
-    ],
-  },
-  choices: [
-    { ops: { phase: 'after', kind: 'read', got: 'red' }, count: 0 },
-    { ops: { phase: 'after', kind: 'read', got: 'red' }, count: 1 },
-    { ops: { phase: 'after', kind: 'read', class: 'ok' }, count: 0 },
-  ],
-  expected: 1,
-  also: {
-    all: [
-      { ops: { phase: 'after', kind: 'read' }, last: { got: 'blue' } },
-      { ops: { phase: 'after', kind: 'read' }, are: { got: 'blue' }, run: 'defaults' },
-    ],
+    until: 92000,
+    steps,
   },
   runs: {
-    defaults: {
+    repair: {
+      until: 98000,
       steps: [
-        { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
-        { at: 8000, do: 'cut', between: ['A', 'B'] },
-        { at: 30000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-        { at: 38000, do: 'heal' },
-        { at: 98000, do: 'read', node: 'n1', key: 'colour' },
+        ...steps.slice(0, 4),
+        { at: 85000, do: 'sync', node: 'n1', key: 'colour' },
+        ...everybodyReads(90000),
       ],
-      knobs: {},
     },
+    hints: { knobs: { consistency: 'ONE' } },
   },
+  view: { kind: 'copies', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'replicas', until: 4000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'settings', until: 5000 },
+    { kind: 'question', preview: [5000, 27000] },
+    { kind: 'scene', id: 'partition', until: 27000 },
+    {
+      kind: 'scene',
+      id: 'write',
+      until: 30000,
+      when: {
+        all: [
+          { ops: { value: 'blue' }, are: { class: 'ok' } },
+          { held: 'colour', distinct: 2 },
+        ],
+      },
+    },
+    { kind: 'scene', id: 'heal', until: 90000, focus: ['n1'], when: { held: 'colour', distinct: 2 } },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 92000,
+      when: { all: [lastReadAtN1('red'), { ops: {}, are: { class: 'ok' } }] },
+    },
+    { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'repair',
+      run: 'repair',
+      until: 90000,
+      focus: ['n1'],
+      when: { held: 'colour', is: 'blue' },
+    },
+    {
+      kind: 'scene',
+      id: 'hints',
+      run: 'hints',
+      until: 90000,
+      focus: ['n1'],
+      when: { held: 'colour', is: 'blue' },
+    },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'repair', 'hints'],
+      checks: [
+        { id: 'fresh', when: lastReadAtN1('blue') },
+        { id: 'errors', when: { ops: {}, are: { class: 'ok' } } },
+      ],
+      when: {
+        all: [
+          lastReadAtN1('red'),
+          { held: 'colour', is: 'blue', run: 'repair' },
+          { held: 'colour', is: 'blue', run: 'hints' },
+        ],
+      },
+    },
+  ],
+  number: { min: 0, max: 3, of: { ops: { kind: 'read', got: 'blue' } } },
+  expected: 2,
+  also: { mishap: 'stale read' },
+  apply: { expected: 1 },
 };

@@ -1,56 +1,84 @@
+import type { View } from '../scene/view.ts';
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const SURVIVORS = NODES.filter((node) => node !== 'n4');
+const view: View = { kind: 'availability', target: 0.9 };
+const meetsTarget: Fact = { share: {}, min: 0.9 };
+const lead: Step = { at: 3000, do: 'lead', node: 'n4' };
+const partition: Step[] = [
+  ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key: 'colour' })),
+  { at: 35000, do: 'cut', between: ['A', 'B'] },
+  { at: 40000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+  { at: 40000, do: 'write', node: 'n5', key: 'colour', value: 'green' },
+];
 
 export const breakThePromise: LessonFacts = {
   id: '29-break-the-promise',
-  minutes: 10,
+  minutes: 9,
   claims: ['R6', 'R7', 'DP3', 'DS3', 'C9'],
   script: {
     seed: 1,
     system: 'etcd',
     nodes: 5,
-    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'], alive: ['n2', 'n3', 'n4', 'n5'] },
-    load: { from: 10000, until: 100000, every: 400 },
-    until: 115000,
-    steps: [
-      { at: 5000, do: 'lead', node: 'n1' },
-      { at: 20000, do: 'crash', node: 'n1' },
-      { at: 80000, do: 'restart', node: 'n1' },
-    ],
+    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
+    load: { from: 5200, until: 65000, every: 400 },
+    until: 76000,
+    steps: [lead, ...partition],
   },
-  choices: [
+  runs: {
+    crash: { steps: [lead, { at: 35000, do: 'crash', node: 'n4' }] },
+    available: { system: 'last-write-wins', steps: partition },
+  },
+  view,
+  slides: [
+    { kind: 'scene', id: 'promise', until: 5200, when: { share: {}, min: 1 } },
+    { kind: 'scene', id: 'healthy', until: 35000, when: { ops: { class: 'fail' }, count: 0 } },
+    { kind: 'question', preview: [35000] },
+    { kind: 'scene', id: 'partition', until: 40000 },
     {
-      all: [
-        { share: { at: 'alive' }, max: 0.8999 },
-        { share: {}, min: 0.9, run: 'cut' },
-      ],
+      kind: 'scene',
+      id: 'writes',
+      until: 51000,
+      when: {
+        all: [
+          { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
+          { ops: { phase: 'during', at: 'B', class: 'ok' } },
+        ],
+      },
+    },
+    { kind: 'scene', id: 'total', until: 76000, when: { share: {}, max: 0.8999 } },
+    { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'crash',
+      run: 'crash',
+      until: 76000,
+      view: { ...view, clients: SURVIVORS },
+      when: { share: { at: SURVIVORS }, min: 0.9 },
     },
     {
-      all: [
-        { share: { at: 'alive' }, min: 0.9 },
-        { share: {}, min: 0.9, run: 'cut' },
-      ],
+      kind: 'scene',
+      id: 'available',
+      run: 'available',
+      until: 76000,
+      when: { all: [{ share: {}, min: 1 }, { mishap: 'stale read' }] },
     },
     {
-      all: [
-        { share: { at: 'alive' }, max: 0.8999 },
-        { share: {}, max: 0.8999, run: 'cut' },
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'available'],
+      checks: [
+        { id: 'target', when: meetsTarget },
+        { id: 'fresh', when: { not: { mishap: 'stale read' } } },
       ],
-    },
-    {
-      all: [
-        { share: { at: 'alive' }, min: 0.9 },
-        { share: {}, max: 0.8999, run: 'cut' },
-      ],
+      when: { all: [{ not: meetsTarget }, { mishap: 'stale read', run: 'available' }] },
     },
   ],
-  expected: 3,
-  runs: {
-    cut: {
-      steps: [
-        { at: 5000, do: 'lead', node: 'n1' },
-        { at: 20000, do: 'cut', between: ['A', 'B'] },
-        { at: 80000, do: 'heal' },
-      ],
-    },
-  },
+  number: { min: 41, max: 100, within: 5, of: { share: {} } },
+  expected: 80,
+  also: { share: { at: 'B' }, min: 1 },
+  apply: { expected: 2 },
 };

@@ -1,4 +1,43 @@
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const OTHERS = [
+  ...[
+    'zookeeper',
+    'mongodb',
+    'hbase',
+    'redis-cluster',
+    'dynamodb',
+    'dynamo',
+    'cassandra',
+    'riak',
+    'voldemort',
+    'couchdb',
+  ],
+  ...[
+    'quorum',
+    'last-write-wins',
+    'vector-clock',
+    'two-phase-commit',
+    'primary-replica',
+    'single-copy',
+    'lease',
+    'outbox',
+  ],
+];
+const available = (run = 'main'): Fact => ({ ops: { phase: 'during' }, are: { class: 'ok' }, run });
+/** A system that answers no read gives no wrong answer. */
+const consistent = (run = 'main'): Fact => ({
+  any: [
+    { verdict: 'linearizable', run },
+    { ops: { kind: 'read', class: 'ok' }, count: 0, run },
+  ],
+});
+const both = (run = 'main'): Fact => ({ all: [available(run), consistent(run)] });
+const inGroup = (at: string, kind: 'read' | 'write', count: number): Fact => ({
+  ops: { phase: 'during', at, kind, class: 'ok' },
+  count,
+});
 
 export const allThree: LessonFacts = {
   id: '30-all-three',
@@ -9,65 +48,51 @@ export const allThree: LessonFacts = {
     system: 'etcd',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 62000,
+    until: 56000,
     steps: [
+      { at: 15000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
       { at: 20000, do: 'cut', between: ['A', 'B'] },
-      { at: 32000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 35000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      { at: 38000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 41000, do: 'read', node: 'n4', key: 'colour' },
+      { at: 30000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      { at: 33000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 41000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 41000, do: 'read', node: 'n5', key: 'colour' },
     ],
   },
-  choices: [
+  runs: Object.fromEntries(OTHERS.map((system) => [system, { system }])),
+  view: { kind: 'copies', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'rules', until: 19000 },
+    { kind: 'scene', id: 'definitions', until: 20000 },
+    { kind: 'question', preview: [20000, 30000, 33000, 41000] },
+    { kind: 'scene', id: 'partition', until: 30000 },
     {
-      all: [
-        {
-          all: [
-            { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'main' },
-            { verdict: 'linearizable', run: 'main' },
-          ],
-        },
-        {
-          all: [
-            { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'zookeeper' },
-            { verdict: 'linearizable', run: 'zookeeper' },
-          ],
-        },
-        {
-          all: [
-            { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'mongodb' },
-            { verdict: 'linearizable', run: 'mongodb' },
-          ],
-        },
-      ],
+      kind: 'scene',
+      id: 'writes',
+      until: 41000,
+      when: { all: [inGroup('A', 'write', 0), inGroup('B', 'write', 1)] },
+    },
+    { kind: 'scene', id: 'reads', until: 56000, when: { all: [inGroup('A', 'read', 0), consistent()] } },
+    { kind: 'scene', id: 'ap-writes', run: 'last-write-wins', until: 41000, when: available() },
+    {
+      kind: 'scene',
+      id: 'ap-reads',
+      run: 'last-write-wins',
+      until: 56000,
+      when: { all: [available(), { ops: { at: 'n2' }, are: { got: 'blue' } }] },
     },
     {
-      all: [
-        { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'single-copy' },
-        { verdict: 'linearizable', run: 'single-copy' },
+      kind: 'compare',
+      id: 'all',
+      runs: ['main', ...OTHERS],
+      checks: [
+        { id: 'available', when: available() },
+        { id: 'consistent', when: consistent() },
       ],
+      when: { none: both() },
     },
-    { none: { all: [{ ops: { phase: 'during' }, are: { class: 'ok' } }, { verdict: 'linearizable' }] } },
+    { kind: 'result' },
   ],
+  choices: [{ all: [both(), both('zookeeper'), both('mongodb')] }, both('single-copy'), { none: both() }],
   expected: 2,
-  runs: {
-    zookeeper: { system: 'zookeeper' },
-    mongodb: { system: 'mongodb' },
-    hbase: { system: 'hbase' },
-    'redis-cluster': { system: 'redis-cluster' },
-    dynamodb: { system: 'dynamodb' },
-    dynamo: { system: 'dynamo' },
-    cassandra: { system: 'cassandra' },
-    riak: { system: 'riak' },
-    voldemort: { system: 'voldemort' },
-    couchdb: { system: 'couchdb' },
-    quorum: { system: 'quorum' },
-    'last-write-wins': { system: 'last-write-wins' },
-    'vector-clock': { system: 'vector-clock' },
-    'two-phase-commit': { system: 'two-phase-commit' },
-    'primary-replica': { system: 'primary-replica' },
-    'single-copy': { system: 'single-copy' },
-    lease: { system: 'lease' },
-    outbox: { system: 'outbox' },
-  },
+  apply: { expected: 1 },
 };

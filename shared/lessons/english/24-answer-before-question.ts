@@ -1,19 +1,108 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const answerBeforeQuestion: LessonWords = {
-  title: 'No message gets lost in this chat. Can people still misunderstand it?',
-  question:
-    'Groups A and C cannot hear each other, but both hear group B. Somebody in A writes in a chat: “Who has the key?” Somebody in B reads it and replies: “Ben has it.” Each message goes directly to everybody who can be reached. What does C see at first?',
-  choices: [
-    'No reply yet, because it belongs to a question',
-    'The reply without the question',
-    'The question, and the reply below it',
-  ],
-  decides:
-    'The read in group C during the cut. It found the reply and not the question. After the links were healed, both messages were there.',
+  title: 'Message order in a chat',
+  question: 'The link between A and C fails. A asks a question, and B replies to it. What does C see?',
+  choices: ['Neither message yet', 'The reply without the question', 'The question, then the reply'],
+  headline: 'C sees the reply before the question.',
+  term: {
+    name: 'Causal consistency',
+    definition:
+      'Nobody sees an effect before its cause: a reply never appears without the message it answers.',
+  },
+  labels: { n1: 'Phone A', n2: 'Phone B', n3: 'Phone C', room: 'chat' },
+  runs: { main: 'Each message travels alone', causal: 'Messages carry their history' },
+  decides: 'C’s read during the partition, which returned the reply but not the question.',
   explains:
-    'The reply had a direct way from B to C, and the question had none from A to C. All messages arrived in the end, but nothing made them arrive in order. A chat can hold a reply back until the question is there. Then nobody sees an effect before its cause, and this is called causal consistency.',
-  hint: 'Let the student at n4 read the screen aloud first, and ask the class what that person must think. Then collect chats in which the order matters, such as “Shall I delete it?” and “Yes”. To keep this order, a chat never has to refuse a message. It only has to wait before it shows some of them.',
-  interview: 'What should a chat promise about the order of its messages?',
-  answer: 'That nobody sees a reply before the message that it replies to.',
+    'The reply had a direct path from B to C, but the question had none from A to C. Every message arrived in the end, yet nothing kept them in order. A causally consistent chat shows a reply only together with what came before it.',
+  hint: 'Have the student at C read their screen aloud, and ask what they think they have been told to do. A chat can keep causal order without refusing any message: it either sends the history along or holds a reply back until the question arrives.',
+  interview: 'What should a chat guarantee about the order of messages?',
+  answer:
+    'Causal order: nobody sees a reply before the message it answers. Unlike linearizability, this can be guaranteed while staying available during a partition.',
+  slides: {
+    lobby: {
+      say: 'The three of you in each cluster share a group chat. Every phone keeps its own copy of it.',
+    },
+    hello: {
+      caption: 'Each phone sends its own messages directly to the others, and never forwards any.',
+      outcome: 'They are shown on arrival.',
+      say: 'A sender keeps retrying until every phone has confirmed the message. So no message is ever lost in this chat.',
+      cards: { n3: { button: 'Say hi', prompt: 'Start the conversation.' } },
+    },
+    question: { say: 'B can still reach both of the others. Trace the path of each message separately.' },
+    partition: {
+      caption: 'A partial network partition: A and C cannot reach each other, but both reach B.',
+      say: 'Nobody gets an error. All three phones look as if they were online.',
+    },
+    ask: {
+      caption: 'A asks a question.',
+      outcome: 'B receives it. The copy for C is stuck.',
+      say: 'A’s phone keeps trying to deliver the question to C.',
+      cards: {
+        n1: { button: 'Ask “Delete it?”', prompt: 'You want to know whether an old file can go.' },
+        n2: { button: 'Open the chat', prompt: 'Is there anything new?' },
+      },
+    },
+    reply: {
+      caption: 'B has read the question, and replies to both of the others.',
+      say: 'The reply exists only because of the question. We say that the question happened before it.',
+      cards: { n2: { button: 'Reply “Yes, do”', prompt: 'Answer A’s question.' } },
+    },
+    read: {
+      caption: 'C opens the chat.',
+      outcome: 'It shows “Yes, do”, but not the question that it answers.',
+      say: 'Ask the student at C what they are supposed to do.',
+      faq: [
+        {
+          question: 'Would timestamps fix the order?',
+          answer:
+            'No. A timestamp can sort the messages that C has, but it cannot tell C that one is missing.',
+        },
+      ],
+      cards: { n3: { button: 'Open the chat', prompt: 'What does your chat say?' } },
+    },
+    heal: {
+      caption: 'The partition heals.',
+      outcome: 'The question finally reaches C. Nothing was lost, only out of order.',
+      say: 'That is eventual consistency: all copies end up with the same messages. It promises nothing about what you see on the way.',
+      cards: {
+        n1: { button: 'Open the chat', prompt: 'Does everyone have your question now?' },
+        n3: { button: 'Open the chat', prompt: 'Does the reply make sense now?' },
+      },
+    },
+    result: {
+      say: 'Ask for other conversations in which the order matters. Then ask what B’s reply would have to bring along.',
+    },
+    history: {
+      caption: 'The fix: a reply carries everything its sender has seen.',
+      outcome: 'C gets the question through B.',
+      say: 'This is the same partition. B sends its whole version of the chat, so the question travels with the reply.',
+      faq: [
+        {
+          question: 'Isn’t it expensive to send the whole history?',
+          answer:
+            'Yes. Real systems send only a small summary, such as a vector clock, and the receiver holds a message back until it has everything the summary names.',
+        },
+      ],
+    },
+    compare: {
+      caption: 'The same partition, twice.',
+      outcome: 'Causal order costs no availability.',
+      say: 'Neither chat refused a message. The CAP theorem rules out linearizability during a partition, but not causal consistency.',
+      checks: {
+        order: { label: 'C saw the reply', yes: 'With its question', no: 'Without its question' },
+        available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },
+      },
+    },
+  },
+  apply: {
+    question: 'A social network is causally consistent. Which of these can still happen?',
+    choices: [
+      'A comment appears before its photo',
+      'An edit appears before the original post',
+      'Two unrelated posts appear in different orders',
+    ],
+    explains:
+      'Causal consistency orders only events where one could have influenced the other. Unrelated posts may reach different readers in different orders.',
+  },
 };

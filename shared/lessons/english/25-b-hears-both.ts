@@ -1,22 +1,105 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bHearsBoth: LessonWords = {
-  title: 'Three nodes, and one of the links between them is cut. Who has to stop?',
+  title: 'When one link fails',
   question:
-    'Three nodes, A, B and C, keep the same data. Each write needs a majority, and A is the leader, which every write goes through. We cut the link between A and C. B still hears both of them. Then somebody at each node writes. Whose writes succeed?',
-  choices: [
-    'Those at A and B, which hear each other',
-    'All three, because B passes messages on',
-    'Only the one at B, which hears everybody',
-    'None, because the network is damaged',
-  ],
-  decides:
-    'The outcomes of the three writes during the cut. Those at A and B ended ok, the one at C did not. If B is the leader, all three end ok.',
+    'The link between A and C fails. B still reaches both. Each node then tries to write. Whose writes succeed?',
+  choices: ['A’s and B’s', 'All three', 'Only B’s', 'None'],
+  headline: 'A and B carry on. Only C cannot write.',
+  term: {
+    name: 'Partial partition',
+    definition: 'Some nodes cannot reach each other, while another node still reaches both sides.',
+  },
+  labels: { n1: 'Node A', n2: 'Node B', n3: 'Node C' },
+  runs: { main: 'A is the leader', hub: 'B is the leader' },
+  decides: 'The three writes during the partition. Those at A and B succeeded, and the one at C timed out.',
   explains:
-    'A and B are two of three nodes and go on as before. C can reach only B, which is not the leader and does not pass its messages on to A. If B were the leader, everybody could write with the same link cut. So it matters who leads, and not only which link is cut. If some nodes still hear both sides, this is called a partial partition.',
-  hint: 'Draw the three nodes as a triangle and strike out one side. Some texts say that A and C both have to stop here. Ask the student at n1 whether that is true. Then ask which node should be the leader so that nobody has to stop.',
+    'A and B are two of three nodes, so the leader keeps its majority. C reaches only B, which does not relay messages and will not vote against a leader it still hears. With B as the leader, the same failure stops nobody.',
+  hint: 'Draw the three nodes as a triangle and strike out one side. Some textbooks say that both A and C become unavailable here. Ask which node should lead so that nobody has to stop.',
   interview:
-    'Two of your three data centres cannot reach each other, but the third one reaches both. Which of them can still write?',
+    'Two of your three data centres cannot reach each other, but the third reaches both. Which of them can still write?',
   answer:
-    'That depends on where the leader is. If it is in the third one, all of them can. Otherwise one of the two has to stop.',
+    'It depends on where the leader is. If it is in the third data centre, all of them can. Otherwise the one that cannot reach the leader has to stop.',
+  slides: {
+    lobby: {
+      say: 'Networks rarely split into two clean halves. Today only one link out of three will fail.',
+    },
+    leader: {
+      caption: 'Three etcd nodes. A is the leader, and stays leader while a majority hears it.',
+      say: 'A majority of three is two: the leader and any one other node.',
+    },
+    write: {
+      caption: 'Nodes send writes directly to the leader; nobody relays for others.',
+      outcome: 'C’s write reaches all three.',
+      say: 'C hands its write to A. A confirms it as soon as two nodes have stored it.',
+      cards: { n3: { button: 'Write red', prompt: 'Your write goes to the leader first.' } },
+    },
+    question: {
+      say: 'For each node, ask two things. Can it reach the leader? And can the leader reach a majority?',
+    },
+    partition: {
+      caption: 'A partial network partition: A and C lose contact. B still reaches both.',
+      say: 'C no longer hears the leader and asks B for a vote. B says no, because it still hears A.',
+      faq: [
+        {
+          question: 'Why doesn’t C start an election and win with B’s vote?',
+          answer:
+            'In etcd a node that hears a leader refuses to vote against it. Without that rule, A and C could keep taking the leadership from each other.',
+        },
+      ],
+    },
+    'at-leader': {
+      caption: 'A writes blue.',
+      outcome: 'A and B are two of three, a majority. The write succeeds.',
+      say: 'The leader does not need C. C’s copy stays red.',
+      cards: { n1: { button: 'Write blue', prompt: 'You are the leader, and C is silent.' } },
+    },
+    'at-bridge': {
+      caption: 'B writes orange.',
+      outcome: 'It reaches the leader, so this write succeeds too.',
+      say: 'From where B stands, nothing is wrong at all.',
+      cards: { n2: { button: 'Write orange', prompt: 'You can reach both of the others.' } },
+    },
+    'cut-off': {
+      caption: 'C tries to write green.',
+      outcome: 'It cannot reach the leader, and B does not relay. The write times out.',
+      say: 'C is running and has a working link into the cluster, and still it is unavailable.',
+      cards: { n3: { button: 'Write green', prompt: 'You can reach B, but not A.' } },
+    },
+    result: {
+      say: 'One link failed, and one node lost service. Ask whether a different leader would have changed that.',
+    },
+    hub: {
+      caption: 'What if B is the leader when the same link fails?',
+      say: 'Followers talk only to the leader. The link between two followers carries nothing important.',
+    },
+    'hub-writes': {
+      caption: 'All three write again.',
+      outcome: 'Everyone reaches the leader, so every write succeeds.',
+      say: 'The clients would never notice that a link is down.',
+    },
+    compare: {
+      caption: 'The same broken link, with two different leaders.',
+      outcome: 'The leader’s position decides who is available.',
+      say: 'To predict an outage, you need to know where the leader is as well as which link has failed.',
+      faq: [
+        {
+          question: 'Does etcd move the leader to B by itself?',
+          answer:
+            'No. The leader has a majority, so it sees no reason to step down. An operator can transfer the leadership.',
+        },
+      ],
+      checks: {
+        majority: { label: 'Writes at A and B', yes: 'Succeeded', no: 'Timed out' },
+        'far-side': { label: 'Write at C', yes: 'Succeeded', no: 'Timed out' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'In a five-node etcd cluster, every link between followers fails. All links to the leader work. Who can write?',
+    choices: ['Only the leader', 'All five nodes', 'Nobody'],
+    explains:
+      'Every node reaches the leader, and the leader reaches a majority. Followers need each other only when they have to elect a new leader.',
+  },
 };

@@ -1,15 +1,99 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const acrossTheWorld: LessonWords = {
-  title: 'Copies on three continents, and nothing is broken. How long do they differ?',
+  title: 'Replicas on three continents',
   question:
-    'Five nodes are in America, Europe and Asia, and nothing is broken. One system confirms a write when a majority has it. Another system confirms it at once and tells the other continents afterwards. For how long do the copies of this second system differ at most?',
-  choices: ['For less than a second', 'For some seconds, up to a minute', 'For more than a minute'],
-  decides:
-    'The longest time for which copies differed in the second system, which bots play. Each of its writes took at most 5 milliseconds. In the first system, which the class plays, each write took at least 60.',
+    'Round trips from the US: 2 ms locally, 80 ms to Europe, 150 ms to Asia. How long does a write at the leader take?',
+  choices: ['About 2 ms', 'About 80 ms', 'About 150 ms', 'About 230 ms'],
+  headline: 'About 80 ms: a majority needs one node in Europe.',
+  term: {
+    name: 'PACELC',
+    definition: 'In a partition, choose availability or consistency. Else, choose latency or consistency.',
+  },
+  labels: { A: 'US', B: 'Europe', C: 'Asia' },
+  runs: { main: 'Wait for a majority', async: 'Confirm first, replicate later' },
+  decides: 'The time that the leader’s write took, which was one round trip between the US and Europe.',
   explains:
-    'A message reaches any continent in a part of a second, so the copies soon agree again. The first system makes people wait for these messages at each write. The second one does not, but for a moment somebody far away may read an old value. So there is something to choose even when nothing is broken: quick answers or equal copies. The rule that adds this choice to the CAP theorem is called PACELC.',
-  hint: 'Let the students at n1, n3 and n5 compare how long their writes took. Then ask why they differ. Somebody may say that copies which agree “eventually” are slow to agree. Here they are not, but the word promises no time at all, as lesson 28 shows.',
+    'The two US nodes are not a majority, so the leader waits for the nearest third copy, in Europe. It does not wait for Asia. Even when nothing is broken, strong consistency costs a round trip to a majority; skipping the wait risks stale reads.',
+  hint: 'Have the students at n1, n2 and n5 compare how long their writes took. In the second run the copies agree again within a second, but “eventually” promises no time at all, as lesson 28 shows.',
   interview: 'What does strong consistency cost when nothing is broken?',
-  answer: 'Each write waits for other nodes, and the wait grows with the distance.',
+  answer:
+    'Latency. Each write, and each linearizable read, waits for other nodes, and the wait grows with the distance to the nearest majority.',
+  slides: {
+    lobby: { say: 'Nothing will fail in this lesson. The only obstacle is the speed of light.' },
+    regions: {
+      caption: 'Five etcd nodes on three continents. The leader, n1, is in the US.',
+      say: 'Spreading the nodes like this lets the data survive the loss of any one region.',
+    },
+    distances: {
+      caption: 'The leader sends each write to all nodes at once, and confirms when three of five have it.',
+      say: 'The leader counts itself as one of the three.',
+    },
+    question: { say: 'Put the five nodes in the order in which their acknowledgements arrive.' },
+    'at-leader': {
+      caption: 'The leader writes red.',
+      outcome: 'The third copy is in Europe: one 80 ms round trip.',
+      say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter.',
+      cards: { n1: { button: 'Write red', prompt: 'You are the leader. Note how long it takes.' } },
+    },
+    'from-asia': {
+      caption: 'n5 writes blue from Asia.',
+      outcome: '150 ms to the leader and back, plus 80 for the majority.',
+      say: 'A client far from the leader pays twice. Five such writes in a row would take more than a second.',
+      faq: [
+        {
+          question: 'Would faster servers help?',
+          answer:
+            'No. Nearly all of this time is spent in the cable. Light in fibre covers about 200 kilometres per millisecond.',
+        },
+      ],
+      cards: { n5: { button: 'Write blue', prompt: 'You are in Asia. Note how long it takes.' } },
+    },
+    reads: {
+      caption: 'n2 writes green, and Europe reads 20 ms later.',
+      outcome: 'The reads wait too, and return green.',
+      say: 'A linearizable read checks with the leader first. That is slow, but it can never return an outdated value.',
+      cards: {
+        n2: { button: 'Write green', prompt: 'Europe is about to read.' },
+        n3: { button: 'Read', prompt: 'The US has just started a write.' },
+        n4: { button: 'Read', prompt: 'The US has just started a write.' },
+      },
+    },
+    result: {
+      say: 'There was no partition, and consistency still had a price. Ask how a write could be made to take only 2 ms.',
+    },
+    local: {
+      caption: 'The alternative: confirm locally, and replicate afterwards.',
+      outcome: 'Writes are instant on every continent.',
+      say: 'Nobody waits for another region. The updates cross the oceans in the background.',
+    },
+    stale: {
+      caption: 'n2 writes green, and Europe reads 20 ms later.',
+      outcome: 'Green is still crossing the Atlantic: a stale read.',
+      say: 'The write has been confirmed, but Europe cannot know about it yet. A moment later all copies will agree.',
+      faq: [
+        {
+          question: 'Does 40 ms of staleness matter?',
+          answer:
+            'Not for a like count. It does for a lock, a unique user name, or the last seat on a flight.',
+        },
+      ],
+    },
+    compare: {
+      caption: 'No partition in either run.',
+      outcome: 'The choice is still there: low latency or consistency.',
+      say: 'CAP describes the rare bad day. This trade-off applies to every request on every good day.',
+      checks: {
+        fast: { label: 'Writes', yes: 'Instant', no: '80 ms or more' },
+        fresh: { label: 'Reads in Europe', yes: 'Up to date', no: 'Stale' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'You move one European node to the US, next to the leader. What changes for writes at the leader?',
+    choices: ['Nothing', 'They are slower, but safer', 'They are faster, but depend on one region'],
+    explains:
+      'Three US nodes are a majority, so writes take about 2 ms. But if that region fails, the two remaining nodes have no majority, and may lack the latest writes.',
+  },
 };

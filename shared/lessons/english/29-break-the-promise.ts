@@ -1,15 +1,102 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const check = { button: 'Read', prompt: 'You are a customer. Is the service working?' };
+
 export const breakThePromise: LessonWords = {
-  title: 'We promise that nine of ten requests succeed. Which accident breaks the promise?',
+  title: 'Measuring availability',
   question:
-    'We promise that 90 of 100 requests to running nodes succeed. Two things can go wrong, each for a minute. Either the leader of our five nodes crashes. Or two of the nodes are cut off from the other three, and no node crashes. What breaks our promise?',
-  choices: ['Only the crash', 'Neither of the two', 'Both of them', 'Only the cut'],
-  decides:
-    'The share of requests to running nodes that ended ok. It was at least 90 % with the crash, and less with the cut. The class sees the crash, and bots play the cut.',
+    'A partition isolates two of the five nodes for the second half of the minute. What percentage of the minute’s requests succeed?',
+  unit: '%',
+  headline: 'About 80 %: the target is missed, though no node crashed.',
+  term: {
+    name: 'Service level objective (SLO)',
+    definition:
+      'A measurable target over a stated period, such as 90 % of requests succeeding in each minute.',
+  },
+  runs: { main: 'etcd, partition', crash: 'etcd, leader crash', available: 'Last write wins, partition' },
+  decides: 'The share of all requests in the minute that succeeded.',
   explains:
-    'After the crash the other four nodes soon had a new leader and went on. During the cut two nodes were running, but they had no majority. For a whole minute, most people who asked them got an error or no answer. A fault that looks small can do more harm than a crash, and you find out only by trying. A promise in numbers, made to customers, is called a service level agreement (SLA).',
-  hint: 'Nobody gets a card in this lesson: bots send all the requests. Afterwards, let each team plan a fault of at most a minute that brings the share as low as possible. Try the plans in a new classroom with bots, and have the winners explain theirs.',
-  interview: 'How do you know that your system keeps its promises when the network fails?',
-  answer: 'Write the promise down as a number. Then cause the fault on purpose, and measure.',
+    'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20 %. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
+  hint: 'Afterwards, let teams plan a fault of at most 30 seconds that brings the share as low as possible, and try the plans in free play. An SLO that is written into a contract, with penalties, is called a service level agreement (SLA).',
+  interview: 'How do you know that your system meets its availability target when the network fails?',
+  answer:
+    'State the target as a share of requests over a period. Then inject the fault on purpose, and measure.',
+  slides: {
+    lobby: { say: '“Highly available” means nothing until it is a number. Today we set one, and test it.' },
+    promise: {
+      caption: 'Our target: 90 % of requests succeed in each minute.',
+      outcome: 'Each request needs a majority of the five nodes.',
+      say: 'This is etcd, so reads need a majority as well as writes. The minute starts now.',
+      cards: { n1: check, n2: check, n3: check, n4: check, n5: check },
+    },
+    healthy: {
+      caption: 'Customers spread their requests evenly, and never retry at another node.',
+      outcome: 'For 30 seconds, none fails.',
+      say: 'Simulated customers send about 150 requests in the minute, each to a node picked at random.',
+    },
+    question: {
+      say: 'Work out which share of the customers is affected, and for which share of the time. An answer within five points counts as right.',
+    },
+    partition: {
+      caption: 'A network partition isolates n1 and n2. Every node keeps running.',
+      say: 'The leader is on the larger side, so there is not even an election.',
+    },
+    writes: {
+      caption: 'Customers keep coming on both sides.',
+      outcome: 'B serves them. In A, requests time out.',
+      say: 'Watch the share drop, although a check of the machines would still show five of five up.',
+      cards: {
+        n1: { button: 'Write blue', prompt: 'You are a customer on the small side.' },
+        n5: { button: 'Write green', prompt: 'You are a customer on the large side.' },
+      },
+    },
+    total: {
+      caption: 'The minute ends.',
+      outcome: 'Two fifths of the customers, for half the time: the target is missed.',
+      say: 'The exact figure depends on which nodes the customers happened to pick.',
+      faq: [
+        {
+          question: 'Why don’t the customers try another node?',
+          answer:
+            'Often they can, and that helps a lot. But customers who are themselves on the small side of the partition cannot reach the others either.',
+        },
+      ],
+    },
+    result: {
+      say: 'The same 30 seconds would easily meet a 90 % target measured over an hour. A target means nothing without its period.',
+      faq: [
+        {
+          question: 'Isn’t 90 % very low?',
+          answer:
+            'Yes, we chose it to fit one minute. A typical target is 99.9 % per month, which allows about 43 minutes of total outage.',
+        },
+      ],
+    },
+    crash: {
+      caption: 'What if the leader crashes instead, and its customers go elsewhere?',
+      outcome: 'After a quick failover, the target is met.',
+      say: 'Here we count only requests to the four running nodes. A crash sounds worse than a partition, but it did less harm.',
+    },
+    available: {
+      caption: 'What if every node answers by itself during the partition?',
+      outcome: 'Every request succeeds, but some reads are stale.',
+      say: 'This store never waits for a majority. It meets the availability target by giving up consistency.',
+    },
+    compare: {
+      caption: 'The same partition, two designs.',
+      outcome: 'Set a target for correctness as well as for availability.',
+      say: 'If you measure only successful requests, the second design looks perfect.',
+      checks: {
+        target: { label: '90 % target', yes: 'Met', no: 'Missed' },
+        fresh: { label: 'Stale reads', yes: 'None', no: 'Some' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'The target is 99 % of requests per day, with even traffic. A partition fails half of all requests for 20 minutes. Is it met?',
+    choices: ['No: only 50 % succeeded', 'No: about 98.6 % succeeded', 'Yes: about 99.3 % succeeded'],
+    explains:
+      'Half of 20 minutes equals 10 minutes of total outage. A day has 1,440 minutes, so about 0.7 % of its requests failed.',
+  },
 };

@@ -36,14 +36,21 @@ export const fourthServer: LessonFacts = {
   },
   view: { kind: 'quorum', keys: ['colour'] },
   slides: [
-    { kind: 'scene', id: 'three', run: 'three', until: 23000, when: { all: [{ not: blue }, green] } },
+    {
+      kind: 'scene',
+      id: 'three',
+      run: 'three',
+      from: 7000,
+      until: 23000,
+      when: { all: [{ not: blue }, green] },
+    },
     { kind: 'scene', id: 'four', until: 7000, when: succeeds('red') },
     { kind: 'question', preview: [7000, 12000] },
     { kind: 'scene', id: 'partition', until: 12000 },
     { kind: 'scene', id: 'writes', until: 23000, when: neither },
     { kind: 'scene', id: 'read', until: 34000, when: { ops: { kind: 'read' }, are: { class: 'fail' } } },
     { kind: 'result' },
-    { kind: 'scene', id: 'five', run: 'five', until: 23000, when: green },
+    { kind: 'scene', id: 'five', run: 'five', from: 7000, until: 23000, when: green },
     {
       kind: 'compare',
       id: 'sizes',

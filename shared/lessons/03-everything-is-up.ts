@@ -44,17 +44,18 @@ export const everythingIsUp: LessonFacts = {
       ],
     },
   },
-  view: { kind: 'availability', keys: ['colour'] },
+  view: { kind: 'availability', from: 6000 },
   slides: [
     { kind: 'scene', id: 'quorum', until: 6000, view: { kind: 'quorum', keys: ['colour'] } },
     {
       kind: 'scene',
       id: 'crashes',
       run: 'crashed',
+      from: 6000,
       until: 10000,
       view: { kind: 'copies', keys: ['colour'] },
     },
-    { kind: 'question', preview: [6000], view: { kind: 'copies', keys: ['colour'] } },
+    { kind: 'question', preview: [6000, 40000, 42000], view: { kind: 'copies', keys: ['colour'] } },
     { kind: 'scene', id: 'partition', until: 40000, view: { kind: 'copies', keys: ['colour'] } },
     {
       kind: 'scene',
@@ -93,7 +94,13 @@ export const everythingIsUp: LessonFacts = {
     { kind: 'result' },
   ],
   choices: [
-    { all: [{ greater: [crashed, partitioned] }, sideAFailsFast, { ...crashed, min: 1 }] },
+    {
+      all: [
+        { greater: [crashed, partitioned] },
+        { ops: { kind: 'read', at: 'n1' }, are: { class: 'fail' } },
+        { ops: { kind: 'read', at: 'n1' }, are: { class: 'ok' }, run: 'crashed' },
+      ],
+    },
     { greater: [partitioned, crashed] },
     { not: { any: [{ greater: [partitioned, crashed] }, { greater: [crashed, partitioned] }] } },
   ],

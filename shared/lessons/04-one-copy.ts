@@ -44,6 +44,7 @@ export const oneCopy: LessonFacts = {
       kind: 'scene',
       id: 'replicated',
       run: 'replicated',
+      from: 9000,
       until: 18000,
       when: { ops: { kind: 'read', at: 'B' }, are: { got: 'red', stale: true } },
     },

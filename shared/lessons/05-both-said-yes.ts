@@ -56,6 +56,7 @@ export const bothSaidYes: LessonFacts = {
       kind: 'scene',
       id: 'majority',
       run: 'majority',
+      from: 6000,
       until: 27000,
       view: { kind: 'quorum', keys: ['colour'] },
       when: { all: [succeeds('green'), { ops: { at: 'A', class: 'ok' }, count: 0 }] },

@@ -46,6 +46,7 @@ export const twoShoppers: LessonFacts = {
       kind: 'scene',
       id: 'merged',
       run: 'merged',
+      from: 6000,
       until: 21000,
       view: { kind: 'copies', keys: ['cart'] },
       when: cartReads('apples', 'bread', 'cheese'),

@@ -62,7 +62,14 @@ export const applesAreBack: LessonFacts = {
     { kind: 'scene', id: 'merge', until: 34000, when: { held: 'cart', is: ['apples', 'bread', 'cheese'] } },
     { kind: 'scene', id: 'check', until: 36000, when: cartReads('apples', 'bread', 'cheese') },
     { kind: 'result' },
-    { kind: 'scene', id: 'set', run: 'set', until: 95000, view: { kind: 'copies', keys: ['cart'] } },
+    {
+      kind: 'scene',
+      id: 'set',
+      run: 'set',
+      from: 6000,
+      until: 95000,
+      view: { kind: 'copies', keys: ['cart'] },
+    },
     {
       kind: 'scene',
       id: 'set-merge',

@@ -62,6 +62,7 @@ export const whoDecides: LessonFacts = {
       kind: 'scene',
       id: 'resolve',
       run: 'resolved',
+      from: 23000,
       until: 28000,
       focus: ['n5'],
       when: { held: 'colour', is: 'gold' },

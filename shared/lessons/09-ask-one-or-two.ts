@@ -76,6 +76,7 @@ export const askOneOrTwo: LessonFacts = {
       kind: 'scene',
       id: 'overlap',
       run: 'overlap',
+      from: 40000,
       until: 45000,
       focus: ['n1'],
       when: {

@@ -47,7 +47,14 @@ export const twoQuorums: LessonFacts = {
       },
     },
     { kind: 'result' },
-    { kind: 'scene', id: 'strict', run: 'strict', until: 20000, when: { all: [sideAFails, green] } },
+    {
+      kind: 'scene',
+      id: 'strict',
+      run: 'strict',
+      from: 7000,
+      until: 20000,
+      when: { all: [sideAFails, green] },
+    },
     {
       kind: 'compare',
       id: 'quorums',

@@ -42,7 +42,7 @@ export const pressLikeTogether: LessonFacts = {
     },
     { kind: 'scene', id: 'count', until: 10000, when: { all: [likesConfirmed(6), counterReads(2)] } },
     { kind: 'result' },
-    { kind: 'scene', id: 'increments', run: 'increments', until: 10000, when: counterReads(6) },
+    { kind: 'scene', id: 'increments', run: 'increments', from: 5000, until: 10000, when: counterReads(6) },
     {
       kind: 'compare',
       id: 'counters',

@@ -71,6 +71,7 @@ export const pressPayAgain: LessonFacts = {
       kind: 'scene',
       id: 'lost-requests',
       run: 'none-arrive',
+      from: 4000,
       until: 19000,
       when: { all: [timeouts(2), { held: 'paid', is: 20 }] },
     },
@@ -86,6 +87,7 @@ export const pressPayAgain: LessonFacts = {
       kind: 'scene',
       id: 'quorum',
       run: 'quorum',
+      from: 6000,
       until: 12000,
       view: { kind: 'quorum', keys: ['colour'] },
       when: {
@@ -107,6 +109,7 @@ export const pressPayAgain: LessonFacts = {
       kind: 'scene',
       id: 'ids',
       run: 'ids',
+      from: 4000,
       until: 20000,
       view: { kind: 'replies', keys: ['payments'] },
       when: { all: [timeouts(2), { held: 'payments', is: ['#1: 20', '#2: 20'] }] },

@@ -61,6 +61,7 @@ export const whoHasTheLock: LessonFacts = {
       kind: 'scene',
       id: 'tokens',
       run: 'fenced',
+      from: 18000,
       until: 20000,
       focus: ['n2', 'n4'],
       when: { held: 'page', is: 'B’s edit' },

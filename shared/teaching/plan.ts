@@ -176,11 +176,11 @@ class SlideBuilder {
       this.#until = this.#isFree() ? Math.max(this.#until, own.at(-1)?.at ?? 0) : until;
     }
     const slide = this.#slide(spec, this.#section, run);
-    const acting = own.flatMap(({ command, kind }) =>
-      kind !== 'load' && 'node' in command ? [command.node] : [],
+    const acting = own.flatMap(({ at, command, kind }) =>
+      kind !== 'load' && at >= (spec.from ?? 0) && 'node' in command ? [command.node] : [],
     );
     const focus = spec.focus ?? [...new Set(acting)];
-    return { ...slide, pictureAt: until, picture: { ...slide.picture, since, focus } };
+    return { ...slide, pictureAt: until, picture: { ...slide.picture, since: spec.from ?? since, focus } };
   }
 
   #slide(spec: PlannedSlide['spec'], section: Section, run = MAIN): PlannedSlide {

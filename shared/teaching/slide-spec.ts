@@ -28,6 +28,8 @@ const SlideSpec = v.variant('kind', [
     until: Time,
     /** One of the lesson's `runs`, which the class watches. Default: the class's own run. */
     run: v.optional(Name),
+    /** The picture leaves out requests that ended before this time. Default: the end of the run's previous scene. */
+    from: v.optional(Time),
     /** The slide's `outcome` is shown only if this is true of its run when the scene ends. */
     when: v.optional(Fact),
     ...PICTURE,

@@ -122,6 +122,16 @@ test.each([
   expect(() => check(file)).toThrow(message);
 });
 
+test('a scene leaves out the requests that ended before its `from`', () => {
+  const drawn = (from?: number) => {
+    const slides = [red, question, cut, { ...reads, from }, heal, result, compare];
+    const scene = check({ ...STAGED, slides }).rehearsal.stills[4].scenes.get('main');
+    return scene?.groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests));
+  };
+  expect(drawn()).not.toEqual([]);
+  expect(drawn(reads.until)).toEqual([]);
+});
+
 test('the manual lists every mishap and every limit', () => {
   const page = readFileSync(new URL('../../docs/lesson-files.md', import.meta.url), 'utf8');
   const { bytes, untilMs, ...counts } = LESSON_LIMITS;

@@ -54,8 +54,8 @@ export const whoMayWrite: LessonWords = {
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
     },
     election: {
-      caption: 'B stops hearing from n1 and elects its own leader with three votes.',
-      outcome: 'In A, blue times out.',
+      caption: 'B stops hearing from n1 and elects a leader of its own.',
+      outcome: 'In A, the write of blue times out.',
       say: 'An election needs a majority too. Meanwhile n1 notices that too few nodes answer, and steps down.',
       faq: [
         {
@@ -73,16 +73,16 @@ export const whoMayWrite: LessonWords = {
     },
     reads: {
       caption: 'Both sides read.',
-      outcome: 'B answers green. A returns an error rather than its outdated red.',
+      outcome: 'B answers green. A stays silent rather than risk an old value.',
       say: 'n2 still holds red, but cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
       cards: {
-        n2: { button: 'Read the colour', prompt: 'Does side A still answer?' },
-        n5: { button: 'Read the colour', prompt: 'Does side B still answer?' },
+        n2: { button: 'Read', prompt: 'Does side A still answer?' },
+        n5: { button: 'Read', prompt: 'Does side B still answer?' },
       },
     },
     heal: {
       caption: 'The partition heals, and n2 reads again.',
-      outcome: 'A has dropped the unconfirmed blue and caught up: green everywhere.',
+      outcome: 'A catches up with green. The unconfirmed blue is dropped.',
       say: 'n1 and n2 follow the new leader and copy what they missed. Nobody was ever told that blue was saved, so no promise is broken.',
       cards: { n2: { button: 'Read again', prompt: 'The network is back. What does your node say now?' } },
     },

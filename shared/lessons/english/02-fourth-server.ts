@@ -23,13 +23,13 @@ export const fourthServer: LessonWords = {
   slides: {
     lobby: { say: 'More servers ought to mean more safety. We will add one to a cluster and test that.' },
     three: {
-      caption: 'Three nodes, and a write needs a majority. A partition isolates n1.',
-      outcome: 'The other two can still write.',
+      caption: 'Start with three nodes. A partition isolates n1.',
+      outcome: 'A write needs a majority, so the other two carry on.',
       say: 'Start with the smallest useful cluster. Two nodes out of three are a majority, so it survives the loss of one.',
     },
     four: {
-      caption: 'To be safer, we run four nodes, with the same majority rule. n2 writes red.',
-      outcome: 'It succeeds.',
+      caption: 'To be safer, we add a fourth node. n2 writes red.',
+      outcome: 'A majority confirms it.',
       say: 'This is your cluster. It runs the same software with the same rule, and has one more server.',
       cards: { n2: { button: 'Write red', prompt: 'Check that the larger cluster works.' } },
     },
@@ -59,9 +59,9 @@ export const fourthServer: LessonWords = {
     },
     read: {
       caption: 'n4 tries to read.',
-      outcome: 'That needs a majority too. Four healthy nodes, and nobody is served.',
+      outcome: 'That needs a majority too: four healthy nodes, no service.',
       say: 'n4 has a copy, but cannot rule out that the others have changed the value. So it does not answer.',
-      cards: { n4: { button: 'Read the colour', prompt: 'Does reading still work?' } },
+      cards: { n4: { button: 'Read', prompt: 'Does reading still work?' } },
     },
     result: {
       say: 'Three nodes need two, and four nodes need three. Either way there is just one to spare.',
@@ -90,7 +90,7 @@ export const fourthServer: LessonWords = {
   apply: {
     question:
       'A six-node cluster needs a majority for every write. How many nodes can crash without stopping it?',
-    choices: ['One', 'Two', 'Three', 'Five'],
+    choices: ['One node', 'Two nodes', 'Three nodes', 'Four nodes'],
     explains: 'A majority of six is four, which leaves two to spare: no more than with five nodes.',
   },
 };

@@ -1,12 +1,12 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const read = { button: 'Read the colour', prompt: 'Your node is running. Will it serve you?' };
+const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?' };
 
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
   question:
-    'Service X is partitioned; service Y has three crashed nodes. Every running node gets one read. Which service completes the larger share of its reads?',
-  choices: ['Y, with two nodes running', 'X, with five nodes running', 'Both complete the same share'],
+    'X (shown) is partitioned. Y has three crashed nodes. Each running node gets one read. Which service completes a larger share?',
+  choices: ['Y, where any node answers', 'X, which needs three of five', 'Both complete the same share'],
   headline: 'Y completes all of its reads; X completes only three in five.',
   term: {
     name: 'Availability',
@@ -91,7 +91,7 @@ export const everythingIsUp: LessonWords = {
   apply: {
     question:
       'A shop’s servers run all day. For six hours, they answer everything with “try again later”. With steady traffic, what is its availability?',
-    choices: ['100%', '25%', '75%'],
+    choices: ['100% available', '25% available', '75% available'],
     explains:
       'An error is a response, but not a service. Requests succeeded for 18 of 24 hours, so availability is 75% while uptime is 100%.',
   },

@@ -1,6 +1,6 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const read = { button: 'Read the colour', prompt: 'Ask the database for the current colour.' };
+const read = { button: 'Read', prompt: 'Ask the database for the current colour.' };
 
 export const oneCopy: LessonWords = {
   title: 'A database with a single copy',
@@ -32,7 +32,7 @@ export const oneCopy: LessonWords = {
     },
     red: {
       caption: 'n4 writes red.',
-      outcome: 'The database stores it. With one copy, there is nothing to disagree with.',
+      outcome: 'The database stores it. A single copy is always consistent.',
       say: 'There is no replication, no election and no conflict to resolve.',
       cards: { n4: { button: 'Write red', prompt: 'Send a value to the database.' } },
     },
@@ -79,8 +79,8 @@ export const oneCopy: LessonWords = {
       say: 'These are the same requests during the same partition. Side B is served now, but cannot know about blue.',
     },
     'trade-off': {
-      caption: 'During a partition, one copy loses availability, and independent copies lose consistency.',
-      outcome: 'Neither is “CA”.',
+      caption: 'One copy loses availability; independent copies lose consistency.',
+      outcome: 'In a partition, no design keeps both: there is no “CA”.',
       say: 'This is the CAP theorem. Side B cannot hear about blue, so it can either fail or answer with an old value.',
       checks: {
         consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },

@@ -24,11 +24,12 @@ export const bothSaidYes: LessonWords = {
       say: 'This database never turns a request away, even when the network breaks. We will find out what that costs.',
     },
     cluster: {
-      caption: 'There is no leader. Each node accepts a write at once and copies it to the others later.',
+      caption:
+        'There is no leader. Any node accepts a write at once, timestamps it and copies it to the others later.',
       say: 'No node asks for permission or waits for a majority. That makes this database fast and always available.',
     },
     red: {
-      caption: 'n3 writes red, stamped with the time. Nodes always keep the newest value they hear of.',
+      caption: 'n3 writes red. Nodes keep the newest value they hear of.',
       outcome: 'Red reaches all five.',
       say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
@@ -53,8 +54,8 @@ export const bothSaidYes: LessonWords = {
       outcome: 'A says blue. B still says green: a stale read.',
       say: 'Ask n2 and n5 to call out their answers. A stale read returns a value that a completed write has already replaced.',
       cards: {
-        n2: { button: 'Read the colour', prompt: 'What does side A say?' },
-        n5: { button: 'Read the colour', prompt: 'What does side B say?' },
+        n2: { button: 'Read', prompt: 'What does side A say?' },
+        n5: { button: 'Read', prompt: 'What does side B say?' },
       },
       faq: [
         {
@@ -90,15 +91,15 @@ export const bothSaidYes: LessonWords = {
     },
     majority: {
       caption: 'The same requests, but now each needs a majority.',
-      outcome: 'B works, A gets errors, and no conflict arises.',
+      outcome: 'B works, A times out, and no conflict arises.',
       say: 'This is etcd from lesson 1. It prevents the conflict by not serving the smaller side.',
     },
     'trade-off': {
-      caption: 'One partition, two designs.',
-      outcome: 'Each keeps either availability or consistency, never both: the CAP theorem.',
+      caption: 'The CAP theorem: one partition, two designs.',
+      outcome: 'Each keeps availability or consistency, never both.',
       say: 'Neither design is better in general. Ask which one the class would choose for a profile picture, and which for a bank balance.',
       checks: {
-        available: { label: 'Available', yes: 'Both sides were served', no: 'Side A got errors' },
+        available: { label: 'Available', yes: 'Both sides were served', no: 'Side A timed out' },
         consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },
       },
     },
@@ -106,7 +107,7 @@ export const bothSaidYes: LessonWords = {
   apply: {
     question:
       'Last write wins. Offline, your laptop renames a file at 9:05; your phone renamed it at 9:00. The phone syncs last. Which name stays?',
-    choices: ['The laptop’s', 'The phone’s', 'Both, as two files'],
+    choices: ['The laptop’s name', 'The phone’s name', 'Both, as two files'],
     explains:
       'The timestamp of the write decides, not the order of arrival. 9:05 is later than 9:00, so the phone’s name is discarded.',
   },

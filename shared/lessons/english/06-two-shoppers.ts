@@ -1,6 +1,6 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const checkOut = { button: 'Open the cart', prompt: 'Time to check out. Is everything there?' };
+const checkOut = { button: 'Open cart', prompt: 'Time to check out. Is everything there?' };
 
 export const twoShoppers: LessonWords = {
   title: 'A shared shopping cart',
@@ -40,14 +40,14 @@ export const twoShoppers: LessonWords = {
       say: 'The cart starts with apples on both sides. Both shoppers are told that their item was added.',
     },
     bread: {
-      caption: 'A network partition separates A from B. A shopper at n1 adds bread.',
-      outcome: 'A saves apples and bread.',
+      caption: 'The network partitions, and a shopper at n1 adds bread.',
+      outcome: 'Side A saves apples and bread.',
       say: 'The shopper sees the bread in the cart. Side B hears nothing about it.',
       cards: { n1: { button: 'Add bread', prompt: 'You are shopping on side A.' } },
     },
     cheese: {
       caption: 'Later, a shopper at n4 adds cheese.',
-      outcome: 'B saves apples and cheese. Now there are two different carts.',
+      outcome: 'Side B saves apples and cheese. Now the carts differ.',
       say: 'B starts from the cart that it knows, which has only apples.',
       cards: { n4: { button: 'Add cheese', prompt: 'You are shopping on side B.' } },
     },

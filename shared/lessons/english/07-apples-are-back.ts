@@ -56,13 +56,13 @@ export const applesAreBack: LessonWords = {
       caption: 'The partition heals, and n5 opens the cart.',
       outcome: 'It finds two conflicting versions, called siblings.',
       say: 'Look only at these two lists. Did A remove the apples, or did B add them?',
-      cards: { n5: { button: 'Open the cart', prompt: 'The network is back. What is in the cart?' } },
+      cards: { n5: { button: 'Open cart', prompt: 'The network is back. What is in the cart?' } },
     },
     merge: {
       caption: 'n5 merges the siblings.',
       outcome: 'The apples are in one of them, so the union includes them.',
       say: 'To the merge, the apples look just like the cheese: an item that only B has.',
-      cards: { n5: { button: 'Merge the carts', prompt: 'Keep every item that is in either cart.' } },
+      cards: { n5: { button: 'Merge carts', prompt: 'Keep every item that is in either cart.' } },
       faq: [
         {
           question: 'Why not keep only the items that are in both carts?',
@@ -75,7 +75,7 @@ export const applesAreBack: LessonWords = {
       caption: 'n1, which removed the apples, opens the cart.',
       outcome: 'The apples are back.',
       say: 'Ask the student at n1 what they would think of this shop.',
-      cards: { n1: { button: 'Open the cart', prompt: 'Your removal was confirmed. Check the cart.' } },
+      cards: { n1: { button: 'Open cart', prompt: 'Your removal was confirmed. Check the cart.' } },
     },
     result: {
       say: 'A union never loses an addition, but it can undo a removal. The Dynamo paper describes exactly this for Amazon’s cart.',
@@ -89,7 +89,7 @@ export const applesAreBack: LessonWords = {
     },
     set: {
       caption:
-        'The fix: the cart also records which additions it has seen. A removes the apples again, and B adds cheese.',
+        'The fix: the cart also records which additions it has seen. As before, A removes apples and B adds cheese.',
       say: 'This is a set in Riak. A data type that merges correctly by itself is called a CRDT: a conflict-free replicated data type.',
     },
     'set-merge': {

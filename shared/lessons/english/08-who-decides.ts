@@ -56,8 +56,8 @@ export const whoDecides: LessonWords = {
       cards: { n4: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
     },
     heal: {
-      caption: 'The partition heals.',
-      outcome: 'Gold and green each have a counter the other lacks: they are concurrent, so both stay.',
+      caption: 'The partition heals, and the nodes compare vector clocks.',
+      outcome: 'Neither includes the other: gold and green are concurrent.',
       say: 'Compare the two clocks counter by counter. Neither contains the other.',
       faq: [
         {
@@ -67,10 +67,10 @@ export const whoDecides: LessonWords = {
       ],
     },
     read: {
-      caption: 'n5 reads.',
-      outcome: 'It gets both values, called siblings. The database cannot say which is right.',
+      caption: 'n5 reads the colour.',
+      outcome: 'It gets both values, called siblings, and has to choose.',
       say: 'Ask the student at n5 which one they would show to a user.',
-      cards: { n5: { button: 'Read the colour', prompt: 'The network is back. What colour is it?' } },
+      cards: { n5: { button: 'Read', prompt: 'The network is back. What colour is it?' } },
     },
     result: {
       say: 'Nothing was discarded without someone having seen it. In exchange, the application has to cope with more than one answer.',

@@ -48,7 +48,7 @@ export const askOneOrTwo: LessonWords = {
     },
     two: {
       caption: 'n1 reads with R = 2.',
-      outcome: 'No second copy is reachable, so it gets an error instead of stale data.',
+      outcome: 'No second copy answers: a timeout error, but no stale data.',
       say: 'This is the same node during the same partition. One setting turned a wrong answer into no answer.',
       cards: { n1: { button: 'Read 2 copies', prompt: 'This time, insist on a second opinion.' } },
       faq: [
@@ -85,7 +85,7 @@ export const askOneOrTwo: LessonWords = {
   apply: {
     question:
       'There are five copies, and four confirm each write. What is the fewest a read can ask and still be sure to see that write?',
-    choices: ['One', 'Two', 'Three', 'Four'],
+    choices: ['One copy', 'Two copies', 'Three copies', 'Four copies'],
     explains: 'At most one copy misses the write, so any two include one that has it: 4 + 2 > 5.',
   },
 };

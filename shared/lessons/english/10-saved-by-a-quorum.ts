@@ -45,7 +45,7 @@ export const savedByAQuorum: LessonWords = {
     },
     blue: {
       caption: 'Seven seconds later, n2 writes blue.',
-      outcome: 'It is confirmed, but its timestamp is lower, so every copy keeps red.',
+      outcome: 'It is confirmed, but its timestamp is lower, so red stays.',
       say: 'Compare the two timestamps. To the nodes, blue looks like an old write that arrived late.',
       cards: { n2: { button: 'Write blue', prompt: 'Replace red with a newer value.' } },
       faq: [
@@ -61,8 +61,8 @@ export const savedByAQuorum: LessonWords = {
       outcome: 'Both get red. The confirmed blue is lost.',
       say: 'Even n2 cannot read its own write. Asking all three copies would not help, because they all agree.',
       cards: {
-        n2: { button: 'Read the colour', prompt: 'Your blue was confirmed. Is it there?' },
-        n3: { button: 'Read the colour', prompt: 'Which of the two writes do you see?' },
+        n2: { button: 'Read', prompt: 'Your blue was confirmed. Is it there?' },
+        n3: { button: 'Read', prompt: 'Which of the two writes do you see?' },
       },
     },
     result: {

@@ -1,6 +1,6 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const read = { button: 'Read the colour', prompt: 'Two nodes must answer. What do they say?' };
+const read = { button: 'Read', prompt: 'Two nodes must answer. What do they say?' };
 
 export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
@@ -12,6 +12,7 @@ export const twoQuorums: LessonWords = {
     name: 'Sloppy quorum',
     definition: 'A quorum that counts stand-ins for unreachable nodes. Two such quorums need not overlap.',
   },
+  labels: { n2: 'Home 1', n4: 'Home 2', n6: 'Home 3' },
   runs: { main: 'Sloppy quorum', strict: 'Strict quorum' },
   decides: 'The two writes during the partition, which both succeeded. With a strict quorum, only green did.',
   explains:
@@ -40,8 +41,8 @@ export const twoQuorums: LessonWords = {
       say: 'Neither side has a majority of the six nodes, but this database does not ask for one.',
     },
     blue: {
-      caption: 'A writes blue.',
-      outcome: 'One home node and a stand-in make two confirmations, so it succeeds.',
+      caption: 'Side A writes blue, with only one home node in reach.',
+      outcome: 'Stand-ins make up the quorum, so the write succeeds.',
       say: 'Look at the nodes that held nothing a moment ago.',
       cards: {
         n2: { button: 'Write blue', prompt: 'The other two home nodes are out of reach. Try anyway.' },
@@ -55,14 +56,14 @@ export const twoQuorums: LessonWords = {
       ],
     },
     green: {
-      caption: 'B writes green.',
-      outcome: 'It gets two confirmations as well. The two quorums have no node in common.',
+      caption: 'Side B writes green.',
+      outcome: 'It succeeds too. The two quorums have no node in common.',
       say: 'With strict majorities this could not happen.',
       cards: { n4: { button: 'Write green', prompt: 'Change the colour on side B.' } },
     },
     reads: {
       caption: 'Both sides read from two nodes.',
-      outcome: 'A gets blue and misses the newer green: a stale read, despite the quorum.',
+      outcome: 'A misses the newer green: a stale read, despite the quorum.',
       say: 'Two plus two is more than three, but more than three nodes now hold this value.',
       cards: { n1: read, n5: read, n6: read },
     },

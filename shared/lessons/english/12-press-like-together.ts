@@ -31,7 +31,7 @@ export const pressLikeTogether: LessonWords = {
       say: 'So a read always sees every write that has finished.',
     },
     first: {
-      caption: 'A like takes two steps: read the counter, then write back one more.',
+      caption: 'A like has two steps: read the counter, write back one more.',
       outcome: 'n1 reads 0 and writes 1.',
       say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
       cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
@@ -61,7 +61,7 @@ export const pressLikeTogether: LessonWords = {
       caption: 'n3 checks the counter.',
       outcome: 'Six likes were confirmed, but it shows 2. Four updates are lost.',
       say: 'Ask everyone whose like was confirmed to raise a hand, and compare that with the counter.',
-      cards: { n3: { button: 'Count the likes', prompt: 'How many likes does the post have?' } },
+      cards: { n3: { button: 'Count likes', prompt: 'How many likes does the post have?' } },
     },
     result: {
       say: 'Every read and every write was correct. The bug is in the gap between them.',
@@ -74,8 +74,8 @@ export const pressLikeTogether: LessonWords = {
       ],
     },
     increments: {
-      caption: 'The fix: send “add one” instead of a total. Each node applies every increment once.',
-      outcome: 'The counter reaches 6.',
+      caption: 'The fix: send “add one” instead of a new total.',
+      outcome: 'Every node applies each increment once and reaches 6.',
       say: 'Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
     },
     counters: {
@@ -91,7 +91,7 @@ export const pressLikeTogether: LessonWords = {
   apply: {
     question:
       'Stock is 10. Two tills both read it. One sells 3 and writes its result; then the other sells 2 and writes. What is stored?',
-    choices: ['8', '7', '5', '10'],
+    choices: ['A stock of 8', 'A stock of 7', 'A stock of 5', 'A stock of 10'],
     explains:
       'The second till works from the 10 it read and writes 8 over the first till’s 7. The sale of 3 is a lost update: the true stock is 5.',
   },

@@ -3,7 +3,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const pressPayAgain: LessonWords = {
   title: 'Timeouts and retries',
   question:
-    'Having paid 20, the customer pays another 20. It times out, and so does one retry. What can the customer conclude about the total?',
+    'Having paid 20, the customer sends another 20. It times out, and so does one retry. What can the customer conclude about the total?',
   choices: ['It must still be 20', 'It is 20, 40 or 60', 'It must be 40 now', 'It must be 60 now'],
   headline: 'It could be 20, 40 or 60: a timeout does not say what happened.',
   term: {
@@ -13,7 +13,7 @@ export const pressPayAgain: LessonWords = {
   },
   labels: { n1: 'Bank', n2: 'Customer', n3: 'Shop' },
   runs: {
-    main: 'Both requests arrive',
+    main: 'Our run',
     'none-arrive': 'Neither request arrives',
     'one-arrives': 'One request arrives',
     quorum: 'A quorum write',
@@ -32,8 +32,8 @@ export const pressPayAgain: LessonWords = {
       say: 'You press Pay, the spinner turns, and nothing comes back. We will find out whether it is safe to press again.',
     },
     first: {
-      caption: 'The customer pays 20. The bank adds every request it receives to the total.',
-      outcome: 'Its reply confirms the payment.',
+      caption: 'The bank adds up every payment request it receives.',
+      outcome: 'The customer pays 20 and gets a confirmation.',
       say: 'A payment takes two messages: a request to the bank, and a reply back.',
       cards: { n2: { button: 'Pay 20', prompt: 'Pay for your first order.' } },
     },
@@ -46,8 +46,8 @@ export const pressPayAgain: LessonWords = {
       say: 'Put yourself in the customer’s place. You have seen one confirmation and two timeouts, and nothing else.',
     },
     pay: {
-      caption: 'A one-way partition drops the bank’s replies. The customer pays 20 more.',
-      outcome: 'The bank counts it; the customer times out.',
+      caption: 'During a one-way partition, the customer pays 20 more.',
+      outcome: 'The bank counts it, but its reply is lost: a timeout.',
       say: 'We can see both ends on the wall. The customer sees only the timeout.',
       cards: { n2: { button: 'Pay 20', prompt: 'Pay for your second order.' } },
       faq: [
@@ -62,25 +62,25 @@ export const pressPayAgain: LessonWords = {
       caption: 'The customer retries.',
       outcome: 'The bank takes it for a new payment. That reply is lost too.',
       say: 'Nothing in the request says that it is a repeat.',
-      cards: { n2: { button: 'Pay 20', prompt: 'No confirmation came. Try the same payment again.' } },
+      cards: { n2: { button: 'Retry: pay 20', prompt: 'No confirmation came. Try the same payment again.' } },
     },
     total: {
       caption: 'The bank and the shop check the total.',
       outcome: 'It is 60: the second order was paid twice.',
       say: 'That is what happened this time. But could the customer have known?',
       cards: {
-        n1: { button: 'Check the total', prompt: 'How much have you taken from the customer?' },
-        n3: { button: 'Check the total', prompt: 'You sold two orders of 20. How much was paid?' },
+        n1: { button: 'Check total', prompt: 'How much have you taken from the customer?' },
+        n3: { button: 'Check total', prompt: 'You sold two orders of 20. How much was paid?' },
       },
     },
     'lost-requests': {
       caption: 'Now suppose the requests are lost instead.',
-      outcome: 'The total stays at 20, and the customer sees the same two timeouts.',
+      outcome: 'The total stays at 20, with the same two timeouts.',
       say: 'Here the bank never heard of the second order. The customer’s screen looks exactly as before.',
     },
     cases: {
-      caption: 'Three different network faults.',
-      outcome: 'The totals are 20, 40 and 60, and the customer cannot tell them apart.',
+      caption: 'Three different faults look the same to the customer.',
+      outcome: 'Yet the totals are 20, 40 and 60.',
       say: 'Giving up risks not paying, and retrying risks paying twice.',
       checks: { replies: { label: 'What the customer sees', yes: 'A reply', no: 'Two timeouts' } },
     },
@@ -100,15 +100,15 @@ export const pressPayAgain: LessonWords = {
       say: 'This is Cassandra with three copies. Two must confirm a write, and a partition lets only one do so.',
     },
     spread: {
-      caption: 'The partition heals.',
-      outcome: 'Blue spreads, and a read returns it. The write that timed out has taken effect.',
+      caption: 'The partition heals, and r2 reads.',
+      outcome: 'It gets blue: the write that timed out has taken effect.',
       say: 'Nothing undoes a write that missed its quorum. Here too, a timeout means unknown.',
     },
     ids: {
       caption: 'The fix: each payment has an ID, which its retry reuses.',
       outcome: 'Payment #2 arrives twice and is recorded once.',
       say: 'The ID is called an idempotency key. The replies are still lost, but the customer can now retry safely until one gets through.',
-      cards: { n2: { button: 'Pay 20 with an ID' } },
+      cards: { n2: { button: 'Pay 20, ID #2' } },
     },
   },
   apply: {

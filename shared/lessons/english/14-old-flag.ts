@@ -1,6 +1,6 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const check = { button: 'Check the flag', prompt: 'Is the feature on or off?' };
+const check = { button: 'Check flag', prompt: 'Is the feature on or off?' };
 
 export const oldFlag: LessonWords = {
   title: 'Reading from a follower',

@@ -26,8 +26,8 @@ export const whoHasTheLock: LessonWords = {
       say: 'Two editors share one page, and a lock makes them take turns. One of you runs the lock service, and one the storage that holds the page.',
     },
     lock: {
-      caption: 'Editor A requests the lock.',
-      outcome: 'It gets a lease: a lock that expires after 10 seconds unless it is renewed.',
+      caption: 'Editor A takes the lock on a shared page.',
+      outcome: 'The lock is a lease: it expires in 10 seconds unless renewed.',
       say: 'A running editor renews its lease every few seconds. The time limit is there so that a crashed editor cannot keep the lock for ever.',
       cards: { n3: { button: 'Take the lock', prompt: 'You need the lock before you edit the page.' } },
     },
@@ -86,16 +86,16 @@ export const whoHasTheLock: LessonWords = {
       outcome: 'B holds the lock, yet the page shows A’s edit.',
       say: 'Ask the students at the lock service and the storage whether they did anything wrong. Neither reported an error.',
       cards: {
-        n1: { button: 'Check the page', prompt: 'You gave the lock to B. Did it protect B’s work?' },
-        n2: { button: 'Check the page', prompt: 'Whose edit are you storing?' },
+        n1: { button: 'Read page', prompt: 'You gave the lock to B. Did it protect B’s work?' },
+        n2: { button: 'Read page', prompt: 'Whose edit are you storing?' },
       },
     },
     result: {
       say: 'Everyone followed the rules, and B’s work is still gone. Ask which machine could have stopped A’s write, and what it would need to know.',
     },
     tokens: {
-      caption: 'The fix: writes carry their lease’s number, a fencing token. A has 1, B has 2.',
-      outcome: 'Storage remembers seeing 2.',
+      caption: 'The fix: every write carries its lease’s number, a fencing token.',
+      outcome: 'B saves with token 2, and storage remembers it.',
       say: 'This is the same story with one change. Storage now rejects any token lower than the highest it has seen.',
     },
     fenced: {

@@ -22,5 +22,8 @@ test('every released engine is there, and no other', () => {
 
 test('a version that is no development version has released its engine', () => {
   const { version } = JSON.parse(read('package.json')) as { version: string };
-  if (!version.endsWith('-dev')) expect(RELEASED).toContain(ENGINE_NUMBER);
+  expect(
+    version.endsWith('-dev') || RELEASED.includes(ENGINE_NUMBER),
+    `engine ${ENGINE_NUMBER} is unreleased: give package.json the next version with "-dev", or run npm run release`,
+  ).toBe(true);
 });

@@ -1,0 +1,18 @@
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { engine } from '../../../shared/engine/engine.ts';
+import { buildEngine } from './build.ts';
+import { doorTypes } from './door-types.ts';
+import { recordSystems } from './record-systems.ts';
+
+const root = path.join(import.meta.dirname, '../../..');
+
+/** Writes the engine's bundle, its interface types and a golden recording of every system. Returns the bundle's SHA-256. */
+export async function freezeEngine(): Promise<string> {
+  const bundle = await buildEngine();
+  writeFileSync(path.join(root, `client/public/engines/${engine.number}.js`), bundle, { flag: 'wx' });
+  writeFileSync(path.join(root, `shared/engine/released/${engine.number}.d.ts`), doorTypes());
+  recordSystems(path.join(root, 'test/fixtures/golden'), engine);
+  return createHash('sha256').update(bundle).digest('hex');
+}

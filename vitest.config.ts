@@ -1,20 +1,32 @@
+import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
-// `isolate: false`: no module keeps state from one test to the next, and loading the whole product anew for each file
-// takes a third of the time.
+// `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `fuzz`.
+// docs/testing.md says which suite a new test belongs to.
+const integration = [
+  'test/**/*.integration.test.ts',
+  'test/simulation/**/*.test.ts',
+  'test/teaching/every-*.test.ts',
+];
+const browser = ['test/browser/**/*.test.ts'];
+const ui = ['test/client/**/*.test.ts'];
+const uiIntegration = ['test/client/**/*.integration.test.ts'];
+const superseded = ['test/engines/superseded/**/*.test.ts'];
 
-/** What belongs to another project; every other *.test.ts is a plain Node test. */
-const otherProjects = ['test/client/**', 'test/browser/**', 'test/engines/**', 'test/fuzz/**'];
+const uiPlugins = () => [svelte(), svelteTesting(), loaders()];
 
 export default defineConfig({
   test: {
     reporters: ['default', './test/reporter.ts'],
-    maxWorkers: 2,
+    // No module keeps state from one test to the next, and loading the whole product for each file takes seconds.
+    isolate: false,
     // Simulations leave much behind that is short-lived: with more room for it, collecting it takes a tenth less time.
     execArgv: ['--max-semi-space-size=64'],
+    // Otherwise every access to a CommonJS package, such as the TypeScript compiler, goes through a proxy.
+    deps: { interopDefault: false },
     setupFiles: ['./test/support/audit.ts'],
     // A limit that only a hang meets: machines that run tests are shared and slow.
     testTimeout: 180_000,
@@ -25,36 +37,43 @@ export default defineConfig({
         test: {
           name: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['**/node_modules/**', ...otherProjects],
-          environment: 'node',
-          isolate: false,
+          exclude: [...integration, ...browser, ...ui, ...superseded],
         },
       },
       {
         extends: true,
         test: {
-          // They replace a module, so that the program has another engine.
-          name: 'engines',
-          include: ['test/engines/**/*.test.ts'],
-          environment: 'node',
+          // These run as if a later engine had begun, so that every released engine is loaded from its frozen file.
+          name: 'superseded',
+          include: superseded,
+          alias: [
+            {
+              find: /^(.*\/engine|\.)\/number\.ts$/,
+              replacement: path.join(import.meta.dirname, 'test/support/next-engine.ts'),
+            },
+          ],
         },
       },
       {
         extends: true,
-        plugins: [svelte(), svelteTesting(), loaders()],
-        test: {
-          name: 'ui',
-          include: ['test/client/**/*.test.ts'],
-          environment: 'happy-dom',
-          isolate: false,
-        },
+        plugins: uiPlugins(),
+        test: { name: 'ui', include: ui, exclude: uiIntegration, environment: 'happy-dom' },
+      },
+      {
+        extends: true,
+        plugins: uiPlugins(),
+        test: { name: 'ui-integration', include: uiIntegration, environment: 'happy-dom' },
+      },
+      {
+        extends: true,
+        test: { name: 'integration', include: integration, exclude: [...browser, ...ui] },
       },
       {
         extends: true,
         test: {
           name: 'browser',
-          include: ['test/browser/**/*.test.ts'],
-          environment: 'node',
+          include: browser,
+          isolate: true,
           testTimeout: 300_000,
           hookTimeout: 90_000,
           // A browser beside other tests makes both slow and their time limits untrue.
@@ -67,7 +86,7 @@ export default defineConfig({
         test: {
           name: 'fuzz',
           include: ['test/fuzz/**/*.fuzz.ts'],
-          environment: 'node',
+          isolate: true,
           testTimeout: 3_600_000,
           sequence: { groupOrder: 2 },
         },

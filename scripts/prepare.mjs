@@ -1,6 +1,6 @@
-// Prepares what every command needs: packages, a build, a browser for the tests. Plain Node without
-// dependencies, because on a fresh clone there are none. Everything it prints goes to standard error: the
-// standard output belongs to the program that is being prepared.
+// Prepares what every command needs: packages and a build. Plain Node without dependencies, because on a fresh
+// clone there are none. Everything it prints goes to standard error: the standard output belongs to the program that
+// is being prepared.
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -37,8 +37,8 @@ export function ensureInstalled() {
   if (existsSync(installedFile) && readFileSync(installedFile, 'utf8') === lock) return;
   if (!installedByHand()) {
     console.error('Installing packages (npm ci) …');
-    // A machine with NODE_ENV=production would leave out what the build needs.
-    runNpm(['ci', '--include=dev', '--no-audit', '--no-fund']);
+    // Override what the outer npm command passes down, such as --omit=dev, --global or --dry-run.
+    runNpm(['ci', '--include=dev', '--global=false', '--dry-run=false', '--no-audit', '--no-fund']);
   }
   writeFileSync(installedFile, lock);
 }
@@ -158,65 +158,4 @@ function sourcesStamp() {
     for (const file of files.sort()) add(file);
   }
   return hash.digest('hex');
-}
-
-/** A Chromium without windows. It runs the same pages with two thirds of the work. */
-const windowless = '/usr/bin/chromium-headless-shell';
-
-const usualBrowsers = [
-  windowless,
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-];
-
-/** The path of a Chromium for the browser tests, or undefined after saying how to get one. */
-export function ensureChromium() {
-  const named = process.env.CHROMIUM;
-  if (named) {
-    if (existsSync(named)) return named;
-    console.error(`CHROMIUM=${named}: there is no such file.`);
-    return undefined;
-  }
-  if (!existsSync(windowless)) installByApt('chromium-headless-shell', 'Chromium for the browser tests');
-  const found = usualBrowsers.find((file) => existsSync(file));
-  if (found !== undefined) return found;
-  console.error('The browser tests need Chromium. Install it, on Debian with');
-  console.error(
-    '  sudo apt-get update && sudo apt-get install -y --no-install-recommends chromium-headless-shell',
-  );
-  console.error('or name one that is installed: CHROMIUM=/path/to/chromium npm test');
-  return undefined;
-}
-
-/** The name or path of a redis-server for the tests, or undefined after saying how to get one. */
-export function ensureRedis() {
-  const named = process.env.REDIS_SERVER || 'redis-server';
-  const found = () => spawnSync(named, ['--version'], { stdio: 'ignore' }).status === 0;
-  if (found()) return named;
-  if (process.env.REDIS_SERVER) {
-    console.error(`REDIS_SERVER=${named}: it cannot be started.`);
-    return undefined;
-  }
-  if (installByApt('redis-server', 'redis-server for the tests') && found()) return named;
-  console.error('Tests need redis-server, 7.0 or newer. Install it, on Debian with');
-  console.error('  sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server');
-  console.error('or name one that is installed: REDIS_SERVER=/path/to/redis-server npm test');
-  return undefined;
-}
-
-/** Whether a Debian package was installed, which only root can do. */
-function installByApt(name, what) {
-  if (process.getuid?.() !== 0 || !isDebian()) return false;
-  console.error(`Installing ${what} (apt-get) …`);
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  if (runQuietly('apt-get', ['update'], { env }) !== 0) return false;
-  return runQuietly('apt-get', ['install', '-y', '--no-install-recommends', name], { env }) === 0;
-}
-
-function isDebian() {
-  const file = '/etc/os-release';
-  return existsSync(file) && /^ID=debian$/m.test(readFileSync(file, 'utf8'));
 }

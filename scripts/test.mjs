@@ -1,53 +1,65 @@
-// npm test: everything but the long fuzz run, with what it needs. Further arguments go to vitest:
-// "npm test -- --project node test/kernel" runs a part. The last line is always "N passed, N failed, N skipped".
+// node scripts/test.mjs quick|integration|fuzz [--install] [VITEST ARGUMENTS]: runs a suite, after checking for what it
+// needs. "npm test -- test/kernel" runs a part. The last line is always "N passed, N failed, N skipped".
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { ensureBuilt, ensureChromium, ensureInstalled, ensureRedis, root } from './prepare.mjs';
+import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
+import { BROWSER, locate, REDIS } from './test-tools.mjs';
+
+/** The projects of vitest.config.ts that make up each suite. */
+const SUITES = {
+  quick: ['node', 'ui'],
+  integration: ['integration', 'ui-integration', 'superseded', 'browser'],
+  fuzz: ['fuzz'],
+};
+/** The program that a project needs besides Node. These projects also need a build. */
+const TOOLS = { integration: REDIS, browser: BROWSER, fuzz: REDIS };
 
 const couldNotRun = '0 passed, 1 failed, 0 skipped\n';
 
-const args = process.argv.slice(2);
-const chosen = chosenProjects(args);
+const [suite, ...rest] = process.argv.slice(2);
+if (!Object.hasOwn(SUITES, suite)) fail('Usage: node scripts/test.mjs quick|integration|fuzz [--install]');
+const install = rest.includes('--install');
+const args = rest.filter((arg) => arg !== '--install');
+
 ensureInstalled();
 const outcome = await prepareAndRun();
 process.stdout.write(outcome.summary);
 process.exitCode = outcome.code;
 
-function chosenProjects(list) {
-  const projects = list.flatMap((arg, i) =>
-    arg === '--project'
-      ? [list[i + 1]]
-      : arg.startsWith('--project=')
-        ? [arg.slice('--project='.length)]
-        : [],
-  );
-  return projects.length > 0 ? projects : undefined;
+/** The values of an option, given as `--name value` or `--name=value`. */
+function valuesOf(option) {
+  return args.flatMap((arg, i) => {
+    if (arg === option) return [args[i + 1]];
+    return arg.startsWith(`${option}=`) ? [arg.slice(option.length + 1)] : [];
+  });
 }
 
 async function prepareAndRun() {
-  const env = { ...process.env };
-  if (chosen === undefined || chosen.includes('node') || chosen.includes('fuzz')) {
-    const redis = ensureRedis();
-    if (redis === undefined) return { code: 1, summary: couldNotRun };
-    env.REDIS_SERVER = redis;
+  const chosen = valuesOf('--project');
+  const projects = chosen.length > 0 ? chosen : SUITES[suite];
+  const tools = [...new Set(projects.flatMap((project) => TOOLS[project] ?? []))];
+  const found = Object.fromEntries(tools.map((tool) => [tool.variable, locate(tool, install)]));
+  if (Object.values(found).includes(undefined)) return { code: 1, summary: couldNotRun };
+  if (tools.length > 0 && !ensureBuilt()) {
+    console.error('The build failed, so the tests did not run: see the messages above.');
+    return { code: 1, summary: couldNotRun };
   }
-  if (chosen === undefined || chosen.includes('browser')) {
-    const chromium = ensureChromium();
-    if (chromium === undefined) return { code: 1, summary: couldNotRun };
-    env.CHROMIUM = chromium;
-    if (!ensureBuilt()) {
-      console.error('The build failed, so the tests did not run: see the messages above.');
-      return { code: 1, summary: couldNotRun };
-    }
-  }
-  const projects = chosen ? [] : ['node', 'engines', 'ui', 'browser'].flatMap((name) => ['--project', name]);
+  const defaults = [
+    ...(chosen.length > 0 ? [] : projects.map((project) => `--project=${project}`)),
+    // Vitest's own default leaves one core unused.
+    ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${os.availableParallelism()}`]),
+  ];
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-test-'));
   try {
     const file = path.join(folder, 'summary');
-    const code = await runVitest([...projects, ...args], { ...env, TEST_SUMMARY_FILE: file });
+    const code = await runVitest([...defaults, ...args], {
+      ...process.env,
+      ...found,
+      TEST_SUMMARY_FILE: file,
+    });
     return judge(code, readSummary(file));
   } finally {
     rmSync(folder, { recursive: true, force: true });

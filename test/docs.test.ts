@@ -36,41 +36,44 @@ test('docs/formats.md shows a recording as it is written, with its chain', () =>
   expect(text).toContain(`chain    ${chains[0] ?? ''}\n`);
 });
 
-describe.each([...documents.map((name) => `docs/${name}`), 'README.md'])('%s', (name) => {
-  const text = read(path.join(root, name));
+describe.each([...documents.map((name) => `docs/${name}`), 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'])(
+  '%s',
+  (name) => {
+    const text = read(path.join(root, name));
 
-  test('names only files that are there', () => {
-    const paths = [
-      ...text.matchAll(/(?:`|\]\()((?:shared|server|client|test|docs|scripts)\/[\w./-]*\w)(?:`|\))/g),
-    ];
-    const missing = paths.map(([, file]) => file ?? '').filter((file) => !exists(file));
-    expect(missing).toEqual([]);
-  });
+    test('names only files that are there', () => {
+      const paths = [
+        ...text.matchAll(/(?:`|\]\()((?:shared|server|client|test|docs|scripts)\/[\w./-]*\w)(?:`|\))/g),
+      ];
+      const missing = paths.map(([, file]) => file ?? '').filter((file) => !exists(file));
+      expect(missing).toEqual([]);
+    });
 
-  test('links only to pages that are there', () => {
-    const links = [...text.matchAll(/\]\((?!https?:)([^)#]+)(?:#[^)]*)?\)/g)].map(([, link]) => link ?? '');
-    const folder = path.dirname(name);
-    expect(links.filter((link) => !exists(path.join(folder, link)))).toEqual([]);
-  });
+    test('links only to pages that are there', () => {
+      const links = [...text.matchAll(/\]\((?!https?:)([^)#]+)(?:#[^)]*)?\)/g)].map(([, link]) => link ?? '');
+      const folder = path.dirname(name);
+      expect(links.filter((link) => !exists(path.join(folder, link)))).toEqual([]);
+    });
 
-  test('names only traces that are there', () => {
-    const named = [...text.matchAll(/trace "([^"]+)"/g)].map(([, trace]) => trace ?? '');
-    const file = `${path.basename(name, '.md')}/`;
-    const missing = named.filter(
-      (trace) => !exists(`test/traces/${file}${trace.replaceAll(' ', '-')}.trace`),
-    );
-    expect(missing).toEqual([]);
-  });
+    test('names only traces that are there', () => {
+      const named = [...text.matchAll(/trace "([^"]+)"/g)].map(([, trace]) => trace ?? '');
+      const file = `${path.basename(name, '.md')}/`;
+      const missing = named.filter(
+        (trace) => !exists(`test/traces/${file}${trace.replaceAll(' ', '-')}.trace`),
+      );
+      expect(missing).toEqual([]);
+    });
 
-  test('shows only scripts that run, and lessons that can be given', () => {
-    for (const [, shown = ''] of text.matchAll(/```json\n(\{[^`]*"steps"[^`]*\})\n```/g)) {
-      const isLesson = 'words' in (JSON.parse(shown) as object);
-      expect(() =>
-        isLesson ? parseLesson(JSON.parse(shown)) : compileScript(parseScript(shown)),
-      ).not.toThrow();
-    }
-  });
-});
+    test('shows only scripts that run, and lessons that can be given', () => {
+      for (const [, shown = ''] of text.matchAll(/```json\n(\{[^`]*"steps"[^`]*\})\n```/g)) {
+        const isLesson = 'words' in (JSON.parse(shown) as object);
+        expect(() =>
+          isLesson ? parseLesson(JSON.parse(shown)) : compileScript(parseScript(shown)),
+        ).not.toThrow();
+      }
+    });
+  },
+);
 
 function exists(file: string): boolean {
   try {

@@ -34,7 +34,7 @@ export async function startRedisIn(folder: string, args: readonly string[] = SAF
     started.stderr?.on('data', (bytes: Buffer) => (text += bytes.toString()));
     return new Promise((resolve, reject) => {
       started.on('error', (error) => {
-        reject(new Error(`npm test installs redis-server; REDIS_SERVER names another one. ${error.message}`));
+        reject(new Error(`Cannot start redis-server: install it, or set REDIS_SERVER. ${error.message}`));
       });
       started.on('exit', () => resolve(false));
       started.stdout?.on('data', () => {

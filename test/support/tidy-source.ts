@@ -57,14 +57,22 @@ function blank(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-/** Visits every node below the tree, with its line. */
+const flattened = new WeakMap<HouseFile, { node: ts.Node; line: number }[]>();
+
+/** Visits every node below the tree, with its line. Many rules do, so the tree is traversed only once. */
 export function walk(file: HouseFile, visit: (node: ts.Node, line: number) => void): void {
-  const tree = parse(file);
-  const go = (node: ts.Node): void => {
-    visit(node, tree.getLineAndCharacterOfPosition(node.getStart(tree)).line + 1);
-    ts.forEachChild(node, go);
-  };
-  ts.forEachChild(tree, go);
+  let nodes = flattened.get(file);
+  if (nodes === undefined) {
+    const tree = parse(file);
+    nodes = [];
+    const go = (node: ts.Node): void => {
+      nodes.push({ node, line: tree.getLineAndCharacterOfPosition(node.getStart(tree)).line + 1 });
+      ts.forEachChild(node, go);
+    };
+    ts.forEachChild(tree, go);
+    flattened.set(file, nodes);
+  }
+  for (const { node, line } of nodes) visit(node, line);
 }
 
 export type Comment = { readonly line: number; readonly text: string };
@@ -82,7 +90,8 @@ export function commentsOf(file: HouseFile): Comment[] {
 }
 
 function withoutLiterals(file: HouseFile): string {
-  let text = file.text;
+  let text = '';
+  let end = 0;
   walk(file, (node) => {
     const literal =
       ts.isStringLiteral(node) ||
@@ -92,9 +101,10 @@ function withoutLiterals(file: HouseFile): string {
       ts.isTemplateMiddleOrTemplateTail(node);
     if (!literal) return;
     const start = node.getStart();
-    text = text.slice(0, start) + blank(text.slice(start, node.end)) + text.slice(node.end);
+    text += file.text.slice(end, start) + blank(file.text.slice(start, node.end));
+    end = node.end;
   });
-  return text;
+  return text + file.text.slice(end);
 }
 
 /** One thing a file takes from elsewhere. */

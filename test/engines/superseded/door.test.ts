@@ -1,19 +1,17 @@
-import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { LiveFold } from '../../client/src/live/live-fold.ts';
-import { carryOut, type Order, type Report } from '../../client/src/judge/orders.ts';
-import { bringEngine } from '../../server/engines.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { engineOf, foldOf } from '../../shared/engine/engines.ts';
-import { HeaderError } from '../../shared/engine/header.ts';
-import { RELEASED } from '../../shared/engine/released.ts';
-import { endOf } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { NO_CHANGE, whatIf } from '../../shared/recording/what-if.ts';
-import { outcomeOf } from '../../shared/simulate/outcome.ts';
-import { packFold } from '../../shared/wire/whole.ts';
-import { golden, GOLDEN } from '../support/golden.ts';
-
-vi.mock(import('../../shared/engine/number.ts'), () => import('../support/next-engine.ts'));
+import { beforeAll, describe, expect, test } from 'vitest';
+import { LiveFold } from '../../../client/src/live/live-fold.ts';
+import { carryOut, type Order, type Report } from '../../../client/src/judge/orders.ts';
+import { bringEngine } from '../../../server/engines.ts';
+import { assess } from '../../../shared/analysis/situation.ts';
+import { engineOf, foldOf } from '../../../shared/engine/engines.ts';
+import { HeaderError } from '../../../shared/engine/header.ts';
+import { RELEASED } from '../../../shared/engine/released.ts';
+import { endOf } from '../../../shared/recording/recording.ts';
+import { Replay } from '../../../shared/recording/replay.ts';
+import { NO_CHANGE, whatIf } from '../../../shared/recording/what-if.ts';
+import { outcomeOf } from '../../../shared/simulate/outcome.ts';
+import { packFold } from '../../../shared/wire/whole.ts';
+import { golden, GOLDEN } from '../../support/golden.ts';
 
 describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %i', (number) => {
   const file = GOLDEN.find((name) => name.startsWith(`etcd-${number}`)) ?? '';

@@ -1,13 +1,12 @@
-import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { bringEngine } from '../../server/engines.ts';
-import { currentEngine, engineOf } from '../../shared/engine/engines.ts';
-import { playedBy, RELEASED } from '../../shared/engine/released.ts';
-import { endOf } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
-import { DIGESTS, FOLDED_OTHERWISE, GOLDEN, golden } from '../support/golden.ts';
-
-vi.mock(import('../../shared/engine/number.ts'), () => import('../support/next-engine.ts'));
+import { beforeAll, describe, expect, test } from 'vitest';
+import { bringEngine } from '../../../server/engines.ts';
+import { currentEngine, engineOf } from '../../../shared/engine/engines.ts';
+import { playedBy, RELEASED } from '../../../shared/engine/released.ts';
+import { endOf } from '../../../shared/recording/recording.ts';
+import { Replay } from '../../../shared/recording/replay.ts';
+import { verifyRecording } from '../../../shared/recording/verify.ts';
+import { DIGESTS, FOLDED_OTHERWISE, GOLDEN, golden } from '../../support/golden.ts';
+import { ENGINE_NUMBER } from '../../support/next-engine.ts';
 
 beforeAll(async () => {
   for (const engine of RELEASED) await bringEngine({ engine });
@@ -17,6 +16,7 @@ describe('what was recorded is played for ever, by the engine that its header na
   test.each(GOLDEN.filter((file) => !FOLDED_OTHERWISE.has(file)))('%s', (file) => {
     const recording = golden(file);
     const engine = engineOf(recording.header);
+    expect(currentEngine.number).toBe(ENGINE_NUMBER);
     expect(engine).not.toBe(currentEngine);
     expect(engine.number).toBe(playedBy(recording.header.engine));
     expect(verifyRecording(recording)).toBeNull();

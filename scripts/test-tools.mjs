@@ -1,0 +1,114 @@
+// Finds the programs that the integration tests need, and installs them on request.
+
+import { spawnSync } from 'node:child_process';
+import { accessSync, constants, statSync } from 'node:fs';
+import path from 'node:path';
+
+export const BROWSER = {
+  title: 'Chrome, Edge or Chromium',
+  variable: 'CHROMIUM',
+  // The headless shell comes first: it runs the same pages with two thirds of the work.
+  commands: [
+    'chromium-headless-shell',
+    'chromium',
+    'chromium-browser',
+    'google-chrome',
+    'google-chrome-stable',
+    'microsoft-edge',
+    'microsoft-edge-stable',
+  ],
+  applications: {
+    darwin: ['Google Chrome', 'Microsoft Edge', 'Chromium'].map(
+      (name) => `${name}.app/Contents/MacOS/${name}`,
+    ),
+    win32: [
+      'Google/Chrome/Application/chrome.exe',
+      'Microsoft/Edge/Application/msedge.exe',
+      'Chromium/Application/chrome.exe',
+    ],
+  },
+  packages: { apt: 'chromium-headless-shell', brew: 'google-chrome' },
+};
+
+export const REDIS = {
+  title: 'redis-server 7.0 or newer',
+  variable: 'REDIS_SERVER',
+  commands: ['redis-server'],
+  applications: {},
+  packages: { apt: 'redis-server', brew: 'redis' },
+};
+
+/** The path of a tool. If there is none, says what is missing and how to get it, and returns undefined. */
+export function locate(tool, install) {
+  const named = process.env[tool.variable];
+  if (named) {
+    const file = isExecutable(named) ? path.resolve(named) : onPath([named], process);
+    if (file === undefined) console.error(`${tool.variable}=${named}: there is no such program.`);
+    return file;
+  }
+  let file = find(tool, process);
+  if (file !== undefined) return file;
+
+  const commands = installCommands(tool);
+  if (install && commands.length > 0) {
+    console.error(`Installing ${tool.title} …`);
+    if (commands.every(run)) file = find(tool, process);
+    if (file !== undefined) return file;
+  }
+  console.error(`Missing: ${tool.title}. Install it, or set ${tool.variable} to its path.`);
+  if (commands.length > 0 && !install) {
+    const shown = commands.map((command) => command.join(' ')).join(' && ');
+    console.error(`  With "-- --install", this command runs: ${shown}`);
+  }
+  return undefined;
+}
+
+/** Looks for a tool on the PATH, and in the folders where the platform installs applications. */
+export function find(tool, { platform, env }) {
+  const folders = {
+    darwin: ['/Applications', env.HOME && path.join(env.HOME, 'Applications')],
+    win32: [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA],
+  };
+  const applications = (tool.applications[platform] ?? []).flatMap((file) =>
+    folders[platform].filter(Boolean).map((folder) => path.join(folder, file)),
+  );
+  return onPath(tool.commands, { platform, env }) ?? applications.find(isExecutable);
+}
+
+function onPath(commands, { platform, env }) {
+  const folders = (env.PATH ?? '').split(path.delimiter).filter(Boolean);
+  const suffix = platform === 'win32' ? '.exe' : '';
+  return commands
+    .flatMap((command) => folders.map((folder) => path.join(folder, command + suffix)))
+    .find(isExecutable);
+}
+
+function isExecutable(file) {
+  try {
+    accessSync(file, constants.X_OK);
+    return statSync(file).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** The commands that install a tool with this machine's package manager; none if it has no known one. */
+function installCommands({ packages }) {
+  if (onPath(['apt-get'], process) !== undefined) {
+    const apt = process.getuid() === 0 ? ['apt-get'] : ['sudo', 'apt-get'];
+    return [
+      [...apt, 'update'],
+      [...apt, 'install', '-y', '--no-install-recommends', packages.apt],
+    ];
+  }
+  return process.platform === 'darwin' && onPath(['brew'], process)
+    ? [['brew', 'install', packages.brew]]
+    : [];
+}
+
+function run([command, ...args]) {
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  const { status, error } = spawnSync(command, args, { env, stdio: ['inherit', 2, 2] });
+  if (error) console.error(error.message);
+  return status === 0;
+}

@@ -1,7 +1,0 @@
-import { test, vi } from 'vitest';
-import { goOn } from '../support/open-class.ts';
-
-vi.mock(import('../../shared/engine/number.ts'), () => import('../support/next-engine.ts'));
-
-test('a class that version 0.1 left open goes on in its own engine, once another one has begun', () =>
-  goOn('etcd'));

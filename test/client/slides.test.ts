@@ -84,7 +84,7 @@ test('a result has the answer as its headline, evidence with its run, both votes
   expect(items().filter((item) => item.includes('Right answer'))).toEqual([
     '2 Only green, in the larger group Right answer 12 → 22',
   ]);
-  expect(text).toMatch(/Right at first 12 of 30.*After discussion 22 of 30/);
+  expect(text).toContain('12 of 30 right at first, 22 of 30 after discussion');
   expect(text).toContain(`${TERM.name} ${TERM.definition}`);
   expect(text).not.toContain('Extra requests');
   expect(show(resultContent({ changed: 2 }))).toContain('changed the outcome in 2 of 6 clusters');

@@ -19,43 +19,34 @@
   const isSplit = $derived(right.filter((clusters) => clusters > 0).length > 1);
 </script>
 
-<div class="votes">
-  <ol>
-    {#each choices as text, index (index)}
-      {@const clusters = right[index] ?? 0}
-      <li class={{ right: clusters > 0 }} style:--colour={choiceColour(isNumbered ? index : 0)}>
-        {#if isNumbered}<b class="number">{index + 1}</b>{/if}
-        <div class="choice">
-          <p dir="auto">
-            {text}
-            {#if isSplit && clusters > 0}<em>{words.inClusters(clusters)}</em>{/if}
-          </p>
-          {#each counts as round, number (number)}
-            <i
-              class={{ earlier: number < counts.length - 1 }}
-              style:width="{(100 * (round[index] ?? 0)) / most}%"
-            ></i>
-          {/each}
-        </div>
-        <span class="mark">
-          {#if clusters > 0}
-            <OutcomeMark outcome="ok" size="100%" /><span class="unseen">{words.rightAnswer}</span>
-          {/if}
-        </span>
-        <strong class={['tabular', { both: counts.length > 1 }]}>
-          {counts.map((round) => round[index] ?? 0).join(' → ')}
-        </strong>
-      </li>
-    {/each}
-  </ol>
-  {#if counts.length > 1}<p class="legend">{words.bothVotes}</p>{/if}
-</div>
+<ol>
+  {#each choices as text, index (index)}
+    {@const clusters = right[index] ?? 0}
+    <li class={{ right: clusters > 0 }} style:--colour={choiceColour(isNumbered ? index : 0)}>
+      {#if isNumbered}<b class="number">{index + 1}</b>{/if}
+      <div class="choice">
+        <p dir="auto">
+          {text}
+          {#if isSplit && clusters > 0}<em>{words.inClusters(clusters)}</em>{/if}
+        </p>
+        {#each counts as round, number (number)}
+          <i
+            class={{ earlier: number < counts.length - 1 }}
+            style:width="{(100 * (round[index] ?? 0)) / most}%"
+          ></i>
+        {/each}
+      </div>
+      <strong class={['tabular', { both: counts.length > 1 }]}>
+        {#if clusters > 0}
+          <OutcomeMark outcome="ok" size="1.2em" /><span class="unseen">{words.rightAnswer}</span>
+        {/if}
+        {counts.map((round) => round[index] ?? 0).join(' → ')}
+      </strong>
+    </li>
+  {/each}
+</ol>
 
 <style>
-  .votes {
-    display: grid;
-    grid-template-rows: 1fr auto;
-  }
   ol {
     display: grid;
     gap: 0.3em;
@@ -107,24 +98,15 @@
     color: var(--ok);
     font-style: normal;
   }
-  .mark {
-    display: grid;
-    flex: none;
-    width: 1.3em;
-  }
   strong {
+    display: grid;
+    justify-items: end;
+    gap: 0.1em;
     flex: none;
     min-width: 1.4em;
     font-weight: 650;
-    text-align: end;
   }
   .both {
     min-width: 4.1em;
-  }
-  .legend {
-    padding: 0.2em 0.8em 0;
-    color: var(--ink-faint);
-    font-size: 0.85em;
-    text-align: end;
   }
 </style>

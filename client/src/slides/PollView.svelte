@@ -42,6 +42,7 @@
               counts={poll.counts ?? []}
               {right}
             />
+            {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{words.bothVotes}</p>{/if}
           {:else if clusters > 1}
             <p>{words.goalReachedIn(clusters)}</p>
           {/if}
@@ -82,8 +83,13 @@
     gap: 0.5em;
     font-size: 1.35em;
   }
-  .details > :global(div) {
+  .details > :global(ol) {
     flex: 1 0 auto;
+  }
+  .legend {
+    color: var(--ink-faint);
+    font-size: 0.75em;
+    text-align: end;
   }
   .asked {
     color: var(--ink-soft);

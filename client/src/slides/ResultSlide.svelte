@@ -8,20 +8,22 @@
   import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
-  import ShareBars from './ShareBars.svelte';
-  import { sharesOf } from './shares.ts';
   import TermCard from './TermCard.svelte';
   import { slideWords as words } from './words.ts';
 
   const { content }: { readonly content: ContentOf<'result'> } = $props();
 
   const { question, votes, evidence, scene, goal } = $derived(content);
-  const shares = $derived(sharesOf(votes));
+  const score = $derived.by(() => {
+    const [first, second] = votes.filter(({ voters }) => voters > 0);
+    if (first === undefined) return null;
+    return second === undefined ? words.wereRight(first) : words.improved(first, second);
+  });
 </script>
 
 <div class="result">
   <Headline text={content.headline} height={3.8} />
-  <div class="columns">
+  <div class={['columns', { wide: scene !== null }]}>
     {#if scene === null}
       <Fitted>
         <div class="reasons">
@@ -41,7 +43,8 @@
     {/if}
     <Fitted>
       <div class="answers">
-        <p class="asked" dir="auto">{question.text}</p>
+        <!-- The answer to a closing question makes no sense without it. -->
+        {#if scene === null}<p class="asked" dir="auto">{question.text}</p>{/if}
         {#if question.kind !== 'goal'}
           <ChoiceVotes
             choices={question.choices}
@@ -49,7 +52,7 @@
             counts={votes.map(({ counts }) => counts)}
             right={question.choices.map((_, index) => Number(index === content.rightChoice))}
           />
-          {#if shares.length > 0}<ShareBars {shares} />{/if}
+          {#if score !== null}<p class="score tabular">{score}</p>{/if}
         {:else if goal !== null}
           <div><GoalBar {goal} showsText={false} /></div>
         {/if}
@@ -71,6 +74,9 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
     gap: 1em;
   }
+  .wide {
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  }
   .pictured {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -81,16 +87,26 @@
     gap: 0.4em;
   }
   .why {
-    font-size: 1.25em;
-    line-height: 1.35;
+    margin-block: auto;
+    padding-bottom: 0.6em;
+    font-size: 1.45em;
+    line-height: 1.3;
   }
   .answers {
-    display: grid;
-    grid-template-rows: auto 1fr;
+    display: flex;
+    flex-direction: column;
     gap: 0.4em;
+  }
+  .answers > :global(ol) {
+    flex: 1 0 auto;
+  }
+  .score {
+    color: var(--ok);
+    font-weight: 680;
+    text-align: center;
+    text-wrap: balance;
   }
   .asked {
     color: var(--ink-soft);
-    font-size: 0.92em;
   }
 </style>

@@ -1,4 +1,4 @@
-import type { Section } from '../../../shared/teaching/slide.ts';
+import type { Section, VoteResult } from '../../../shared/teaching/slide.ts';
 import { counted, LOCALE } from '../ui/format.ts';
 
 const lists = new Intl.ListFormat(LOCALE);
@@ -62,6 +62,9 @@ export const slideWords = {
   rightAnswer: 'Right answer',
   inClusters: (count: number): string => `in ${clusters(count)}`,
   bothVotes: 'First vote → after discussion',
+  wereRight: ({ right, voters }: VoteResult): string => `${right} of ${voters} answered right`,
+  improved: (first: VoteResult, second: VoteResult): string =>
+    `${first.right} of ${first.voters} right at first, ${second.right} of ${second.voters} after discussion`,
   rightOnce: 'Answered right',
   rightFirst: 'Right at first',
   rightSecond: 'After discussion',

@@ -65,6 +65,8 @@ export class Classroom {
   readonly #screens: Screens;
   /** The clusters that the instructor has chosen for the wall; none: all of them. */
   #onWall: readonly string[] = [];
+  /** Not stored, so that names stay public no longer than somebody is in the class. */
+  #isPodiumShown = false;
 
   /** `opened`: the clusters that are played now, in their order. */
   constructor(stored: StoredClassroom, opened: readonly Opened[], deps: ClassroomDeps) {
@@ -265,7 +267,7 @@ export class Classroom {
 
   /** Throws StoreError. */
   async cue(cue: Cue, ref: string): Promise<Answer<object>> {
-    if (this.ended) return ENDED;
+    if (this.ended && cue.kind !== 'podium') return ENDED;
     try {
       return await this.#carryOut(cue, ref);
     } catch (error) {
@@ -350,6 +352,9 @@ export class Classroom {
       case 'wall':
         this.#onWall = cue.clusters;
         this.#onlookers.lead((chosen) => this.#shownTo(chosen));
+        return { ok: true };
+      case 'podium':
+        this.#isPodiumShown = cue.shown;
         return { ok: true };
       case 'ask':
         return this.#polls.ask(cue.question, ref);
@@ -437,6 +442,7 @@ export class Classroom {
       driver: this.#lessons.driver,
       tallies: this.#tallies,
       onWall: this.#onWall,
+      isPodiumShown: this.#isPodiumShown,
       waiting: () => this.#entrance.waiting,
       joinUrls: () => this.#joinUrls(),
       isInstructorHere: () => this.#onlookers.instructors > 0,

@@ -1,8 +1,9 @@
-import { Router } from 'express';
+import { Router, type Request, type Response } from 'express';
 import * as v from 'valibot';
 import { complaint } from '../../shared/base/complaint.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { Reference } from '../../shared/engine/reference.ts';
+import { endingView } from '../classrooms/views/ending-view.ts';
 import { pastQuestions, type Asker } from '../classrooms/views/past-questions.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -26,17 +27,16 @@ export function questionRoutes(parts: QuestionParts): Router {
   const { registry, guard, config } = parts;
   const router = Router();
 
+  router.get('/classrooms/:code/ending', async (request, response) => {
+    const known = await findStored(parts, request, response);
+    if (known === null) return;
+    response.json(known.stored === null ? { lessons: [], podium: null } : endingView(known.stored, false));
+  });
+
   router.get('/classrooms/:code/questions', async (request, response) => {
-    const address = addressOf(request, config.TRUSTED_PROXIES);
-    if (!guard.isOpen(address))
-      return sendError(response, 429, 'too-fast', 'too many wrong codes: wait a minute');
-    const code = parseRoomCode(request.params.code);
-    const known = code === null ? undefined : await registry.storedOf(code);
-    if (known === undefined) {
-      await guard.failed(address);
-      return sendError(response, 404, 'no-room', 'there is no classroom with this code');
-    }
-    const { stored } = known;
+    const known = await findStored(parts, request, response);
+    if (known === null) return;
+    const { stored, address } = known;
     if (stored === null) return void response.json({ questions: [] });
     const asker = askerOf(stored, bearerOf(request), 'names' in request.query);
     if (asker === null) {
@@ -72,6 +72,25 @@ export function questionRoutes(parts: QuestionParts): Router {
   });
 
   return router;
+}
+
+/** The class whose code is in the request; its `stored` is null if it cannot be read. Null after sending an error. */
+async function findStored(
+  { registry, guard, config }: QuestionParts,
+  request: Request<{ code: string }>,
+  response: Response,
+): Promise<{ stored: StoredClassroom | null; address: string } | null> {
+  const address = addressOf(request, config.TRUSTED_PROXIES);
+  if (!guard.isOpen(address)) {
+    sendError(response, 429, 'too-fast', 'too many wrong codes: wait a minute');
+    return null;
+  }
+  const code = parseRoomCode(request.params.code);
+  const known = code === null ? undefined : await registry.storedOf(code);
+  if (known !== undefined) return { stored: known.stored, address };
+  await guard.failed(address);
+  sendError(response, 404, 'no-room', 'there is no classroom with this code');
+  return null;
 }
 
 /** Who asks, by what they prove it with; null where that proves nothing. */

@@ -35,7 +35,11 @@ export function rightAnswer(asked: Asked): number | null {
 }
 
 /** The answer to one of a lesson's graded questions, as a sentence. */
-export function headlineOf({ words }: Lesson, asked: Asked, right = rightAnswer(asked)): string {
+export function headlineOf(
+  { words }: { readonly words: Pick<Lesson['words'], 'headline'> },
+  asked: Asked,
+  right = rightAnswer(asked),
+): string {
   const { question, role } = asked;
   if (right === null) return question.goal === undefined ? defaultWords.undecided : defaultWords.goalMissed;
   const isExpected = question.expected === undefined || isRight(question, question.expected, right);

@@ -8,6 +8,7 @@
   import Door from './Door.svelte';
   import Views from './Views.svelte';
   import Gone from './Gone.svelte';
+  import PodiumBar from './PodiumBar.svelte';
 
   /** A console with a key: connected, turned away at the door, or sent away. */
   type Props = {
@@ -29,6 +30,7 @@
   const { connection } = connected.classroom;
   const reconnect = (): void => connected.reconnect();
   const { status } = $derived(connection);
+  const { ending, cues } = $derived(connected.classroom);
   const desk = $derived(connected.desk);
   /** A slide needs no cluster, so it stays on screen while the next act's recording loads. */
   const isSlideView = $derived(connected.classroom.shownView !== 'controls');
@@ -70,6 +72,9 @@
         reason={status.reason}
         recording={desk?.recording ?? null}
         {reconnect}
+      />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
+        {cues}
+        isShown={ending.podium !== null}
       />{/if}
     {#if desk !== null && isReady}<Views {desk} {key} {secret} {onrotated} />{/if}
   {/if}

@@ -40,6 +40,10 @@ export class Cues extends Standings {
     return this.#call('slide', cue);
   }
 
+  podium(shown: boolean): Promise<boolean> {
+    return this.#call('podium', { kind: 'podium', shown });
+  }
+
   /** Asks everybody a question of the instructor's own. */
   ask(question: Extract<Cue, { kind: 'ask' }>['question']): Promise<boolean> {
     return this.#call('ask', { kind: 'ask', question });

@@ -145,6 +145,13 @@ export const consoleWords = {
     confirm: 'End the class',
     cancel: 'Cancel',
   },
+  podium: {
+    title: 'Podium',
+    hidden: 'The wall shows what the class learned, without names.',
+    shown: 'The wall shows the names of the students with the most right answers.',
+    show: 'Show the podium',
+    hide: 'Hide the podium',
+  },
   essentials: {
     title: 'Controls',
     hold: 'Hold',

@@ -17,6 +17,8 @@ export class ClassroomState {
   slide: Slide | null = $state.raw(null);
   /** Sent to consoles only. */
   notes: PresenterNotes | null = $state.raw(null);
+  /** Null until the class has ended. */
+  ending: ServerPayload<'ending'> | null = $state.raw(null);
   /** Null where there is only one server. */
   owner: Owner | null = $state.raw(null);
   /** More than one cluster is played. */
@@ -35,6 +37,7 @@ export class ClassroomState {
       connection.on('owner', ({ name, killable }) => {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
+      connection.on('ending', (ending) => (this.ending = ending)),
       connection.on('question', ({ question }) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {
         this.slide = slide;

@@ -1,18 +1,21 @@
 <script lang="ts">
   import { classroomOf } from '../../../shared/classroom/recording-id.ts';
   import type { ActResult } from '../../../shared/wire/act-result.ts';
+  import type { Ending } from '../../../shared/wire/ending.ts';
   import QrCode from '../live/QrCode.svelte';
   import Results from '../live/Results.svelte';
   import { pathOf } from '../ui/router.ts';
+  import Learned from './Learned.svelte';
   import { wallWords as words } from './words.ts';
 
-  /** The end of the class: how each act went, and the way to the replays. Nobody can join any more. */
+  /** The end of the class: what it learned or, without lessons, how each act went; and the way to the replays. Nobody can join any more. */
   type Props = {
     readonly acts: readonly (readonly ActResult[])[];
+    readonly ending: Ending | null;
     /** Where phones reach the server: `http://192.168.1.5:3000`. */
     readonly origin: string;
   };
-  let { acts, origin }: Props = $props();
+  let { acts, ending, origin }: Props = $props();
 
   const url = $derived.by(() => {
     const [first, ...others] = acts.flat();
@@ -23,19 +26,27 @@
   });
 </script>
 
-<main>
-  <div class={['how', { many: acts.flat().length > 3 }]}>
-    <h1>{words.over}</h1>
-    <Results {acts} links={false} />
-  </div>
-  <div class="replays">
-    <h2>{words.replays}</h2>
-    <a href={url} aria-label={words.replays}><QrCode text={url} label={words.qr(url)} /></a>
-  </div>
-</main>
+{#snippet replays()}
+  <a href={url} aria-label={words.replays}><QrCode text={url} label={words.qr(url)} /></a>
+{/snippet}
+
+{#if ending !== null && ending.lessons.length > 0}
+  <main><Learned {ending} {replays} /></main>
+{:else}
+  <main class="acts">
+    <div class={['how', { many: acts.flat().length > 3 }]}>
+      <h1>{words.over}</h1>
+      <Results {acts} links={false} />
+    </div>
+    <div class="replays">
+      <h2>{words.replays}</h2>
+      {@render replays()}
+    </div>
+  </main>
+{/if}
 
 <style>
-  main {
+  .acts {
     display: grid;
     grid-template-columns: minmax(0, 1fr) min(46vh, 30vw);
     align-items: center;

@@ -14,6 +14,7 @@
   import { theme } from '../ui/theme.svelte.ts';
   import { ScreenWakeLock } from '../ui/wake-lock.svelte.ts';
   import { fetchActs } from '../net/acts.ts';
+  import { fetchEnding } from '../net/ending.ts';
   import Clusters from './Clusters.svelte';
   import Ending from './Ending.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -117,11 +118,11 @@
 <!-- Live text would be left behind by a browser that translates the page; the parts that follow say so themselves. -->
 <div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]} translate="no">
   {#if stopped !== null}
-    {#await replay === null || room === null ? [] : fetchActs(room)}
+    {#await replay === null || room === null ? null : Promise.all([fetchActs(room), fetchEnding(room)])}
       <main class="calm"><p>{stopped}</p></main>
-    {:then acts}
-      {#if acts.length > 0}
-        <Ending {acts} {origin} />
+    {:then closed}
+      {#if closed !== null && closed[0].length > 0}
+        <Ending acts={closed[0]} ending={closed[1]} {origin} />
       {:else}
         <main class="calm">
           <p>{stopped}</p>
@@ -147,7 +148,7 @@
     {@const { view, classroom } = wall}
     {@const open = (cluster: string) => wall?.enlarge(cluster)}
     {#if view === 'results' && wall.results !== null}
-      <Ending acts={wall.results} {origin} />
+      <Ending acts={wall.results} ending={classroom.ending} {origin} />
     {:else if view === 'act' && news !== null}
       <NextAct clusters={news.clusters} />
     {:else if question !== null}

@@ -86,6 +86,7 @@ export function lessonState(lesson: Lesson | null): {
   position: LessonPosition | null;
 } {
   if (lesson === null) return { label: null, position: null };
-  const label = { id: lesson.id, title: lesson.words.title, roles: rolesOf(planOf(lesson)) };
+  const { title, headline, term } = lesson.words;
+  const label = { id: lesson.id, title, headline, term: term?.name, roles: rolesOf(planOf(lesson)) };
   return { label, position: startOf(lesson) };
 }

@@ -19,7 +19,13 @@ export type Student = {
 };
 
 /** The lesson of an act. `roles`: the nodes that get cards, the leading role first. */
-export type ActLesson = { readonly id: string; readonly title: string; readonly roles: readonly NodeId[] };
+export type ActLesson = {
+  readonly id: string;
+  readonly title: string;
+  readonly headline?: string; /** The name of its standard term. */
+  readonly term?: string;
+  readonly roles: readonly NodeId[];
+};
 
 /** The clusters that are played at the same time. */
 export type Act = {

@@ -63,7 +63,13 @@ const Version2 = v.strictObject({
 });
 export type Version2 = v.InferOutput<typeof Version2>;
 
-const ActLesson = v.strictObject({ id: v.string(), title: v.string(), roles: v.array(Node) });
+const ActLesson = v.strictObject({
+  id: v.string(),
+  title: v.string(),
+  headline: v.optional(v.string()),
+  term: v.optional(v.string()),
+  roles: v.array(Node),
+});
 
 /** The version that is written: a lesson by its slides, with questions of its own. */
 const Version3 = v.strictObject({

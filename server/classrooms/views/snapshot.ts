@@ -10,6 +10,7 @@ import type { Tallies } from '../acts/tallies.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { activityView } from './activity-view.ts';
+import { endingView } from './ending-view.ts';
 import { pointsView, presenterNotes } from './presenter-view.ts';
 import { message, type Message } from './publisher.ts';
 import { studentQuestion, watcherQuestion } from './question-view.ts';
@@ -23,6 +24,7 @@ export interface ViewSources {
   readonly tallies: Tallies;
   /** The clusters that the instructor has chosen for the wall. */
   readonly onWall: readonly string[];
+  readonly isPodiumShown: boolean;
   /** Students who have found no free node. */
   readonly waiting: () => number;
   readonly joinUrls: () => string[];
@@ -39,6 +41,7 @@ export class Snapshot {
     return shown === null ? [] : countsOf(shown.asked.question, shown.asked.votes);
   });
   readonly #slide = once(() => this.#computeSlide());
+  readonly #ending = once(() => endingView(this.#sources.stored, this.#sources.isPodiumShown));
   readonly #classroom = once(() => this.#computeClassroom());
 
   constructor(sources: ViewSources) {
@@ -127,6 +130,7 @@ export class Snapshot {
     const { shown } = stored.questions;
     return [
       ...(owner === null ? [] : [message('owner', owner)]),
+      ...(act.ended ? [message('ending', this.#ending())] : []),
       message('classroom', {
         ...this.#classroom(),
         looksAt: seated.cluster.id,

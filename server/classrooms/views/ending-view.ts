@@ -1,0 +1,68 @@
+import type { Asked } from '../../../shared/teaching/asked.ts';
+import { answerOf, isAnswerRight, voteResults } from '../../../shared/teaching/question-results.ts';
+import { headlineOf } from '../../../shared/teaching/slide-text.ts';
+import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
+import type { ActLesson } from '../state/classroom-state.ts';
+import type { Roster } from '../state/roster.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+
+const PODIUM_PLACES = 3;
+
+type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
+type Finished = { readonly lesson: ActLesson; readonly prediction: Asked; readonly apply: Asked | undefined };
+
+/** What a class learned. It names nobody unless `withPodium`. */
+export function endingView(stored: Sections, withPodium: boolean): Ending {
+  const finished = finishedLessons(stored);
+  const graded = finished.flatMap(({ prediction, apply }) =>
+    apply === undefined ? [prediction] : [prediction, apply],
+  );
+  return {
+    lessons: finished.map((one) => learnedFrom(one, stored.roster)),
+    podium: withPodium ? podiumOf(graded, stored.roster) : null,
+  };
+}
+
+/** The lessons that reached their result. One that did so twice counts with its last attempt. */
+function finishedLessons({ history, questions }: Sections): Finished[] {
+  const byLesson = new Map<string, Finished>();
+  for (const [index, { lesson }] of history.all.entries()) {
+    const graded = questions.current.asked.filter(
+      ({ role, is }) => role?.act === index + 1 && is === 'graded',
+    );
+    const prediction = graded.find(({ role }) => role?.kind === 'prediction');
+    const apply = graded.find(({ role }) => role?.kind === 'apply');
+    if (lesson === null || prediction === undefined) continue;
+    // A teacher's own file often keeps the ID of the lesson that it was copied from.
+    byLesson.set(`${lesson.id} ${lesson.title}`, { lesson, prediction, apply });
+  }
+  return [...byLesson.values()];
+}
+
+function learnedFrom({ lesson, prediction, apply }: Finished, roster: Roster): LearnedLesson {
+  const scoresOf = (asked: Asked): LearnedLesson['prediction'] =>
+    voteResults(asked, (person) => roster.clustersOf(person)).map(({ right, voters }) => ({ right, voters }));
+  return {
+    title: lesson.title,
+    answer: headlineOf({ words: lesson }, prediction),
+    term: lesson.term ?? null,
+    prediction: scoresOf(prediction),
+    apply: apply === undefined ? null : (scoresOf(apply).at(-1) ?? null),
+  };
+}
+
+/** Students with equal scores share a place. Nobody is on the podium without a right answer. */
+function podiumOf(graded: readonly Asked[], roster: Roster): PodiumPlace[] {
+  const namesByScore = new Map<number, string[]>();
+  for (const person of roster.all) {
+    const clusters = roster.clustersOf(person);
+    const right = graded.filter(
+      (asked) => isAnswerRight(asked, answerOf(asked, person), clusters) === true,
+    ).length;
+    if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), roster.nameOf(person) ?? '']);
+  }
+  return [...namesByScore]
+    .sort(([a], [b]) => b - a)
+    .slice(0, PODIUM_PLACES)
+    .map(([right, names]) => ({ right, names }));
+}

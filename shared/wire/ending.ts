@@ -1,0 +1,34 @@
+import * as v from 'valibot';
+import { Count, type ServerEvent } from './event.ts';
+
+const Score = v.object({ right: Count, voters: Count });
+
+/** A lesson that the class has taken as far as its result. */
+const LearnedLesson = v.object({
+  title: v.string(),
+  answer: v.string(),
+  term: v.nullable(v.string()),
+  /** The first vote, and the one after discussion if there was one. */
+  prediction: v.array(Score),
+  /** The vote on the closing question, if it was graded. */
+  apply: v.nullable(Score),
+});
+export type LearnedLesson = v.InferOutput<typeof LearnedLesson>;
+
+/** The students who share a place, and how many of their answers were right. */
+const PodiumPlace = v.object({ right: Count, names: v.array(v.string()) });
+export type PodiumPlace = v.InferOutput<typeof PodiumPlace>;
+
+/** What the wall shows when a class has ended. */
+export const Ending = v.object({
+  lessons: v.array(LearnedLesson),
+  /** Up to three places, the best first. Null unless the teacher has switched the podium on. */
+  podium: v.nullable(v.array(PodiumPlace)),
+});
+export type Ending = v.InferOutput<typeof Ending>;
+
+export const ENDING_EVENT = {
+  roles: ['instructor', 'screen'],
+  schema: Ending,
+  text: 'What the class learned, lesson by lesson. Sent once the class has ended, and again when the podium is switched on or off. `GET /api/classrooms/CODE/ending` has the same, always without the podium.',
+} as const satisfies ServerEvent;

@@ -1,4 +1,19 @@
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const stepsWith = (w: 1 | 'majority'): Step[] => [
+  { at: 16000, do: 'write', node: 'n3', key: 'colour', value: 'red', options: { w: 'majority' } },
+  { at: 19000, do: 'cut', between: ['A', 'B'] },
+  { at: 21000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w } },
+  { at: 42000, do: 'read', node: 'n4', key: 'colour' },
+  { at: 44000, do: 'write', node: 'n5', key: 'dish', value: 'rice', options: { w: 'majority' } },
+  { at: 46000, do: 'heal' },
+  { at: 80000, do: 'read', node: 'n2', key: 'colour' },
+];
+const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok', took: { max: 1000 } } };
+const finalRead = (got: string): Fact => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
+const nothingLost: Fact = { ops: { lost: true }, count: 0 };
 
 export const mongoSaidOk: LessonFacts = {
   id: '15-mongo-said-ok',
@@ -10,42 +25,58 @@ export const mongoSaidOk: LessonFacts = {
     knobs: { priority: 2 },
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 118000,
-    steps: [
-      { at: 30000, do: 'write', node: 'n4', key: 'colour', value: 'red', options: { w: 'majority' } },
-      { at: 35000, do: 'cut', between: ['A', 'B'] },
-      { at: 38000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w: 1 } },
-      { at: 65000, do: 'read', node: 'n4', key: 'colour' },
-      { at: 68000, do: 'write', node: 'n4', key: 'dish', value: 'rice', options: { w: 'majority' } },
-      { at: 78000, do: 'heal' },
-      { at: 112000, do: 'read', node: 'n4', key: 'colour' },
-    ],
+    until: 82000,
+    steps: stepsWith(1),
   },
+  runs: { majority: { steps: stepsWith('majority') } },
+  view: { kind: 'log', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'write', until: 18000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'rules', until: 19000, focus: ['n1'] },
+    { kind: 'question', preview: [19000, 21000] },
+    { kind: 'scene', id: 'partition', until: 21000 },
+    { kind: 'scene', id: 'blue', until: 23000, when: blueConfirmed },
+    {
+      kind: 'scene',
+      id: 'failover',
+      until: 46000,
+      when: { ops: { phase: 'during', at: 'B', kind: 'read' }, last: { got: 'red' } },
+    },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 82000,
+      focus: ['n1', 'n2'],
+      when: { all: [finalRead('red'), { held: 'colour', is: 'red' }] },
+    },
+    { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'waits',
+      run: 'majority',
+      until: 25000,
+      view: { kind: 'quorum', keys: ['colour'] },
+      when: { ops: { value: 'blue', class: 'ok' }, count: 0 },
+    },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'majority'],
+      view: { kind: 'copies', keys: ['colour'] },
+      checks: [
+        { id: 'quick', when: blueConfirmed },
+        { id: 'durable', when: nothingLost },
+      ],
+      when: { all: [{ not: nothingLost }, { ops: { lost: true }, count: 0, run: 'majority' }] },
+    },
+  ],
   choices: [
-    { ops: { phase: 'after', kind: 'read' }, last: { got: 'blue' } },
-    { ops: { phase: 'during', at: 'A', kind: 'write', class: 'ok' }, count: 0 },
-    { ops: { phase: 'after', kind: 'read' }, last: { values: 2 } },
-    { ops: { phase: 'after', kind: 'read' }, last: { got: 'red' } },
+    { all: [blueConfirmed, finalRead('blue')] },
+    { ops: { value: 'blue', class: 'ok' }, count: 0 },
+    { all: [blueConfirmed, { held: 'colour', distinct: 2 }] },
+    { all: [blueConfirmed, finalRead('red')] },
   ],
   expected: 3,
-  also: {
-    all: [
-      { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 },
-      { ops: { value: 'blue' }, are: { took: { min: 20000 } }, run: 'majority' },
-      { ops: { lost: true }, count: 0, run: 'majority' },
-    ],
-  },
-  runs: {
-    majority: {
-      steps: [
-        { at: 30000, do: 'write', node: 'n4', key: 'colour', value: 'red', options: { w: 'majority' } },
-        { at: 35000, do: 'cut', between: ['A', 'B'] },
-        { at: 38000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w: 'majority' } },
-        { at: 65000, do: 'read', node: 'n4', key: 'colour' },
-        { at: 68000, do: 'write', node: 'n4', key: 'dish', value: 'rice', options: { w: 'majority' } },
-        { at: 78000, do: 'heal' },
-        { at: 112000, do: 'read', node: 'n4', key: 'colour' },
-      ],
-    },
-  },
+  also: { ops: { value: 'blue' }, are: { took: { min: 20000 } }, run: 'majority' },
+  apply: { expected: 0 },
 };

@@ -1,4 +1,27 @@
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+/** `wait`: how long the nodes get to notice the partition, and then the heal. */
+const stepsWith = (wait: number): Step[] => [
+  { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+  { at: 9000, do: 'cut', between: ['A', 'B'] },
+  { at: 9000 + wait, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+  { at: 12000 + wait, do: 'write', node: 'n5', key: 'colour', value: 'green' },
+  { at: 15000 + wait, do: 'read', node: 'n2', key: 'colour' },
+  { at: 21000 + wait, do: 'heal' },
+  { at: 21000 + 2 * wait, do: 'read', node: 'n3', key: 'colour' },
+  { at: 21000 + 2 * wait, do: 'read', node: 'n6', key: 'colour' },
+];
+/** Riak needs a minute to give up on a node. */
+const patient = { steps: stepsWith(75000), until: 174000, knobs: {} };
+const during = (got: string): Fact => ({ ops: { phase: 'during', kind: 'read' }, last: { got } });
+const finalGreen: Fact = { ops: { phase: 'after', kind: 'read' }, are: { got: 'green' } };
+const bothAccepted: Fact = {
+  ops: { phase: 'during', kind: 'write' },
+  are: { class: 'ok', took: { max: 5000 } },
+};
+const bothKept: Fact = { not: { held: 'colour', distinct: 1 } };
 
 export const sixApDatabases: LessonFacts = {
   id: '17-six-ap-databases',
@@ -10,71 +33,69 @@ export const sixApDatabases: LessonFacts = {
     knobs: { mode: 'global-eventual', regions: 2 },
     nodes: 6,
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
-    until: 170000,
-    steps: [
-      { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
-      { at: 10000, do: 'cut', between: ['A', 'B'] },
-      { at: 85000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 88000, do: 'write', node: 'n5', key: 'colour', value: 'green' },
-      { at: 95000, do: 'heal' },
-      { at: 165000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 167000, do: 'read', node: 'n5', key: 'colour' },
-    ],
+    until: 53000,
+    steps: stepsWith(15000),
   },
+  runs: {
+    cassandra: { ...patient, system: 'cassandra' },
+    riak: { ...patient, system: 'riak' },
+    siblings: { ...patient, system: 'riak', knobs: { allowMult: true } },
+    couchdb: { ...patient, system: 'couchdb' },
+    dynamo: { ...patient, system: 'dynamo' },
+  },
+  view: { kind: 'copies', keys: ['colour'] },
+  slides: [
+    { kind: 'scene', id: 'regions', until: 8000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'rule', until: 9000 },
+    { kind: 'question', preview: [9000, 24000, 27000, 30000] },
+    { kind: 'scene', id: 'partition', until: 24000 },
+    { kind: 'scene', id: 'writes', until: 30000, when: bothAccepted },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 36000,
+      when: { all: [during('blue'), { verdict: 'linearizable', is: 'violated' }] },
+    },
+    { kind: 'scene', id: 'heal', until: 53000, when: { all: [finalGreen, { held: 'colour', is: 'green' }] } },
+    { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'siblings',
+      run: 'dynamo',
+      until: 174000,
+      view: { kind: 'siblings', keys: ['colour'] },
+      focus: ['n3', 'n6'],
+      when: bothKept,
+    },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'cassandra', 'riak', 'siblings', 'couchdb', 'dynamo'],
+      checks: [
+        { id: 'accepted', when: bothAccepted },
+        { id: 'kept', when: bothKept },
+      ],
+      when: {
+        all: [
+          { none: { not: bothAccepted } },
+          { not: bothKept },
+          { held: 'colour', distinct: 2, run: 'dynamo' },
+        ],
+      },
+    },
+  ],
   choices: [
-    {
-      any: [
-        { ops: { phase: 'after', kind: 'read' }, last: { values: 2 } },
-        { held: 'colour', distinct: 2 },
-      ],
-    },
-    {
-      all: [
-        { held: 'colour', is: 'green' },
-        { ops: { phase: 'after', kind: 'read' }, are: { got: 'green' } },
-      ],
-    },
-    { held: 'colour', is: 'blue' },
+    { all: [during('green'), finalGreen] },
+    { all: [during('blue'), finalGreen] },
+    { all: [during('blue'), { held: 'colour', is: 'blue' }] },
+    { all: [{ ops: { phase: 'during', kind: 'read', class: 'ok' }, count: 0 }, finalGreen] },
   ],
   expected: 1,
   also: {
     all: [
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' } },
-      { held: 'colour', is: 'green', run: 'cassandra' },
-      { held: 'colour', is: 'green', run: 'riak' },
-      { held: 'colour', distinct: 2, run: 'siblings' },
+      ...['cassandra', 'riak'].map((run): Fact => ({ held: 'colour', is: 'green', run })),
       { held: 'colour', distinct: 2, run: 'couchdb' },
-      { held: 'colour', distinct: 2, run: 'dynamo' },
-      { ops: { phase: 'after', kind: 'read' }, are: { got: 'navy' }, run: 'story' },
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' }, run: 'cassandra' },
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' }, run: 'riak' },
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' }, run: 'siblings' },
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' }, run: 'couchdb' },
-      { ops: { phase: 'during', kind: 'write' }, are: { class: 'ok' }, run: 'dynamo' },
     ],
   },
-  runs: {
-    cassandra: { system: 'cassandra', knobs: {} },
-    riak: { system: 'riak', knobs: {} },
-    siblings: { system: 'riak', knobs: { allowMult: true } },
-    couchdb: { system: 'couchdb', knobs: {} },
-    dynamo: { system: 'dynamo', knobs: {} },
-    story: {
-      system: 'couchdb',
-      nodes: 5,
-      groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-      until: 95000,
-      steps: [
-        { at: 3000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
-        { at: 7000, do: 'cut', between: ['A', 'B'] },
-        { at: 11000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-        { at: 13000, do: 'write', node: 'n1', key: 'colour', value: 'navy' },
-        { at: 18000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-        { at: 23000, do: 'heal' },
-        { at: 90000, do: 'read', node: 'n1', key: 'colour' },
-        { at: 92000, do: 'read', node: 'n4', key: 'colour' },
-      ],
-      knobs: {},
-    },
-  },
+  apply: { expected: 2 },
 };

@@ -1,4 +1,15 @@
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const update = (key: string, took: { min?: number; max?: number }): Fact => ({
+  ops: { phase: 'during', kind: 'write', key },
+  are: { class: 'ok', took },
+});
+const AT_ONCE = { max: 5000 };
+const neverWritten = (key: string): Fact => ({
+  ops: { phase: 'during', kind: 'write', key, class: 'ok' },
+  count: 0,
+});
 
 export const oneServerDies: LessonFacts = {
   id: '18-one-server-dies',
@@ -8,45 +19,75 @@ export const oneServerDies: LessonFacts = {
     seed: 1,
     system: 'hbase',
     nodes: 5,
-    groups: { rest: ['n1', 'n2', 'n3', 'n5'] },
-    until: 120000,
+    until: 90000,
     steps: [
-      { at: 10000, do: 'write', node: 'n1', key: 'apple', value: 1 },
-      { at: 11000, do: 'write', node: 'n1', key: 'juice', value: 1 },
+      { at: 10000, do: 'write', node: 'n2', key: 'apple', value: 1 },
+      { at: 10000, do: 'write', node: 'n4', key: 'juice', value: 1 },
       { at: 15000, do: 'crash', node: 'n4' },
       { at: 18000, do: 'write', node: 'n1', key: 'apple', value: 2 },
-      { at: 19000, do: 'write', node: 'n1', key: 'juice', value: 2 },
+      { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 2 },
+      { at: 88000, do: 'read', node: 'n5', key: 'juice' },
     ],
   },
-  choices: [
-    {
-      all: [
-        { ops: { phase: 'during', key: 'apple' }, are: { class: 'ok', took: { max: 5000 } } },
-        { ops: { phase: 'during', key: 'juice' }, are: { class: 'ok', took: { min: 20000 } } },
-      ],
-    },
-    { ops: { phase: 'during' }, are: { class: 'ok', took: { max: 5000 } } },
-    { ops: { phase: 'during', class: 'ok' }, count: 0 },
-    {
-      all: [
-        { ops: { phase: 'during', key: 'apple' }, are: { class: 'ok', took: { max: 5000 } } },
-        { ops: { phase: 'during', key: 'juice', class: 'ok' }, count: 0 },
-      ],
-    },
-  ],
-  expected: 0,
-  also: { ops: { phase: 'during' }, are: { class: 'ok', took: { max: 2000 } }, run: 'etcd' },
   runs: {
     etcd: {
       system: 'etcd',
       until: 30000,
       steps: [
         { at: 4000, do: 'lead', node: 'n4' },
-        { at: 10000, do: 'write', node: 'n1', key: 'apple', value: 1 },
+        { at: 10000, do: 'write', node: 'n2', key: 'apple', value: 1 },
+        { at: 10000, do: 'write', node: 'n4', key: 'juice', value: 1 },
         { at: 15000, do: 'crash', node: 'n4' },
-        { at: 19000, do: 'write', node: 'n1', key: 'apple', value: 2 },
-        { at: 21000, do: 'write', node: 'n1', key: 'juice', value: 2 },
+        { at: 18000, do: 'write', node: 'n1', key: 'apple', value: 2 },
+        { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 2 },
       ],
     },
   },
+  view: { kind: 'copies', keys: ['apple', 'juice'] },
+  slides: [
+    { kind: 'scene', id: 'rows', until: 14000, when: { ops: { kind: 'write' }, are: { class: 'ok' } } },
+    { kind: 'scene', id: 'rules', until: 15000, focus: ['n4'] },
+    { kind: 'question', preview: [15000, 18000] },
+    { kind: 'scene', id: 'crash', until: 18000 },
+    {
+      kind: 'scene',
+      id: 'writes',
+      until: 24000,
+      when: { all: [update('apple', AT_ONCE), neverWritten('juice')] },
+    },
+    { kind: 'scene', id: 'failover', until: 88000, focus: ['n3'], when: update('juice', { min: 20000 }) },
+    { kind: 'scene', id: 'read', until: 90000, when: { ops: { kind: 'read' }, last: { got: 2 } } },
+    { kind: 'result', view: { kind: 'latency', keys: ['apple', 'juice'] } },
+    {
+      kind: 'scene',
+      id: 'etcd',
+      run: 'etcd',
+      until: 24000,
+      when: { all: [update('apple', AT_ONCE), update('juice', AT_ONCE)] },
+    },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'etcd'],
+      view: { kind: 'latency', keys: ['apple', 'juice'] },
+      checks: [
+        { id: 'apple', when: update('apple', AT_ONCE) },
+        { id: 'juice', when: update('juice', AT_ONCE) },
+      ],
+      when: {
+        all: [
+          update('juice', { min: 20000 }),
+          { ops: { phase: 'during' }, are: { took: { max: 2000 } }, run: 'etcd' },
+        ],
+      },
+    },
+  ],
+  choices: [
+    { all: [update('apple', AT_ONCE), update('juice', { min: 20000 })] },
+    { all: [update('apple', AT_ONCE), update('juice', AT_ONCE)] },
+    { all: [update('apple', { min: 20000 }), update('juice', { min: 20000 })] },
+    { all: [update('apple', AT_ONCE), neverWritten('juice')] },
+  ],
+  expected: 0,
+  apply: { expected: 1 },
 };

@@ -1,4 +1,34 @@
+import type { Step } from '../simulate/script.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const interrupted = (crash: string): Step => ({
+  at: 5000,
+  do: 'transfer',
+  node: 'n1',
+  key: 'alice',
+  to: 'bob',
+  value: 25,
+  options: { crash },
+});
+const first: Step = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
+const second = { kind: 'transfer', value: 5 } as const;
+const blocked: Fact = { ops: second, are: { class: 'fail' } };
+/** Alice and Bob have 200 between them, whichever transfers were made. */
+const moneyIsRight: Fact = {
+  any: [90, 85, 65, 60].map((alice) => ({
+    all: [
+      { held: 'alice', is: alice },
+      { held: 'bob', is: 200 - alice },
+    ],
+  })),
+};
+const later: Step[] = [
+  { at: 9000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 5 },
+  { at: 17000, do: 'restart', node: 'n1' },
+  { at: 24000, do: 'read', node: 'n3', key: 'alice' },
+  { at: 24000, do: 'read', node: 'n4', key: 'bob' },
+];
 
 export const coordinatorDies: LessonFacts = {
   id: '20-coordinator-dies',
@@ -9,36 +39,64 @@ export const coordinatorDies: LessonFacts = {
     system: 'two-phase-commit',
     workload: 'bank',
     nodes: 4,
-    groups: { rest: ['n2', 'n3', 'n4'] },
-    until: 50000,
-    steps: [
-      { at: 3000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
-      {
-        at: 7000,
-        do: 'transfer',
-        node: 'n1',
-        key: 'alice',
-        to: 'bob',
-        value: 25,
-        options: { crash: 'before-deciding' },
-      },
-      { at: 10000, do: 'read', node: 'n2', key: 'alice' },
-      { at: 12000, do: 'read', node: 'n3', key: 'bob' },
-      { at: 35000, do: 'restart', node: 'n1' },
-      { at: 45000, do: 'read', node: 'n3', key: 'alice' },
-      { at: 47000, do: 'read', node: 'n4', key: 'bob' },
-    ],
+    until: 26000,
+    steps: [first, interrupted('before-deciding'), ...later],
   },
+  runs: {
+    guess: {
+      knobs: { heuristic: 'abort', heuristicAfter: 2000, cooperative: false },
+      steps: [first, interrupted('after-telling-one'), ...later],
+    },
+  },
+  view: { kind: 'locks', keys: ['alice', 'bob'] },
+  slides: [
+    { kind: 'scene', id: 'transfer', until: 4000, when: { ops: { value: 10 }, are: { class: 'ok' } } },
+    { kind: 'scene', id: 'rules', until: 5000 },
+    { kind: 'question', preview: [5000, 9000] },
+    { kind: 'scene', id: 'crash', until: 9000, when: { ops: { value: 25, class: 'ok' }, count: 0 } },
+    { kind: 'scene', id: 'blocked', until: 17000, when: blocked },
+    { kind: 'scene', id: 'restart', until: 24000, when: { held: 'alice', is: 90 } },
+    {
+      kind: 'scene',
+      id: 'audit',
+      until: 26000,
+      when: { all: [moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }] },
+    },
+    { kind: 'result' },
+    { kind: 'scene', id: 'guess', run: 'guess', until: 9000, when: { not: moneyIsRight } },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['main', 'guess'],
+      checks: [
+        { id: 'available', when: { ops: second, are: { class: 'ok' } } },
+        { id: 'correct', when: moneyIsRight },
+      ],
+      when: {
+        all: [
+          blocked,
+          moneyIsRight,
+          { held: 'alice', is: 60, run: 'guess' },
+          { held: 'bob', is: 115, run: 'guess' },
+        ],
+      },
+    },
+  ],
   choices: [
-    { ops: { phase: 'before', kind: 'read' }, are: { class: 'fail', error: 'Lock wait timeout' } },
-    { ops: { phase: 'before', kind: 'read', at: 'rest', class: 'ok', got: 65 } },
-    { ops: { phase: 'before', kind: 'read', at: 'rest', class: 'ok', got: 90 } },
+    blocked,
+    {
+      all: [
+        { ops: second, are: { class: 'ok' } },
+        { held: 'alice', is: 60 },
+      ],
+    },
+    {
+      all: [
+        { ops: second, are: { class: 'ok' } },
+        { held: 'alice', is: 85 },
+      ],
+    },
   ],
   expected: 0,
-  also: {
-    all: [
-      { ops: { phase: 'after', kind: 'read' }, are: { class: 'ok' } },
-      { not: { mishap: 'money made or lost' } },
-    ],
-  },
+  apply: { expected: 1 },
 };

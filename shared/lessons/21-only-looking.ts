@@ -1,32 +1,60 @@
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const balance = (at: string, got: number): Fact => ({
+  ops: { phase: 'during', at, kind: 'read' },
+  last: { got },
+});
+const noAnswer = (at: string): Fact => ({
+  ops: { phase: 'during', at, kind: 'read', class: 'ok' },
+  count: 0,
+});
 
 export const onlyLooking: LessonFacts = {
   id: '21-only-looking',
-  minutes: 8,
+  minutes: 7,
   claims: ['PP4', 'S1r', 'A8', 'D10', 'D13'],
   script: {
     seed: 1,
     system: 'primary-replica',
     workload: 'bank',
-    nodes: 5,
-    groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5'] },
-    until: 36000,
+    nodes: 4,
+    groups: { A: ['n1', 'n2'], B: ['n3', 'n4'] },
+    until: 30000,
     steps: [
-      { at: 3000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
-      { at: 5000, do: 'read', node: 'n4', key: 'alice' },
-      { at: 8000, do: 'cut', between: ['A', 'B'] },
-      { at: 12000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 80 },
-      { at: 15000, do: 'read', node: 'n4', key: 'alice' },
-      { at: 18000, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
-      { at: 28000, do: 'heal' },
-      { at: 33000, do: 'read', node: 'n4', key: 'alice' },
+      { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
+      { at: 5000, do: 'cut', between: ['A', 'B'] },
+      { at: 7000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 80 },
+      { at: 10000, do: 'read', node: 'n3', key: 'alice' },
+      { at: 12000, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
+      { at: 19000, do: 'heal' },
+      { at: 28000, do: 'read', node: 'n3', key: 'alice' },
     ],
   },
+  view: { kind: 'copies', keys: ['alice'] },
+  slides: [
+    { kind: 'scene', id: 'payment', until: 4000, when: { held: 'alice', is: 90 } },
+    { kind: 'scene', id: 'readers', until: 5000, focus: ['n3', 'n4'] },
+    { kind: 'question', preview: [5000, 7000, 10000, 12000] },
+    { kind: 'scene', id: 'partition', until: 7000 },
+    { kind: 'scene', id: 'spend', until: 10000, when: { ops: { value: 80 }, are: { class: 'ok' } } },
+    { kind: 'scene', id: 'replica', until: 12000, when: balance('n3', 90) },
+    { kind: 'scene', id: 'primary', until: 19000, focus: ['n3', 'n4'], when: noAnswer('n4') },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 30000,
+      when: { ops: { phase: 'after', kind: 'read' }, last: { got: 10 } },
+    },
+    { kind: 'result' },
+  ],
   choices: [
-    { ops: { phase: 'during', at: 'B', kind: 'read', got: 10 } },
-    { ops: { phase: 'during', at: 'B', kind: 'read', class: 'ok' }, count: 0 },
-    { ops: { phase: 'during', at: 'B', kind: 'read', got: 90 } },
+    { all: [balance('n3', 10), balance('n4', 10)] },
+    { all: [balance('n3', 90), balance('n4', 10)] },
+    { all: [balance('n3', 90), noAnswer('n4')] },
+    { all: [noAnswer('n3'), noAnswer('n4')] },
   ],
   expected: 2,
-  also: { ops: { phase: 'during', at: 'B', kind: 'read', class: 'fail' }, count: 1 },
+  also: { verdict: 'linearizable', is: 'violated' },
+  apply: { expected: 2 },
 };

@@ -1,4 +1,14 @@
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const cartsWork: Fact = { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } };
+const sales = (count: number, at: string[] = ['A', 'B']): Fact => ({
+  ops: { phase: 'during', kind: 'checkout', at, class: 'ok' },
+  count,
+});
+const onlyBSells: Fact = { all: [sales(0, ['A']), sales(1, ['B'])] };
+const nothingInA: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
+const oversold: Fact = { mishap: 'oversold stock' };
 
 export const oneShopTwoStores: LessonFacts = {
   id: '23-one-shop-two-stores',
@@ -11,43 +21,53 @@ export const oneShopTwoStores: LessonFacts = {
     workload: 'shop',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 54000,
+    until: 50000,
     steps: [
-      { at: 4000, do: 'checkout', node: 'n4', key: 'stock/lamp', value: 8 },
+      { at: 4000, do: 'checkout', node: 'n3', key: 'stock/lamp', value: 9 },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
-      { at: 17000, do: 'add', node: 'n1', key: 'cart/basket', value: 'rug' },
-      { at: 19000, do: 'add', node: 'n4', key: 'cart/basket', value: 'chair' },
-      { at: 21000, do: 'checkout', node: 'n1', key: 'stock/lamp', value: 2 },
-      { at: 23000, do: 'checkout', node: 'n4', key: 'stock/lamp', value: 2 },
-      { at: 38000, do: 'heal' },
-      { at: 50000, do: 'read', node: 'n4', key: 'stock/lamp' },
-    ],
-  },
-  choices: [
-    { ops: { phase: 'during' }, are: { class: 'ok' } },
-    { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
-    {
-      all: [
-        { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } },
-        { ops: { phase: 'during', kind: 'checkout', class: 'ok' }, count: 0 },
-      ],
-    },
-    {
-      all: [
-        { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } },
-        { ops: { phase: 'during', kind: 'checkout', at: 'B' }, are: { class: 'ok' } },
-        { ops: { phase: 'during', kind: 'checkout', at: 'A', class: 'ok' }, count: 0 },
-      ],
-    },
-  ],
-  expected: 3,
-  also: {
-    all: [
-      { not: { mishap: 'oversold stock' } },
-      { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'strict' },
-      { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'loose' },
-      { mishap: 'oversold stock', run: 'loose' },
+      { at: 15000, do: 'add', node: 'n1', key: 'cart/basket', value: 'rug' },
+      { at: 15000, do: 'add', node: 'n4', key: 'cart/basket', value: 'chair' },
+      { at: 20000, do: 'checkout', node: 'n2', key: 'stock/lamp', value: 1 },
+      { at: 21000, do: 'checkout', node: 'n5', key: 'stock/lamp', value: 1 },
+      { at: 33000, do: 'heal' },
+      { at: 48000, do: 'read', node: 'n3', key: 'cart/basket' },
     ],
   },
   runs: { strict: { system: 'etcd', stores: {} }, loose: { stores: {} } },
+  view: { kind: 'copies', keys: ['cart/basket', 'stock/lamp'] },
+  slides: [
+    { kind: 'scene', id: 'stock', until: 7000, when: { held: 'stock/lamp', is: 1 } },
+    { kind: 'scene', id: 'carts', until: 8000 },
+    { kind: 'question', preview: [8000, 15000, 20000, 21000] },
+    { kind: 'scene', id: 'partition', until: 15000 },
+    { kind: 'scene', id: 'add', until: 20000, when: cartsWork },
+    { kind: 'scene', id: 'buy', until: 33000, when: onlyBSells },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 50000,
+      when: { all: [{ not: oversold }, { ops: { kind: 'read' }, last: { values: 2 } }] },
+    },
+    { kind: 'result' },
+    { kind: 'scene', id: 'strict', run: 'strict', until: 33000, focus: ['n1', 'n2'], when: nothingInA },
+    { kind: 'scene', id: 'loose', run: 'loose', until: 33000, focus: ['n2', 'n5'], when: sales(2) },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['strict', 'loose', 'main'],
+      checks: [
+        { id: 'carts', when: cartsWork },
+        { id: 'stock', when: { not: oversold } },
+      ],
+      when: { all: [cartsWork, { not: oversold }, { mishap: 'oversold stock', run: 'loose' }] },
+    },
+  ],
+  choices: [
+    { all: [cartsWork, sales(2)] },
+    nothingInA,
+    { all: [cartsWork, sales(0)] },
+    { all: [cartsWork, onlyBSells] },
+  ],
+  expected: 3,
+  apply: { expected: 0 },
 };

@@ -44,14 +44,14 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     expect(right !== null && isRight(question, right, rehearsal.answer)).toBe(true);
   });
 
-  test.runIf(file.slides !== undefined)('gives every node a card', () => {
+  test('gives every node a card', () => {
     const { lesson, plan } = checked;
     const nodes = Array.from({ length: Number(lesson.script.nodes) }, (_, i) => `n${i + 1}`);
     // Everybody sends requests of their own to reach a goal.
     expect(lesson.goal === undefined ? rolesOf(plan).toSorted() : nodes).toEqual(nodes);
   });
 
-  test.runIf(file.slides !== undefined)('is short enough for the last row', () => {
+  test('is short enough for the last row', () => {
     const { words } = checked.lesson;
     expect(wordsIn(words.question)).toBeLessThanOrEqual(25);
     expect(wordsIn(words.apply?.question)).toBeLessThanOrEqual(25);
@@ -61,23 +61,20 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     expect(long.map(([id]) => id)).toEqual([]);
   });
 
-  test.runIf(file.slides !== undefined)(
-    'names its answer, its term and its runs, and ends with a new case',
-    () => {
-      const { lesson, plan, rehearsal } = checked;
-      const { headline, term, apply, runs = {} } = lesson.words;
-      expect([headline, term, apply]).not.toContain(undefined);
-      const shown = (slides: typeof plan.slides) =>
-        new Set(slides.flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run])));
-      const names = runNames(lesson);
-      expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
-      if (names.length > 1) expect(Object.keys(runs).toSorted()).toEqual(names.toSorted());
-      const before = shown(plan.slides.slice(0, plan.resultSlide));
-      expect(rehearsal.evidence.filter(({ run }) => !before.has(run))).toEqual([]);
-    },
-  );
+  test('names its answer, its term and its runs, and ends with a new case', () => {
+    const { lesson, plan, rehearsal } = checked;
+    const { headline, term, apply, runs = {} } = lesson.words;
+    expect([headline, term, apply]).not.toContain(undefined);
+    const shown = (slides: typeof plan.slides) =>
+      new Set(slides.flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run])));
+    const names = runNames(lesson);
+    expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
+    if (names.length > 1) expect(Object.keys(runs).toSorted()).toEqual(names.toSorted());
+    const before = shown(plan.slides.slice(0, plan.resultSlide));
+    expect(rehearsal.evidence.filter(({ run }) => !before.has(run))).toEqual([]);
+  });
 
-  test.runIf(file.slides !== undefined)('has words for every card and advice for every scene', () => {
+  test('has words for every card and advice for every scene', () => {
     const { slides, cards } = checked.plan;
     const unlabelled = [...cards.values()].filter(({ step, node }) => {
       return slides.find(({ stepsEnd }) => step < stepsEnd)?.words.cards?.[node] === undefined;

@@ -1,21 +1,110 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const mongoSaidOk: LessonWords = {
-  title: 'The database has said ok. Can it take that back?',
+  title: 'Write concern in MongoDB',
   question:
-    'In MongoDB one node, the primary, takes all writes. The value is red. We cut the primary and one other node off from the other three. Three seconds later somebody writes blue, and only the primary has to confirm it. Later the links are healed. What became of blue?',
+    'Two seconds into a partition, n1 writes blue, asking for one acknowledgement. B elects a new primary. After the heal, what became of blue?',
   choices: [
-    'It was accepted, and everybody reads it',
-    'It was refused, because three nodes were missing',
-    'It was accepted, and is there beside red',
-    'It was accepted, and is gone: the value is red',
+    'Confirmed, and kept',
+    'Refused at once',
+    'Confirmed, and kept beside red',
+    'Confirmed, and then undone',
   ],
-  decides:
-    'The value that was read after the links were healed. It was red, although the write of blue had ended ok. No node had blue any more.',
+  headline: 'Blue was confirmed, and then rolled back.',
+  term: {
+    name: 'Rollback',
+    definition: 'A former primary undoes the writes that the new primary never received.',
+  },
+  runs: { main: 'Write concern w: 1', majority: 'Write concern w: majority' },
+  decides: 'The write of blue, which succeeded, and the read after the partition healed, which returned red.',
   explains:
-    'This write asked for the confirmation of one node only, so the primary said ok by itself. The other three nodes could not reach it and chose a new primary. After the links were healed, the old primary had to undo what the new one had never seen. This is called a rollback. A write can also ask for a majority, and then it is confirmed only when it is safe.',
-  hint: 'The write is sent with the option w 1, which means that one node is enough. Ask the class what they would choose for an order in a shop, and what for a like. With w majority, the same write gets its answer only after the links are healed, and nothing is lost. During the cut, nobody in group B should write the colour: blue would then be overwritten and not lost.',
-  interview: 'Does MongoDB lose confirmed writes?',
+    'With w: 1 the primary confirms a write by itself. The majority never saw blue and elected a new primary, so the old one had to roll blue back when it rejoined. With w: majority, the default since MongoDB 5.0, a write is confirmed only when it can survive a failover.',
+  hint: 'Ask which write concern the class would choose for an order, and which for a page view. MongoDB saves rolled-back documents to a file on the former primary, where an administrator can find them, but the application is not told.',
+  interview: 'Can MongoDB lose acknowledged writes?',
   answer:
-    'That depends on how many nodes each write waits for. If it is only one, a confirmed write can get lost. If it is a majority, it stays.',
+    'It depends on the write concern. With w: 1, a failover can roll back an acknowledged write. With w: majority, an acknowledged write survives.',
+  slides: {
+    lobby: {
+      say: 'MongoDB lets each write choose how many nodes must have it before it is confirmed. That choice is called the write concern.',
+    },
+    write: {
+      caption: 'MongoDB’s primary, n1, logs each write, and the others copy its log.',
+      outcome: 'All five have red.',
+      say: 'Every write goes to the primary, whichever node the client is next to.',
+      cards: { n3: { button: 'Write red', prompt: 'Your write goes to the primary.' } },
+    },
+    rules: {
+      caption:
+        'A primary takes 10 seconds to notice a partition. After a failover, everyone adopts the new primary’s log.',
+      say: 'Nodes send each other heartbeats. They act only after ten seconds of silence, so that a hiccup does not cause an election.',
+    },
+    question: {
+      say: 'With one acknowledgement, the primary’s own is enough. Which nodes will have blue when B holds its election?',
+    },
+    partition: {
+      caption: 'A network partition leaves the primary on the smaller side. It has not noticed yet.',
+      say: 'For the next few seconds, n1 has every reason to believe that it is still in charge.',
+    },
+    blue: {
+      caption: 'n1 writes blue with w: 1.',
+      outcome: 'It is confirmed at once, although no majority has it.',
+      say: 'The application tells its customer that the change is saved.',
+      cards: {
+        n1: { button: 'Write blue', prompt: 'You are the primary, and one acknowledgement is enough.' },
+      },
+    },
+    failover: {
+      caption: 'B elects a new primary and carries on.',
+      outcome: 'Its log has no blue: B still reads red.',
+      say: 'n1 has stepped down by now. The two logs have gone separate ways.',
+      cards: {
+        n4: { button: 'Read the colour', prompt: 'Your side has a new primary.' },
+        n5: { button: 'Write a dish', prompt: 'Business continues on your side.' },
+      },
+    },
+    heal: {
+      caption: 'The partition heals, and A adopts the new primary’s log.',
+      outcome: 'Blue is rolled back.',
+      say: 'Ask the student at n1 what their phone said when they wrote blue. Nobody tells them that it is gone.',
+      faq: [
+        {
+          question: 'Why not merge blue into the new log?',
+          answer:
+            'B has served reads and writes on the assumption that the colour is red. Inserting blue afterwards could contradict them.',
+        },
+      ],
+      cards: { n2: { button: 'Read the colour', prompt: 'You had blue a moment ago.' } },
+    },
+    result: {
+      say: '“Confirmed” meant only what the write had asked for: one node had it. Ask how many nodes would have been enough.',
+    },
+    waits: {
+      caption: 'The fix, and the default since MongoDB 5.0: w: majority.',
+      outcome: 'Only two nodes have blue, so it is not confirmed.',
+      say: 'The client waits. Here its driver retries after the heal, and only then does it get a confirmation.',
+      faq: [
+        {
+          question: 'Why is a majority enough?',
+          answer:
+            'A new primary needs the votes of a majority, and any two majorities share a node. That node will not vote for a candidate whose log is behind its own.',
+        },
+      ],
+    },
+    compare: {
+      caption: 'The same partition, two write concerns.',
+      outcome: 'A majority write waits, but its confirmation can be trusted.',
+      say: 'The database is the same in both runs. Whether it behaves as a CP system depends on what each request asks for.',
+      checks: {
+        quick: { label: 'Answer', yes: 'At once', no: 'After the heal' },
+        durable: { label: 'Confirmed write', yes: 'Kept', no: 'Lost' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'In a seven-node replica set, what is the smallest write concern that makes a confirmed write survive any failover?',
+    choices: ['w: 4', 'w: 2', 'w: 3', 'w: 7'],
+    explains:
+      'Four of seven is a majority, so every election includes a node that has the write. With three, the other four could elect a primary without it.',
+  },
 };

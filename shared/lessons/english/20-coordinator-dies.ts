@@ -1,20 +1,110 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
-  title: 'Two nodes have promised to do their part, and nobody tells them to begin. What now?',
+  title: 'Two-phase commit',
   question:
-    'Alice sends money to Bob. Their accounts are on two nodes, and a third one, the coordinator, makes sure that both change or neither does. Both nodes have promised to do it. Then the coordinator crashes before it says “now”. Somebody asks how much Alice has. What do they get?',
+    'Both accounts vote yes to a transfer. The coordinator crashes before deciding. While it is down, Alice tries another payment. What happens to it?',
   choices: [
-    'An error, because her account is locked',
-    'The new amount, because both nodes agreed',
-    'The old amount, because nobody said “now”',
+    'It waits, then fails',
+    'It succeeds, after the first is committed',
+    'It succeeds, after the first is cancelled',
   ],
+  headline: 'It fails: both accounts stay locked until the coordinator returns.',
+  term: {
+    name: 'Blocking in two-phase commit',
+    definition: 'A participant that has voted yes may neither commit nor abort until it learns the decision.',
+  },
+  labels: { n1: 'Coordinator', alice: 'Alice', bob: 'Bob' },
+  runs: { main: 'Participants wait', guess: 'Participants give up' },
   decides:
-    'The two reads while the coordinator was down. Both failed with “Lock wait timeout exceeded”. After its restart both accounts could be read, and no money was missing.',
+    'The second payment, which failed while the coordinator was down because the accounts were locked.',
   explains:
-    'Each node had promised to do what the coordinator decides. Neither of them knew the decision, so neither could make the payment or forget it. Both kept their accounts locked until the coordinator was back. First all promise and then one decides: this is called two-phase commit. It keeps the money right, but a single crash can block it.',
-  hint: 'Somebody will say that no answer means no. That is right before a node has promised, and wrong afterwards. Ask what could go wrong if the node of Alice simply forgot the payment. Then ask how the coordinator could be made safer. One answer is a coordinator of several nodes that decides by majority, as in lesson 1.',
+    'By voting yes, each participant promised to do whatever the coordinator decides. Neither could know whether a decision had been made, so both kept their accounts locked. Two-phase commit keeps the money right, but one crash can block everyone who needs those accounts.',
+  hint: 'Someone will suggest that no answer means no. That is safe before a participant has voted yes, and unsafe afterwards. The usual remedy is to replicate the coordinator with a majority rule, as in lesson 1.',
   interview: 'Why do many systems avoid two-phase commit?',
   answer:
-    'If the coordinator crashes at the wrong moment, everybody who has promised has to wait for it, and their data stays locked.',
+    'If the coordinator fails after the votes, the participants are in doubt and must hold their locks until it returns.',
+  slides: {
+    lobby: {
+      say: 'Alice’s and Bob’s accounts are on different servers. A transfer has to change both, or neither.',
+    },
+    transfer: {
+      caption: 'A coordinator asks both accounts to vote, then tells them to commit.',
+      outcome: 'Alice pays Bob 10.',
+      say: 'Those are the two phases: first everyone promises, and then one node decides.',
+      cards: { n1: { button: 'Transfer 10', prompt: 'You coordinate this transfer from Alice to Bob.' } },
+    },
+    rules: {
+      caption:
+        'Voting yes locks an account. It is a promise to obey the coordinator’s decision, whatever that is.',
+      say: 'The lock makes sure that the money is still there if the decision is to commit.',
+    },
+    question: {
+      say: 'Put yourself in the place of Alice’s server. You have voted yes and then heard nothing. What are you allowed to do?',
+    },
+    crash: {
+      caption: 'A transfer of 25: both vote yes, and the coordinator crashes.',
+      outcome: 'Both accounts are locked and in doubt.',
+      say: 'The participants ask each other, but neither has heard a decision.',
+      cards: { n1: { button: 'Transfer 25', prompt: 'Collect the votes. Your machine is about to crash.' } },
+    },
+    blocked: {
+      caption: 'Alice tries to pay 5 through another server.',
+      outcome: 'Her account is still locked, so the payment fails.',
+      say: 'Both account servers are running and can reach each other. They are blocked by a machine that holds no money.',
+      faq: [
+        {
+          question: 'Can Alice at least see her balance?',
+          answer:
+            'In most databases, such as MySQL, a plain read takes no lock and returns the old balance. Writes and locking reads have to wait.',
+        },
+      ],
+      cards: { n2: { button: 'Pay 5', prompt: 'Alice wants to make another payment.' } },
+    },
+    restart: {
+      caption: 'The coordinator restarts and finds no decision in its log.',
+      outcome: 'It aborts the transfer, which releases the locks.',
+      say: 'Only the coordinator could know that nobody had been told to commit.',
+    },
+    audit: {
+      caption: 'We check both accounts.',
+      outcome: 'No money was lost, only availability.',
+      say: 'The protocol has kept its promise: all or nothing.',
+      cards: {
+        n3: { button: 'Check Alice', prompt: 'Is the money right?' },
+        n4: { button: 'Check Bob', prompt: 'Is the money right?' },
+      },
+    },
+    result: {
+      say: 'Ask why the participants do not simply give up after a while. The next slide tries that.',
+    },
+    guess: {
+      caption: 'What if a participant aborts after a timeout?',
+      outcome: 'This time the other was told to commit: half a transfer.',
+      say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
+      faq: [
+        {
+          question: 'How do real systems avoid the blocking?',
+          answer:
+            'They replicate the coordinator with a consensus protocol, so that its decision survives a crash. Spanner does this with Paxos.',
+        },
+      ],
+    },
+    compare: {
+      caption: 'A participant in doubt can wait or guess.',
+      outcome: 'Waiting blocks payments. Guessing can corrupt the books.',
+      say: 'This is the same choice as in a partition: availability or consistency.',
+      checks: {
+        available: { label: 'Second payment', yes: 'Succeeded', no: 'Failed' },
+        correct: { label: 'Total money', yes: 'Correct', no: 'Wrong' },
+      },
+    },
+  },
+  apply: {
+    question:
+      'A participant has not voted yet when it loses contact with the coordinator. What may it safely do?',
+    choices: ['Commit', 'Abort', 'Nothing but wait'],
+    explains:
+      'The coordinator cannot decide to commit without this participant’s yes. Until it has voted yes, it is free to abort.',
+  },
 };

@@ -15,6 +15,7 @@ import { standingOf, type Standing } from '../../client/src/wall/standing.ts';
 import { withStranded } from '../../client/src/wall/stranded.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import { summarize } from '../../shared/analysis/summary.ts';
 import { Played, SIDES } from './wall-support.ts';
 
 afterEach(() => {
@@ -195,6 +196,18 @@ describe('what became of what was asked', () => {
     expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 writes green: saved', 'n3 reads colour: green']);
     played.fold.advance(played.fold.now + 8000);
     expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: nobody knows']);
+  });
+
+  test('a read that times out is not called refused, and an increment says its amount', () => {
+    const cut = new Played('etcd').cut().ask('n1', { kind: 'read', key: 'colour' }, 15_000);
+    expect(asked(cut, SIDES.A)).toEqual(['n1 reads colour: not answered']);
+    const paid = new Played('single-copy').ask('n1', { kind: 'increment', key: 'bill', value: 20 });
+    expect(asked(paid, SIDES.A)).toEqual(['n1 adds 20 to bill: saved']);
+  });
+
+  test('a long value in a small picture ends with an ellipsis', () => {
+    const { fold } = new Played('etcd').ask('n1', write('apples, bread, cheese'));
+    expect(summarize(fold).sides[0]?.holds).toBe('apples, bread, …');
   });
 
   test('a write that was saved and is in no replica any more is lost; one that was written over is replaced', () => {

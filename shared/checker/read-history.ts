@@ -25,6 +25,9 @@ export function readHistory(file: string): ReadHistory {
     return { lines: linesOf(events, failures), unit: 'line' };
   }
   if (/^\s*[;#[({]/.test(text)) return readItems(new EdnReader(text).values());
+  const firstObject = text.split('\n').findIndex((line) => /^\[?\{\s*[":]/.test(line));
+  if (firstObject > 0)
+    throw new HistoryError(1, `is not JSON or EDN: remove the text before line ${firstObject + 1}`);
   throw new HistoryError(null, otherFile(text));
 }
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parsePeople } from '../../server/classrooms/state/file-format.ts';
+import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
 import { anomaliesOf } from '../../shared/checker/anomalies.ts';
 import { checkParts, CONSISTENCIES } from '../../shared/checker/check.ts';
 import { toEdn } from '../../shared/checker/formats/to-edn.ts';
@@ -9,6 +9,8 @@ import { partsOf } from '../../shared/checker/parts.ts';
 import { readHistory } from '../../shared/checker/read-history.ts';
 import { readBrought } from '../../shared/recording/brought.ts';
 import { parseScript, ScriptError } from '../../shared/simulate/script.ts';
+import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { LessonError } from '../../shared/teaching/lesson-error.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
@@ -101,6 +103,18 @@ test('a damaged script is read or refused', () => {
   }
 });
 
+test('a lesson with a key in Hindi is read, and a damaged copy is read or refused', () => {
+  const original = fixture('key-in-hindi.json');
+  expect(parseLesson(JSON.parse(original)).script.steps[0]).toMatchObject({ key: 'रंग' });
+  for (const text of mutations(original)) {
+    try {
+      parseLesson(JSON.parse(text));
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) expect(error, text).toBeInstanceOf(LessonError);
+    }
+  }
+});
+
 test('a damaged recording keeps the entries before the damage, and no others', () => {
   const original = fixture('golden/etcd-6.jsonl').split('\n').slice(0, 12).join('\n') + '\n';
   const { entries } = readBrought({ text: original, isClean: true }).recording;
@@ -113,7 +127,7 @@ test('a damaged recording keeps the entries before the damage, and no others', (
 
 test('a damaged people file is read or refused', () => {
   const original = fixture('releases/0.2.0/folder/mid-vote/data/2026-12-25-numak79p.people.json');
-  const results = [...mutations(original)].map((text) => parsePeople(text, '2026-12-25-numak79p'));
+  const results = [...mutations(original)].map((text) => parseClassroomFile(text, '2026-12-25-numak79p'));
   expect(new Set(results.map((people) => people === null))).toEqual(new Set([true, false]));
 });
 

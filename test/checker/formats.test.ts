@@ -208,6 +208,7 @@ describe('the forms of the trade', () => {
     ['{"system":"etcd","seed":7,"nodes":3,"steps":[],"until":1}', 'is a script: `simulate --history FILE`'],
     ['{"chain":"dae1","line":"header"}', 'is a recording: `replay --history FILE`'],
     ['{:valid? true}', 'is a result of Jepsen: its history is in history.edn'],
+    [`My run\n\n${write('1')}`, 'line 1: is not JSON or EDN: remove the text before line 3'],
     ['hello', 'is no history that can be read'],
     ['[{"op":"read","out":1,"call":1,"ret":2}, 7]', 'line 1: is not JSON'],
     [

@@ -25,7 +25,7 @@ async function joinAs(opened: BrowserClass, code: string, name: string): Promise
   const phone = await opened.page(`/j/${code}`);
   await phone.getByLabel('Your name').fill(name);
   await button(phone, 'Join').click();
-  await phone.getByText(name).first().waitFor();
+  await phone.getByText('You’re in.').waitFor();
   return phone;
 }
 
@@ -76,7 +76,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await expectAccessible(desk);
 
   await button(desk, 'Start the lesson').dblclick({ delay: 100 });
-  await wall.getByText(/^Step 1 of/).waitFor();
+  await wall.getByRole('img', { name: /^Step 1 of/ }).waitFor();
   let cards = await playUntil(desk, phones, /ask the question/);
   await nextButton(desk).dblclick({ delay: 100 });
   await wall.getByText('0 of 2 answered').waitFor();

@@ -59,10 +59,10 @@
   <div class="top">
     <Header {desk} />
     <Troubles {desk} />
+    {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
     {@render privateLink()}
     <Absent {desk} />
     <Crowd classroom={desk.classroom} />
-    {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
     {#if poll !== null}<QuestionBar classroom={desk.classroom} question={poll} />{/if}
     <MomentBanner {desk} />
     <!-- The list is for a first lesson, and several clusters need the room. -->

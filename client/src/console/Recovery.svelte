@@ -53,6 +53,7 @@
   }
   .link {
     flex: 1 1 16rem;
+    min-width: 0;
     max-width: 24rem;
   }
   h2 {

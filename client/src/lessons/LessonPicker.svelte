@@ -112,7 +112,7 @@
   .file:hover {
     background: var(--sunken);
   }
-  .file:has(:focus-visible) {
+  .file:focus-within {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
   }

@@ -140,6 +140,9 @@
       width: auto;
       min-width: 0;
     }
+    .compact .next {
+      flex-basis: 13rem;
+    }
     .bar :global(.button.button) {
       padding-inline: var(--space-3);
       font-size: var(--text-m);

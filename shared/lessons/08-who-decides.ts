@@ -58,11 +58,12 @@ export const whoDecides: LessonFacts = {
     { kind: 'scene', id: 'heal', until: 22000, when: { held: 'colour', distinct: 2 } },
     { kind: 'scene', id: 'read', until: 23000, when: readsBoth },
     { kind: 'result' },
+    { kind: 'scene', id: 'choose', run: 'resolved', from: 22000, until: 24000 },
     {
       kind: 'scene',
       id: 'resolve',
       run: 'resolved',
-      from: 23000,
+
       until: 28000,
       focus: ['n5'],
       when: { held: 'colour', is: 'gold' },

@@ -26,7 +26,7 @@ export const savedByAQuorum: LessonFacts = {
   runs: { log: { system: 'etcd', knobs: {} } },
   view: { kind: 'clocks', keys: ['colour'] },
   slides: [
-    { kind: 'scene', id: 'quorums', until: 1000 },
+    { kind: 'scene', id: 'quorums', until: 1000, view: { kind: 'quorum', keys: ['colour'] } },
     { kind: 'scene', id: 'timestamps', until: 2000 },
     { kind: 'scene', id: 'skew', until: 5000 },
     { kind: 'question', preview: [5000, 12000] },
@@ -43,9 +43,9 @@ export const savedByAQuorum: LessonFacts = {
       kind: 'scene',
       id: 'log',
       run: 'log',
-      until: 17000,
+      until: 15000,
       view: { kind: 'log', keys: ['colour'] },
-      when: reads('blue'),
+      when: { held: 'colour', is: 'blue' },
     },
     {
       kind: 'compare',

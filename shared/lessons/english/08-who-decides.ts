@@ -82,9 +82,14 @@ export const whoDecides: LessonWords = {
         },
       ],
     },
+    choose: {
+      caption:
+        'Vector clocks found the conflict, but cannot say which value is right. The application has to decide.',
+      say: 'The application can apply a rule, merge the values or ask the user. Ask the class what they would do for a colour, and what for a shopping list.',
+    },
     resolve: {
-      caption: 'The application decides: having seen both, n5 writes gold.',
-      outcome: 'The new clock includes both siblings, so one value remains.',
+      caption: 'Having seen both values, n5 chooses gold and writes it.',
+      outcome: 'That write replaces both siblings on every node.',
       say: 'Resolving a conflict is an ordinary write by someone who has seen both sides. It is like a merge commit in Git.',
       cards: { n5: { button: 'Keep gold' } },
     },

@@ -191,6 +191,8 @@ export type Activity = {
     readonly prompt: string | null;
   } | null;
   readonly hasTurnAhead: boolean;
+  /** The `question` event has a question of the teacher's own, on top of the lesson. */
+  readonly hasPoll: boolean;
   /** The keys that the lesson is about, with their names in the story. */
   readonly keys: readonly { readonly key: string; readonly label: string }[];
   /** The student's cluster is paused by the lesson. */

@@ -70,6 +70,7 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(5000);
     await phone.activity({ card });
+    expect(text()).toContain('It worked.');
     await tap('Paint it red');
     await phone.activity({});
     expect(text()).not.toContain('It worked.');
@@ -173,6 +174,16 @@ test.each([
   for (const part of [line, result.headline, result.term.name, result.explanation])
     expect(shown).toContain(part);
   expect(shown.includes('changed the outcome')).toBe('changed' in changes);
+});
+
+test('a poll of the teacher’s own stays until it is put away, and the lesson’s closed question does not', async () => {
+  const phone = await openPhone();
+  await phone.question({ is: 'closed' });
+  await phone.activity({});
+  expect(text()).toContain('Watch your node.');
+  await phone.question({ number: 2, text: 'Ready?', is: 'closed', mine: 1 });
+  await phone.activity({ hasPoll: true });
+  expect(screen.getByRole('heading', { name: 'Ready?' })).toBeDefined();
 });
 
 test('a goal comes with the request form', async () => {

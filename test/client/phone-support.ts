@@ -36,6 +36,7 @@ const ACTIVITY: Activity = {
   role: null,
   card: null,
   hasTurnAhead: false,
+  hasPoll: false,
   keys: [{ key: 'colour', label: 'Team colour' }],
   isPaused: false,
   allowsFreePlay: false,

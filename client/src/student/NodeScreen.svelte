@@ -13,8 +13,13 @@
   import type { StudentState } from './student-state.svelte.ts';
 
   /** Everything that this node knows and, in free play, the form that sends it requests. */
-  type Props = { readonly student: StudentState; readonly picture: NodePicture };
-  let { student, picture }: Props = $props();
+  type Props = {
+    readonly student: StudentState;
+    readonly picture: NodePicture;
+    /** Returns to the lesson, which shows what became of a card. */
+    readonly onback: () => void;
+  };
+  let { student, picture, onback }: Props = $props();
 
   const { seat, voting, lesson } = $derived(student);
   const moment = $derived(student.moment.shown);
@@ -50,7 +55,7 @@
   {#if moment === null}<div class="messages" translate="no"><Messages rows={picture.messages} /></div>{/if}
   {#if !student.ended}
     {#if lesson.card !== null}
-      <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt /></div>
+      <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
     {:else if !isReadOnly}
       <!-- Out of sight it keeps what somebody has typed. -->
       <div class="dock" translate="no" hidden={moment !== null || voting.openQuestion !== null}>

@@ -101,7 +101,7 @@
       />
     {:else}
       {#if seat.changedAct && lesson.activity === null}<NextAct {picture} onseen={() => seat.seeAct()} />{/if}
-      <NodeScreen {student} {picture} />
+      <NodeScreen {student} {picture} onback={() => showNode(false)} />
     {/if}
   {/if}
 </div>

@@ -130,11 +130,18 @@
     border-color: var(--ok);
     background: var(--ok);
   }
-  /* With a font twice as large the node and the name matter more than the word beside the dot. */
-  @media (max-width: 16rem) {
+  /* On a narrow phone the full dot says enough, and the group and cluster fit on one line. */
+  @media (max-width: 22rem) {
     header {
       gap: var(--space-2);
     }
+    .online {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  /* With a font twice as large the node and the name matter more than the word beside the dot. */
+  @media (max-width: 16rem) {
     .line {
       gap: 0;
       font-size: 0;

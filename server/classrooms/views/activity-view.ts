@@ -3,6 +3,7 @@ import type { Asked } from '../../../shared/teaching/asked.ts';
 import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
+import { MAIN } from '../../../shared/teaching/scripts.ts';
 import { headlineOf, labelOf, storyName } from '../../../shared/teaching/slide-text.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
@@ -25,6 +26,7 @@ export function activityView(
   driver: LessonDriver,
   history: readonly Asked[],
   student: Participant,
+  hasPoll: boolean,
 ): Activity {
   const { plan, position, act } = driver;
   const { node, player } = student;
@@ -40,7 +42,7 @@ export function activityView(
     lesson: labelOf(plan.lesson),
     section: slide?.section ?? 'lobby',
     task,
-    caption: task === 'watch' ? (slide?.words.caption ?? null) : null,
+    caption: task === 'watch' || task === 'wait' ? (slide?.words.caption ?? null) : null,
     role: role === node ? null : role,
     card:
       card === null
@@ -54,6 +56,7 @@ export function activityView(
         player.progress?.ahead.includes(one.step) !== true
       );
     }),
+    hasPoll,
     keys: keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) })),
     isPaused: player.isPaused,
     allowsFreePlay: slide?.isFree === true,
@@ -69,7 +72,9 @@ function taskOf(driver: LessonDriver): Activity['task'] {
   if (kind === 'apply') return 'vote';
   if (position.reached >= plan.resultSlide) return 'result';
   if (plan.lesson.goal !== undefined && position.reached >= plan.questionSlide) return 'goal';
-  return kind === 'question' ? 'vote' : 'watch';
+  if (kind === 'question') return 'vote';
+  // Another run is on the wall only: the student's node takes no part in it.
+  return kind === 'scene' && plan.slides[position.reached]?.run === MAIN ? 'watch' : 'wait';
 }
 
 function resultOf(driver: LessonDriver, { person, clusters, player }: Participant): Activity['result'] {

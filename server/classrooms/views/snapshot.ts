@@ -75,7 +75,7 @@ export class Snapshot {
         activity:
           driver === null || participant === null
             ? null
-            : activityView(driver, questions.current.asked, participant),
+            : activityView(driver, questions.current.asked, participant, shown?.asked.role === null),
       }),
       message('class', seated.classNews(person, node)),
     ];

@@ -4,8 +4,19 @@
   import { lessonWords as t } from './words.ts';
 
   /** The one button of a student whose turn it is. */
-  type Props = { readonly card: LessonCard; readonly lesson: LessonActivity; readonly showsPrompt?: boolean };
-  let { card, lesson, showsPrompt = false }: Props = $props();
+  type Props = {
+    readonly card: LessonCard;
+    readonly lesson: LessonActivity;
+    readonly showsPrompt?: boolean;
+    /** Called after the tap. */
+    readonly onplay?: () => void;
+  };
+  let { card, lesson, showsPrompt = false, onplay }: Props = $props();
+
+  function play(): void {
+    lesson.playCard();
+    onplay?.();
+  }
 </script>
 
 <section aria-label={t.yourTurn}>
@@ -13,7 +24,7 @@
   <p class="progress" role="status">
     {#if lesson.progress !== null}{lesson.progress === 'retrying' ? t.retrying : t.sending}{/if}
   </p>
-  <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={() => lesson.playCard()}>
+  <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={play}>
     {card.button}
   </button>
 </section>

@@ -19,7 +19,7 @@
       {#each heard as { id } (id)}<li><Icon path={check} size={18} />{id}</li>{/each}
     </ul>
   {:else}
-    <p>{t.quiet}</p>
+    <p>{silent.length > 0 ? t.nobody : t.quiet}</p>
   {/if}
   {#if silent.length > 0}
     <h3 id="silent-title" class="eyebrow">{t.silent}</h3>

@@ -30,7 +30,7 @@
   const { seat, lesson, voting } = $derived(student);
   const tone = $derived(focus.kind === 'result' ? verdictOf(focus.result) : focus.kind);
   const offersFreePlay = $derived(
-    activity.allowsFreePlay && !['question', 'turn', 'goal'].includes(focus.kind),
+    activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
   );
 </script>
 
@@ -43,10 +43,14 @@
   <Notices {seat} {picture} code={student.code} ended={false} lookingAt={null} showsPace={false} />
   <!-- A translated text no longer changes with the node. -->
   <div class="node" translate="no">
-    {#if focus.kind === 'watch' && lesson.latestRequest !== null}
+    <!-- Also under the next card, which may follow at once. The request form shows outcomes itself. -->
+    {#if focus.kind !== 'goal' && lesson.progress === null && lesson.latestRequest !== null}
       <RequestOutcome request={lesson.latestRequest} />
     {/if}
-    {#if activity.keys.length > 0}<OwnCopy {picture} keys={activity.keys} />{/if}
+    {#if activity.keys.length > 0 && picture.view.role !== 'client'}<OwnCopy
+        {picture}
+        keys={activity.keys}
+      />{/if}
     {#if picture.up && !picture.paused && picture.peers.length > 0}<Hearing {picture} />{/if}
   </div>
 {/snippet}

@@ -21,7 +21,7 @@ export function focusOf(activity: Activity | null, question: ToldQuestion | null
   if (isOpen || activity === null) return question === null ? null : questionFocus(question);
   const { card, task, result, caption } = activity;
   if (card !== null) return { kind: 'turn', id: card.ref, card };
-  if (task === 'vote' && question !== null) return questionFocus(question);
+  if ((task === 'vote' || activity.hasPoll) && question !== null) return questionFocus(question);
   if (task === 'goal') {
     return { kind: 'goal', id: 'goal', text: question?.kind === 'goal' ? question.text : (caption ?? '') };
   }

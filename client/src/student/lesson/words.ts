@@ -17,7 +17,8 @@ export const lessonWords = {
   versions: (count: number): string => `${count} conflicting versions`,
   hearing: 'You hear from',
   silent: 'No answer from',
-  quiet: 'Nobody in the last few seconds.',
+  nobody: 'Nobody.',
+  quiet: 'No recent messages. The others may just have nothing to say.',
 
   yourTurn: 'Your turn',
   defaultPrompt: 'Tap the button to send your request.',

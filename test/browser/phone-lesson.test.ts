@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { latestOperation, operate, PHONE, Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+
+test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
+  const room = await stage.open({ lesson: '05-both-said-yes' });
+  const phone = await room.student('Ada', { ...PHONE, viewport: { width: 320, height: 568 } });
+  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
+  const view = () => teacher.all('slide').at(-1);
+  const cue = (cue: object) => teacher.ask('cue', { ref: newRef(), cue } as never);
+  const button = (name: string | RegExp) => phone.getByRole('button', { name });
+  const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button');
+
+  /** Presses Next until a slide of this kind is shown, or a card waits. */
+  async function goTo(kind: string) {
+    for (;;) {
+      await expect.poll(() => view()?.notes.next.does, { timeout: 90_000 }).toMatch(/^(slide|skip-cards)$/);
+      const { slide, notes } = view();
+      if (slide.content.kind === kind || notes.next.does === 'skip-cards') return notes.next.does;
+      await cue({ kind: 'slide', move: 'next', act: notes.act, from: slide.index });
+    }
+  }
+
+  let cards = 0;
+  async function playUntil(kind: string) {
+    while ((await goTo(kind)) === 'skip-cards') {
+      await card.waitFor();
+      await expectAccessible(phone);
+      await button('Inside your node').click();
+      await phone.evaluate(() => scrollTo(0, 400));
+      const box = await card.boundingBox();
+      expect(box.y).toBeGreaterThan(0);
+      expect(box.y + box.height).toBeLessThanOrEqual(568);
+      expect(await phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
+      await card.click();
+      await phone
+        .getByRole('region', { name: /^Your request/ })
+        .getByText(/It worked|You got/)
+        .waitFor();
+      await expectAccessible(phone);
+      await expect.poll(() => view().notes.next.does, { timeout: 90_000 }).toBe('slide');
+      cards++;
+    }
+  }
+
+  await phone.getByRole('heading', { name: 'You’re in.' }).waitFor();
+  await expectAccessible(phone);
+  await playUntil('question');
+
+  await button(/^4 /).waitFor();
+  await phone.context().setOffline(true);
+  await phone.getByText('Your device lost the server').first().waitFor();
+  await button(/^4 /).click();
+  await phone.getByText('will be sent when you reconnect').waitFor();
+  await expectAccessible(phone);
+  await phone.context().setOffline(false);
+  await phone.getByText('Your answer is in.').waitFor();
+
+  await cue({ kind: 'ask', question: { text: 'Ready?', choices: [{ text: 'Yes' }, { text: 'No' }] } });
+  await button('1 Yes').click();
+  await cue({ kind: 'dismiss' });
+  await phone.getByRole('button', { name: /^4 /, pressed: true }).waitFor();
+
+  await playUntil('result');
+  expect(cards).toBeGreaterThan(0);
+  await phone.reload();
+  await phone.getByRole('heading', { name: 'You called it.' }).waitFor();
+  await expectAccessible(phone);
+  await button('Predictions: 1/1').click();
+  await phone.getByRole('dialog').getByText('1 of 1 right').waitFor();
+  await expectAccessible(phone);
+  await button('Close').click();
+  await button('Try things yourself').click();
+  await operate(phone, 'Write', 'gold');
+  await latestOperation(phone, /gold.*ok/s);
+  await expectAccessible(phone);
+  expect(room.complaints).toEqual([]);
+  await room.close();
+});

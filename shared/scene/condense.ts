@@ -1,5 +1,5 @@
 import { canonical } from '../base/json.ts';
-import type { Scene, SceneNode, SceneRequest } from './model.ts';
+import type { Note, Scene, SceneNode, SceneRequest } from './model.ts';
 import { sceneWords as words } from './words.ts';
 
 /** Up to this many nodes are named; more are counted. */
@@ -43,6 +43,8 @@ export function miniature(scene: Scene): Scene {
   const shown = notable.length > 0 ? notable : all;
   const trim = (node: SceneNode): SceneNode => ({
     ...node,
+    holdings: node.holdings.map((holding) => ({ ...holding, was: null })),
+    notes: withoutDetail(node.notes),
     requests: node.requests
       .filter((request) => shown.includes(request))
       .map((request) => ({
@@ -53,11 +55,25 @@ export function miniature(scene: Scene): Scene {
       })),
   });
   return {
-    groups: groups.map((group) => ({ ...group, nodes: group.nodes.map(trim) })),
+    groups: groups.map((group) => {
+      const nodes = group.nodes.map(trim);
+      return { ...group, nodes: nodes.every(isBlank) ? nodes : nodes.filter((node) => !isBlank(node)) };
+    }),
     links: scene.links,
-    summary: scene.summary.filter(({ isRule }) => isRule !== true),
+    summary: withoutDetail(scene.summary),
     meter: scene.meter?.kind === 'bar' ? scene.meter : null,
   };
+}
+
+/** Nothing but its name is drawn. */
+function isBlank({ role, holdings, log, notes, meter, requests }: SceneNode): boolean {
+  return (
+    role === null && meter === null && [holdings, log, notes, requests].every(({ length }) => length === 0)
+  );
+}
+
+function withoutDetail(notes: readonly Note[]): Note[] {
+  return notes.filter(({ isDetail }) => isDetail !== true);
 }
 
 function bundlesOf(nodes: readonly SceneNode[]): SceneNode[][] {

@@ -62,6 +62,8 @@ export type SceneNode = {
   /** Its role or status, unless that is the ordinary one. */
   readonly role: string | null;
   readonly isLeader: boolean;
+  /** It only sends requests. */
+  readonly isClient: boolean;
   readonly isFocused: boolean;
   readonly holdings: readonly Holding[];
   readonly log: readonly LogEntry[];
@@ -121,8 +123,8 @@ export type Note = {
   readonly text: string;
   readonly tone: Tone;
   readonly icon?: 'clock' | 'lock' | 'planned';
-  /** It explains the system rather than reports on the run, so a small picture can do without it. */
-  readonly isRule?: boolean;
+  /** A small picture can do without it. */
+  readonly isDetail?: boolean;
 };
 
 export type Meter = { readonly text: string; readonly tone: Tone } & (

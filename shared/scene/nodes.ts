@@ -24,6 +24,7 @@ export function sceneNode(
     status,
     role: status === 'up' ? role : words.status[status],
     isLeader: status === 'up' && LEADING_ROLES.includes(subject.view(node).role),
+    isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
     holdings: holdingsOf(subject, overlay, node),
     log: [],

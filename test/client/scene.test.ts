@@ -1,6 +1,11 @@
-import { render, screen } from '@testing-library/svelte';
-import { expect, test } from 'vitest';
+import { fireEvent, render, screen } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { expect, test, vi } from 'vitest';
+import Player from '../../client/src/replay/Player.svelte';
+import { ReplayRun } from '../../client/src/replay/replay-run.svelte.ts';
 import ScenePicture from '../../client/src/scene/ScenePicture.svelte';
+import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { golden } from '../support/golden.ts';
 import { run } from '../support/scenes.ts';
 
 const script = () =>
@@ -36,4 +41,24 @@ test('the picture follows its scene, and values stay text', async () => {
   for (const text of ['one\u2011way partition', '<b>blue</b>', 'stale read', 'crashed'])
     expect(container.textContent).toContain(text);
   expect(container.querySelector('b')).toBeNull();
+});
+
+test('the replay shows the chosen view at the moment it stands at', async () => {
+  const { header, ...released } = golden('etcd-6.jsonl');
+  const recording = { ...released, header: { ...header, engine: ENGINE_NUMBER }, checkpoints: [] };
+  const replay = new ReplayRun(recording);
+  const { container } = render(Player, { run: replay });
+  const picture = () => container.querySelector('.scene')?.getAttribute('aria-label');
+  expect(picture()).toBeUndefined();
+  const menu = screen.getByLabelText<HTMLSelectElement>('Show');
+  const option = screen.getByRole('option', { name: 'Availability' });
+  // The test DOM does not match `:checked` on options, which is how Svelte reads the choice.
+  vi.spyOn(menu, 'querySelector').mockReturnValue(option);
+  await fireEvent.change(menu);
+  replay.seek(0);
+  await tick();
+  expect(picture()).toContain('No requests yet');
+  replay.seek(replay.end);
+  await tick();
+  expect(picture()).toMatch(/% OK \(\d+ of \d+ requests\)/);
 });

@@ -2,7 +2,7 @@
   import type { SceneLink } from '../../../shared/scene/model.ts';
 
   /** The network between two neighbouring groups. */
-  const { link, hasLabel }: { readonly link: SceneLink; readonly hasLabel: boolean } = $props();
+  const { link, isNarrow }: { readonly link: SceneLink; readonly isNarrow: boolean } = $props();
 </script>
 
 <div class="gap" class:cut={link.cut !== 'none'} class:slow={link.isSlow} class:planned={link.isPlanned}>
@@ -22,7 +22,10 @@
       <path class="open" d="M57 46H3M12 38L3 46L12 54" />
     </svg>
   {/if}
-  {#if hasLabel && link.label !== null}<span>{link.label}</span>{/if}
+  <!-- A crack needs no caption. -->
+  {#if link.label !== null && !(isNarrow && link.cut !== 'none')}<span class:upright={isNarrow}
+      >{link.label}</span
+    >{/if}
 </div>
 
 <style>
@@ -69,6 +72,9 @@
   }
   .planned .wire {
     stroke-dasharray: 5 6;
+  }
+  .upright {
+    writing-mode: vertical-rl;
   }
   .mirrored {
     transform: scaleX(-1);

@@ -23,6 +23,9 @@
     {/if}
   </div>
   <div class="body">
+    {#if node.isClient && node.notes.length === 0 && node.meter === null}
+      <span class="person"><SceneIcon name="client" /></span>
+    {/if}
     {#each node.holdings as holding (holding.key)}
       <div class="holding" class:changed={holding.isChanged}>
         {#if holding.label !== null}<span class="key">{holding.label}</span>{/if}
@@ -142,6 +145,11 @@
   .changed {
     background-color: var(--info-tint);
     outline: 0.08em dotted var(--info);
+  }
+  .person {
+    margin-right: -0.25em;
+    color: var(--ink-faint);
+    font-size: 1.8em;
   }
   .large {
     font-size: 1.3em;

@@ -3,7 +3,7 @@
   import type { Scene } from '../../../shared/scene/model.ts';
   import { groupLook } from '../ui/groups.ts';
   import { describeScene } from './describe.ts';
-  import { fitText } from './fit.ts';
+  import { fitText, largestFont } from './fit.ts';
   import LinkGap from './LinkGap.svelte';
   import MeterView from './MeterView.svelte';
   import NodeCard from './NodeCard.svelte';
@@ -14,19 +14,17 @@
   /** Fills its box, which must have a height. */
   const { scene }: { readonly scene: Scene } = $props();
 
-  /** A box narrower than this many pixels, or than this share of the window, gets the condensed picture. */
-  const SMALL = { width: 760, share: 0.6 };
-  /** The width of the box in em, at the largest font size. */
-  const WIDTH_IN_EM = { full: 44, small: 23 };
-  /** With more groups there is no room to name the links between them. */
+  /** A box narrower than this, in em of the surrounding text, gets the miniature. */
+  const SMALL_WIDTH = 33;
+  /** With more groups, the gaps between them are narrow. */
   const LABELLED_GROUPS_MAX = 4;
   /** With more cards, those with requests get wider columns. */
   const EVEN_COLUMNS_MAX = 5;
 
   let content = $state<HTMLElement>();
-  let size = $state({ width: 0, height: 0, window: 0 });
+  let size = $state({ width: 0, height: 0, em: 0 });
 
-  const isSmall = $derived(size.width > 0 && size.width < Math.max(SMALL.width, SMALL.share * size.window));
+  const isSmall = $derived(size.width < SMALL_WIDTH * size.em);
   const shown = $derived(isSmall ? miniature(scene) : scene);
   const hasWideGaps = $derived(
     !isSmall &&
@@ -40,12 +38,13 @@
       shown.groups.slice(0, i).reduce((sum, { nodes }) => sum + nodes.length + 3, 1),
     ),
   );
-  const isCrowded = $derived(shown.groups.flatMap(({ nodes }) => nodes).length > EVEN_COLUMNS_MAX);
+  const cards = $derived(shown.groups.flatMap(({ nodes }) => nodes).length);
   const columns = $derived(
     shown.groups
       .map(({ nodes }) => {
         const own = nodes.map(
-          ({ requests }) => `minmax(min-content, ${isCrowded && requests.length > 0 ? 1.5 : 1}fr)`,
+          ({ requests }) =>
+            `minmax(min-content, ${cards > EVEN_COLUMNS_MAX && requests.length > 0 ? 1.5 : 1}fr)`,
         );
         return `0.2em ${own.join(' ')} 0.2em`;
       })
@@ -59,7 +58,7 @@
     if (element === undefined || !('fonts' in document)) return;
     const measure = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
-      size = { width, height, window: window.innerWidth };
+      size = { width, height, em: parseFloat(getComputedStyle(element.parentElement ?? element).fontSize) };
     };
     const observer = new ResizeObserver(measure);
     observer.observe(element);
@@ -72,8 +71,8 @@
   });
 
   $effect(() => {
-    if (content === undefined || size.width === 0 || shown.groups.length === 0) return;
-    fitText(content, size.width / WIDTH_IN_EM[isSmall ? 'small' : 'full']);
+    if (content === undefined || size.width === 0) return;
+    fitText(content, largestFont(size, shown, isSmall));
   });
 </script>
 
@@ -115,7 +114,7 @@
         </div>
         {#if link !== undefined}
           <div class="link" style:grid-column={endOf(i)}>
-            <LinkGap {link} hasLabel={hasWideGaps || link.isSlow} />
+            <LinkGap {link} isNarrow={!hasWideGaps} />
           </div>
         {/if}
       {/each}

@@ -1,6 +1,23 @@
+import type { Scene } from '../../../shared/scene/model.ts';
+
+/** The room that a picture wants, in em. It depends on little, so that the text keeps its size from slide to slide. */
+const ROOM = {
+  full: { card: 8.8, width: 44, height: 13.5 },
+  small: { card: 11, width: 23, height: 10 },
+};
 /** Below this a picture is allowed to be clipped. Pixels. */
 const FONT_MIN = 6;
 const STEP = 0.96;
+
+export function largestFont(
+  box: { width: number; height: number },
+  { groups }: Scene,
+  isSmall: boolean,
+): number {
+  const room = ROOM[isSmall ? 'small' : 'full'];
+  const cards = groups.flatMap(({ nodes }) => nodes).length;
+  return Math.min(box.width / Math.min(room.width, cards * room.card), box.height / room.height);
+}
 
 /** Gives an element the largest font size up to `largest` at which none of its children overflows. */
 export function fitText(element: HTMLElement, largest: number): void {

@@ -80,5 +80,5 @@ function verdict(subject: Subject, key: string): Note[] {
   if (!valuesHeld(subject, key).every((value) => String(value) === winner.text)) return [];
   const describe = ({ text, time }: typeof winner): string =>
     words.stamped(shorten(text.replaceAll(',', ', ')), timeOfDay(time));
-  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain', isRule: true }];
+  return [{ text: words.winner(describe(winner), describe(loser)), tone: 'plain', isDetail: true }];
 }

@@ -22,8 +22,9 @@ export function lease(subject: Subject): Overlay {
   const hasRivals = believers.filter((node) => subject.isRunning(node)).length > 1;
   const summary: Note[] =
     hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
+  const hasService = fold.plan.system.id === 'lease';
   const belief = (node: NodeId): Note[] =>
-    believers.includes(node) ? [{ text: words.belief, tone: 'plain' }] : [];
+    believers.includes(node) ? [{ text: words.belief, tone: 'plain', isDetail: hasService }] : [];
   const withRole = (role: string): NodeId | undefined =>
     fold.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];
@@ -55,7 +56,9 @@ export function lease(subject: Subject): Overlay {
         label: subject.storyName(node) ?? words.service,
         role: null,
         holdings: [],
-        notes: [{ text, tone: 'plain', icon: 'lock' }, ...tokenNotes(current?.token)],
+        notes: [{ text, tone: 'plain', icon: 'lock' } as const, ...tokenNotes(current?.token)].map(
+          (note) => ({ ...note, isDetail: true }),
+        ),
       };
     },
     request: (operation) => {
@@ -104,7 +107,7 @@ function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): Node
   return {
     label: subject.storyName(node) ?? words.resource,
     role: null,
-    notes: isFenced ? [{ text, tone: 'plain' }] : [],
+    notes: isFenced ? [{ text, tone: 'plain', isDetail: true }] : [],
   };
 }
 

@@ -22,7 +22,7 @@ export function locks(subject: Subject): Overlay {
         returned === null ? nodes.some((node) => isLocked(node, key)) : /\block/i.test(error ?? '');
       return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
     },
-    summary: isInDoubt && !subject.isQuestion ? [{ text: words.inDoubt, tone: 'plain', isRule: true }] : [],
+    summary: isInDoubt && !subject.isQuestion ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [],
   };
 }
 

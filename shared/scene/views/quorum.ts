@@ -29,7 +29,7 @@ export function quorum(subject: Subject): Overlay {
   };
   const base = { ...totals, request };
   if (rule === null) return base;
-  const described: Note = { text: describeRule(subject, rule), tone: 'plain', isRule: true };
+  const described: Note = { text: describeRule(subject, rule), tone: 'plain', isDetail: true };
   const summary = [...(totals.summary ?? []), described];
   if (!rule.isMajority || subject.isQuestion) return { ...base, summary };
   const { world } = subject.fold;

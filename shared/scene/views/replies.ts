@@ -59,10 +59,11 @@ function compare(subject: Subject, key: string): Note[] {
   const told: Note = {
     text: words.confirmed(updates.filter(tookPlace).length, updates.length),
     tone: 'plain',
+    isDetail: true,
   };
   const [stored, ...others] = new Set(
     [...subject.copies(key).values()].map(({ values }) => textOf(shownValues(subject, key, values))),
   );
   if (stored === undefined || others.length > 0) return [told];
-  return [told, { text: words.stored(keyLabel(subject, key), stored), tone: 'plain' }];
+  return [told, { text: words.stored(keyLabel(subject, key), stored), tone: 'plain', isDetail: true }];
 }

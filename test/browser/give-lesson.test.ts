@@ -116,8 +116,8 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   cards += await playUntil(desk, phones, /^Next: show the answer/);
   await nextButton(desk).click();
   await wall.getByText(words.headline ?? '').waitFor();
-  await ana.getByText('You called it.').waitFor();
-  await ben.getByText('Not this time.').waitFor();
+  await ana.getByRole('heading', { name: 'You called it.' }).waitFor();
+  await ben.getByRole('heading', { name: 'Not this time.' }).waitFor();
   expect(cards).toBeGreaterThanOrEqual(2);
   await playUntil(desk, phones, /^Close the vote and show the answer/);
   await button(ana, /The laptop/).click();

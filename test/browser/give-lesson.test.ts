@@ -127,6 +127,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
 
   const interview = await opened.page(`/interview/${code}`);
   await interview.getByText('What happened in this class').waitFor();
+  await interview.getByText(words.question).waitFor();
   await expectAccessible(interview);
   await button(desk, 'All controls').click();
   await desk.getByRole('tab', { name: 'Judge' }).click();

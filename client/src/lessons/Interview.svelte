@@ -21,10 +21,13 @@
   /** What came true in a class, by lesson. A class that nobody knows any more has tried nothing. */
   async function found(at: string | null): Promise<ReadonlyMap<string, PastQuestion>> {
     const questions = at === null ? [] : await fetchQuestions(at).catch(() => []);
+    // Reversed, so that a lesson's prediction wins over its closing question, which no run decides.
     return new Map(
-      questions.flatMap((question) =>
-        question.lesson === null || happenedIn(question) === null ? [] : [[question.lesson, question]],
-      ),
+      [...questions]
+        .reverse()
+        .flatMap((question) =>
+          question.lesson === null || happenedIn(question) === null ? [] : [[question.lesson, question]],
+        ),
     );
   }
 

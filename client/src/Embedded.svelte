@@ -1,17 +1,22 @@
 <script lang="ts">
+  import type { RecordedLesson } from '../../shared/wire/recorded-lesson.ts';
   import { judgeWords as words } from './judge/words.ts';
   import Player from './replay/Player.svelte';
   import type { ReplayRun } from './replay/replay-run.svelte.ts';
 
   /** The replay of a report, with a way back to its text. */
-  type Props = { readonly run: ReplayRun | null; readonly complaint: string | null };
-  let { run, complaint }: Props = $props();
+  type Props = {
+    readonly run: ReplayRun | null;
+    readonly complaint: string | null;
+    readonly lesson: RecordedLesson | null;
+  };
+  let { run, complaint, lesson }: Props = $props();
 </script>
 
 <div class="page">
   <header><a href="#report">{words.backToReport}</a></header>
   {#if complaint !== null}<p role="alert">{complaint}</p>{/if}
-  {#if run !== null}<main><Player {run} /></main>{/if}
+  {#if run !== null}<main><Player {run} {lesson} /></main>{/if}
 </div>
 
 <style>

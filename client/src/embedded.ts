@@ -2,6 +2,8 @@ import './ui/array-copies.ts';
 import './styles/tokens.css';
 import './styles/base.css';
 import { mount } from 'svelte';
+import * as v from 'valibot';
+import { RecordedLesson } from '../../shared/wire/recorded-lesson.ts';
 import { openText } from './replay/open.ts';
 import { theme } from './ui/theme.svelte.ts';
 import Embedded from './Embedded.svelte';
@@ -31,7 +33,8 @@ async function open(): Promise<void> {
   theme.start();
   const packing = recording.dataset['packing'] === 'gzip' ? 'gzip' : 'plain';
   const { run, complaint } = await openText(await unpack({ packing, text: recording.textContent }));
-  mount(Embedded, { target: replay, props: { run, complaint } });
+  const lesson = v.parse(v.nullable(RecordedLesson), JSON.parse(recording.dataset['lesson'] ?? 'null'));
+  mount(Embedded, { target: replay, props: { run, complaint, lesson } });
 }
 
 addEventListener('hashchange', show);

@@ -4,6 +4,7 @@ import { complaint } from '../../shared/base/complaint.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { Reference } from '../../shared/engine/reference.ts';
 import { endingView } from '../classrooms/views/ending-view.ts';
+import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import { pastQuestions, type Asker } from '../classrooms/views/past-questions.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -44,6 +45,16 @@ export function questionRoutes(parts: QuestionParts): Router {
       return sendError(response, 403, 'not-allowed', 'this is no secret or seat of that very classroom');
     }
     response.json({ questions: pastQuestions(stored, asker) });
+  });
+
+  router.get('/classrooms/:code/gradebook', async (request, response) => {
+    const known = await findStored(parts, request, response);
+    if (known === null) return;
+    const { stored, address } = known;
+    if (stored !== null && stored.keys.isInstructor(bearerOf(request) ?? ''))
+      return void response.json(gradebookOf(stored));
+    await guard.failed(address);
+    sendError(response, 403, 'not-allowed', "the gradebook needs this classroom's instructor secret");
   });
 
   router.post('/classrooms/:code/lesson', lessonBody(), async (request, response) => {

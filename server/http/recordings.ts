@@ -1,10 +1,10 @@
 import { pipeline } from 'node:stream/promises';
 import { Readable } from 'node:stream';
 import { Router } from 'express';
-import { belongingOf, classroomOf } from '../../shared/classroom/recording-id.ts';
+import { belongingOf } from '../../shared/classroom/recording-id.ts';
 import { readHeader } from '../../shared/recording/read.ts';
 import type { Header } from '../../shared/engine/header.ts';
-import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import type { RecordedLesson } from '../../shared/wire/recorded-lesson.ts';
 import type { Registry } from '../registry/registry.ts';
 import { isoTime } from '../clock.ts';
 import { addressOf, type CodeGuard } from '../guard.ts';
@@ -14,6 +14,7 @@ import type { SharedOwners } from '../owners/owners.ts';
 import { StoreError } from '../stores/store.ts';
 import { bearerOf } from './bearer.ts';
 import { sendError } from './errors.ts';
+import { classroomFileOf, LessonTitles } from './lesson-titles.ts';
 import { liveAmong } from './live.ts';
 
 /** The newest so many are listed; the others are still there by their id. */
@@ -31,11 +32,13 @@ export interface RecordingParts {
 export function recordingRoutes({ registry, guard, config, owners }: RecordingParts): Router {
   const router = Router();
   const headers = new HeaderCache(registry);
+  const titles = new LessonTitles(registry);
 
   router.get('/recordings', async (_request, response) => {
     const stored = await registry.store.list(LISTED_MAX);
     const ids = stored.map(({ id }) => id);
     const live = await liveAmong(ids, registry, owners);
+    const lessons = await titles.of(ids);
     const recordings = [];
     for (const { id, bytes, touched } of stored) {
       const header = await headers.get(id);
@@ -45,6 +48,7 @@ export function recordingRoutes({ registry, guard, config, owners }: RecordingPa
       recordings.push({
         id,
         ...belongingOf(id),
+        lesson: lessons.get(id) ?? null,
         system,
         workload,
         opened,
@@ -77,13 +81,24 @@ export function recordingRoutes({ registry, guard, config, owners }: RecordingPa
     }
   });
 
+  router.get('/recordings/:id/lesson', async (request, response) => {
+    const id = request.params.id;
+    const { act } = belongingOf(id);
+    const history = isId(id) ? (await classroomFileOf(registry, id))?.history : undefined;
+    const label = history?.lessonOf(act) ?? null;
+    const lesson: RecordedLesson | null = label && {
+      id: label.id,
+      title: label.title,
+      captions: history?.captionsOf(act) ?? null,
+    };
+    response.json({ lesson });
+  });
+
   router.delete('/recordings/:id', async (request, response) => {
     const id = request.params.id;
     const address = addressOf(request, config.TRUSTED_PROXIES);
     if (!guard.isOpen(address)) return sendError(response, 429, 'too-fast', 'wait a minute');
-    const stored =
-      registry.classroomOf(id)?.stored ??
-      (isId(id) ? await StoredClassroom.load(registry.store, classroomOf(id)) : null);
+    const stored = isId(id) ? await classroomFileOf(registry, id) : null;
     const secret = bearerOf(request);
     if (stored === null || secret === null || !stored.keys.isInstructor(secret)) {
       await guard.failed(address);

@@ -9,6 +9,7 @@ export const PastQuestion = v.object({
   number: Count,
   /** The lesson that has asked it. */
   lesson: v.nullable(v.string()),
+  lessonTitle: v.nullish(v.string(), null),
   text: v.string(),
   kind: QuestionKind,
   /** What answers are counted by: for a number a few spans, and for a goal nothing. */

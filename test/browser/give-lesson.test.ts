@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
@@ -144,6 +144,25 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await ben.getByText('1 of 2 right').waitFor();
   await ana.reload();
   await ana.getByText('2 of 2 right').waitFor();
+
+  const saved = desk.waitForEvent('download');
+  await button(desk, 'Gradebook (CSV)').click();
+  const gradebook = readFileSync(await (await saved).path(), 'utf8').replaceAll('"', '');
+  expect(gradebook).toContain('Ana,2,2,1,2,1,1\r\nBen,2,2,1,1,0,1\r\n');
+
+  const replay = await opened.page('/recordings', LAPTOP);
+  await replay
+    .locator('.row', { hasText: `1. ${words.title}` })
+    .getByRole('link', { name: 'Replay' })
+    .click();
+  await replay.getByRole('heading', { name: words.title }).waitFor();
+  const steps = replay.getByRole('region', { name: 'Lesson steps' });
+  const slides = Object.values(words.slides ?? {});
+  await steps.getByText(slides.find(({ caption }) => caption)?.caption ?? '?').waitFor();
+  while (await button(steps, 'Next step').isEnabled()) await button(steps, 'Next step').click();
+  await expect(steps.innerText()).resolves.toMatch(/^Step (\d) of \1/);
+  await button(steps, 'Previous step').click();
+  await expectAccessible(replay);
   expect(opened.complaints).toEqual([]);
 });
 

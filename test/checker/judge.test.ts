@@ -211,6 +211,7 @@ describe('what is taken along', () => {
       judged: judgedRun,
       names: null,
       figures: [],
+      lesson: null,
       questions: [],
       replay: null,
     });
@@ -237,6 +238,7 @@ describe('what is taken along', () => {
       moments: [],
       names: null,
       figures: [],
+      lesson: null,
       questions: [],
       replay,
     };

@@ -7,6 +7,7 @@ function asked(names: readonly [string[][], string[][]] | null): PastQuestion {
   return {
     number: 1,
     lesson: null,
+    lessonTitle: null,
     text: '=SUM(A1) <b>who</b>?',
     kind: 'choice',
     choices: ['Red', '@Blue'],
@@ -49,6 +50,16 @@ test('names are told only where they were asked for, and nothing that people wro
   expect(html).toContain('=SUM(A1) &lt;b&gt;who&lt;/b&gt;?');
   expect(questionSection([asked(null)])).not.toContain('Who');
   expect(questionSection([])).toBe('');
+});
+
+test('questions are listed by lesson', () => {
+  const questions = ['Quorums', 'Quorums', null].map((lessonTitle) => ({ ...asked(null), lessonTitle }));
+  expect(questionSection(questions).match(/<h2>[^<]*/g)).toEqual([
+    '<h2>What the class predicted: Quorums',
+    '<h2>What the class predicted',
+  ]);
+  const lastColumn = questionRows(questions).map((row) => row.at(-1));
+  expect(lastColumn).toEqual(['Lesson', 'Quorums', 'Quorums', 'Quorums', 'Quorums', '', '']);
 });
 
 test('choices and names stay text in a spreadsheet, while counts and shares stay numbers', () => {

@@ -73,6 +73,19 @@ test('after class students are told their own answers, the instructor both votes
     [['=Ben'], ['Ana']],
   ]);
   expect((await ask(again.url, room.code, 'x'.repeat(30))).status).toBe(403);
+
+  const gradebook = (proof: string) =>
+    fetch(`${again.url}/api/classrooms/${room.code}/gradebook`, {
+      headers: { Authorization: `Bearer ${proof}` },
+    });
+  expect((await gradebook(ana.token)).status).toBe(403);
+  expect(await (await gradebook(room.secret)).json()).toEqual({
+    questions: [{ number: 1, lesson: null, text: question.text }],
+    students: [
+      { name: 'Ana', marks: [{ first: false, final: true }] },
+      { name: '=Ben', marks: [{ first: false, final: false }] },
+    ],
+  });
   expect((await ask(again.url, 'ZZZ999')).status).toBe(404);
 });
 

@@ -74,6 +74,8 @@
         {reconnect}
       />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
         {cues}
+        {code}
+        {secret}
         isShown={ending.podium !== null}
       />{/if}
     {#if desk !== null && isReady}<Views {desk} {key} {secret} {onrotated} />{/if}

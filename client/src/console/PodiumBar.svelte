@@ -1,11 +1,18 @@
 <script lang="ts">
+  import GradebookButton from '../report/GradebookButton.svelte';
   import Button from '../ui/Button.svelte';
   import type { Cues } from './cues.svelte.ts';
   import Refused from './Refused.svelte';
   import { consoleWords } from './words.ts';
 
-  /** After a class with lessons: puts the best predictors' names on the wall, or takes them off. */
-  const { cues, isShown }: { readonly cues: Cues; readonly isShown: boolean } = $props();
+  /** After a class with lessons: the podium on the wall, and the gradebook. */
+  type Props = {
+    readonly cues: Cues;
+    readonly isShown: boolean;
+    readonly code: string;
+    readonly secret: string;
+  };
+  const { cues, isShown, code, secret }: Props = $props();
 
   const words = consoleWords.podium;
 </script>
@@ -13,6 +20,7 @@
 <section aria-label={words.title}>
   <p role="status">{isShown ? words.shown : words.hidden}</p>
   <Button size="s" onclick={() => cues.podium(!isShown)}>{isShown ? words.hide : words.show}</Button>
+  <GradebookButton {code} {secret} size="s" />
   <Refused commands={cues} control="podium" />
 </section>
 

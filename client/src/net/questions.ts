@@ -1,3 +1,4 @@
+import { Gradebook } from '../../../shared/wire/gradebook.ts';
 import { PastQuestions, type PastQuestion } from '../../../shared/wire/past-question.ts';
 import { call } from './http.ts';
 
@@ -13,4 +14,10 @@ export async function fetchQuestions(
   const address = `/api/classrooms/${encodeURIComponent(code)}/questions${names ? '?names' : ''}`;
   const request = proof === null ? {} : { headers: { Authorization: `Bearer ${proof}` } };
   return (await call(address, PastQuestions, request)).questions;
+}
+
+/** Throws HttpError. */
+export function fetchGradebook(code: string, secret: string): Promise<Gradebook> {
+  const request = { headers: { Authorization: `Bearer ${secret}` } };
+  return call(`/api/classrooms/${encodeURIComponent(code)}/gradebook`, Gradebook, request);
 }

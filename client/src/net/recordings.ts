@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { readRecording } from '../../../shared/recording/read.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
+import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+import { call } from './http.ts';
 import { recall, recallAll, remember } from '../ui/storage.ts';
 import { serverPath } from '../ui/server-path.ts';
 
@@ -12,6 +14,7 @@ const Listed = v.object({
   classroom: v.string(),
   act: v.number(),
   cluster: v.number(),
+  lesson: v.nullish(v.object({ id: v.string(), title: v.string() }), null),
   system: v.string(),
   workload: v.string(),
   opened: v.nullable(v.string()),
@@ -22,6 +25,7 @@ const Listed = v.object({
 });
 export type Listed = v.InferOutput<typeof Listed>;
 const List = v.object({ recordings: v.array(Listed) });
+const LessonReply = v.object({ lesson: v.nullable(RecordedLesson) });
 const Room = v.object({ recording: v.nullable(v.string()), classroom: v.nullish(v.string(), null) });
 
 /** How many rooms are asked about to find a recording's key: this browser may have opened many. */
@@ -53,6 +57,12 @@ export async function fetchRecordingText(id: string): Promise<string | null> {
   } catch {
     return null;
   }
+}
+
+/** The lesson in which a recording was made; null outside a lesson, and where the server cannot say. */
+export async function fetchRecordedLesson(id: string): Promise<RecordedLesson | null> {
+  const reply = await call(`/api/recordings/${encodeURIComponent(id)}/lesson`, LessonReply).catch(() => null);
+  return reply?.lesson ?? null;
 }
 
 /** Deletes a recording with the key of its classroom, if this browser has it. */

@@ -19,19 +19,23 @@
   const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
   const first = $derived(of.acts[0]?.recordings[0]);
   const when = $derived(first?.opened ? dates.format(new Date(first.opened)) : of.id);
-  const isOne = $derived(of.acts.length === 1 && of.acts[0]?.recordings.length === 1);
+  const isOne = $derived(of.acts.length === 1 && of.acts[0]?.recordings.length === 1 && !first?.lesson);
 
-  function titleOf(act: number, { cluster }: Listed, of: number): string {
-    const parts = [words.act(act), ...(of > 1 ? [words.cluster(cluster)] : [])];
-    return parts.join(', ');
+  function actTitle({ act, recordings }: ListedAct): string {
+    const lesson = recordings[0]?.lesson ?? null;
+    return lesson === null ? words.act(act) : words.lesson(act, lesson.title);
+  }
+
+  function titleOf(act: ListedAct, { cluster }: Listed): string {
+    return [actTitle(act), ...(act.recordings.length > 1 ? [words.cluster(cluster)] : [])].join(', ');
   }
 </script>
 
-{#snippet rows({ act, recordings }: ListedAct)}
-  {#each recordings as recording (recording.id)}
+{#snippet rows(act: ListedAct)}
+  {#each act.recordings as recording (recording.id)}
     <RecordingRow
       {recording}
-      title={isOne ? when : titleOf(act, recording, recordings.length)}
+      title={isOne ? when : titleOf(act, recording)}
       ondelete={of.live ? null : () => ondelete(recording)}
     />
   {/each}
@@ -42,7 +46,7 @@
   {#each of.acts as act (act.act)}
     {#if act.recordings.length > CLUSTERS_MAX}
       <details {open}>
-        <summary>{words.act(act.act)}: {words.clusters(act.recordings.length)}</summary>
+        <summary>{actTitle(act)}: {words.clusters(act.recordings.length)}</summary>
         <div class="acts">{@render rows(act)}</div>
       </details>
     {:else}

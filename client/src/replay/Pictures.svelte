@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { SceneOptions } from '../../../shared/scene/scene.ts';
   import Cluster from '../cluster/Cluster.svelte';
   import LiveScene from '../scene/LiveScene.svelte';
   import type { ViewChoice } from '../scene/view-choice.ts';
@@ -12,10 +13,12 @@
     readonly stage: 'cluster' | 'diagram';
     /** The mechanism to draw instead of the messages. */
     readonly view: ViewChoice | null;
+    /** How the lesson drew this moment. */
+    readonly staging: Partial<SceneOptions> | null;
     /** The truth stands beside the picture that one node had. */
     readonly beside: boolean;
   };
-  let { run, stage, view, beside }: Props = $props();
+  let { run, stage, view, staging, beside }: Props = $props();
 </script>
 
 <div class={['pictures', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
@@ -24,7 +27,7 @@
   {:else if stage === 'diagram' && run.history !== null}
     <Diagram {run} history={run.history} />
   {:else if view !== null && (run.knowledge === null || beside)}
-    <div class="picture"><LiveScene fold={run.fold} revision={run.situation} {view} /></div>
+    <div class="picture"><LiveScene fold={run.fold} revision={run.situation} {view} {staging} /></div>
   {:else if run.picture !== null && (run.knowledge === null || beside)}
     <div class="picture">
       <Cluster

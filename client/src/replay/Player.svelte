@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { planOf } from '../../../shared/engine/engines.ts';
+  import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
   import Legend from '../cluster/Legend.svelte';
   import { whyOf } from '../cluster/late.ts';
   import { clusterWords } from '../cluster/words.ts';
@@ -12,6 +13,8 @@
   import ViewSelect from '../scene/ViewSelect.svelte';
   import Segmented from '../ui/Segmented.svelte';
   import { steerReplay } from './player-keys.ts';
+  import CaptionBar from './CaptionBar.svelte';
+  import { lastMomentOf, playedScenes, sceneAt } from './scenes.ts';
   import Pictures from './Pictures.svelte';
   import Scrubber from './Scrubber.svelte';
   import Sidebar from './Sidebar.svelte';
@@ -19,20 +22,33 @@
   import Transport from './Transport.svelte';
 
   /** A recording on its desk: the picture, the line of time, and what happened or what one node knew of it. */
-  type Props = { readonly run: ReplayRun; readonly judge?: Snippet<[JudgedTab]> };
-  let { run, judge }: Props = $props();
+  type Props = {
+    readonly run: ReplayRun;
+    readonly lesson: RecordedLesson | null;
+    readonly judge?: Snippet<[JudgedTab]>;
+  };
+  let { run, lesson, judge }: Props = $props();
 
   let tab: Tab = $state('moments');
   let beside = $state(true);
   let stage = $state<'cluster' | 'diagram'>('cluster');
   let view = $state<ViewChoice | null>(null);
+  const captions = $derived(lesson?.captions ?? null);
+  const scenes = $derived(playedScenes(captions, run));
+  const sceneIndex = $derived(sceneAt(scenes, run.at, run.end));
+  const staging = $derived.by(() => {
+    const scene = scenes[sceneIndex];
+    return captions === null ? null : { labels: captions.labels, requests: captions.requests, ...scene };
+  });
   onMount(() => {
-    run.seek(beginningOf(run.recording));
+    const [first] = scenes;
+    if (first !== undefined) view = 'auto';
+    run.seek(first === undefined ? beginningOf(run.recording) : lastMomentOf(first, run.end));
     reveal(new URLSearchParams(location.search).get('node'));
     return run.start();
   });
 
-  const title = $derived(planOf(run.recording.header).system.title);
+  const title = $derived(lesson?.title ?? planOf(run.recording.header).system.title);
 
   /** A student comes to see what became of it all: the end, as their own node knew it, and the judge. */
   function reveal(node: string | null): void {
@@ -64,14 +80,16 @@
         bind:value={stage}
       />
       {#if stage === 'cluster'}<ViewSelect bind:value={view} />{/if}
-      {#if run.situation !== null}
+      {#if scenes.length > 0}
+        <CaptionBar {run} {scenes} index={sceneIndex} />
+      {:else if run.situation !== null}
         <p class={['state', run.situation.headline]}>
           {clusterWords.headline[run.situation.headline]}
           <span>{whyOf(run.situation)}</span>
         </p>
       {/if}
     </div>
-    <Pictures {run} {stage} {view} {beside} />
+    <Pictures {run} {stage} {view} {staging} {beside} />
     <div class="below">
       {#if stage === 'cluster' && view === null}<Legend small />{/if}
       <Scrubber

@@ -61,7 +61,7 @@
       <p class="wait">{words.loading}</p>
     {:else if run !== null}
       {#key run}<div class="desk">
-          <Player {run}>
+          <Player {run} lesson={opened?.lesson ?? null}>
             {#snippet judge(tab: JudgedTab)}<ReplayJudge {run} {tab} />{/snippet}
           </Player>
         </div>{/key}

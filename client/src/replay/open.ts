@@ -2,7 +2,9 @@ import { HeaderError } from '../../../shared/engine/header.ts';
 import { FileTextError } from '../../../shared/base/file-text.ts';
 import { readBrought } from '../../../shared/recording/brought.ts';
 import type { Damage } from '../../../shared/recording/read.ts';
+import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { bringEngine } from '../net/engine-for.ts';
+import { fetchRecordedLesson } from '../net/recordings.ts';
 import { readRecordingFile } from '../ui/read-file.ts';
 import { replayWords as words } from './words.ts';
 import { ReplayRun } from './replay-run.svelte.ts';
@@ -13,6 +15,8 @@ export type Opened = {
   readonly run: ReplayRun | null;
   readonly complaint: string | null;
   readonly note?: string;
+  /** Known only for a recording of this server. */
+  readonly lesson?: RecordedLesson | null;
 };
 
 /** Opens what somebody dropped or chose. */
@@ -50,7 +54,8 @@ export async function openStored(id: string): Promise<Opened> {
     const response = await fetch(serverPath(`/api/recordings/${encodeURIComponent(id)}?whole`));
     if (!response.ok)
       return { run: null, complaint: response.status === 404 ? words.notFound : words.unreachable };
-    return await openText(await response.text());
+    const [opened, lesson] = await Promise.all([openText(await response.text()), fetchRecordedLesson(id)]);
+    return { ...opened, lesson };
   } catch {
     return { run: null, complaint: words.unreachable };
   }

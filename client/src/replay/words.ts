@@ -44,6 +44,14 @@ export const replayWords = {
   positionText: (at: number, end: number): string => `${clockTime(at)} of ${clockTime(end)}`,
   keys: 'Space plays and pauses, ← and → go by a second, . goes to the next event, Home and End to the ends.',
 
+  captions: {
+    title: 'Lesson steps',
+    step: (number: number, count: number): string => `Step ${number} of ${count}`,
+    after: 'The lesson’s steps are over.',
+    back: 'Previous step',
+    next: 'Next step',
+  },
+
   seenBy: 'As seen by',
   truth: 'everybody: the truth',
   knows: (node: string): string => `What ${node} knows`,
@@ -83,6 +91,7 @@ export const replayWords = {
   acts: (count: number): string => counted(count, { one: 'act', other: 'acts' }),
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
   act: (number: number): string => `Act ${number}`,
+  lesson: (act: number, title: string): string => `${act}. ${title}`,
   cluster: (number: number): string => `Cluster ${number}`,
   allClasses: 'Recordings of all classes',
   noneOfClass: 'This class has no recordings on this server any more.',

@@ -9,8 +9,9 @@
   import { judgeWords as words } from '../judge/words.ts';
   import type { ToldQuestion } from '../live/question-words.ts';
   import { fetchQuestions } from '../net/questions.ts';
-  import { ownRoomOf } from '../net/recordings.ts';
+  import { fetchRecordedLesson, ownRoomOf } from '../net/recordings.ts';
   import { drawFigures, encloseReplay } from './compose.ts';
+  import GradebookButton from './GradebookButton.svelte';
   import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
   import { reportWords } from './words.ts';
@@ -73,7 +74,7 @@
 
   async function saveReport(): Promise<void> {
     preparing = true;
-    const content = { script, judged, moments };
+    const content = { script, judged, moments, lesson: await fetchRecordedLesson(name) };
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
     const figures = recording === null ? [] : await drawFigures(recording, judged.operations, moments);
@@ -110,7 +111,12 @@
     {preparing ? words.preparing : words.report}
   </Button>
   <Button onclick={() => void saveCsv()}>{words.csv}</Button>
-  {#if hasQuestions}<Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>{/if}
+  {#if hasQuestions}
+    <Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>
+    {#await ownRoomOf(name) then room}
+      {#if room !== null}<GradebookButton {...room} />{/if}
+    {/await}
+  {/if}
 </div>
 
 <style>

@@ -1,4 +1,5 @@
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
+import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../judge/csv.ts';
 import type { Judged, Script } from '../judge/judged-run.ts';
 import type { Moment } from '../run/moments.ts';
@@ -27,6 +28,7 @@ export type Enclosed = {
 /** The content of a report. `names`: null unless somebody chose to tell who sat where. */
 export type ReportContent = {
   readonly script: Script;
+  readonly lesson: RecordedLesson | null;
   readonly judged: Judged;
   readonly moments: readonly Moment[];
   readonly names: Names | null;

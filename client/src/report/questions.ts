@@ -14,6 +14,7 @@ export function questionRows(questions: readonly PastQuestion[]): string[][] {
   const head = [columns.number, columns.question, columns.answer, columns.alone, columns.talked];
   const more = [columns.happened, columns.rightAlone, columns.rightTalked, columns.by];
   const names = withNames ? [columns.namesAlone, columns.namesTalked] : [];
+  const lessons = questions.some(({ lessonTitle }) => lessonTitle !== null) ? [columns.lesson] : [];
   const rows = questions.flatMap((question) => {
     const [alone, talked] = question.votes ?? [];
     const shares = [alone, talked].map((votes) => shareOf(votes));
@@ -29,9 +30,10 @@ export function questionRows(questions: readonly PastQuestion[]): string[][] {
       ...shares,
       by,
       ...(withNames ? [alone, talked].map((votes) => (votes?.names?.[place] ?? []).join('; ')) : []),
+      ...lessons.map(() => question.lessonTitle ?? ''),
     ]);
   });
-  return [[...head, ...more, ...names], ...rows];
+  return [[...head, ...more, ...names, ...lessons], ...rows];
 }
 
 /** The file behind Questions (CSV). */
@@ -40,10 +42,14 @@ export function questionsCsv(questions: readonly PastQuestion[]): string {
   return toCsv(questionRows(questions), { numeric: [rightAlone, rightTalked] });
 }
 
-/** The questions as a part of the report. */
+/** The questions as a part of the report, lesson by lesson. */
 export function questionSection(questions: readonly PastQuestion[]): string {
-  if (questions.length === 0) return '';
-  return `<h2>${escape(words.title)}</h2>\n${questions.map(questionPart).join('\n')}`;
+  const parts = questions.map((question, i) => {
+    const { lessonTitle } = question;
+    const isFirst = i === 0 || lessonTitle !== questions[i - 1]?.lessonTitle;
+    return `${isFirst ? `<h2>${escape(words.title(lessonTitle))}</h2>\n` : ''}${questionPart(question)}`;
+  });
+  return parts.join('\n');
 }
 
 function questionPart(question: PastQuestion): string {

@@ -1,4 +1,6 @@
 import { planOf } from '../../../shared/engine/engines.ts';
+import { scenesFor } from '../../../shared/teaching/captions.ts';
+import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { operationRows } from '../judge/csv.ts';
 import { clockTime, LOCALE } from '../ui/format.ts';
 import { judgeWords as words } from '../judge/words.ts';
@@ -7,10 +9,12 @@ import type { Enclosed, Figure, ReportContent } from './content.ts';
 import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
 import { list, scoreTables, table, verdictTable } from './tables.ts';
+import { reportWords } from './words.ts';
 
 /** One HTML file that holds everything itself: it opens from a disk, without a server and without a network. */
 export function reportHtml({
   script,
+  lesson,
   judged,
   moments,
   names,
@@ -20,7 +24,8 @@ export function reportHtml({
 }: ReportContent): string {
   const { judgement, operations } = judged;
   const { header } = script;
-  const title = words.reportTitle(planOf(header).system.title);
+  const system = planOf(header).system.title;
+  const title = lesson === null ? words.reportTitle(system) : reportWords.lessonTitle(lesson.title, system);
   const label = [header.id, header.opened ?? '', header.workload].filter((part) => part !== '').join(' · ');
   return `<!doctype html>
 <html lang="${LOCALE}">
@@ -38,6 +43,7 @@ ${replay === null ? '' : `<style id="desk" media="not all">${replay.style.replac
 <h1>${escape(title)}</h1>
 <p>${escape(label)}</p>
 ${replay === null ? '' : `<p><a class="open" href="#replay">${escape(words.openReplay)}</a></p>`}
+${lessonSteps(lesson, script)}
 ${questionSection(questions)}
 <h2>${words.scorecard}</h2>
 ${scoreTables(judgement.scorecard)}
@@ -57,10 +63,20 @@ ${momentList(moments)}
 <div class="wide">${table(operationRows(operations, judgement, names))}</div>
 <footer>${words.reportFooter}</footer>
 </article>
-${replay === null ? '' : enclosed(replay)}
+${replay === null ? '' : enclosed(replay, lesson)}
 </body>
 </html>
 `;
+}
+
+function lessonSteps(lesson: RecordedLesson | null, { entries, until }: ReportContent['script']): string {
+  const scenes = lesson?.captions ? scenesFor(lesson.captions, entries) : [];
+  const steps = scenes
+    .filter((scene) => scene.until <= until)
+    .map(
+      ({ caption, outcome }) => `${escape(caption)}${outcome === null ? '' : ` <b>${escape(outcome)}</b>`}`,
+    );
+  return steps.length === 0 ? '' : `<h2>${escape(reportWords.steps)}</h2>\n${list(steps, '')}`;
 }
 
 /** The same in words stands under each picture. */
@@ -79,9 +95,9 @@ function momentList(moments: readonly Moment[]): string {
   );
 }
 
-function enclosed({ script, engine, recording }: Enclosed): string {
+function enclosed({ script, engine, recording }: Enclosed, lesson: RecordedLesson | null): string {
   return `<div id="replay"></div>
-<script type="text/plain" id="recording" data-packing="${recording.packing}">${recording.text}</script>
+<script type="text/plain" id="recording" data-packing="${recording.packing}" data-lesson="${escape(JSON.stringify(lesson))}">${recording.text}</script>
 ${engine === null ? '' : `<script>${inline(engine)}</script>`}
 <script>${inline(script)}</script>`;
 }

@@ -1,8 +1,11 @@
 /** Words about the questions of a class, in its report and in the table that goes with it. */
 export const reportWords = {
-  title: 'What the class predicted',
+  title: (lesson: string | null): string => `What the class predicted${lesson === null ? '' : `: ${lesson}`}`,
+  lessonTitle: (lesson: string, system: string): string => `${lesson} (${system})`,
+  steps: 'The lesson, step by step',
   columns: {
     number: 'Number',
+    lesson: 'Lesson',
     question: 'Question',
     answer: 'Answer',
     alone: 'Alone',
@@ -20,6 +23,13 @@ export const reportWords = {
   opinion: 'The class was asked for its opinion.',
   share: (right: number, of: number): string => `${Math.round((100 * right) / of)} %`,
   csv: 'Questions (CSV)',
+  gradebook: {
+    save: 'Gradebook (CSV)',
+    empty: 'No question has been graded yet.',
+    columns: ['Student', 'Questions', 'Answered', 'Right at first', 'Right in the end'],
+    question: (number: number, lesson: string | null, text: string): string =>
+      `Question ${number}${lesson === null ? '' : ` (${lesson})`}: ${text}`,
+  },
   votingOpen: 'Voting is still open. A question is exported once its vote is closed.',
   questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',
   namesFailed:

@@ -3,6 +3,7 @@ import type { Entry } from '../../../shared/engine/command.ts';
 import type { Leadership } from '../../../shared/sim/ledger.ts';
 import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { Mark } from '../../../shared/sim/protocol.ts';
+import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
 import { turningWords as words } from './moment-words.ts';
 import { describeCommand } from './command-words.ts';
 import { operationText } from './operation-words.ts';
@@ -37,7 +38,9 @@ export type Absence = { readonly node: NodeId; readonly from: number; readonly u
 
 /** The deeds of people, in the order they happened. Seats, horizons and operations have lists of their own. */
 export function momentsOf(entries: readonly Entry[]): Moment[] {
-  return entries.flatMap(({ at, command }): Moment[] => {
+  return entries.flatMap(({ at, command, ref }): Moment[] => {
+    // A lesson fast-forwards by itself, which is nobody's doing.
+    if (command.kind === 'pace' && isLessonRef(ref)) return [];
     switch (command.kind) {
       case 'operate':
       case 'horizon':

@@ -1,4 +1,5 @@
 import { impossible } from '../../../shared/base/assert.ts';
+import { captionsOf, type Captions } from '../../../shared/teaching/captions.ts';
 import { startOf, type LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
@@ -6,7 +7,7 @@ import { showQuestion } from '../../../shared/teaching/question-events.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { ClassroomFile } from './classroom-file.ts';
-import type { Act, ActLesson, Place, Student } from './classroom-state.ts';
+import type { Act, ActLesson, ClassroomState, Place, Student } from './classroom-state.ts';
 
 /** The acts of one classroom. */
 export class ActHistory {
@@ -34,6 +35,16 @@ export class ActHistory {
     return this.all.flatMap(({ results }) => (results === null ? [] : [results]));
   }
 
+  /** The lesson of an act, by its number. */
+  lessonOf(act: number | undefined): ActLesson | null {
+    return this.all[(act ?? 0) - 1]?.lesson ?? null;
+  }
+
+  /** The captions that the class has seen in an act. */
+  captionsOf(act: number): Captions | null {
+    return withCaptions(this.#file.state)[act - 1]?.lesson?.captions ?? null;
+  }
+
   /**
    * Begins the next act in one write: everybody moves to their new place, and whoever has none has left. A poll that still
    * waits for its outcome stays on the screens, unless a lesson begins.
@@ -54,7 +65,7 @@ export class ActHistory {
       const stays = lesson === null && shown?.role === null && (shown.is === 'open' || shown.is === 'closed');
       return {
         ...state,
-        acts: [...state.acts, { ...act, results: null, lesson: label }],
+        acts: [...withCaptions(state), { ...act, results: null, lesson: label }],
         questions: showQuestion(state.questions, stays ? state.questions.shown : null, isPresent),
         lesson: position,
         students: new Map(students),
@@ -78,6 +89,13 @@ export class ActHistory {
       acts: state.acts.map((act, i) => (i === number - 1 ? { ...act, results } : act)),
     }));
   }
+}
+
+/** The acts, with the captions of the current one. */
+function withCaptions({ acts, lesson: position }: ClassroomState): readonly Act[] {
+  const current = acts.at(-1);
+  if (position === null || !current?.lesson) return acts;
+  return acts.with(-1, { ...current, lesson: { ...current.lesson, captions: captionsOf(position) } });
 }
 
 /** What is stored when an act begins with a lesson, or without one. */

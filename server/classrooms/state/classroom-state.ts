@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Questions } from '../../../shared/teaching/asked.ts';
+import type { Captions } from '../../../shared/teaching/captions.ts';
 import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
@@ -22,9 +23,12 @@ export type Student = {
 export type ActLesson = {
   readonly id: string;
   readonly title: string;
-  readonly headline?: string; /** The name of its standard term. */
+  readonly headline?: string;
+  /** The name of its standard term. */
   readonly term?: string;
   readonly roles: readonly NodeId[];
+  /** Kept for replays once the act is over. */
+  readonly captions?: Captions;
 };
 
 /** The clusters that are played at the same time. */

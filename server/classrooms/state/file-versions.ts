@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { isName } from '../../../shared/base/table.ts';
 import { Reference } from '../../../shared/engine/reference.ts';
 import { Asked } from '../../../shared/teaching/asked.ts';
+import { Captions } from '../../../shared/teaching/captions.ts';
 import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
 import { ActResult, RecordingId } from '../../../shared/wire/act-result.ts';
@@ -69,6 +70,7 @@ const ActLesson = v.strictObject({
   headline: v.optional(v.string()),
   term: v.optional(v.string()),
   roles: v.array(Node),
+  captions: v.optional(Captions),
 });
 
 /** The version that is written: a lesson by its slides, with questions of its own. */

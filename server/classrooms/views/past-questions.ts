@@ -12,8 +12,8 @@ import {
 } from '../../../shared/teaching/question-results.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
-import type { QuestionLog } from '../state/question-log.ts';
 import type { Roster } from '../state/roster.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
 
 /** Whoever asks what a class was asked: anybody with the code, one of its students, or the instructor. */
 export type Asker =
@@ -21,13 +21,13 @@ export type Asker =
   | { readonly is: 'student'; readonly person: PersonId }
   | { readonly is: 'instructor'; readonly names: boolean };
 
-type Sections = { readonly questions: QuestionLog; readonly roster: Roster };
+type Sections = Pick<StoredClassroom, 'questions' | 'roster' | 'history'>;
 
 /**
  * What a class was asked, and what came true. Students see their own answers, and only the instructor sees those of
  * others. Questions that are still open are left out.
  */
-export function pastQuestions({ questions, roster }: Sections, asker: Asker): PastQuestion[] {
+export function pastQuestions({ questions, roster, history }: Sections, asker: Asker): PastQuestion[] {
   const person = asker.is === 'student' ? asker.person : null;
   const clusters = person === null ? [] : roster.clustersOf(person);
   return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
@@ -39,6 +39,7 @@ export function pastQuestions({ questions, roster }: Sections, asker: Asker): Pa
       {
         number: i + 1,
         lesson: question.lesson ?? null,
+        lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
         ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),

@@ -4,11 +4,11 @@ import { parseArgs } from 'node:util';
 import { textOfFile } from '../shared/base/file-text.ts';
 import { english } from '../shared/lessons/english/index.ts';
 import { LESSONS } from '../shared/lessons/index.ts';
-import { ensureChromium } from './prepare.mjs';
 import { Camera } from './support/storyboard/camera.ts';
 import { giveLesson } from './support/storyboard/give-lesson.ts';
 import { buildPages } from './support/storyboard/pages.ts';
 import { startServer, type Server } from './support/storyboard/server.ts';
+import { BROWSER, find } from './test-tools.mjs';
 
 const STUDENTS_MAX = 120;
 const USAGE = `Usage: npm run storyboard -- [LESSON…] [--students 30] [--dark] --out DIR
@@ -39,8 +39,11 @@ async function main(): Promise<number> {
     console.log(USAGE);
     return 0;
   }
-  const chromium = ensureChromium();
-  if (chromium === undefined) return 1;
+  const chromium = process.env[BROWSER.variable] ?? find(BROWSER, process);
+  if (chromium === undefined) {
+    console.error(`Missing: ${BROWSER.title}. Install it, or set ${BROWSER.variable} to its path.`);
+    return 1;
+  }
   const server = await startServer(await buildPages(path.dirname(import.meta.dirname)));
   let camera: Camera | undefined;
   let failures = 0;

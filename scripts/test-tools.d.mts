@@ -1,0 +1,5 @@
+/** The part of test-tools.mjs that TypeScript programs use. */
+type Tool = { readonly title: string; readonly variable: string };
+
+export const BROWSER: Tool;
+export function find(tool: Tool, machine: Pick<NodeJS.Process, 'platform' | 'env'>): string | undefined;

@@ -20,6 +20,8 @@ export type SceneOptions = {
   }[];
   /** Faults and requests that are about to happen, for the picture of a question. */
   readonly planned: readonly Command[];
+  /** The script time of each planned command. Default: one after the other. */
+  readonly plannedAt?: readonly number[];
   /** The picture of a question leaves out every verdict that could give the answer away. */
   readonly isQuestion?: boolean;
   /** The pictures of this run so far, oldest first. A cluster has no memory of what it held or could reach before. */

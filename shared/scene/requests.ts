@@ -21,14 +21,16 @@ const LINES_MAX = 8;
 const SLOW = 5000;
 const TIMED_OUT = /(?<!lock wait )time[d ]*out|deadline|no answer/i;
 
-type Sent = { readonly node: NodeId; readonly request: SceneRequest };
+type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
 /** The requests of the step and those that a question announces, by the node that sends them. */
 export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
   const chosen = choose([...pastRequests(subject, overlay), ...plannedRequests(subject)]);
   const byNode = new Map<NodeId, SceneRequest[]>();
-  for (const [i, { node, request }] of chosen.entries()) {
-    const order = chosen.length > 1 ? i + 1 : null;
+  // Requests sent at the same instant share their place in the order.
+  const times = [...new Set(chosen.map(({ at }) => at))];
+  for (const { node, at, request } of chosen) {
+    const order = times.length > 1 ? times.indexOf(at) + 1 : null;
     byNode.set(node, [...(byNode.get(node) ?? []), { ...request, order }]);
   }
   return byNode;
@@ -89,7 +91,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       notes: detail.notes ?? [],
       meter: detail.meter ?? (remembered?.meter?.kind === 'count' ? remembered.meter : null),
     };
-    return [{ node, request }];
+    return [{ node, at: operation.invoked, request }];
   });
 }
 
@@ -115,7 +117,7 @@ function plannedRequests(subject: Subject): Sent[] {
       notes: isAfterHeal ? [{ text: sceneWords.planned.afterHeal, tone: 'plain' }] : [],
       meter: null,
     };
-    return [{ node, request }];
+    return [{ node, at: subject.options.plannedAt?.[i] ?? subject.fold.now + 1 + i, request }];
   });
 }
 

@@ -138,8 +138,12 @@ class SlideBuilder {
         this.#section = 'run';
         this.#until = Math.min(this.#askedAt, this.#lesson.script.until);
         const slide = this.#slide(spec, 'predict');
-        const planned = this.#preview(spec.preview).map(({ command }) => command);
-        return { ...slide, picture: { ...slide.picture, since: this.#until, planned, isQuestion: true } };
+        const coming = this.#preview(spec.preview);
+        const [planned, plannedAt] = [coming.map(({ command }) => command), coming.map(({ at }) => at)];
+        return {
+          ...slide,
+          picture: { ...slide.picture, since: this.#until, planned, plannedAt, isQuestion: true },
+        };
       }
       case 'result':
         this.#section = 'fix';

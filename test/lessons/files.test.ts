@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { MISHAP_KINDS } from '../../shared/analysis/judge.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { EXAMPLE, STAGED } from '../teaching/example.ts';
-import { check } from './support.ts';
+import { BUILT_IN, check } from './support.ts';
 
 const folder = new URL('files/', import.meta.url);
 const read = (name: string) => JSON.parse(readFileSync(new URL(name, folder), 'utf8'));
@@ -130,6 +130,16 @@ test('a scene leaves out the requests that ended before its `from`', () => {
   };
   expect(drawn()).not.toEqual([]);
   expect(drawn(reads.until)).toEqual([]);
+});
+
+test('simultaneous requests are drawn without an order', () => {
+  const { plan, rehearsal } = check(BUILT_IN.find(({ id }) => id === '12-press-like-together'));
+  const orders = [plan.questionSlide, plan.questionSlide + 1].map((slide) =>
+    rehearsal.stills[slide].scenes
+      .get('main')
+      ?.groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests.map(({ order }) => order))),
+  );
+  expect(orders).toEqual([Array(5).fill(null), Array(5).fill(null)]);
 });
 
 test('the manual lists every mishap and every limit', () => {

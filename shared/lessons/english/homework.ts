@@ -1,6 +1,6 @@
 /** What a class does at home after each week of a semester. */
 export const homework: readonly string[] = [
-  'Find the smallest cut that stops a cluster of seven nodes.',
+  'Find a partition that stops a cluster of seven nodes.',
   'Look at three status pages. Do they count running servers or successful requests?',
   'Change lesson 5 so that green survives.',
   'Describe a cart in which removed items stay removed.',

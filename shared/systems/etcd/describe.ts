@@ -99,6 +99,10 @@ export function describeMessage(message: RaftMessage): string {
       return message.found ? `lease ${message.lease} goes on` : `no such lease: ${message.lease}`;
     case 'refused':
       return `I do not propose that: ${message.error}`;
+    case 'bootstrap-check':
+      return 'my disk is empty: have I run before?';
+    case 'bootstrapped':
+      return 'you have already been bootstrapped';
     case 'gone':
       return `gone: you were removed by entry ${message.index}`;
     case 'back':

@@ -124,6 +124,9 @@ export type RaftMessage =
   | { readonly kind: 'propose'; readonly proposal: Proposal; readonly serial: number }
   /** A change of members that the leader does not take. */
   | { readonly kind: 'refused'; readonly id: string; readonly error: string }
+  /** A member on an empty disk asks whether it has run before. Only a peer that knows it has answers. */
+  | { readonly kind: 'bootstrap-check' }
+  | { readonly kind: 'bootstrapped' }
   /** The receiver was removed by that entry: rafthttp answers 410 Gone. */
   | { readonly kind: 'gone'; readonly index: number }
   /** The answer of a node that was added again since: it is a member by the configuration of that entry. */

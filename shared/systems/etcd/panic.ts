@@ -1,11 +1,12 @@
 /**
- * The log contradicts what a majority has decided. Only a lost disk brings that about, and etcd then panics
- * with these words (etcd-io/raft log.go): a member without its log has to be replaced, not restarted.
+ * The disk contradicts what the others know. Only a lost disk brings that about, and etcd then exits
+ * with these words: a member without its log has to be replaced, not restarted.
  */
 export class Panic extends Error {
   override readonly name = 'Panic';
 }
 
+/** As etcd-io/raft does in log.go. */
 export function panic(reason: string): never {
-  throw new Panic(reason);
+  throw new Panic(`panic: ${reason}`);
 }

@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { onBootstrapCheck, onBootstrapped } from './bootstrap.ts';
 import { becomeFollower, isInLease, onTimeoutNow, onVoteReply, onVoteRequest } from './election.ts';
 import { onHeartbeat } from './heartbeat.ts';
 import { onRenew, onRenewed } from './leases.ts';
@@ -16,6 +17,9 @@ import type { RaftMessage, TermMessage } from './messages.ts';
 
 /** Takes what another member sent. */
 export function onMessage(turn: Turn, from: NodeId, message: RaftMessage): void {
+  if (message.kind === 'bootstrapped') return onBootstrapped(turn);
+  if (message.kind === 'bootstrap-check') return onBootstrapCheck(turn, from);
+  if (turn.state.isBootstrapping === true) return;
   noteContact(turn, from);
   if (isGone(turn, from, message)) return;
   if (message.kind === 'propose') onPropose(turn, from, message);

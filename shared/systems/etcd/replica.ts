@@ -1,6 +1,7 @@
 import { freeze } from '../../base/json.ts';
 import { below } from '../../base/random.ts';
 import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import { beginBootstrap, endBootstrap } from './bootstrap.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { becomeFollower, tickElection } from './election.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
@@ -43,7 +44,13 @@ export const raft: Protocol<Raft> = {
   },
   init,
   step,
-  durable: ({ term, vote, commit, log }) => ({ term, vote, commit, log }),
+  durable: ({ term, vote, commit, log, isBootstrapping }) => ({
+    term,
+    vote,
+    commit,
+    log,
+    ...(isBootstrapping === true ? { isBootstrapping } : {}),
+  }),
   freeze: ({ log, nodes, others }) => {
     freezeEntries(log);
     Object.freeze(nodes);
@@ -60,6 +67,7 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
   const others = freeze(nodes.filter((node) => node !== self));
   const learners = nodes.slice(nodes.length - knobs.learners);
   const electionTicks = Math.floor(knobs.electionMs / knobs.heartbeatMs);
+  const hasLostDisk = incarnation > 1 && (durable === null || durable.isBootstrapping === true);
   const state: RaftState = {
     self,
     nodes,
@@ -67,6 +75,7 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
     ...(learners.length === 0 ? {} : { learners }),
     ...(nodes.length === config.nodes.length ? {} : { membership: createMembership() }),
     ...(knobs.strictReconfigCheck ? {} : { laxReconfig: true }),
+    ...(hasLostDisk && nodes.includes(self) ? { isBootstrapping: true } : {}),
     incarnation,
     heartbeatMs: knobs.heartbeatMs,
     electionTicks,
@@ -132,7 +141,7 @@ function step(state: RaftState, input: Input<Raft>, ambient: Ambient): Effects<R
     take(turn, input, handlers);
     advanceServer(turn);
   } catch (error) {
-    if (error instanceof Panic) return giveUp(turn, `panic: ${error.message}`);
+    if (error instanceof Panic) return giveUp(turn, error.message);
     throw error;
   }
   return turn;
@@ -144,6 +153,7 @@ function onStart(turn: Turn): void {
   updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = turn.now));
   // Processes are not started in step with each other, so neither are their clocks' ticks.
   setTimer(turn, 'tick', 1 + below(turn.random >>> 8, state.heartbeatMs));
+  if (state.isBootstrapping === true) beginBootstrap(turn);
   if (state.membership !== undefined) publish(turn);
 }
 
@@ -151,6 +161,9 @@ function onTimer(turn: Turn, timer: RaftTimer): void {
   switch (timer) {
     case 'tick':
       tick(turn);
+      return;
+    case 'bootstrap':
+      endBootstrap(turn);
       return;
     case 'read-retry':
       retryRead(turn);
@@ -172,6 +185,7 @@ function onTimer(turn: Turn, timer: RaftTimer): void {
 function tick(turn: Turn): void {
   const { state } = turn;
   setTimer(turn, 'tick', state.heartbeatMs);
+  if (state.isBootstrapping === true) return;
   tellMoved(turn);
   if (state.role !== 'leader') tickElection(turn);
   else {

@@ -33,7 +33,8 @@ export type RaftKnobs = {
   readonly strictReconfigCheck: boolean;
 };
 
-export type RaftTimer = 'tick' | 'publish' | 'stop' | 'read-retry' | 'read-timeout' | `request-${number}`;
+export type RaftTimer =
+  'tick' | 'bootstrap' | 'publish' | 'stop' | 'read-retry' | 'read-timeout' | `request-${number}`;
 
 /** `pre-candidate` asks whether it could win; `candidate` stands for election in a term of its own. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -44,6 +45,8 @@ export type RaftDurable = {
   readonly vote: NodeId | null;
   readonly commit: number;
   readonly log: Entry[];
+  /** The disk is still empty: the next start checks again whether the member has run before. */
+  readonly isBootstrapping?: true;
 };
 
 /**
@@ -95,6 +98,8 @@ export type RaftState = {
   membership?: Membership;
   /** Absent unless changes of members are taken without a look at the quorum. */
   readonly laxReconfig?: true;
+  /** Present while a member that lost its disk asks whether it may start. */
+  isBootstrapping?: true;
   readonly incarnation: number;
   readonly heartbeatMs: number;
   readonly electionTicks: number;

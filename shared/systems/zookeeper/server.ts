@@ -11,6 +11,7 @@ import { reply } from '../common/turn.ts';
 import type { Turn } from './turn.ts';
 import { childrenOf, type Change } from './tree.ts';
 import type { ClientConnection, Transaction, ZabState } from './types.ts';
+import { makeZxid } from './zxid.ts';
 
 /** The work of ZooKeeper's server around Zab: clients' connections and requests in, changes to the leader. */
 export function onRequest(turn: Turn, from: NodeId, id: number, frame: Frame<ClientBody>): void {
@@ -60,7 +61,7 @@ function openClient(
   const isReadOnly = state.role.kind === 'looking';
   if (!isServing(state) || (isReadOnly && !frame.body.readOnly)) return null;
   // A client never goes back in time: it has to find a server that is as far as it is.
-  if (frame.body.zxid > appliedZxid(state)) return null;
+  if (frame.body.zxid > processedZxid(state)) return null;
   return (state.clients[name] = {
     node,
     id,
@@ -71,6 +72,12 @@ function openClient(
     underWay: 0,
     watches: [],
   });
+}
+
+/** A leader's starts at its epoch (Leader.startZkServer), so it also takes clients that saw what a lost disk held. */
+function processedZxid(state: ZabState): number {
+  const { role } = state;
+  return Math.max(appliedZxid(state), role.kind === 'leading' ? makeZxid(role.epoch, 0) : 0);
 }
 
 function onConnect(

@@ -111,6 +111,10 @@ function onReply(
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
+      // The driver knew this state of the member already, and so keeps it (Node.js driver, isStaleError).
+      if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
+        return retry(state, open, reply.error.message, ambient);
+      }
       return onError(state, open, reply.error, ambient);
     default:
       return unreachable(reply);

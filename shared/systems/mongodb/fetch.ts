@@ -19,6 +19,18 @@ const NETWORK_MS = 5000;
 /** A second to pause, and five for the connection (dbclient_connection.cpp). */
 const RECONNECT_MS = 6000;
 
+/**
+ * Creating the data files, receiving the configuration and cloning even an empty database take this long
+ * (test/measured/mongodb/secondary-disk-lost.json).
+ */
+const INITIAL_SYNC_MS = 3000;
+
+/** A member in STARTUP2 acknowledges nothing until its initial sync is over. */
+export function beginInitialSync(turn: Turn): void {
+  turn.state.looksLater = true;
+  setTimer(turn, 'look', INITIAL_SYNC_MS);
+}
+
 /** Tails the oplog of a source, if there is one to be had. Otherwise it looks again a second later. */
 export function keepPulling(turn: Turn): void {
   const { state } = turn;

@@ -59,7 +59,7 @@ function describeSelf(state: MemberState): Reply {
   };
 }
 
-function versionOf(state: MemberState): string {
+export function versionOf(state: MemberState): string {
   return `${state.incarnation}.${state.version}`;
 }
 

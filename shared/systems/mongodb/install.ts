@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { comparePlaces, placeOf, type ReplicaSet } from './config.ts';
 import { resetElectionTimer } from './election-timer.ts';
-import { closeCursors } from './fetch.ts';
+import { beginInitialSync, closeCursors } from './fetch.ts';
 import { askForNews } from './heartbeat.ts';
 import { createPeer } from './state.ts';
 import { cancelTimer, save } from '../common/turn.ts';
@@ -68,6 +68,7 @@ function leave(turn: Turn): void {
 function enter(turn: Turn): void {
   const { state } = turn;
   state.role = state.log.length === 0 ? 'startup' : 'secondary';
+  if (state.role === 'startup') beginInitialSync(turn);
   const doing = state.role === 'startup' ? 'in STARTUP2 and copies everything' : 'SECONDARY again';
   mark(turn, 'members', `${state.self} is in the configuration: it is ${doing}`);
   resetElectionTimer(turn);

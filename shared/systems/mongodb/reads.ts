@@ -1,5 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { versionOf } from './hello.ts';
 import { append, compare, lastOf, placeAt } from './oplog.ts';
 import { TIME_LIMIT, type FindRequest, type Reply, type ServerError } from './requests.ts';
 import { cancelTimer, reply, setTimer } from '../common/turn.ts';
@@ -39,7 +40,7 @@ export function onFind(turn: Turn, from: NodeId, id: number, request: FindReques
   const { state } = turn;
   if (isWaiting(state, from, id) || isReading(state, from, id)) return;
   const error = refuse(state, request);
-  if (error !== null) reply(turn, from, id, { kind: 'error', error });
+  if (error !== null) reply(turn, from, id, { kind: 'error', error, version: versionOf(state) });
   else if (request.level === 'linearizable') {
     const at = append(turn, null, null);
     const waiter = { to: from, id, at, w: 'majority', answer: find(state, request) } as const;

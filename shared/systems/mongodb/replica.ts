@@ -19,6 +19,7 @@ import {
 import { resetElectionTimer } from './election-timer.ts';
 import {
   answerAwaiting,
+  beginInitialSync,
   keepPulling,
   onAwaitTimer,
   onBatch,
@@ -129,6 +130,7 @@ function onStart(turn: Turn): void {
   const { state } = turn;
   for (const other of state.others) askForNews(turn, other);
   if (state.role === 'removed') return;
+  if (state.role === 'startup') beginInitialSync(turn);
   if (state.others.length === 0) onElectionTimer(turn);
   else resetElectionTimer(turn);
   if (isInitiator(state)) setTimer(turn, 'election', INITIATE_MS);

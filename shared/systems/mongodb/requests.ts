@@ -76,7 +76,8 @@ export type Reply =
       readonly concern: ServerError | null;
       readonly operationTime: OpTime;
     }
-  | { readonly kind: 'error'; readonly error: ServerError };
+  /** `version`: the topology version, where the member refuses because of its role. */
+  | { readonly kind: 'error'; readonly error: ServerError; readonly version?: string };
 
 /** MaxTimeMSExpired. */
 export const TIME_LIMIT: ServerError = {

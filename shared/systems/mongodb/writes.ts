@@ -1,6 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { versionOf } from './hello.ts';
 import { append, lastOf } from './oplog.ts';
 import type { Request, ServerError, WriteConcern } from './requests.ts';
 import { reply } from '../common/turn.ts';
@@ -22,7 +23,7 @@ export function onWrite(turn: Turn, from: NodeId, id: number, request: WriteRequ
   const { state } = turn;
   if (isWaiting(state, from, id)) return;
   if (!state.writable) {
-    reply(turn, from, id, { kind: 'error', error: NOT_PRIMARY });
+    reply(turn, from, id, { kind: 'error', error: NOT_PRIMARY, version: versionOf(state) });
     return;
   }
   const done = lookUp(state.data.sessions, request.session);

@@ -18,7 +18,8 @@ describe('Redis Cluster under faults', () => {
       const seen = new Map<string, number>();
       let lost = 0;
       for (let seed = 1; seed <= 60; seed++) {
-        const run = fuzz(redisFuzz(), seed);
+        // With an append-only file a crash loses nothing, so what is lost is lost by a failover.
+        const run = fuzz(redisFuzz({ appendOnly: true }), seed);
         if (run.violation !== null) throw new Error(describeRun(run));
         for (const [what, times] of run.seen) seen.set(what, (seen.get(what) ?? 0) + times);
         lost += lostWrites(run.world).length;

@@ -139,7 +139,7 @@ function operation(random: number, count: number): OperationRequest {
 
 /** Writes to a key of their own that were acknowledged and are nowhere in the end. */
 export function lostWrites(world: World): OperationRecord[] {
-  const kept = new Set(world.setup.nodes.flatMap((id) => keysOf(stateOf(world, id).durable.data)));
+  const kept = new Set(world.setup.nodes.flatMap((id) => keysOf(stateOf(world, id).data)));
   return world.operations.filter(
     ({ kind, key, class: outcome }) =>
       kind === 'write' && key.startsWith('once-') && outcome === 'ok' && !kept.has(key),

@@ -80,7 +80,7 @@ export class RedisInvariants implements Invariants {
       const master = state.durable.members[state.self]?.master ?? null;
       if (master === null) continue;
       const leader = states.find(({ self }) => self === master);
-      const [mine, its] = [state, leader].map((side) => JSON.stringify(sorted(side?.durable.data ?? {})));
+      const [mine, its] = [state, leader].map((side) => JSON.stringify(sorted(side?.data ?? {})));
       if (mine !== its) throw new Violation('replicas agree', `${state.self} has ${mine}, ${master} ${its}`);
     }
   }
@@ -145,21 +145,23 @@ function checkMasters(cluster: readonly RedisState[], mayKeep: MayKeep): void {
     throw new Violation('masters have epochs of their own', [...epochs].join());
   for (const state of masters) {
     const { self, durable } = state;
-    const { migrating = {}, importing = {}, data } = durable;
+    const { migrating = {}, importing = {} } = durable;
     if (importsFromNobody(state)) continue;
     if (keysOf({ ...migrating, ...importing }).length > 0) throw new Violation('no slot is open', self);
     // A master that came later cannot hear what a replica has.
     if (ownersIn(durable).includes(null) && !cluster.some(ownsAsReplica))
       throw new Violation('every slot is somebody’s', self);
-    const strays = keysOf(data).filter((key) => ownerOf(durable, rangeAt(durable, slotOf(key))) !== self);
+    const strays = keysOf(state.data).filter(
+      (key) => ownerOf(durable, rangeAt(durable, slotOf(key))) !== self,
+    );
     const stray = strays.find((key) => !mayKeep(state, key));
     if (stray !== undefined) throw new Violation('keys are where their slot is', `${self} has ${stray}`);
   }
 }
 
 /** The source of MIGRATE has the keys until the target has answered. */
-function checkMigration({ self, durable, migration }: RedisState): void {
-  const gone = migration?.keys.find((key) => !(key in durable.data));
+function checkMigration({ self, data, migration }: RedisState): void {
+  const gone = migration?.keys.find((key) => !(key in data));
   if (gone !== undefined)
     throw new Violation('keys on their way are not lost', `${self} has no ${gone} any more`);
 }
@@ -178,10 +180,11 @@ export function ownsAsReplica(state: RedisState): boolean {
  * Two administrators at work on one slot left it open and nobody's, and all its keys here. A fix takes whoever alone has
  * keys of a slot for its owner (redis-cli.c, clusterManagerFixOpenSlot), tells the others so, and leaves it as it is.
  */
-function importsFromNobody({ durable }: RedisState): boolean {
+function importsFromNobody(state: RedisState): boolean {
+  const { durable } = state;
   const { importing = {} } = durable;
   return keysOf(importing).some(
-    (range) => ownerOf(durable, Number(range)) === null && keysIn(durable, Number(range)).length > 0,
+    (range) => ownerOf(durable, Number(range)) === null && keysIn(state, Number(range)).length > 0,
   );
 }
 

@@ -161,7 +161,7 @@ describe('Redis Cluster as specified', () => {
     cluster.pass(20_000);
     expect(cluster.marks.filter(({ mark }) => mark.name === 'failover')).toEqual([]);
     expect(lostOf(cluster, 'n2', acked)).toEqual([]);
-    expect(cluster.state('n4').durable.data).toEqual(cluster.state('n1').durable.data);
+    expect(cluster.state('n4').data).toEqual(cluster.state('n1').data);
   });
 });
 
@@ -252,7 +252,7 @@ describe('scenarios', () => {
     expect(lostOf(cluster, 'n2', [kept, lost])).toEqual([lost]);
     cluster.restart('n1');
     cluster.pass(10_000);
-    expect(cluster.state('n1').durable.data).toEqual(cluster.state('n4').durable.data);
+    expect(cluster.state('n1').data).toEqual(cluster.state('n4').data);
   });
 
   test('S8 a slow replica does not slow acknowledgements', () => {
@@ -415,22 +415,5 @@ describe('commands', () => {
       class: 'fail',
       error: 'ERR value is not an integer or out of range',
     });
-  });
-
-  test('a node that lost its disk is a stranger; its replica takes over', () => {
-    const cluster = new RedisCluster();
-    cluster.pass(1000);
-    cluster.write('n1', cluster.key(0), 'red');
-    cluster.pass(1000);
-    cluster.crash('n1', 'lost');
-    cluster.restart('n1');
-    cluster.until(() => cluster.isMaster('n4'));
-    cluster.pass(1000);
-    // Clients that knew it ask the stranger at its address, and only a broken connection makes them ask anew.
-    const stranger = { class: 'fail', error: 'CLUSTERDOWN Hash slot not served' };
-    expect(cluster.read('n1', cluster.key(0))).toMatchObject(stranger);
-    expect(cluster.read('n2', cluster.key(0))).toMatchObject(stranger);
-    cluster.cut(['n1'], cluster.others('n1'));
-    expect(cluster.read('n2', cluster.key(0)).result).toEqual({ value: 'red' });
   });
 });

@@ -9,7 +9,7 @@ describe('redis-cli --cluster fix', () => {
     cluster.pass(1000);
     for (let i = 0; i < 12; i++) cluster.write('n1', `k${i}{b}`, 'red');
     cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
-    while (Object.keys(cluster.state('n2').durable.data).length === 0) cluster.pass(1);
+    while (Object.keys(cluster.state('n2').data).length === 0) cluster.pass(1);
     cluster.pass(25);
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
@@ -50,7 +50,7 @@ describe('redis-cli --cluster fix', () => {
     }
     const refused = { class: 'fail', error: "READONLY You can't write against a read only replica." };
     expect(cluster.write('n5', cluster.key(2), 'red')).toMatchObject(refused);
-    expect(cluster.state('n1').durable.data).toEqual(cluster.state('n2').durable.data);
+    expect(cluster.state('n1').data).toEqual(cluster.state('n2').data);
   });
 
   test('gives all slots to a node that was removed, when it is pointed at that: a cluster by itself then', () => {
@@ -65,7 +65,7 @@ describe('redis-cli --cluster fix', () => {
     cluster.pass(3000);
     expect(cluster.world.view('n1').role).toBe('master');
     expect(cluster.write('n1', 'b', 'alone')).toMatchObject({ class: 'ok' });
-    expect(cluster.state('n2').durable.data).not.toHaveProperty('b');
+    expect(cluster.state('n2').data).not.toHaveProperty('b');
   });
 });
 

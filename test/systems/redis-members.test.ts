@@ -45,7 +45,7 @@ describe('a spare machine', () => {
     cluster.pass(30_000);
     expect(cluster.ask('n1', { kind: 'reshard', key: 'b', to: 'n7' })).toMatchObject({ class: 'ok' });
     expect(cluster.read('n5', 'b').result).toEqual({ value: 'red' });
-    expect(cluster.state('n7').durable.data).toHaveProperty('b');
+    expect(cluster.state('n7').data).toHaveProperty('b');
     cluster.crash('n7');
     cluster.restart('n7');
     cluster.pass(10_000);
@@ -62,7 +62,7 @@ describe('a spare machine', () => {
     cluster.pass(10_000);
     const master = cluster.state('n7').durable.members['n7']?.master ?? '';
     expect(cluster.world.view('n7').role).toBe('replica');
-    expect(cluster.state('n7').durable.data).toEqual(cluster.state(master).durable.data);
+    expect(cluster.state('n7').data).toEqual(cluster.state(master).data);
     cluster.crash(master);
     cluster.until(() => cluster.isMaster('n7') || cluster.world.view('n5').role === 'master');
   });
@@ -163,8 +163,8 @@ describe('what nodes know of each other', () => {
     expect(Object.keys(cluster.state(master).durable.members)).not.toContain('n4');
     for (const range of [0, 1, 2]) cluster.write('n2', cluster.key(range), 'red');
     cluster.pass(3000);
-    expect(Object.keys(cluster.state(master).durable.data)).toHaveLength(1);
-    expect(cluster.state('n4').durable.data).toEqual(cluster.state(master).durable.data);
+    expect(Object.keys(cluster.state(master).data)).toHaveLength(1);
+    expect(cluster.state('n4').data).toEqual(cluster.state(master).data);
   });
 
   test('who was down for a minute while a node left brings it back; that one answers and knows nobody', () => {
@@ -197,14 +197,14 @@ describe('what nodes know of each other', () => {
   });
 
   test('keys that had come from a node that leaves are hidden, also from a fix, until the node with them starts again', () => {
-    const cluster = new RedisCluster({ nodeTimeout: 2000 });
+    const cluster = new RedisCluster({ nodeTimeout: 2000, appendOnly: true });
     cluster.pass(1000);
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     cluster.pass(1000);
     cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     // n1’s replica learns that ten keys are gone; the other two are still to come.
-    while (Object.keys(cluster.state('n4').durable.data).length > 2) cluster.pass(1);
+    while (Object.keys(cluster.state('n4').data).length > 2) cluster.pass(1);
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.restart('n1');

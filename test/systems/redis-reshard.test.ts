@@ -29,9 +29,9 @@ describe('a slot moves', () => {
       expect(cluster.state(node).durable.members['n2']?.configEpoch).toBe(7);
       expect(cluster.read(node, 'k24{b}').result).toEqual({ value: 24 });
     }
-    expect(Object.keys(cluster.state('n1').durable.data)).toEqual([]);
-    expect(Object.keys(cluster.state('n4').durable.data)).toEqual([]);
-    expect(Object.keys(cluster.state('n5').durable.data)).toHaveLength(26);
+    expect(Object.keys(cluster.state('n1').data)).toEqual([]);
+    expect(Object.keys(cluster.state('n4').data)).toEqual([]);
+    expect(Object.keys(cluster.state('n5').data)).toHaveLength(26);
     expect(cluster.judge(cluster.others()).state).toBe('serving');
     expect(cluster.service('b', ['n2', 'n3', 'n5'])).toBe('read-write');
     expect(cluster.world.view('n1').facts).toContainEqual(['slots', '0-3299, 3301-5460']);
@@ -61,7 +61,7 @@ describe('a slot moves', () => {
     expect(cluster.isMaster('n1')).toBe(false);
     expect(cluster.state('n4').durable.members['n4']?.master).toBe('n2');
     for (const node of cluster.others()) expect(cluster.read(node, key).result).toEqual({ value: 'red' });
-    expect(cluster.state('n1').durable.data).toEqual(cluster.state('n2').durable.data);
+    expect(cluster.state('n1').data).toEqual(cluster.state('n2').data);
   });
 
   test('and a master without slots stays one where replicas may not move', () => {
@@ -149,7 +149,7 @@ describe('a reshard that is broken off', () => {
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     const record = cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
-    while (Object.keys(cluster.state('n2').durable.data).length === 0) cluster.pass(1);
+    while (Object.keys(cluster.state('n2').data).length === 0) cluster.pass(1);
     cluster.pass(25);
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
@@ -160,8 +160,8 @@ describe('a reshard that is broken off', () => {
     expect(reshard(cluster, 'n2', { fix: true })).toMatchObject({ class: 'ok' });
     for (const key of keys) expect(cluster.read('n3', key).result, key).toEqual({ value: 'red' });
     // Both had keys of it, so no owner is clear: who has most of them gets the slot.
-    expect(Object.keys(cluster.state('n4').durable.data)).toEqual([]);
-    expect(Object.keys(cluster.state('n2').durable.data)).toHaveLength(12);
+    expect(Object.keys(cluster.state('n4').data)).toEqual([]);
+    expect(Object.keys(cluster.state('n2').data)).toHaveLength(12);
   });
 });
 
@@ -181,11 +181,11 @@ describe('after a slot has moved', () => {
   });
 
   test('only in part, since its target died, the target’s heir opens it when it starts, and a fix brings all together', () => {
-    const cluster = started({ nodeTimeout: 2000 });
+    const cluster = started({ nodeTimeout: 2000, appendOnly: true });
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
-    while (Object.keys(cluster.state('n5').durable.data).length < 10) cluster.pass(1);
+    while (Object.keys(cluster.state('n5').data).length < 10) cluster.pass(1);
     cluster.crash('n2');
     cluster.until(() => cluster.isMaster('n5'));
     // That the slot was on its way is not replicated, though the keys are.

@@ -9,7 +9,7 @@ import { keysIn, rangesIn, spansOf, spanText } from './owners.ts';
 import { follow } from './replication.ts';
 import type { ClusterNodes, ClusterRequest, Reply } from './requests.ts';
 import { deleteSlots, setSlot, takeSlots } from './setslot.ts';
-import { isMaster, knows, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
+import { hasAddress, isMaster, knows, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
 
 /** The CLUSTER commands by which administrators' tools change a cluster (redis cluster_legacy.c). */
 export function onClusterRequest(turn: Turn, request: Exclude<ClusterRequest, { kind: 'migrate' }>): Reply {
@@ -18,14 +18,14 @@ export function onClusterRequest(turn: Turn, request: Exclude<ClusterRequest, { 
     case 'nodes':
       return { kind: 'nodes', ...nodesOf(turn) };
     case 'keys':
-      return { kind: 'keys', keys: keysIn(state.durable, request.range).slice(0, request.count) };
+      return { kind: 'keys', keys: keysIn(state, request.range).slice(0, request.count) };
     case 'count':
       return {
         kind: 'counts',
-        counts: request.ranges.map((range) => keysIn(state.durable, range).length),
+        counts: request.ranges.map((range) => keysIn(state, range).length),
       };
     case 'values': {
-      const values = request.keys.map((key) => canonical(valueOf(lookUp(state.durable.data, key))));
+      const values = request.keys.map((key) => canonical(valueOf(lookUp(state.data, key))));
       return { kind: 'values', values };
     }
     case 'setslot':
@@ -62,25 +62,25 @@ function nodesOf({ state }: Turn): ClusterNodes {
     lines: state.nodes.map((node) => ({
       node,
       master: memberOf(state, node).master,
-      failed: memberOf(state, node).failed,
+      failed: memberOf(state, node).failed || !hasAddress(state, node),
       ranges: rangesOwnedBy(state, node),
       slots: spansOf(durable, node).map(spanText).join(' '),
     })),
     ranges: rangesIn(durable),
     migrating: { ...durable.migrating },
     importing: { ...durable.importing },
-    isEmpty: state.nodes.length === 1 && keysOf(durable.data).length === 0,
+    isEmpty: state.nodes.length === 1 && keysOf(state.data).length === 0,
   };
 }
 
 /** CLUSTER REPLICATE. Returns the error, or null. */
 function replicate(turn: Turn, master: NodeId): string | null {
   const { state } = turn;
-  const { self, durable } = state;
+  const { self } = state;
   if (!knows(state, master)) return `ERR Unknown node ${master}`;
   if (master === self) return "ERR Can't replicate myself";
   if (!isMaster(state, master)) return 'ERR I can only replicate a master, not a replica.';
-  if (isMaster(state, self) && (rangesOwnedBy(state, self).length > 0 || keysOf(durable.data).length > 0)) {
+  if (isMaster(state, self) && (rangesOwnedBy(state, self).length > 0 || keysOf(state.data).length > 0)) {
     return 'ERR To set a master the node must be empty and without assigned slots.';
   }
   follow(turn, master);

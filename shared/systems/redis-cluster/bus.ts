@@ -3,7 +3,7 @@ import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { apartIn } from './owners.ts';
 import { send } from '../common/turn.ts';
-import { masterOf, memberOf, pongOf, rangesOwnedBy, type Turn } from './turn.ts';
+import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type Turn } from './turn.ts';
 import type { BusBody, BusMessage, Claim, Gossip, RedisState } from './types.ts';
 
 /** Tells one node something on the cluster bus. */
@@ -64,8 +64,10 @@ function gossipOf({ state, random }: Turn): Gossip[] {
     if (node !== self && !(node in state.suspects)) chosen.add(node);
   }
   for (const node of keysOf(state.suspects)) chosen.add(node);
-  return [...chosen].map((node) => {
-    const isFailing = node in state.suspects || memberOf(state, node).failed;
-    return { node, isFailing, pongReceived: pongOf(state, node) };
-  });
+  return [...chosen]
+    .filter((node) => hasAddress(state, node))
+    .map((node) => {
+      const isFailing = node in state.suspects || memberOf(state, node).failed;
+      return { node, isFailing, pongReceived: pongOf(state, node) };
+    });
 }

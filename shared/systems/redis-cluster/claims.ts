@@ -181,11 +181,11 @@ function noteUnclaimed({ state }: Turn, claimer: NodeId, ranges: readonly number
 /** True if a range without keys was on its way there: then nothing is lost with it. */
 function isMovedTo({ state }: Turn, range: number, claimer: NodeId): boolean {
   const { durable } = state;
-  return durable.migrating?.[String(range)] === claimer && keysIn(durable, range).length === 0;
+  return durable.migrating?.[String(range)] === claimer && keysIn(state, range).length === 0;
 }
 
 function dropKeys(turn: Turn, claimer: NodeId, range: number): void {
-  const keys = keysIn(turn.state.durable, range);
+  const keys = keysIn(turn.state, range);
   if (keys.length === 0) return;
   mark(turn, 'rollback', `drops its own ${keys.join(', ')}: the slots are ${claimer}'s now`);
   for (const key of keys) change(turn, key, null);

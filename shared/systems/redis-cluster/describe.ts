@@ -35,7 +35,7 @@ export function describeMessage(message: Message): string {
 /** One line about a node. */
 export function describeState(state: RedisState): string {
   const { self, durable, replication, isClusterOk, migration } = state;
-  if (!durable.isMember) return `in no cluster: ${describeData(durable.data)}`;
+  if (!durable.isMember) return `in no cluster: ${describeData(state.data)}`;
   const master = masterOf(state, self);
   const role = isMaster(state, self)
     ? `master of ranges ${describeRanges(rangesOwnedBy(state, self))}, config epoch ${memberOf(state, self).configEpoch}`
@@ -46,7 +46,7 @@ export function describeState(state: RedisState): string {
     ...describeMoves('importing', durable.importing),
     ...(migration === undefined ? [] : [`waits until ${migration.target} has ${migration.keys.join(' ')}, `]),
   ];
-  return `${role}, epoch ${durable.currentEpoch}, cluster ${health}, ${moves.join('')}offset ${replication.offset}: ${describeData(durable.data)}`;
+  return `${role}, epoch ${durable.currentEpoch}, cluster ${health}, ${moves.join('')}offset ${replication.offset}: ${describeData(state.data)}`;
 }
 
 /** One line about what a client asks. */
@@ -128,6 +128,8 @@ function describeBody(body: BusBody): string {
       return `${body.node} has failed`;
     case 'update':
       return `${body.node} has ${describeClaim(body.claim)}`;
+    case 'new-id':
+      return 'pong with a new node ID';
     case 'vote-request':
       return 'vote for me';
     case 'vote':

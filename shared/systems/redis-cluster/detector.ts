@@ -2,10 +2,11 @@ import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { broadcast, ping } from './bus.ts';
-import { close } from '../common/turn.ts';
+import { close, save } from '../common/turn.ts';
 import { addNode, isForgotten, removeNode } from './members.ts';
 import { BUS } from './streams.ts';
 import {
+  hasAddress,
   isMaster,
   knows,
   mark,
@@ -40,7 +41,7 @@ export function watchPeers(turn: Turn): void {
   if (++state.ticks % RANDOM_PING_TICKS === 0) pingSomebody(turn);
   const strangers: NodeId[] = [];
   for (const [place, node] of state.nodes.entries()) {
-    if (node === state.self) continue;
+    if (node === state.self || !hasAddress(state, node)) continue;
     const waiting = state.pings[node];
     if (waiting === undefined) {
       const age = now - (state.pongs[place] ?? 0);
@@ -67,6 +68,27 @@ export function heardFrom({ state, now }: Turn, node: NodeId): void {
   if (waiting === undefined) return;
   waiting.heardAt = now;
   if (waiting.reconnectAt !== null) waiting.reconnectAt = now;
+}
+
+/**
+ * Another ID answers at a node's address. The node is never pinged again, so unless it has failed already it never will,
+ * and no replica takes over its slots (clusterProcessPacket, CLUSTER_NODE_NOADDR).
+ */
+export function loseAddress(turn: Turn, node: NodeId): void {
+  const { state } = turn;
+  // A handshake expects no particular ID.
+  if (!hasAddress(state, node) || state.pings[node]?.isMeeting === true) return;
+  memberOf(state, node).hasNoAddress = true;
+  delete state.pings[node];
+  save(turn);
+  mark(turn, 'suspect', `finds a new node at the address of ${node} and stops pinging it`);
+}
+
+/** The node has joined again. Redis would list it beside its old ID; here a machine has one entry. */
+export function regainAddress(turn: Turn, node: NodeId): void {
+  if (hasAddress(turn.state, node)) return;
+  delete memberOf(turn.state, node).hasNoAddress;
+  save(turn);
 }
 
 /** The connection to a node has ended, and with it a ping that waits for an answer: the next one begins with another. */
@@ -145,7 +167,7 @@ function pingSomebody(turn: Turn): void {
   let oldest: NodeId | null = null;
   for (let i = 0; i < RANDOM_PING_DRAWS; i++) {
     const node = state.nodes[below(draw(random, i), state.nodes.length)] ?? state.self;
-    if (node === state.self || node in state.pings) continue;
+    if (node === state.self || node in state.pings || !hasAddress(state, node)) continue;
     if (oldest === null || pongOf(state, node) < pongOf(state, oldest)) oldest = node;
   }
   if (oldest !== null) startPing(turn, oldest);

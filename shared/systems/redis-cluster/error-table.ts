@@ -53,7 +53,7 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: JEDIS_ERRORS.noAttempts,
-    when: 'The client has tried five times. A read has then certainly failed.',
+    when: 'The client has tried five times: the master is down, or the cluster has lost its address. A read has then certainly failed.',
     class: 'info',
   },
   {

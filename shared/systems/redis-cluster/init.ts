@@ -26,6 +26,9 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
     ...(barrier === MIGRATION_BARRIER ? {} : { migrationBarrier: barrier }),
     incarnation,
     durable: disk,
+    data: { ...disk.snapshot },
+    savedAt: 0,
+    unsavedChanges: 0,
     pongs: [],
     pings: {},
     connectedAt: {},
@@ -50,17 +53,18 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
  */
 function emptyDisk({ self, members, incarnation }: Config<RedisKnobs>, layout: Layout): Durable {
   const isMember = incarnation <= 1 && members.includes(self);
-  const known = members.includes(self) ? members : [self];
+  const known = isMember ? members : [self];
   const lines = known.map((node, index): [NodeId, Member] => {
     const master = isMember ? (layout.masterOf.get(node) ?? null) : null;
     return [node, { configEpoch: isMember ? index + 1 : 0, master, failed: false }];
   });
   return {
     isMember,
+    ...(incarnation > 1 ? { hasNewId: true } : {}),
     currentEpoch: isMember ? members.length : 0,
     lastVoteEpoch: 0,
     members: Object.fromEntries(lines),
     owners: layout.masters.map((node) => (isMember ? node : null)),
-    data: {},
+    snapshot: {},
   };
 }

@@ -6,7 +6,7 @@ import type { Ambient } from '../../sim/protocol.ts';
 import { commandOf, resultOf } from '../common/store-client.ts';
 import { isWrite } from '../common/store.ts';
 import type { JedisDriverState, JedisOutput, OpenOperation } from './jedis-types.ts';
-import type { Reply, Request } from './requests.ts';
+import { NO_ADDRESS, type Reply, type Request, type ServiceMap } from './requests.ts';
 import { rangeOf, slotOf } from './slots.ts';
 
 /** Jedis's defaults: Protocol.DEFAULT_TIMEOUT, JedisCluster.DEFAULT_MAX_ATTEMPTS, and one times the other in all. */
@@ -32,6 +32,7 @@ export function begin(state: JedisDriverState, operation: Operation, ambient: Am
     failures: 0,
     redirect: null,
     stage: 'command',
+    sources: [],
     request: 0,
     asked: state.self,
     result: {},
@@ -41,11 +42,12 @@ export function begin(state: JedisDriverState, operation: Operation, ambient: Am
   return attempt(state, open, ambient);
 }
 
-function attempt(state: JedisDriverState, open: OpenOperation, { random }: Ambient): JedisOutput[] {
+function attempt(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
   const { command, operation } = open;
   open.stage = 'command';
   const readonly = operation.kind === 'read' && operation.options?.['readonly'] === true;
-  const to = open.redirect ?? chooseNode(state, command.key, readonly, random);
+  const to = open.redirect ?? chooseNode(state, command.key, readonly, ambient.random);
+  if (to === NO_ADDRESS) return onFailedAttempt(state, open, ambient);
   const asking = open.redirect !== null && open.isAsked === true ? { asking: true as const } : {};
   return ask(state, open, to, { kind: 'command', command, readonly, ...asking }, SOCKET_TIMEOUT);
 }
@@ -83,7 +85,7 @@ export function onReply(
   reply: Reply,
   ambient: Ambient,
 ): JedisOutput[] {
-  if (reply.kind === 'slots') {
+  if (reply.kind === 'slots' && isComplete(reply)) {
     state.services = reply.services;
     if (reply.apart !== undefined) state.apart = reply.apart;
   }
@@ -92,7 +94,7 @@ export function onReply(
   if (open === undefined) return [];
   switch (reply.kind) {
     case 'slots':
-      return attempt(state, open, ambient);
+      return isComplete(reply) ? attempt(state, open, ambient) : askNextSource(state, open, ambient);
     case 'done':
       return onDone(state, open, from, reply);
     case 'waited':
@@ -168,7 +170,6 @@ export function onDisconnected(state: JedisDriverState, from: NodeId, ambient: A
   });
 }
 
-/** Once may be chance. After the second time in a row it pauses, and asks who serves the slot now. */
 function onBrokenConnection(
   state: JedisDriverState,
   open: OpenOperation,
@@ -176,8 +177,13 @@ function onBrokenConnection(
   error: string,
 ): JedisOutput[] {
   if (open.stage === 'wait') return finish(state, open, { class: 'info', error });
-  if (open.stage === 'renew') return attempt(state, open, ambient);
+  if (open.stage === 'renew') return askNextSource(state, open, ambient);
   if (isWrite(open.command)) open.isDoubtful = true;
+  return onFailedAttempt(state, open, ambient);
+}
+
+/** Once may be chance. After the second time in a row it pauses, and asks who serves the slot now. */
+function onFailedAttempt(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
   open.failures++;
   open.attemptsLeft--;
   if (open.failures < 2) return goOn(state, open, null, ambient);
@@ -206,7 +212,28 @@ function goOn(
   if (open.attemptsLeft <= 0) return giveUp(state, open, JEDIS_ERRORS.noAttempts);
   if (source === null) return attempt(state, open, ambient);
   open.stage = 'renew';
+  const known = state.services
+    .flatMap(({ master, replicas }) => (master === null ? replicas : [master, ...replicas]))
+    .filter((node) => node !== NO_ADDRESS);
+  const first = known.length === 0 ? 0 : below(ambient.random, known.length);
+  open.sources = [...new Set([source, state.self, ...known.slice(first), ...known.slice(0, first)])];
+  return askNextSource(state, open, ambient);
+}
+
+/** Where a node cannot supply the slot cache, the next is asked (JedisClusterInfoCache.renewClusterSlots). */
+function askNextSource(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
+  if (ambient.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
+  const source = open.sources.shift();
+  if (source === undefined) return attempt(state, open, ambient);
   return ask(state, open, source, { kind: 'slots' }, SOCKET_TIMEOUT);
+}
+
+/** Jedis rejects a slot map with holes, such as that of a node which lost its disk. */
+function isComplete({ services, apart = {} }: ServiceMap): boolean {
+  return (
+    services.every(({ master }) => master !== null) &&
+    keysOf(apart).every((slot) => apart[slot]?.master !== null)
+  );
 }
 
 function giveUp(state: JedisDriverState, open: OpenOperation, error: string): JedisOutput[] {

@@ -42,6 +42,8 @@ export type OpenOperation = {
   isAsked?: true;
   /** The thing that is awaited: an answer to the command, a new slot cache, the end of a pause, or replicas. */
   stage: 'command' | 'renew' | 'sleep' | 'wait';
+  /** While the slot cache is renewed: the nodes that are still to be asked for it. */
+  sources: NodeId[];
   /** The request whose answer is awaited, and of whom. Answers to others come over connections that were closed. */
   request: number;
   asked: NodeId;

@@ -93,4 +93,11 @@ export const REDIS_KNOBS: readonly Knob[] = [
     max: 299,
     unit: 'replicas',
   },
+  {
+    kind: 'boolean',
+    name: 'appendOnly',
+    text: 'Every write is logged to disk and survives a crash. Without it a node restarts from its last snapshot, which is usually empty.',
+    source: 'redis.conf appendonly',
+    default: false,
+  },
 ];

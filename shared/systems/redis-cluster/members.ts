@@ -22,10 +22,10 @@ export function addNode(turn: Turn, node: NodeId): void {
 /** A node that was told to meet another, or was met, has its part in a cluster from then on. */
 export function becomeMember(turn: Turn): void {
   const { state, now } = turn;
-  const { durable, self } = state;
+  const { durable } = state;
   if (durable.isMember) return;
-  for (const node of keysOf(durable.members)) if (node !== self) removeNode(turn, node);
   durable.isMember = true;
+  delete durable.hasNewId;
   state.startedAt = now;
   setTimer(turn, 'cron', CRON);
   setTimer(turn, 'replication', REPLICATION_CRON);
@@ -39,13 +39,13 @@ export function leave(turn: Turn): string | null {
   const { state } = turn;
   const { durable, self } = state;
   const { master } = memberOf(state, self);
-  if (master === null && keysOf(durable.data).length > 0) {
+  if (master === null && keysOf(state.data).length > 0) {
     return "ERR CLUSTER RESET can't be called with master nodes containing keys";
   }
   if (master !== null) close(turn, master, REPLICATION);
   for (const node of [...state.nodes]) if (node !== self) removeNode(turn, node);
   for (const range of rangesOwnedIn(durable, self)) setOwner(durable, range, null);
-  durable.data = {};
+  state.data = {};
   durable.isMember = false;
   closeAll(durable);
   for (const node of keysOf(state.replication.replicas)) dropReplica(turn, node);

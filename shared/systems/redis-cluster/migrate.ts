@@ -24,9 +24,9 @@ export function migrate(
   asked: Request & { kind: 'migrate' },
 ): void {
   const { state } = turn;
-  const { durable, self, incarnation } = state;
+  const { self, incarnation } = state;
   const entries = asked.keys.flatMap((key) => {
-    const entry = lookUp(durable.data, key);
+    const entry = lookUp(state.data, key);
     return entry === undefined ? [] : [[key, entry] as const];
   });
   const stranger = asked.keys.find((key) => !isMovable(turn, key));
@@ -116,7 +116,7 @@ function refuseKey(turn: Turn, key: string, replace: boolean): string | null {
   if (!state.isClusterOk) return 'CLUSTERDOWN The cluster is down';
   if (!isMovable(turn, key)) return moved(turn, key).error;
   if (!isMaster(state, state.self)) return READ_ONLY;
-  const isTaken = lookUp(state.durable.data, key) !== undefined;
+  const isTaken = lookUp(state.data, key) !== undefined;
   return isTaken && !replace ? 'BUSYKEY Target key name already exists.' : null;
 }
 

@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { rangesOf, slotOf, type SlotRange } from './slots.ts';
-import type { Durable } from './types.ts';
+import type { Durable, RedisState } from './types.ts';
 
 /**
  * Slots belong to masters by ranges. Those that the cluster was made with are numbered from 0; a slot that was moved
@@ -100,9 +100,9 @@ export function rangesIn(durable: Durable): number[] {
 }
 
 /** The keys here that are in a range, also in a slot that only others know as one. */
-export function keysIn(durable: Durable, range: number): string[] {
+export function keysIn({ durable, data }: RedisState, range: number): string[] {
   const alone = slotAlone(range);
-  return keysOf(durable.data).filter((key) => {
+  return keysOf(data).filter((key) => {
     const slot = slotOf(key);
     return alone === null ? rangeAt(durable, slot) === range : slot === alone;
   });

@@ -7,7 +7,7 @@ import type { ToolState } from './redis-cli-types.ts';
 import { brokenRanges, mastersIn } from './redis-cli-check.ts';
 import type { Call } from './redis-cli-moves.ts';
 import { isFix, planOf } from './redis-cli-plan.ts';
-import type { ClusterNodes, Reply } from './requests.ts';
+import { NO_ADDRESS, type ClusterNodes, type Reply } from './requests.ts';
 
 /** A node that does not know another yet is asked again after so long (clusterManagerWaitForClusterJoin). */
 const JOIN_PAUSE = 1000;
@@ -108,7 +108,9 @@ export function onToolDisconnected(state: JedisDriverState, from: NodeId, ambien
  * The node that the tool is pointed at: the own one if that is in the cluster, and never the one that is to join it.
  */
 function entryOf({ self, contacts, services }: JedisDriverState, { key }: Operation): NodeId {
-  const masters = services.flatMap(({ master }) => (master === null ? [] : [master]));
+  const masters = services.flatMap(({ master }) =>
+    master === null || master === NO_ADDRESS ? [] : [master],
+  );
   const candidates = contacts === undefined || contacts.includes(self) ? [self, ...masters] : [...contacts];
   return candidates.find((node) => node !== key) ?? self;
 }

@@ -7,18 +7,29 @@ import { news, tell } from './bus.ts';
 import { adoptEpochs, adoptRole, compareClaims, onUpdate, settleCollision } from './claims.ts';
 import { updateClusterState } from './cluster-state.ts';
 import { describeMessage, describeState } from './describe.ts';
-import { heardFrom, loseConnection, onAnswer, onFail, onGossip, startPing, watchPeers } from './detector.ts';
+import {
+  heardFrom,
+  loseAddress,
+  loseConnection,
+  onAnswer,
+  onFail,
+  onGossip,
+  regainAddress,
+  startPing,
+  watchPeers,
+} from './detector.ts';
 import { considerFailover, onVote, onVoteRequest } from './failover.ts';
 import { init } from './init.ts';
 import { addNode, becomeMember, forgetToo } from './members.ts';
 import { endsWaiting, failMigration, isRepeated, onMigrateTimer, onRestore, onRestored } from './migrate.ts';
+import { diskOf, snapshotIfDue } from './persistence.ts';
 import { considerMigration } from './replica-migration.ts';
-import { onLink, onReplicationTimer, onWaitTimer, streamId } from './replication.ts';
+import { leadAfterRestart, onLink, onReplicationTimer, onWaitTimer } from './replication.ts';
 import { onRequest } from './serve.ts';
 import { openWhatIsHeld } from './setslot.ts';
 import { BUS, redisStreams, REPLICATION } from './streams.ts';
 import { take, type Handlers, setTimer, save } from '../common/turn.ts';
-import { CRON, isMaster, knows, memberOf, REPLICATION_CRON, setPong, type Turn } from './turn.ts';
+import { CRON, hasAddress, isMaster, knows, memberOf, REPLICATION_CRON, setPong, type Turn } from './turn.ts';
 import type { BusMessage, Message, RedisShape, RedisState, Timer } from './types.ts';
 import { view } from './view.ts';
 
@@ -37,7 +48,7 @@ export const redis: Protocol<RedisShape> = {
   streams: redisStreams,
   init,
   step,
-  durable: (state) => state.durable,
+  durable: diskOf,
   view,
   describeMessage,
   describeState,
@@ -104,6 +115,7 @@ function start(turn: Turn): void {
   const { state, now, random } = turn;
   const { self, nodes, durable, replication } = state;
   state.startedAt = now;
+  state.savedAt = now;
   save(turn);
   const isFirst = state.incarnation <= 1;
   const half = Math.max(1, Math.floor(state.knobs.nodeTimeout / 2));
@@ -112,7 +124,10 @@ function start(turn: Turn): void {
     // Some pongs of a running cluster are newer and some older: so not all are due at once.
     setPong(state, node, isFirst ? now - below(draw(random, index + 2), half) : now);
   });
-  if (!durable.isMember) return;
+  if (!durable.isMember) {
+    if (durable.hasNewId === true) leadAfterRestart(turn);
+    return;
+  }
   setTimer(turn, 'cron', 1 + below(random, CRON));
   setTimer(turn, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON));
   replication.openedAt = now;
@@ -126,11 +141,11 @@ function start(turn: Turn): void {
     return;
   }
   if (isMaster(state, self)) {
-    replication.id = streamId(self, state.incarnation, memberOf(state, self).configEpoch);
+    leadAfterRestart(turn);
     openWhatIsHeld(turn);
   }
   for (const node of others) {
-    startPing(turn, node);
+    if (hasAddress(state, node)) startPing(turn, node);
     state.connectedAt[node] = now;
     if (memberOf(state, node).failed) state.failures[node] = now;
   }
@@ -141,6 +156,7 @@ function onTimer(turn: Turn, timer: Timer): void {
   else if (timer === 'replication') {
     setTimer(turn, 'replication', REPLICATION_CRON);
     onReplicationTimer(turn);
+    snapshotIfDue(turn);
   } else if (timer === 'migrate') onMigrateTimer(turn);
   else if (timer.startsWith('wait-')) onWaitTimer(turn, timer.slice('wait-'.length));
 }
@@ -160,7 +176,8 @@ function onMessage(turn: Turn, from: NodeId, message: Message): void {
     if (!knows(state, from)) addNode(turn, from);
   }
   if (!state.durable.isMember) {
-    if (message.kind === 'bus' && state.nodes.length === 1) onStranger(turn, from, message);
+    if (state.durable.hasNewId === true) answerUnderNewId(turn, from, message);
+    else if (message.kind === 'bus') onStranger(turn, from, message);
     return;
   }
   if (message.kind === 'restore') onRestore(turn, from, message);
@@ -168,6 +185,12 @@ function onMessage(turn: Turn, from: NodeId, message: Message): void {
   else if (message.kind !== 'bus') onLink(turn, from, message);
   else if (knows(state, from)) onBus(turn, from, message);
   else onStranger(turn, from, message);
+}
+
+/** Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set. */
+function answerUnderNewId(turn: Turn, from: NodeId, message: Message): void {
+  if (message.kind === 'ack') onLink(turn, from, message);
+  else if (message.kind === 'bus' && message.body.kind === 'ping') tell(turn, from, { kind: 'new-id' });
 }
 
 /** A node that this one does not know, or was told to forget, is told that somebody is here, and no more. */
@@ -178,6 +201,11 @@ function onStranger(turn: Turn, from: NodeId, { body }: BusMessage): void {
 /** A message on the cluster bus: first what it tells of its sender, then what it says (clusterProcessPacket). */
 function onBus(turn: Turn, from: NodeId, { head, body }: BusMessage): void {
   const { state } = turn;
+  if (body.kind === 'new-id') {
+    loseAddress(turn, from);
+    return;
+  }
+  regainAddress(turn, from);
   heardFrom(turn, from);
   if (head.offset > 0) state.offsets[from] = head.offset;
   else delete state.offsets[from];

@@ -3,7 +3,8 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Entry } from '../common/store.ts';
 import { closeAll } from './owners.ts';
-import { close, reply, send, setTimer, save } from '../common/turn.ts';
+import { recordChange, takeSnapshot } from './persistence.ts';
+import { close, reply, send, setTimer } from '../common/turn.ts';
 import { REPLICATION } from './streams.ts';
 import { mark, memberOf, type Turn } from './turn.ts';
 import type { LinkMessage, RedisState, Replication } from './types.ts';
@@ -12,6 +13,8 @@ import type { LinkMessage, RedisState, Replication } from './types.ts';
 export const REPLICA_PING = 10_000;
 /** Master and replica close their connection after so long a silence: repl-timeout. */
 const SILENCE_MAX = 60_000;
+/** A master waits for more replicas before a full synchronization: repl-diskless-sync-delay. */
+const SYNC_DELAY = 5000;
 
 /** The error for a client that waits when its master becomes a replica (redis blocked.c). */
 export const UNBLOCKED =
@@ -143,6 +146,16 @@ export function lead(state: RedisState): void {
   replication.id = streamId(self, incarnation, memberOf(state, self).configEpoch);
   replication.heardAt = null;
   replication.wasMaster = false;
+  delete replication.syncsFrom;
+}
+
+/**
+ * A restarted master shares no history with its replicas, so they keep their data until the delayed full
+ * synchronization. Elsewhere `sync` is immediate, because it also stands for Redis's partial resynchronization.
+ */
+export function leadAfterRestart({ state, now }: Turn): void {
+  lead(state);
+  state.replication.syncsFrom = now + SYNC_DELAY;
 }
 
 export function streamId(master: NodeId, incarnation: number, epoch: number): string {
@@ -161,7 +174,7 @@ function onAck(turn: Turn, from: NodeId, id: string, offset: number): void {
   const { replication } = state;
   if (id !== replication.id) {
     delete replication.replicas[from];
-    sync(turn, from);
+    if (now >= (replication.syncsFrom ?? now)) sync(turn, from);
     return;
   }
   // In a new connection a replica says first what it has: the commands that it lacks were lost with the one before.
@@ -180,9 +193,9 @@ function settle(turn: Turn, number: string): void {
 }
 
 function sync(turn: Turn, to: NodeId): void {
-  const { durable, replication } = turn.state;
+  const { data, replication } = turn.state;
   const { id, offset } = replication;
-  send(turn, to, { kind: 'sync', id, offset, data: { ...durable.data } });
+  send(turn, to, { kind: 'sync', id, offset, data: { ...data } });
 }
 
 function onStream(turn: Turn, { id, offset, key, entry }: LinkMessage & { kind: 'stream' }): void {
@@ -208,17 +221,19 @@ function goOn(turn: Turn, id: string, offset: number): boolean {
 
 /** A full resynchronization: the master's data takes the place of what is here, acknowledged or not. */
 function onSync(turn: Turn, from: NodeId, { id, offset, data }: LinkMessage & { kind: 'sync' }): void {
-  const { durable, replication } = turn.state;
+  const { state } = turn;
+  const { replication } = state;
   replication.heardAt = turn.now;
   if (id === replication.id && offset <= replication.offset) return;
   if (replication.wasMaster) {
-    const keys = keysOf({ ...durable.data, ...data });
-    const lost = keys.filter((key) => textAt(durable.data, key) !== textAt(data, key));
+    const keys = keysOf({ ...state.data, ...data });
+    const lost = keys.filter((key) => textAt(state.data, key) !== textAt(data, key));
     if (lost.length > 0) mark(turn, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
     replication.wasMaster = false;
   }
-  durable.data = { ...data };
-  save(turn);
+  state.data = { ...data };
+  // A replica receives the data as dump.rdb and keeps that file.
+  takeSnapshot(turn);
   replication.id = id;
   replication.offset = offset;
   acknowledge(turn, from);
@@ -229,11 +244,11 @@ function textAt(data: Readonly<Record<string, Entry>>, key: string): string {
 }
 
 function put(turn: Turn, key: string, entry: Entry | null): void {
-  const { durable, replication } = turn.state;
-  if (entry === null) delete durable.data[key];
-  else durable.data[key] = entry;
+  const { data, replication } = turn.state;
+  if (entry === null) delete data[key];
+  else data[key] = entry;
   replication.offset++;
-  save(turn);
+  recordChange(turn);
 }
 
 /** Closes the connection of a replica: what it has not been sent, it will not get. */

@@ -2,6 +2,9 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Command } from '../common/store.ts';
 
+/** The address that Redis gives clients for a node whose address it has lost. Nobody can connect to it. */
+export const NO_ADDRESS = ':0';
+
 export type Request =
   /** CLUSTER SLOTS: who serves what. */
   | { readonly kind: 'slots' }
@@ -62,6 +65,7 @@ export type ServiceMap = {
 export type NodeLine = {
   readonly node: NodeId;
   readonly master: NodeId | null;
+  /** `fail` or `noaddr`: redis-cli does not ask such a node. */
   readonly failed: boolean;
   readonly ranges: readonly number[];
   readonly slots: string;

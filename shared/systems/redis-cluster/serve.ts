@@ -5,10 +5,10 @@ import { onClusterRequest } from './administer.ts';
 import { migrate } from './migrate.ts';
 import { apartIn, ownerOf, rangeAt, singleOf } from './owners.ts';
 import { change, countGood, READ_ONLY, wait } from './replication.ts';
-import type { Reply, Request, Service, ServiceMap } from './requests.ts';
+import { NO_ADDRESS, type Reply, type Request, type Service, type ServiceMap } from './requests.ts';
 import { slotOf } from './slots.ts';
 import { reply } from '../common/turn.ts';
-import { isMaster, masterOf, memberOf, type Turn } from './turn.ts';
+import { hasAddress, isMaster, masterOf, memberOf, type Turn } from './turn.ts';
 import type { RedisState } from './types.ts';
 
 /** The literal errors of a node that refuses a command: redis src/cluster.c and server.c. */
@@ -54,7 +54,7 @@ function carryOut(turn: Turn, request: Request & { kind: 'command' }): Reply {
   if (isWrite(command) && minReplicasToWrite > countGood(state, turn.now, minReplicasMaxLag)) {
     return { kind: 'error', error: REFUSALS.fewReplicas };
   }
-  const effect = execute(state.durable.data, command);
+  const effect = execute(state.data, command);
   if (effect.kind === 'error') return { kind: 'error', error: REFUSALS[effect.reason] };
   if (effect.entry !== undefined) change(turn, command.key, effect.entry);
   const { value, applied } = effect;
@@ -80,12 +80,16 @@ function redirect(
   }
   const taker = owner === self ? lookUp(durable.migrating ?? {}, String(range)) : undefined;
   // A key that is not here may have been moved already, or be a new one: the taker knows.
-  if (taker !== undefined && lookUp(durable.data, key) === undefined) {
+  if (taker !== undefined && lookUp(state.data, key) === undefined) {
     return { kind: 'ask', slot: slotOf(key), to: taker };
   }
   if (owner === self || (asking === true && String(range) in (durable.importing ?? {}))) return null;
   if (readonly && !isWrite(command) && masterOf(state, self) === owner) return null;
-  return { kind: 'moved', slot: slotOf(key), to: owner };
+  return { kind: 'moved', slot: slotOf(key), to: addressOf(state, owner) };
+}
+
+function addressOf(state: RedisState, node: NodeId): NodeId {
+  return hasAddress(state, node) ? node : NO_ADDRESS;
 }
 
 /** CLUSTER SLOTS: each range with its master and those of its replicas that have not failed. */
@@ -93,8 +97,10 @@ function serviceMapOf(state: RedisState): ServiceMap {
   const { durable } = state;
   const replicas = state.nodes.filter((node) => !isMaster(state, node) && !memberOf(state, node).failed);
   const serviceOf = (master: NodeId | null): Service => ({
-    master,
-    replicas: replicas.filter((node) => memberOf(state, node).master === master),
+    master: master === null ? null : addressOf(state, master),
+    replicas: replicas
+      .filter((node) => memberOf(state, node).master === master)
+      .map((node) => addressOf(state, node)),
   });
   const services = durable.owners.map(serviceOf);
   if (durable.apart === undefined) return { services };

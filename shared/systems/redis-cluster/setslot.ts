@@ -49,7 +49,7 @@ export function setSlot(turn: Turn, request: SetSlot): string | null {
  */
 export function openWhatIsHeld(turn: Turn): void {
   const { durable, self } = turn.state;
-  for (const key of keysOf(durable.data)) {
+  for (const key of keysOf(turn.state.data)) {
     const slot = slotOf(key);
     const owner = ownerOf(durable, rangeAt(durable, slot));
     if (owner === self || String(rangeAt(durable, slot)) in (durable.importing ?? {})) continue;
@@ -95,7 +95,7 @@ function assign(turn: Turn, { range, node }: SetSlot): string | null {
   const { state } = turn;
   const { durable, self } = state;
   const wasMine = ownerOf(durable, range) === self;
-  const isHeld = keysIn(durable, range).length > 0;
+  const isHeld = keysIn(turn.state, range).length > 0;
   if (wasMine && node !== self && isHeld) {
     return `ERR Can't assign hashslot ${firstSlotOf(durable, range)} to a different node while I still hold keys for this hash slot.`;
   }

@@ -37,6 +37,10 @@ export function knows(state: RedisState, node: NodeId): boolean {
   return node in state.durable.members;
 }
 
+export function hasAddress(state: RedisState, node: NodeId): boolean {
+  return memberOf(state, node).hasNoAddress !== true;
+}
+
 /** When a node last answered, as far as this one saw or was told. */
 export function pongOf(state: RedisState, node: NodeId): number {
   return state.pongs[state.nodes.indexOf(node)] ?? 0;

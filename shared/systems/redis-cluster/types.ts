@@ -31,6 +31,8 @@ export type RedisKnobs = {
   /** A master keeps so many replicas before one of them goes to a master that has lost all of its own. */
   readonly migrationBarrier: number;
   readonly allowReplicaMigration: boolean;
+  /** True if every write is on disk before it is acknowledged. */
+  readonly appendOnly: boolean;
 };
 
 /** `cron`: ten times a second, as `clusterCron`; `replication`: once a second, as `replicationCron`. */
@@ -43,12 +45,16 @@ export type Member = {
   master: NodeId | null;
   /** FAIL: a majority of masters could not reach it. */
   failed: boolean;
+  /** NOADDR: a node with another ID answered at its address. */
+  hasNoAddress?: true;
 };
 
-/** nodes.conf, and the data as an append-only file keeps it. */
+/** nodes.conf and dump.rdb. */
 export type Durable = {
   /** False at a node that no cluster knows: a spare one, or one that lost its disk and with it its name. */
   isMember: boolean;
+  /** From the loss of the disk until the node joins again: the others know its machine under another ID. */
+  hasNewId?: true;
   currentEpoch: number;
   lastVoteEpoch: number;
   readonly members: Table<Member>;
@@ -59,7 +65,8 @@ export type Durable = {
   /** By the number of a range that is being moved: to whom from here, and from whom to here. */
   migrating?: Table<NodeId>;
   importing?: Table<NodeId>;
-  data: Table<Entry>;
+  /** The keys that a restart loads. */
+  snapshot: Readonly<Table<Entry>>;
 };
 
 /** A ping that has not been answered. Times by the node's own clock. */
@@ -102,6 +109,8 @@ export type Replication = {
   readonly waits: Table<Wait>;
   waitCount: number;
   pingedAt: number;
+  /** At a master that was restarted: when it begins to send its data set to replicas. */
+  syncsFrom?: number;
 };
 
 /** A replica's attempt to replace its failed master. */
@@ -138,6 +147,11 @@ export type RedisState = {
   readonly migrationBarrier?: number | null;
   readonly incarnation: number;
   readonly durable: Durable;
+  /** The keys in memory. */
+  data: Table<Entry>;
+  /** When the last snapshot was taken or loaded, and how many changes it lacks. */
+  savedAt: number;
+  unsavedChanges: number;
   /** When each node last answered, as far as this one saw or was told; in the order of `nodes`. */
   readonly pongs: number[];
   readonly pings: Table<Ping>;
@@ -196,6 +210,8 @@ export type BusBody =
     }
   | { readonly kind: 'fail'; readonly node: NodeId }
   | { readonly kind: 'update'; readonly node: NodeId; readonly claim: Claim }
+  /** The pong of a node that lost its disk and has a new ID. */
+  | { readonly kind: 'new-id' }
   | { readonly kind: 'vote-request' }
   | { readonly kind: 'vote' };
 

@@ -3,7 +3,7 @@ import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { valueOf } from '../common/store.ts';
 import { unreachablePeers } from './detector.ts';
 import { describeRanges, spansOf, spanText } from './owners.ts';
-import { isMaster, masterOf, memberOf } from './turn.ts';
+import { hasAddress, isMaster, masterOf, memberOf } from './turn.ts';
 import type { RedisState } from './types.ts';
 
 /** The labels of the facts that say what a node serves. */
@@ -15,8 +15,8 @@ export const EPOCH_FACT = 'config epoch';
 export function view(state: RedisState): ReplicaView {
   const { self, durable, replication } = state;
   const data: Table<DataView> = {};
-  for (const key of keysOf(durable.data)) {
-    data[key] = { values: [valueOf(lookUp(durable.data, key))], version: `offset ${replication.offset}` };
+  for (const key of keysOf(state.data)) {
+    data[key] = { values: [valueOf(lookUp(state.data, key))], version: `offset ${replication.offset}` };
   }
   const amMaster = isMaster(state, self);
   const slots = spansOf(durable, self).map(spanText);
@@ -39,6 +39,8 @@ export function view(state: RedisState): ReplicaView {
   const { suspected, failed } = unreachablePeers(state);
   if (suspected.length > 0) facts.push(['fail?', suspected.join(', ')]);
   if (failed.length > 0) facts.push(['fail', failed.join(', ')]);
+  const lost = state.nodes.filter((node) => !hasAddress(state, node));
+  if (lost.length > 0) facts.push(['noaddr', lost.join(', ')]);
   const isAlone = state.nodes.length === 1 && slots.length === 0;
   return {
     role: !durable.isMember || isAlone ? 'spare' : amMaster ? 'master' : 'replica',

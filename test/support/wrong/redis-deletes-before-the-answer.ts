@@ -8,7 +8,7 @@ export const deletesBeforeTheAnswer: Protocol<RedisShape> = {
   step(state, input, ambient) {
     const effects = redis.step(state, input, ambient);
     if (input.kind !== 'request' || input.request.kind !== 'migrate') return effects;
-    for (const key of state.migration?.keys ?? []) delete state.durable.data[key];
+    for (const key of state.migration?.keys ?? []) delete state.data[key];
     return { ...effects, saves: true };
   },
 };

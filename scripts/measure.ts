@@ -1,14 +1,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { parseScript, ScriptError } from '../shared/simulate/script.ts';
+import { parseScript, ScriptError, type Script } from '../shared/simulate/script.ts';
 import { readKnownDifferences } from './support/measured/folder.ts';
-import {
-  MeasurementError,
-  measurementText,
-  parseMeasurement,
-  type Measurement,
-} from './support/measured/measurement.ts';
+import { MeasurementError, measurementText, parseMeasurement } from './support/measured/measurement.ts';
 import { tellDifferences } from './support/measured/tell.ts';
 import { measure } from './support/real/measure.ts';
 
@@ -40,17 +35,11 @@ async function main(): Promise<number> {
   }
   const known = readKnownDifferences();
   for (const file of files) {
-    const { script, steps: earlier } = readScript(file);
+    const script = readScript(file);
     const name = `${script.system}/${path.basename(file, '.json')}`;
-    const measured = await measure(script, runs, (run) => {
+    const measurement = await measure(script, runs, (run) => {
       process.stderr.write(`${name}: run ${run} of ${runs}, ${Math.ceil(script.until / 1000)} s\n`);
     });
-    // Steps that an earlier measurement set apart stay so.
-    const steps = measured.steps.map((one) => {
-      const uncompared = earlier.find(({ step }) => step === one.step)?.uncompared;
-      return uncompared === undefined ? one : { ...one, uncompared };
-    });
-    const measurement = { ...measured, steps };
     if (into !== undefined) {
       const target = path.join(into, `${name}.json`);
       mkdirSync(path.dirname(target), { recursive: true });
@@ -78,12 +67,12 @@ function readArguments() {
   }
 }
 
-function readScript(file: string): Pick<Measurement, 'script' | 'steps'> {
+function readScript(file: string): Script {
   let text;
   try {
     text = readFileSync(file, 'utf8');
   } catch (error) {
     throw new MeasurementError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
   }
-  return /^\s*\{\s*"measured"/.test(text) ? parseMeasurement(text) : { script: parseScript(text), steps: [] };
+  return /^\s*\{\s*"measured"/.test(text) ? parseMeasurement(text).script : parseScript(text);
 }

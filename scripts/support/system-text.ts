@@ -21,7 +21,9 @@ export function systemText(
     `# ${title}`,
     `${summary} Usually called ${label}. PACELC: ${sentence(pacelc)}`,
     'People write the part of this page above “Settings”, and `npm run docs` the rest. [All systems](../systems.md)',
-    ...(isMeasured ? ['Its answers are [held against those of the real system](../measured.md).'] : []),
+    isMeasured
+      ? 'Its answers are [compared with those of real servers](../measured.md).'
+      : 'This model has [never been compared with a real server](../measured.md#never-compared).',
     ...byHand(before),
     SETTINGS,
     settingsText(system),

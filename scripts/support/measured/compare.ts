@@ -1,5 +1,5 @@
 import { canonical } from '../../../shared/base/json.ts';
-import { clientOf, type Answer, type MeasuredStep, type Measurement } from './measurement.ts';
+import { clientOf, isAsked, type Answer, type MeasuredStep, type Measurement } from './measurement.ts';
 import { simulate } from './simulated.ts';
 
 /**
@@ -26,24 +26,24 @@ const TOLERANCE = 1500;
 /** Plays a measured script in the simulator and holds each answer against the real ones. */
 export function compare(measurement: Measurement): Comparison {
   const { answerTo, leader } = simulate(measurement.script);
-  const system = measurement.script.system;
-  const steps = measurement.steps.flatMap((measured): ComparedStep[] => {
+  const steps = measurement.steps.map((measured): ComparedStep => {
     const simulated = answerTo(measured.step);
-    if (measured.uncompared !== undefined) return [];
-    return [{ measured, simulated, difference: differenceOf(system, measured.answers, simulated) }];
+    return { measured, simulated, difference: differenceOf(measured.answers, simulated) };
   });
   return { steps, leader };
+}
+
+/** The baseline for the score: the same comparison, with a simulator that is told the requests and none of the faults. */
+export function compareIgnoringFaults(measurement: Measurement): Comparison {
+  const { script } = measurement;
+  return compare({ ...measurement, script: { ...script, steps: script.steps.filter(isAsked) } });
 }
 
 /**
  * Null if some real run could have answered the same. Real runs of one script differ among themselves, where a timeout
  * and a request race, so the simulator counts as one more run: it is equal if one of them agrees with it in everything.
  */
-export function differenceOf(
-  system: string,
-  real: readonly Answer[],
-  simulated: Answer | null,
-): Difference | null {
+export function differenceOf(real: readonly Answer[], simulated: Answer | null): Difference | null {
   if (simulated === null) return 'outcome';
   const sameOutcome = real.filter(({ ok }) => ok === simulated.ok);
   if (sameOutcome.length === 0) return 'outcome';
@@ -55,9 +55,9 @@ export function differenceOf(
   if (sameStatus.length === 0) return 'status';
   const sameConflicts = sameStatus.filter((answer) => conflictsOf(answer) === conflictsOf(simulated));
   if (sameConflicts.length === 0) return 'conflicts';
-  const sameError = sameConflicts.filter((answer) => errorOf(system, answer) === errorOf(system, simulated));
+  const sameError = sameConflicts.filter((answer) => errorOf(answer) === errorOf(simulated));
   if (sameError.length === 0) return 'error';
-  if (!isTimed(system, simulated)) return null;
+  if (!isTimed(simulated)) return null;
   const times = sameError.map(({ took }) => took);
   const isNear =
     simulated.took >= Math.min(...times) - TOLERANCE && simulated.took <= Math.max(...times) + TOLERANCE;
@@ -80,10 +80,8 @@ function conflictsOf(answer: Answer): number {
 }
 
 /** The part of an error that two clients of the same server share. */
-function errorOf(system: string, answer: Answer): string | null {
+function errorOf(answer: Answer): string | null {
   if (answer.ok || answer.error === null) return null;
-  // Measured with redis-cli, while the simulator follows Jedis: only the server's own words compare.
-  if (system === 'redis-cluster') return /^[A-Z]+ /.test(answer.error) ? answer.error : null;
   // It names the address of a server, and the two networks differ in that.
   if (/refused/.test(answer.error)) return 'refused';
   // MongoDB's driver counts its connections, and says how long it has tried to the millisecond.
@@ -91,9 +89,7 @@ function errorOf(system: string, answer: Answer): string | null {
 }
 
 /** False where the time says when a client tried which server, not what the servers did. */
-function isTimed(system: string, simulated: Answer): boolean {
-  // After a failover Jedis tries the old master for seconds, where redis-cli is sent on by its own node.
-  if (system === 'redis-cluster') return false;
+function isTimed(simulated: Answer): boolean {
   // When a reconnecting ZooKeeper client says so depends on where it is in its round of servers.
   const isReconnecting = !simulated.ok && /ConnectionLoss/.test(simulated.error ?? '');
   return !isReconnecting || simulated.took >= 10_000;

@@ -42,9 +42,7 @@ export type Source = v.InferOutput<typeof Source>;
 const MeasuredFile = v.strictObject({
   measured: Source,
   script: v.looseObject({
-    steps: v.array(
-      v.looseObject({ answers: v.optional(v.array(Answer)), uncompared: v.optional(v.string()) }),
-    ),
+    steps: v.array(v.looseObject({ answers: v.optional(v.array(Answer)) })),
   }),
 });
 
@@ -58,8 +56,6 @@ export type MeasuredStep = {
   readonly step: Asked;
   /** One of each real run, in the order of the runs. */
   readonly answers: readonly Answer[];
-  /** Why the simulator's answer is not held against these. */
-  readonly uncompared?: string;
 };
 
 /** A script that was played on a real system, and what its clients were told. */
@@ -73,13 +69,13 @@ export type Measurement = {
 /** Reads a file of measured answers (test/measured/README.md describes it). Throws MeasurementError. */
 export function parseMeasurement(text: string): Measurement {
   const { measured, script } = parseFile(MeasuredFile, text);
-  const bare = script.steps.map(({ answers: _, uncompared: __, ...step }) => step);
+  const bare = script.steps.map(({ answers: _, ...step }) => step);
   const parsed = readScript({ ...script, steps: bare });
   const steps = parsed.steps.flatMap((step, index): MeasuredStep[] => {
-    const { answers, uncompared } = script.steps[index] ?? {};
+    const { answers } = script.steps[index] ?? {};
     if (answers === undefined) return [];
     if (!isAsked(step)) throw new MeasurementError(`steps[${index}].answers: nobody answers to ${step.do}`);
-    return [{ step, answers, ...(uncompared === undefined ? {} : { uncompared }) }];
+    return [{ step, answers }];
   });
   return { source: measured, script: parsed, steps };
 }
@@ -99,8 +95,8 @@ export function clientOf(step: Asked): string {
 export function measurementText({ source, script, steps }: Measurement): string {
   const measured = new Map<Step, MeasuredStep>(steps.map((step) => [step.step, step]));
   const lines = script.steps.map((step) => {
-    const { answers, uncompared } = measured.get(step) ?? {};
-    return `    ${JSON.stringify({ ...step, uncompared, answers })}`;
+    const { answers } = measured.get(step) ?? {};
+    return `    ${JSON.stringify({ ...step, answers })}`;
   });
   const { steps: _, ...cluster } = script;
   return `{

@@ -1,10 +1,9 @@
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import { layoutOf, rangesOf } from '../../../shared/systems/redis-cluster/slots.ts';
+import { ClientProgram, clientIn } from './client-program.ts';
 import { mustRun, run, until } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';
-
-/** redis-cli waits for ever where a server does not answer: the person at it gives up. Milliseconds. */
-const PATIENCE = 12_000;
+import type { RedisRequest } from './redis-slot-client.ts';
 
 /** The simulator's settings and those of redis.conf. */
 const SETTINGS = {
@@ -16,6 +15,7 @@ const SETTINGS = {
   replicaValidityFactor: 'cluster-replica-validity-factor',
   allowReplicaMigration: 'cluster-allow-replica-migration',
   migrationBarrier: 'cluster-migration-barrier',
+  appendOnly: 'appendonly',
 };
 
 export const redisCluster: RealSystem = {
@@ -28,7 +28,7 @@ export const redisCluster: RealSystem = {
   knobs: ['masters', 'replicasPerMaster', ...Object.keys(SETTINGS)],
   async source() {
     const version = /v=([\d.]+)/.exec(await mustRun([], ['redis-server', '--version']))?.[1] ?? '';
-    const client = `redis-cli ${version} -c, at its own node, given up after ${PATIENCE / 1000} s`;
+    const client = 'our slot-caching client with the retry rules of Jedis 5, at its own node';
     return { server: `Redis ${version}`, client };
   },
   cluster: (site) => new RedisCluster(site),
@@ -36,6 +36,7 @@ export const redisCluster: RealSystem = {
 
 class RedisCluster implements RealCluster {
   readonly #site: Site;
+  readonly #clients = new Map<RealNode, ClientProgram>();
 
   constructor(site: Site) {
     this.#site = site;
@@ -69,6 +70,13 @@ class RedisCluster implements RealCluster {
     });
     const [first] = members;
     if (first === undefined) throw new Error('there are no members');
+    for (const node of this.#site.nodes) {
+      const seed = members.includes(node) ? node : first;
+      this.#clients.set(
+        node,
+        new ClientProgram(node.place, [...clientIn('redis-client.ts'), `${seed.address}:6379`]),
+      );
+    }
     const ids = new Map<string, string>();
     for (const [index, node] of members.entries()) {
       const id = await until(`${node.name} answers`, async () => {
@@ -83,36 +91,50 @@ class RedisCluster implements RealCluster {
     }
     await this.#untilAll(`cluster_known_nodes:${members.length}`, 'CLUSTER INFO', members);
     const replicas = members.filter(({ name }) => (masterOf.get(name) ?? null) !== null);
+    // The first synchronization would wait 5 s, and the first ping 10 s. The defaults are restored before the script begins.
+    await this.#configureReplication(0, 1);
     for (const node of replicas) {
       await this.#must(node, `CLUSTER REPLICATE ${ids.get(masterOf.get(node.name) ?? '') ?? ''}`);
     }
     await this.#untilAll('master_link_status:up', 'INFO replication', replicas);
     await this.#untilAll('cluster_state:ok', 'CLUSTER INFO', members);
+    // CLUSTER SLOTS omits a replica that has not received anything yet.
+    for (const node of members) {
+      await until(`${node.name} lists every replica`, async () => {
+        const { out } = await this.#cli(node, ['CLUSTER SLOTS'], 2000);
+        return replicas.every(({ address }) => out.includes(`"${address}"`)) ? true : null;
+      });
+    }
+    await this.#configureReplication(5, 10);
+    await Promise.all([...this.#clients.values()].map((client) => client.ask('"refresh"')));
   }
 
   async ask(node: RealNode, { kind, key, value, options = {} }: OperationRequest): Promise<Reply> {
-    const name = JSON.stringify(key);
-    const before = options['readonly'] === true ? ['READONLY'] : [];
-    const wait = options['wait'];
-    const after =
-      typeof wait === 'object' && wait !== null
-        ? [`WAIT ${String(wait['replicas'])} ${String(wait['timeout'])}`]
-        : [];
+    const client = this.#clients.get(node);
+    if (client === undefined) throw new Error(`there is no client at ${node.name}`);
     const command = {
-      read: `GET ${name}`,
-      write: `SET ${name} ${JSON.stringify(String(value))}`,
-      delete: `DEL ${name}`,
-      increment: `INCRBY ${name} ${String(value ?? 1)}`,
+      read: ['GET', key],
+      write: ['SET', key, String(value)],
+      delete: ['DEL', key],
+      increment: ['INCRBY', key, String(value ?? 1)],
     }[kind as string];
     if (command === undefined) throw new Error(`redis-cluster: ${kind} cannot be measured`);
-    const { code, out, err } = await this.#cli(node, [...before, command, ...after], PATIENCE);
-    const lines = out.split('\n').filter((line) => line !== '' && !line.startsWith('-> Redirected'));
-    const error = lines.find((line) => line.startsWith('(error) '));
-    if (error !== undefined) return { ok: false, error: error.slice('(error) '.length) };
-    const said = lines[before.length];
-    if (code === null || said === undefined)
-      return { ok: false, error: err.trim() === '' ? null : err.trim() };
-    return kind === 'read' ? { ok: true, value: said === '(nil)' ? null : textOf(said) } : { ok: true };
+    const { readonly, wait } = options;
+    const request: RedisRequest = {
+      command,
+      readonly: readonly === true,
+      ...(typeof wait === 'object' && wait !== null
+        ? { wait: { replicas: Number(wait['replicas']), timeout: Number(wait['timeout']) } }
+        : {}),
+    };
+    const reply = JSON.parse(await client.ask(JSON.stringify(request))) as Reply;
+    return reply.ok && kind !== 'read' ? { ok: true } : reply;
+  }
+
+  /** Both in seconds. */
+  async #configureReplication(syncDelay: number, pingPeriod: number): Promise<void> {
+    const command = `CONFIG SET repl-diskless-sync-delay ${syncDelay} repl-ping-replica-period ${pingPeriod}`;
+    for (const node of this.#site.members) await this.#must(node, command);
   }
 
   #cli({ place, address }: RealNode, commands: readonly string[], limit: number) {

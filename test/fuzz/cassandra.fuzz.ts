@@ -1,5 +1,5 @@
-import { cassandraFuzz } from '../support/cassandra-fuzz.ts';
-import { cassandraMembersFuzz, cassandraRemovalsFuzz } from '../support/cassandra-members-fuzz.ts';
+import { cassandraFuzz } from '../systems/cassandra/cassandra-fuzz.ts';
+import { cassandraMembersFuzz, cassandraRemovalsFuzz } from '../systems/cassandra/cassandra-members-fuzz.ts';
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
 
 /** Every settings' claims in turn, the defaults most often. */

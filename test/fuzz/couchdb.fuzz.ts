@@ -1,5 +1,5 @@
-import { couchFuzz } from '../support/couchdb-fuzz.ts';
-import { couchMembersFuzz } from '../support/couchdb-members-fuzz.ts';
+import { couchFuzz } from '../systems/couchdb/couchdb-fuzz.ts';
+import { couchMembersFuzz } from '../systems/couchdb/couchdb-members-fuzz.ts';
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
 
 const settings = [couchFuzz(), couchFuzz({ mode: 'cluster' }), couchFuzz({ mode: 'cluster', q: 4, n: 2 })];

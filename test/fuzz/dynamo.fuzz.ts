@@ -1,5 +1,5 @@
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
-import { dynamoMembersFuzz, quorumFuzz } from '../support/quorum-fuzz.ts';
+import { dynamoMembersFuzz, quorumFuzz } from '../systems/dynamo/quorum-fuzz.ts';
 
 /** Every settings' claims in turn, the defaults most often. */
 const settings = [

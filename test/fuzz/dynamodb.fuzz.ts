@@ -1,4 +1,4 @@
-import { dynamoDbFuzz } from '../support/dynamodb-fuzz.ts';
+import { dynamoDbFuzz } from '../systems/dynamodb/dynamodb-fuzz.ts';
 import { inTurn, longFuzz } from '../support/long-fuzz.ts';
 
 const modes = [

@@ -1,4 +1,4 @@
-import { hbaseFuzz, hbaseMembersFuzz } from '../support/hbase-fuzz.ts';
+import { hbaseFuzz, hbaseMembersFuzz } from '../systems/hbase/hbase-fuzz.ts';
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
 
 /** Every fourth run with region servers that come and go. */

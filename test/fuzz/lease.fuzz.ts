@@ -1,4 +1,4 @@
-import { leaseFuzz } from '../support/lease-fuzz.ts';
+import { leaseFuzz } from '../systems/textbook/lease-fuzz.ts';
 import { inTurn, longFuzz } from '../support/long-fuzz.ts';
 
 longFuzz("the textbook's lease is safe under faults", inTurn([leaseFuzz()]));

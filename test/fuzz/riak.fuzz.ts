@@ -1,6 +1,6 @@
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
-import { riakFuzz } from '../support/riak-fuzz.ts';
-import { riakDownFuzz, riakForceFuzz, riakMembersFuzz } from '../support/riak-members-fuzz.ts';
+import { riakFuzz } from '../systems/riak/riak-fuzz.ts';
+import { riakDownFuzz, riakForceFuzz, riakMembersFuzz } from '../systems/riak/riak-members-fuzz.ts';
 
 /** Every settings' claims in turn, the defaults most often. */
 const settings = [

@@ -1,5 +1,5 @@
 import { inTurn, longFuzz } from '../support/long-fuzz.ts';
-import { crashPointFuzz, twoPhaseFuzz } from '../support/two-phase-fuzz.ts';
+import { crashPointFuzz, twoPhaseFuzz } from '../systems/textbook/two-phase-fuzz.ts';
 
 const selfish = crashPointFuzz({ cooperative: false });
 

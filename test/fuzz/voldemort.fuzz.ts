@@ -1,6 +1,6 @@
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
-import { voldemortFuzz } from '../support/voldemort-fuzz.ts';
-import { voldemortMembersFuzz } from '../support/voldemort-members-fuzz.ts';
+import { voldemortFuzz } from '../systems/voldemort/voldemort-fuzz.ts';
+import { voldemortMembersFuzz } from '../systems/voldemort/voldemort-members-fuzz.ts';
 
 const settings = [
   voldemortFuzz(),

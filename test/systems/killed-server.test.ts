@@ -4,7 +4,7 @@ import { World } from '../../shared/sim/world.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { EtcdCluster } from '../support/etcd-cluster.ts';
 import { setupOfSystem } from '../support/runs.ts';
-import { ZooKeeperCluster } from '../support/zookeeper-cluster.ts';
+import { ZooKeeperCluster } from './zookeeper/zookeeper-cluster.ts';
 
 const kill = (node: string): ClusterCommand => ({ kind: 'crash', node, disk: 'kept', only: 'server' });
 const restart = (node: string): ClusterCommand => ({ kind: 'restart', node });

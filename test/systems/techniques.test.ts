@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import type { OperationRecord, Options } from '../../shared/sim/operation.ts';
-import { MongoCluster } from '../support/mongodb-cluster.ts';
+import { MongoCluster } from './mongodb/mongodb-cluster.ts';
 
 /** A run of five nodes, told as a script without its outer parts. */
 function run(script: Readonly<Record<string, unknown>>): readonly OperationRecord[] {

@@ -1,0 +1,16 @@
+import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
+import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
+import type { Protocol } from '../../../../shared/sim/protocol.ts';
+
+/** Wrong: a replica takes what arrives last, whatever its timestamp. */
+export const keepsWhatComesLast: Protocol<CassandraShape> = {
+  ...cassandra,
+  step(state, input, ambient) {
+    const effects = cassandra.step(state, input, ambient);
+    if (input.kind === 'message' && input.message.kind === 'mutate') {
+      const { key, cells } = input.message;
+      state.durable.rows[key] = { ...state.durable.rows[key], ...cells };
+    }
+    return { ...effects, saves: true };
+  },
+};

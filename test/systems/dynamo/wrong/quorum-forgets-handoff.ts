@@ -1,0 +1,20 @@
+import { keysOf } from '../../../../shared/base/table.ts';
+import { ringOf } from '../../../../shared/systems/dynamo/membership.ts';
+import { quorum } from '../../../../shared/systems/dynamo/replica.ts';
+import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
+import type { Protocol } from '../../../../shared/sim/protocol.ts';
+
+/** Wrong: what a node does not own any more, because somebody joins or leaves, is thrown away and not handed over. */
+export const forgetsHandoff: Protocol<QuorumShape> = {
+  ...quorum,
+  step(state, input, ambient) {
+    const { hints } = state.durable;
+    const ring = ringOf(state);
+    const kept = structuredClone(hints);
+    const effects = quorum.step(state, input, ambient);
+    if (ringOf(state).join() === ring.join()) return effects;
+    for (const owner of keysOf(hints)) delete hints[owner];
+    for (const owner of keysOf(kept)) hints[owner] = kept[owner] ?? {};
+    return { ...effects, saves: true };
+  },
+};

@@ -1,0 +1,183 @@
+import { describe, expect, test } from 'vitest';
+import { hbase } from '../../../shared/systems/hbase/hbase.ts';
+import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { HBaseCluster } from './hbase-cluster.ts';
+
+/** Seven nodes; ZooKeeper on n1 to n3; `motto` is served by n5, `jar` by n4. */
+function begin(knobs: object = {}): HBaseCluster {
+  const cluster = new HBaseCluster(7, knobs);
+  cluster.open();
+  expect([cluster.owner('motto'), cluster.owner('jar')]).toEqual(['n5', 'n4']);
+  expect(cluster.write('n6', 'motto', 'red').class).toBe('ok');
+  expect(cluster.write('n6', 'jar', 'red').class).toBe('ok');
+  return cluster;
+}
+
+describe('conformance', () => {
+  test('[HB1] a server that was paused for longer than its session has lost its regions, and its log refuses it', () => {
+    const cluster = begin();
+    cluster.world.apply({ kind: 'pause', node: 'n5' });
+    const old = cluster.begin('n6', { kind: 'write', key: 'motto', value: 'meanwhile' });
+    cluster.pass(50_000);
+    expect(cluster.owner('motto')).not.toBe('n5');
+    const before = cluster.read('n7', 'motto', 60_000);
+    const sent: unknown[] = [];
+    cluster.world.observe = (event) => {
+      if (event.kind === 'sent') sent.push({ from: event.flight.from, ...event.flight.body });
+    };
+    const having = (part: object): unknown => expect.objectContaining(part);
+    cluster.world.apply({ kind: 'resume', node: 'n5' });
+    cluster.pass(1000);
+    // It takes the write that had waited for it; the other nodes of its pipeline refuse that, and nobody is told ok.
+    expect(sent).toContainEqual(having({ from: 'n5', message: having({ kind: 'log-append' }) }));
+    expect(sent).toContainEqual(having({ message: having({ kind: 'log-refused', why: 'sealed' }) }));
+    expect(sent).not.toContainEqual(having({ from: 'n5', reply: having({ kind: 'result' }) }));
+    expect(cluster.state('n5').server).toMatchObject({ id: 'n5:1:2', regions: {} });
+    cluster.pass(60_000);
+    // The write was asked again, of the region's new server.
+    expect(old).toMatchObject({ class: 'ok' });
+    expect(before.class).toBe('ok');
+    expect(cluster.read('n7', 'motto', 60_000).result?.value).toBe('meanwhile');
+  });
+
+  test('[HB2] the keys of a lost server, and only those, are unavailable for the session timeout at least', () => {
+    const cluster = begin();
+    cluster.world.apply({ kind: 'isolate', node: 'n5' });
+    const start = cluster.world.now;
+    const lost = cluster.begin('n6', { kind: 'write', key: 'motto', value: 'blue' });
+    expect(cluster.write('n6', 'apple', 'blue').class).toBe('ok');
+    // n5 also keeps a copy of n4's log: there a write waits for the socket's timeout, and then goes on without n5.
+    const delayed = cluster.begin('n6', { kind: 'write', key: 'jar', value: 'blue' });
+    cluster.pass(30_000);
+    expect(lost.returned).toBeNull();
+    expect(cluster.holders('m-p')).toEqual(['n5']);
+    cluster.pass(120_000);
+    expect(lost.class).toBe('ok');
+    expect((lost.returned ?? 0) - start).toBeGreaterThan(30_000);
+    expect(delayed.class).toBe('ok');
+    expect(cluster.read('n7', 'motto').result?.value).toBe('blue');
+  });
+
+  test('[HB3] a log is closed to its writer before it is replayed: what was acknowledged is there', () => {
+    expect(lostWithFailover(true)).toEqual({ acknowledged: true, lost: false });
+  });
+
+  test('[HB3] in the wrong order what the old server acknowledges after the replay is lost', () => {
+    expect(lostWithFailover(false)).toEqual({ acknowledged: true, lost: true });
+  });
+});
+
+/** n4 and its data nodes go on, but ZooKeeper does not hear n4; somebody writes while its region is moved. */
+function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; lost: boolean } {
+  const cluster = begin({ fenceBeforeReplay, selfAbortAfter: 600_000 });
+  const active = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
+  cluster.cut(['n4'], ['n1', 'n2', 'n3']);
+  const others = cluster.nodes.filter((node) => node !== active);
+  cluster.world.apply({
+    kind: 'link',
+    from: { nodes: [active] },
+    to: { nodes: others },
+    oneWay: true,
+    delay: 300,
+  });
+  const isRecovering = () => Object.keys(cluster.state(active).master?.recoveries ?? {}).length > 0;
+  for (let i = 0; i < 12_000 && !isRecovering(); i++) cluster.pass(10);
+  const writes = Array.from({ length: 200 }, (_, i) => {
+    const write = cluster.begin('n6', { kind: 'write', key: `j${i}`, value: 'x' });
+    cluster.pass(5);
+    return write;
+  });
+  const acknowledged = writes.filter(({ class: outcome }) => outcome === 'ok');
+  cluster.pass(120_000);
+  // n7 has not asked before, so it looks up where the region is now.
+  const found = acknowledged.map(({ key }) => cluster.read('n7', key, 60_000).result?.value);
+  return { acknowledged: acknowledged.length > 10, lost: found.includes(null) };
+}
+
+describe('faults', () => {
+  test('a lost data node is replaced: writes go on', () => {
+    const cluster = begin();
+    cluster.world.apply({ kind: 'crash', node: 'n6', disk: 'kept' });
+    expect(cluster.write('n1', 'jar', 'blue').class).toBe('ok');
+    expect(cluster.state('n4').server.wal.pipeline).toEqual(['n4', 'n5', 'n7']);
+  });
+
+  test('the crash of a node moves its regions, with everything that was acknowledged', () => {
+    const cluster = begin();
+    cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
+    cluster.pass(60_000);
+    expect(cluster.read('n6', 'motto', 60_000).result?.value).toBe('red');
+    cluster.world.apply({ kind: 'restart', node: 'n5' });
+    cluster.pass(5000);
+    expect(cluster.state('n5').server).toMatchObject({ id: 'n5:2:1', phase: 'running', regions: {} });
+  });
+
+  test('the crash of the active master stops no reads and writes; another takes over', () => {
+    const cluster = begin();
+    const master = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
+    cluster.world.apply({ kind: 'crash', node: master, disk: 'kept' });
+    expect(cluster.write('n6', 'motto', 'blue').class).toBe('ok');
+    cluster.pass(60_000);
+    const next = cluster.nodes.filter(
+      (node) => node !== master && cluster.state(node).master?.active === true,
+    );
+    expect(next.length).toBe(1);
+  });
+
+  test('whoever is cut off with the server reads on until it gives up, and cannot write', () => {
+    const cluster = begin();
+    cluster.cut(['n5'], ['n1', 'n2', 'n3', 'n4', 'n6', 'n7']);
+    cluster.read('n5', 'motto', 100);
+    const write = cluster.begin('n5', { kind: 'write', key: 'motto', value: 'alone' });
+    cluster.pass(20_000);
+    expect(write.returned).toBeNull();
+    expect(cluster.holders('m-p')).toEqual(['n5']);
+    cluster.pass(25_000);
+    expect(cluster.holders('m-p')).not.toContain('n5');
+  });
+
+  test('a timeline read is answered by a secondary, and says that it may be old', () => {
+    const cluster = begin();
+    const ask = { kind: 'read', key: 'motto', options: { timeline: true } } as const;
+    expect(cluster.ask('n1', ask).class).toBe('ok');
+    cluster.world.apply({ kind: 'isolate', node: 'n5' });
+    expect(cluster.ask('n1', ask)).toMatchObject({
+      class: 'ok',
+      result: { value: 'red', version: 'change 1, stale' },
+    });
+  });
+});
+
+describe('operations', () => {
+  test('counters, lists, sets and conditional writes take place at the server of the row', () => {
+    const cluster = begin();
+    for (const node of cluster.nodes) cluster.begin(node, { kind: 'increment', key: 'count', value: 2 });
+    for (const node of cluster.nodes) cluster.begin(node, { kind: 'add', key: 'set', value: node });
+    cluster.pass(2000);
+    expect(cluster.read('n1', 'count').result?.value).toBe(14);
+    expect(cluster.ask('n1', { kind: 'remove', key: 'set', value: 'n7' }).class).toBe('ok');
+    expect([...((cluster.read('n2', 'set').result?.value ?? []) as string[])].sort()).toEqual(
+      cluster.nodes.slice(0, 6),
+    );
+    const refused = cluster.ask('n3', { kind: 'cas', key: 'motto', expected: 'blue', value: 'pink' });
+    expect(refused.result).toMatchObject({ applied: false, value: 'red' });
+    expect(cluster.ask('n3', { kind: 'increment', key: 'motto' })).toMatchObject({ class: 'fail' });
+    expect(cluster.ask('n3', { kind: 'append', key: 'log', value: 'a' }).result?.value).toEqual(['a']);
+    expect(cluster.ask('n3', { kind: 'delete', key: 'motto' }).class).toBe('ok');
+    expect(cluster.read('n4', 'motto').result?.value).toBeNull();
+  });
+
+  test('the side is told how many regions it serves, and each key for itself', () => {
+    const cluster = begin();
+    const members = (nodes: readonly string[]) =>
+      nodes.map((node) => ({ node, view: cluster.world.view(node) }));
+    const knobs = resolveKnobs(hbase, {}, 7);
+    expect(hbase.judge(members(cluster.nodes), cluster.nodes, knobs).state).toBe('serving');
+    expect(hbase.judge(members(['n4', 'n5']), cluster.nodes, knobs)).toMatchObject({
+      state: 'partly',
+      text: '2 of 8 regions are served here; no ZooKeeper quorum, so nothing is replaced.',
+    });
+    expect(hbase.judgeKey?.('motto', members(['n5']), cluster.nodes, knobs)).toBe('read-write');
+    expect(hbase.judgeKey?.('motto', members(['n4']), cluster.nodes, knobs)).toBe('none');
+  });
+});

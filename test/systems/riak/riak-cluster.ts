@@ -1,0 +1,79 @@
+import type { Durable, RiakState } from '../../../shared/systems/riak/types.ts';
+import { foundingOwners, preferenceList } from '../../../shared/systems/riak/ring.ts';
+import type { Ring } from '../../../shared/systems/riak/ring-state.ts';
+import type {
+  NodeId,
+  OperationRecord,
+  OperationRequest,
+  Options,
+  Value,
+} from '../../../shared/sim/operation.ts';
+import type { Protocol } from '../../../shared/sim/protocol.ts';
+import { riak } from '../../../shared/systems/riak/riak.ts';
+import { RingCluster } from '../../support/ring-cluster.ts';
+
+/** Long enough that every node has noticed a cut: 75 s. */
+export const NOTICED = 80_000;
+
+/** Long enough after a heal that nodes have connected again and fallback vnodes have handed off. */
+export const HANDED_OFF = 240_000;
+
+/** A Riak cluster n1 … in a world, driven step by step by a test. */
+export class RiakCluster extends RingCluster {
+  constructor(size: number, knobs: object = {}, protocol: Protocol = riak.protocol, spares = 0) {
+    super(riak, size, knobs, protocol, spares);
+  }
+
+  /** Asks, lets time pass until the answer is there (Riak's 60 s and a little more at most) and returns it. */
+  override ask(
+    node: NodeId,
+    kind: OperationRequest['kind'],
+    key: string,
+    rest: { readonly value?: Value; readonly options?: Options } = {},
+  ): OperationRecord {
+    const record = this.begin(node, kind, key, rest);
+    for (let i = 0; i < 6500 && record.returned === null; i++) this.pass(10);
+    return record;
+  }
+
+  /** An administrator at a node, who is more patient than a client. */
+  change(node: NodeId, kind: 'join' | 'leave', key: NodeId, options: Options = {}): OperationRecord {
+    const record = this.begin(node, kind, key, { options });
+    for (let i = 0; i < 200 && record.returned === null; i++) this.pass(1000);
+    return record;
+  }
+
+  /** The ring that a member knows, in a cluster where it has changed. */
+  ring(node: NodeId): Ring {
+    const { ring } = (this.world.node(node).replica as RiakState).durable;
+    if (!ring) throw new Error(`${node} has no ring that has changed`);
+    return ring;
+  }
+
+  write(node: NodeId, key: string, value: Value, options: Options = {}): OperationRecord {
+    return this.ask(node, 'write', key, { value, options });
+  }
+
+  read(node: NodeId, key: string, options: Options = {}): OperationRecord {
+    return this.ask(node, 'read', key, { options });
+  }
+
+  /** What a read at this node finds: one value, or siblings. */
+  values(node: NodeId, key: string, options: Options = {}): OperationRecord['result'] {
+    const { result } = this.read(node, key, options);
+    return result;
+  }
+
+  isolate(node: NodeId): void {
+    this.world.apply({ kind: 'isolate', node });
+  }
+
+  /** Which nodes own the partitions of a key. */
+  owners(key: string): NodeId[] {
+    return preferenceList(key, foundingOwners(this.world.setup.nodes), 3, () => true).map(({ node }) => node);
+  }
+
+  disk(node: NodeId): Durable {
+    return (this.world.node(node).replica as RiakState).durable;
+  }
+}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { instructorRef, requesterNames } from '../../shared/classroom/requesters.ts';
+import { requesterNames } from '../../client/src/report/requester-names.ts';
+import { instructorRef } from '../../shared/classroom/requesters.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { openClass, startApp } from '../support/app.ts';

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { requesterNames } from '../../../shared/classroom/requesters.ts';
   import type { PastQuestion } from '../../../shared/wire/past-question.ts';
   import type { Recording } from '../../../shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../judge/csv.ts';
@@ -14,6 +13,7 @@
   import GradebookButton from './GradebookButton.svelte';
   import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
+  import { requesterNames } from './requester-names.ts';
   import { reportWords } from './words.ts';
   import type { Moment } from '../run/moments.ts';
   import Button from '../ui/Button.svelte';

@@ -1,5 +1,5 @@
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
-import { cleanName } from '../../../shared/classroom/names.ts';
+import { cleanName } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { refusal, type Answer } from '../../clusters/recording/answer.ts';

@@ -1,5 +1,5 @@
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
-import { cleanName } from '../../../shared/classroom/names.ts';
+import { cleanName } from '../state/names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Person } from '../../../shared/wire/watch.ts';
 import type { Clock } from '../../clock.ts';

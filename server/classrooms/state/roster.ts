@@ -1,5 +1,5 @@
 import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
-import { uniqueName } from '../../../shared/classroom/names.ts';
+import { uniqueName } from './names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import { hashSecret, newSecret } from '../../secrets.ts';

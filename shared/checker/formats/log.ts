@@ -15,8 +15,8 @@ const EVENT_START = /^\d+(?:\t| +:)/;
 const LOGGER = /\bjepsen\.(?:util|print)(?: -|:)?\s+/;
 /** The beginning of the lines in the logs of Porcupine's tests. */
 const PORCUPINE = /^INFO\s+jepsen\.util\s+-\s/;
-// eslint-disable-next-line no-control-regex -- terminal colours start with ESC
-const COLOUR = /\u001B\[[\d;]*m/g;
+/** Terminal colours, which start with the control character ESC. */
+const COLOUR = /\p{Cc}\[[\d;]*m/gu;
 
 /** A line without its logger prefix. */
 type Message = { readonly text: string; readonly isLogged: boolean };

@@ -7,7 +7,8 @@
   import Segmented from '../../ui/Segmented.svelte';
   import Refused from '../Refused.svelte';
   import type { ConsoleClassroom } from '../console-classroom.svelte.ts';
-  import { checkDraft, type GoalName, type MeasureName, type QuestionDraft } from './own-question.ts';
+  import { checkDraft, type QuestionDraft } from './own-question.ts';
+  import type { GoalName, MeasureName } from './presets.ts';
   import { pollWords as t } from './words.ts';
 
   /** A question of the instructor's own, typed while the class waits for it. */

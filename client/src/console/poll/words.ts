@@ -1,4 +1,4 @@
-import type { GoalName, MeasureName } from './own-question.ts';
+import type { GoalName, MeasureName } from './presets.ts';
 
 /** Words of the teacher's own questions. */
 export const pollWords = {

@@ -1,5 +1,6 @@
-/** The part of test-tools.mjs that TypeScript programs use. */
+/** The part of test-tools.mjs that TypeScript files use. */
 type Tool = { readonly title: string; readonly variable: string };
 
 export const BROWSER: Tool;
+export const REDIS: Tool;
 export function find(tool: Tool, machine: Pick<NodeJS.Process, 'platform' | 'env'>): string | undefined;

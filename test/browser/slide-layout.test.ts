@@ -6,6 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import * as v from 'valibot';
 import { build, preview, type PreviewServer } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { loaders } from '../../scripts/support/loaders.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { whoMayWrite } from '../../shared/lessons/01-who-may-write.ts';
 import type { Scene } from '../../shared/scene/scene.ts';
@@ -13,6 +14,7 @@ import { Lesson } from '../../shared/teaching/lesson.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal.ts';
 import type { Slide } from '../../shared/teaching/slide.ts';
+import type { Ending } from '../../shared/wire/ending.ts';
 import {
   compareContent,
   JOIN,
@@ -27,7 +29,7 @@ import {
 import { expectAccessible } from '../support/axe.ts';
 import { launchBrowser } from '../support/browser.ts';
 
-type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> };
+type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> } | { ending: Ending };
 
 const SENTENCE = 'The two nodes on the left go on accepting writes, and these are thrown away later. ';
 const text = (length: number) => SENTENCE.repeat(13).slice(0, length);
@@ -50,7 +52,22 @@ const range = { min: 0, max: 60, unit: 'seconds' };
 const systems = times(19, (i) => runOf(`Database ${i + 1}`, [i % 2 === 0, i % 3 === 0]));
 const summary = { kind: 'summary', prediction: votes, apply: votes.slice(1) } as const;
 
+const learned = {
+  title: 'Leaders and network partitions',
+  answer: 'Only green succeeds: B has three of the five nodes.',
+  term: 'Quorum',
+  prediction: [...votes],
+  apply: votes[1] ?? null,
+};
+const podium = [
+  { right: 6, names: ['Ada'] },
+  { right: 5, names: ['Ben', 'Chandra'] },
+  { right: 4, names: times(9, (i) => `Student ${i + 1}`) },
+];
+
 const USUAL: Record<string, Shown> = {
+  ending: { ending: { lessons: times(3, () => learned), podium } },
+  evening: { ending: { lessons: times(8, () => learned), podium: null } },
   lobby: { slide: slideOf({ kind: 'lobby', students: 30, scene }) },
   waiting: {
     slide: slideOf(
@@ -70,6 +87,22 @@ const USUAL: Record<string, Shown> = {
     slide: slideOf({ kind: 'question', question: questionOf({ kind: 'goal', choices: [] }), scene, goal }),
   },
   result: { slide: slideOf(resultContent({ scene })) },
+  'result with a long error': {
+    slide: slideOf(
+      resultContent({
+        scene,
+        evidence: resultContent().evidence.map((line) => ({ ...line, error: line.error && text(200) })),
+      }),
+    ),
+  },
+  'result of two runs': {
+    slide: slideOf(
+      resultContent({
+        scene,
+        evidence: resultContent().evidence.map((line) => ({ ...line, run: line.who })),
+      }),
+    ),
+  },
   cards: {
     slide: slideOf({
       ...compareContent(
@@ -116,6 +149,12 @@ const longChecks = times(4, () => text(120));
 
 /** Every text as long as the schemas allow. */
 const LONGEST: Record<string, Shown> = {
+  ending: {
+    ending: {
+      lessons: times(30, () => ({ ...learned, title: text(120), answer: text(120), term: text(40) })),
+      podium: podium.map(({ right }) => ({ right, names: times(40, () => text(24)) })),
+    },
+  },
   lobby: {
     slide: slideOf({ kind: 'lobby', students: 120, scene }, { lesson }),
   },
@@ -194,7 +233,7 @@ beforeAll(async () => {
   } as const;
   await build({
     ...shared,
-    plugins: [svelte({ configFile: path.resolve(root, '../../../svelte.config.js') })],
+    plugins: [svelte({ configFile: path.resolve(root, '../../../svelte.config.js') }), loaders()],
   });
   server = await preview({ ...shared, preview: { port: 0, host: '127.0.0.1' } });
   browser = await launchBrowser();
@@ -208,7 +247,9 @@ afterAll(async () => {
 });
 
 async function show(shown: Shown): Promise<void> {
-  await page.evaluate(`showSlide(${JSON.stringify({ ...JOIN, ...shown })})`);
+  await page.evaluate(
+    `show(${JSON.stringify({ ...JOIN, acts: [], origin: 'http://class.test', ...shown })})`,
+  );
 }
 
 /** The texts that are cut off, and the smallest font size. Pictures have tests of their own. */

@@ -11,6 +11,9 @@
   const { content }: { readonly content: ContentOf<'compare'> } = $props();
 
   const { runs } = $derived(content);
+  const hasPictures = $derived(runs.every(({ scene }) => scene !== null));
+  /** Three pictures need the term's room. The result and the summary have it too. */
+  const term = $derived(hasPictures && runs.length > 2 ? null : content.term);
   const columns = $derived(columnsOf(content.checks));
 </script>
 
@@ -21,13 +24,13 @@
     <Caption caption={content.caption} outcome={content.outcome} />
   {/if}
   <Fitted>
-    {#if runs.every(({ scene }) => scene !== null)}
+    {#if hasPictures}
       <CompareCards {columns} {runs} />
     {:else}
       <CompareTable {columns} {runs} />
     {/if}
   </Fitted>
-  {#if content.term !== null}<TermCard term={content.term} />{/if}
+  {#if term !== null}<TermCard {term} />{/if}
 </div>
 
 <style>

@@ -13,7 +13,9 @@
 
   const { content }: { readonly content: ContentOf<'result'> } = $props();
 
-  const { question, votes, evidence, scene, goal } = $derived(content);
+  const { question, votes, evidence, goal } = $derived(content);
+  /** The picture is of one run, so it is left out where the answer rests on several. */
+  const scene = $derived(new Set(evidence.map(({ run }) => run)).size > 1 ? null : content.scene);
   const score = $derived.by(() => {
     const [first, second] = votes.filter(({ voters }) => voters > 0);
     if (first === undefined) return null;
@@ -26,7 +28,7 @@
   <div class={['columns', { wide: scene !== null }]}>
     {#if scene === null}
       <Fitted>
-        <div class="reasons">
+        <div class={['reasons', { quoted: evidence.length > 0 }]}>
           {#if evidence.length > 0}<Card title={words.evidence}><Evidence lines={evidence} /></Card>{/if}
           <Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card>
         </div>
@@ -84,6 +86,7 @@
   }
   .reasons {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 0.4em;
   }
   .why {
@@ -91,6 +94,10 @@
     padding-bottom: 0.6em;
     font-size: 1.45em;
     line-height: 1.3;
+  }
+  .quoted .why {
+    padding-bottom: 0;
+    font-size: 1em;
   }
   .answers {
     display: flex;

@@ -57,7 +57,7 @@
       'title title' auto
       'lessons lessons' minmax(0, 1fr)
       'shares replays' auto
-      / minmax(0, 1fr) 16em;
+      / minmax(0, 1fr) 18em;
     gap: 0.5em 1.2em;
   }
   .hasPodium {

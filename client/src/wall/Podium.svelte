@@ -22,10 +22,12 @@
 <style>
   ol {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    grid-template-columns: repeat(3, 1fr);
     align-items: end;
     gap: 0.3em;
     text-align: center;
+    /* A long name shrinks the podium rather than being split. */
+    overflow-wrap: normal;
   }
   li {
     grid-row: 1;

@@ -111,7 +111,7 @@
     color: var(--ok);
     font-weight: 680;
     text-align: center;
-    text-wrap: balance;
+    white-space: pre-line;
   }
   .asked {
     color: var(--ink-soft);

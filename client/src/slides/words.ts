@@ -64,7 +64,7 @@ export const slideWords = {
   bothVotes: 'First vote → after discussion',
   wereRight: ({ right, voters }: VoteResult): string => `${right} of ${voters} answered right`,
   improved: (first: VoteResult, second: VoteResult): string =>
-    `${first.right} of ${first.voters} right at first, ${second.right} of ${second.voters} after discussion`,
+    `${first.right} of ${first.voters} right at first,\n${second.right} of ${second.voters} after discussion`,
   rightOnce: 'Answered right',
   rightFirst: 'Right at first',
   rightSecond: 'After discussion',

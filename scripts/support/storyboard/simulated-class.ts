@@ -124,7 +124,7 @@ async function ask<E extends ClientEventName>(
   event: E,
   payload: ClientPayload<E>,
 ): Promise<Reply> {
-  const reply = (await socket.emitWithAck(event as string, payload)) as Reply;
+  const reply = (await socket.emitWithAck(event, payload)) as Reply;
   if (!reply.ok) throw new Error(`${event} was refused: ${reply.message ?? ''}`);
   return reply;
 }

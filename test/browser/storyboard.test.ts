@@ -1,0 +1,40 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../support/app.ts';
+
+const OLDER_FILE = 'test/fixtures/releases/0.2.0/lessons/13-press-pay-again.json';
+
+function storyboard(...args: string[]): { status: number | null; stderr: string } {
+  return spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/storyboard.ts', ...args], {
+    encoding: 'utf8',
+  });
+}
+
+test('a storyboard has the real wall at every slide, and a refused file does not stop the others', async () => {
+  const out = await temporaryFolder();
+  const broken = path.join(out, 'broken.json');
+  writeFileSync(broken, '{"id": "broken", "minutes": "five"}');
+  const { status, stderr } = storyboard(broken, OLDER_FILE, '--students', '3', '--dark', '--out', out);
+  expect(stderr).toMatch(/^broken: .*lesson\.minutes/m);
+  expect(stderr).not.toMatch(/13-press-pay-again|The wall reported/);
+  expect(status).toBe(1);
+
+  const folder = path.join(out, '13-press-pay-again');
+  const files = readdirSync(folder);
+  expect(files.map((file) => parseInt(file))).toEqual(files.map((_, index) => index));
+  expect(files.join(' ')).toMatch(/^00-lobby.*scene.*question.*scene.*compare.*result.*summary\.png$/);
+  const pictures = files.map((file) => readFileSync(path.join(folder, file)));
+  // A PNG has its width and height at these offsets.
+  for (const png of pictures) expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
+  expect(new Set(pictures.map((png) => png.toString('base64'))).size).toBe(files.length);
+  expect(readFileSync(`${folder}.png`).readUInt32BE(16)).toBeGreaterThan(1280);
+});
+
+test('a lesson number that does not exist is refused before anything starts', () => {
+  expect(storyboard('31', '--out', 'unused')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('There is no lesson 31.') as string,
+  });
+});

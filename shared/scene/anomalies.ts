@@ -42,7 +42,8 @@ export function readAnomaly(subject: Subject, read: OperationRecord): string | n
   const got = valuesRead(read);
   if (others.some(({ kind }) => ADDING.includes(kind))) return itemAnomaly(read, got, others);
   const [value = null] = got;
-  if (got.length > 1) return null;
+  // If every copy still has this value, the newer write is lost rather than late.
+  if (got.length > 1 || valuesHeld(subject, read.key).every((held) => held === value)) return null;
   const isStale = others.every(({ kind }) => kind === 'write')
     ? isOldWrite(read, value, others)
     : isOldSum(subject, read, value, others);

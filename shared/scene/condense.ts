@@ -65,10 +65,12 @@ export function miniature(scene: Scene): Scene {
   };
 }
 
-/** Nothing but its name is drawn. */
+/** It has nothing to show but its name. */
 function isBlank({ role, holdings, log, notes, meter, requests }: SceneNode): boolean {
   return (
-    role === null && meter === null && [holdings, log, notes, requests].every(({ length }) => length === 0)
+    role === null &&
+    meter === null &&
+    [holdings.flatMap(({ values }) => values), log, notes, requests].every(({ length }) => length === 0)
   );
 }
 

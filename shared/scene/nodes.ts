@@ -23,7 +23,8 @@ export function sceneNode(
     label: subject.label(node),
     status,
     role: status === 'up' ? role : words.status[status],
-    isLeader: status === 'up' && LEADING_ROLES.includes(subject.view(node).role),
+    isLeader:
+      status === 'up' && LEADING_ROLES.includes(subject.view(node).role) && !isOtherShard(subject, node),
     isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
     holdings: holdingsOf(subject, overlay, node),
@@ -42,6 +43,13 @@ function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
   return subject.view(node).role === 'spare' ? 'spare' : 'up';
 }
 
+/** In a system where each key has one owner, a node that keeps none of the keys in view plays no part. */
+function isOtherShard(subject: Subject, node: NodeId): boolean {
+  return (
+    subject.fold.plan.system.family === 'owner' && subject.keys.every((key) => !subject.copies(key).has(node))
+  );
+}
+
 function roleOf(subject: Subject, node: NodeId): string | null {
   const { role, leader } = subject.view(node);
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
@@ -49,7 +57,7 @@ function roleOf(subject: Subject, node: NodeId): string | null {
   if (role === 'client' && subject.storyName(node) !== undefined) return null;
   // Where there are several masters, a replica means little without its own.
   if (role === 'replica' && leader !== null && subject.fold.plan.system.family === 'owner')
-    return words.replicaOf(subject.label(leader));
+    return isOtherShard(subject, node) ? null : words.replicaOf(subject.label(leader));
   return ORDINARY_ROLES.includes(role) ? null : role;
 }
 

@@ -162,6 +162,8 @@ function storyLabelOf(
 }
 
 function defaultLabel(subject: Subject, { kind, key, value = null, to }: AnyRequest): string {
+  if (kind === 'write' && subject.keys.length > 1)
+    return shorten(words.writeTo(keyLabel(subject, key), String(value)));
   const target = to === undefined ? {} : { to: subject.label(to) };
   return shorten(requestLabel({ kind, key: keyLabel(subject, key), value, ...target }));
 }

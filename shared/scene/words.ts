@@ -3,7 +3,7 @@ import type { OperationRequest } from '../sim/operation.ts';
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export const sceneWords = {
-  group: (name: string): string => (name.length <= 2 ? `Group ${name}` : name),
+  group: (name: string): string => (name.length === 1 ? `Group ${name}` : name),
   mixed: 'in various states',
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
   nodes: (count: number): string => plural(count, 'node'),
@@ -18,7 +18,7 @@ export const sceneWords = {
   total: (sum: number): string => `total ${sum}`,
   totalWas: (sum: number, opening: number): string => `total ${sum}, was ${opening}`,
   confirmed: (key: string, sum: number): string => `${key}: ${sum} confirmed`,
-  sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} sold of ${stock} in stock`,
+  sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} of ${stock} sold`,
 
   link: {
     cut: 'partition',
@@ -42,6 +42,7 @@ export const sceneWords = {
     afterHeal: 'after the heal',
   },
   request: {
+    writeTo: (key: string, value: string): string => `Write ${key} = ${value}`,
     waiting: 'waiting',
     ok: 'OK',
     okAfter: (took: number): string => `OK after ${duration(took)}`,

@@ -143,6 +143,14 @@ describe('views', () => {
     expect(scene.summary[0]?.text).toContain('red (12:01:05) beats blue (12:00:12)');
   });
 
+  test('clocks: only a write that a partition hid from its successor is marked as overwritten', () => {
+    const writes = [write(2000, 'n4', 'green'), write(3000, 'n1', 'blue')];
+    const anomaly = (steps: Step[]) =>
+      nodeIn(run({ system: 'last-write-wins', steps }).at(20_000), 'n4').requests[0]?.anomaly;
+    expect(anomaly(writes)).toBeNull();
+    expect(anomaly([cut(1000), ...writes, heal(4000)])).toBe('overwritten');
+  });
+
   test('siblings: both versions with their vectors, then the merge', () => {
     const vectors = run({
       system: 'vector-clock',

@@ -178,6 +178,9 @@
     justify-content: start;
     gap: 0 0.7em;
   }
+  .legend :global(:is(label, select)) {
+    font-size: var(--wall-small);
+  }
   .place,
   .more {
     font-size: var(--wall-text);

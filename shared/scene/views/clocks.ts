@@ -22,8 +22,12 @@ export function clocks(subject: Subject): Overlay {
     tag: (node, shown) => stampNote(timestampIn(subject, lookUp(subject.view(node).data, shown)?.version)),
     request: (operation) => {
       const stamp = operation.kind === 'read' ? null : stampNote(stampOf(subject, operation));
+      // Without a partition, replacing a value is what a later write is for.
+      const wasPartitioned = operation.invoked < (world.wholeSince ?? Infinity);
       const anomaly =
-        stamp !== null && isOverwritten(subject, operation) ? sceneWords.request.overwritten : null;
+        wasPartitioned && stamp !== null && isOverwritten(subject, operation)
+          ? sceneWords.request.overwritten
+          : null;
       return { notes: stamp === null ? [] : [stamp], anomaly };
     },
     summary: key === undefined || subject.isQuestion ? [] : verdict(subject, key),

@@ -90,7 +90,7 @@ function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): 
 /** Null if the lock is free, or its lease has run out. */
 function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null {
   const [, holder, token, until] =
-    /^([^#,]+).*, token (\d+), until (-?\d+)$/.exec(subject.fact(service, `lock ${lock}`) ?? '') ?? [];
+    /^([^#,]+)(?:#\d+)?, token (\d+), until (-?\d+)$/.exec(subject.fact(service, `lock ${lock}`) ?? '') ?? [];
   const left = Number(until) - subject.clock(service);
   return holder === undefined || left <= 0 ? null : { holder, token: Number(token), left };
 }

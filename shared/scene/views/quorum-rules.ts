@@ -12,19 +12,19 @@ export type QuorumRule = {
   readonly isMajority: boolean;
   /** Any node may stand in for a replica that is out of reach. */
   readonly isSloppy: boolean;
-  need(isRead: boolean, options: Options): number;
+  readonly need: (isRead: boolean, options: Options) => number;
 };
 
 /** Null for a system that counts no replicas. */
 export function quorumRule(subject: Subject, key: string): QuorumRule | null {
   const { header, plan } = subject.fold;
-  const { id, voters } = { ...systemFor(plan.system, key) };
+  const system = systemFor(plan.system, key);
   const { store, knobs } = storeOf(subject, key);
   const views = [...subject.views].map(([node, view]) => ({
     node,
     view: lookUp(view.parts ?? {}, store) ?? view,
   }));
-  const members = latestVoters(views, voters?.(membersOf(header), knobs) ?? membersOf(header));
+  const members = latestVoters(views, system.voters?.(membersOf(header), knobs) ?? membersOf(header));
   const replicas = plan.system.placement?.(key, members, plan.knobs) ?? members;
   const majority = quorumOf(replicas.length);
   const count = (level: unknown): number => {
@@ -43,7 +43,7 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
     isSloppy,
     need,
   });
-  switch (id) {
+  switch (system.id) {
     case 'etcd':
       return byMajority((_, { consistency }) => (consistency === 'serializable' ? 1 : majority));
     case 'zookeeper':

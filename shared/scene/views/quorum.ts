@@ -22,7 +22,8 @@ export function quorum(subject: Subject): Overlay {
   const totals = copies(subject);
   if (rule === null && !hasStores) return totals;
   const request: Overlay['request'] = (operation) => {
-    const own = isAdministration(operation.kind) ? null : ruleFor(operation.key);
+    const isCounted = !isAdministration(operation.kind) && !['sync', 'watch'].includes(operation.kind);
+    const own = isCounted ? ruleFor(operation.key) : null;
     return {
       meter: own === null ? null : requestMeter(subject, own, operation, own.isMajority && !hasStores),
     };

@@ -65,7 +65,7 @@ export const whoMayWrite: LessonFacts = {
         ],
       },
     },
-    { kind: 'result' },
+    { kind: 'result', at: 33000 },
   ],
   choices: [
     { all: [{ not: blue }, { not: green }] },

@@ -54,6 +54,7 @@ export const mongoSaidOk: LessonFacts = {
       kind: 'scene',
       id: 'waits',
       run: 'majority',
+      from: 19000,
       until: 25000,
       view: { kind: 'quorum', keys: ['colour'] },
       when: { ops: { value: 'blue', class: 'ok' }, count: 0 },

@@ -62,6 +62,7 @@ export const sixApDatabases: LessonFacts = {
       kind: 'scene',
       id: 'siblings',
       run: 'dynamo',
+      from: 36000,
       until: 174000,
       view: { kind: 'siblings', keys: ['colour'] },
       focus: ['n3', 'n6'],

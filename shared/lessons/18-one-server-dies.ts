@@ -62,6 +62,7 @@ export const oneServerDies: LessonFacts = {
       kind: 'scene',
       id: 'etcd',
       run: 'etcd',
+      from: 15000,
       until: 24000,
       when: { all: [update('apple', AT_ONCE), update('juice', AT_ONCE)] },
     },

@@ -62,8 +62,8 @@ export const coordinatorDies: LessonFacts = {
       until: 26000,
       when: { all: [moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }] },
     },
-    { kind: 'result' },
-    { kind: 'scene', id: 'guess', run: 'guess', until: 9000, when: { not: moneyIsRight } },
+    { kind: 'result', at: 17000 },
+    { kind: 'scene', id: 'guess', run: 'guess', from: 5000, until: 9000, when: { not: moneyIsRight } },
     {
       kind: 'compare',
       id: 'compare',

@@ -46,7 +46,7 @@ export const onlyLooking: LessonFacts = {
       until: 30000,
       when: { ops: { phase: 'after', kind: 'read' }, last: { got: 10 } },
     },
-    { kind: 'result' },
+    { kind: 'result', at: 19000 },
   ],
   choices: [
     { all: [balance('n3', 10), balance('n4', 10)] },

@@ -36,7 +36,7 @@ export const bHearsBoth: LessonFacts = {
     { kind: 'scene', id: 'at-bridge', until: 15000, when: succeeds('B') },
     { kind: 'scene', id: 'cut-off', until: 26000, when: fails('C') },
     { kind: 'result' },
-    { kind: 'scene', id: 'hub', run: 'hub', until: 11000, focus: ['n2'] },
+    { kind: 'scene', id: 'hub', run: 'hub', from: 7000, until: 11000, focus: ['n2'] },
     { kind: 'scene', id: 'hub-writes', run: 'hub', until: 26000, when: succeeds(['A', 'B', 'C']) },
     {
       kind: 'compare',

@@ -40,8 +40,16 @@ export const noCableIsCut: LessonFacts = {
     { kind: 'scene', id: 'firewall', until: 12000 },
     { kind: 'scene', id: 'blocked', until: 23000, when: unconfirmed() },
     { kind: 'scene', id: 'majority', until: 25000, when: { ops: { kind: 'read' }, are: { class: 'ok' } } },
-    { kind: 'scene', id: 'busy', run: 'busy', until: 23000, focus: ['n1'], when: confirmed() },
-    { kind: 'scene', id: 'congested', run: 'congested', until: 23000, focus: ['n1'], when: unconfirmed() },
+    { kind: 'scene', id: 'busy', run: 'busy', from: 7000, until: 23000, focus: ['n1'], when: confirmed() },
+    {
+      kind: 'scene',
+      id: 'congested',
+      run: 'congested',
+      from: 7000,
+      until: 23000,
+      focus: ['n1'],
+      when: unconfirmed(),
+    },
     {
       kind: 'compare',
       id: 'compare',

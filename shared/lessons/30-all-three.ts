@@ -72,7 +72,7 @@ export const allThree: LessonFacts = {
       when: { all: [inGroup('A', 'write', 0), inGroup('B', 'write', 1)] },
     },
     { kind: 'scene', id: 'reads', until: 56000, when: { all: [inGroup('A', 'read', 0), consistent()] } },
-    { kind: 'scene', id: 'ap-writes', run: 'last-write-wins', until: 41000, when: available() },
+    { kind: 'scene', id: 'ap-writes', run: 'last-write-wins', from: 20000, until: 41000, when: available() },
     {
       kind: 'scene',
       id: 'ap-reads',

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { ClassCommand, type Entry } from '../engine/command.ts';
+import type { Entry } from '../engine/command.ts';
 import { View } from '../scene/view.ts';
 import { Name, Request } from '../sim/operation.ts';
-import { isLessonRef } from './cluster-progress.ts';
+import { isLessonRef, isStepOrExtra } from './cluster-progress.ts';
 import type { LessonPosition } from './lesson-progress.ts';
 import { planOf } from './plan.ts';
 import { MAIN } from './scripts.ts';
@@ -46,10 +46,10 @@ export function captionsOf({ lesson, reached }: LessonPosition): Captions {
 
 /** The scenes that hold for a recording. An outcome is known only until somebody adds a request or fault to the script. */
 export function scenesFor({ scenes }: Captions, entries: readonly Entry[]): CaptionedScene[] {
-  const steps = entries.filter(({ command }) => !v.is(ClassCommand, command));
+  const steps = entries.filter(isStepOrExtra);
   const extra = steps.find(({ ref }) => !isLessonRef(ref));
   // A lesson that began under release 0.2 did not keep to the script's times.
-  if (extra !== undefined && extra === steps[0] && !steps.some(({ ref }) => isLessonRef(ref))) return [];
+  if (extra !== undefined && !steps.some(({ ref }) => isLessonRef(ref))) return [];
   return scenes.map((scene) =>
     extra !== undefined && extra.at < scene.until ? { ...scene, outcome: null } : scene,
   );

@@ -68,11 +68,16 @@ export function nodeOfCard(step: Step | undefined): string | null {
   return step?.kind === 'card' && step.command.kind === 'operate' ? step.command.node : null;
 }
 
+/** Whether an entry acts on the run. The distances that a cluster is opened with are nobody's step. */
+export function isStepOrExtra({ at, command, ref }: Entry): boolean {
+  return !CLASS_COMMANDS.has(command.kind) && !(at === 0 && ref === null);
+}
+
 /** Takes the next entry of the cluster's recording into account. */
 export function trackEntry(track: Track, progress: ClusterProgress, entry: Entry): ClusterProgress {
   const { command, ref } = entry;
   if (command.kind === 'pace') return isLessonRef(ref) ? progress : { ...progress, pace: command.perMille };
-  if (CLASS_COMMANDS.has(command.kind)) return progress;
+  if (!isStepOrExtra(entry)) return progress;
   const due = dueSteps(track.steps, progress);
   const step = stepOfRef(track.act, ref) ?? due.find((index) => playsCard(track, index, entry));
   if (step === undefined) return { ...progress, isDisturbed: true, isExact: false };

@@ -145,11 +145,13 @@ class SlideBuilder {
           picture: { ...slide.picture, since: this.#until, planned, plannedAt, isQuestion: true },
         };
       }
-      case 'result':
+      case 'result': {
         this.#section = 'fix';
         this.#stepsEnd = this.#steps.length;
         if (this.#lesson.goal === undefined) this.#until = this.#lesson.script.until;
-        return this.#slide(spec, 'result');
+        const slide = this.#slide(spec, 'result');
+        return { ...slide, pictureAt: Math.min(spec.at ?? Infinity, slide.pictureAt) };
+      }
       case 'compare':
         return this.#slide(spec, this.#section);
     }

@@ -40,7 +40,12 @@ const SlideSpec = v.variant('kind', [
     preview: v.optional(v.array(Time)),
     ...PICTURE,
   }),
-  v.strictObject({ kind: v.literal('result'), ...PICTURE }),
+  v.strictObject({
+    kind: v.literal('result'),
+    /** The moment that the picture shows. Default: the end of the run. */
+    at: v.optional(Time),
+    ...PICTURE,
+  }),
   /** Finished runs side by side. Each check is evaluated on each run, and true is the good outcome. */
   v.strictObject({
     kind: v.literal('compare'),

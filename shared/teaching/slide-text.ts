@@ -49,19 +49,23 @@ export function headlineOf(
   return question.number === undefined ? text : defaultWords.number(text);
 }
 
+/** `earlier`: how many equal requests the node sent before this one. Each may have a label of its own. */
 export function evidenceLine(
   { lesson, slides }: LessonPlan,
   run: string,
   { node, request, ...fate }: Deciding,
+  earlier = 0,
 ): EvidenceLine {
   const labelled = slides.findLast((slide) => slide.run === run)?.picture.requests ?? [];
-  const card = labelled.findLast((one) => one.node === node && canonical(one.request) === canonical(request));
+  const cards = labelled.filter((one) => one.node === node && canonical(one.request) === canonical(request));
+  const card = cards[earlier] ?? cards.at(-1);
   return {
     run: runLabelIfSeveral(lesson, run),
     who: storyName(lesson, node),
     action: card?.label ?? requestLabel(request),
     outcome: fate.class,
-    got: fate.got,
+    // What a cart or a stock answers to a change is bookkeeping.
+    got: request.kind === 'add' || request.kind === 'checkout' ? null : fate.got,
     error: fate.error,
   };
 }

@@ -21,6 +21,8 @@ test.each(BUILT_IN.map((file) => [file.id, file] as const))(
       (one) => one !== undefined && !isRight(question, one, right),
     );
     for (const [i, student] of room.students.entries()) await room.vote(student, i === 0 ? wrong : right);
+    await room.playTo('run');
+    expect(room.wall.slide.content).toMatchObject({ disturbance: null, tally: { same: 2 } });
     await room.playTo('result');
     await room.pass(300);
 

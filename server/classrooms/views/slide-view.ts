@@ -1,5 +1,6 @@
+import { canonical } from '../../../shared/base/json.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
-import { dataOperations } from '../../../shared/sim/operation.ts';
+import { dataOperations, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { Asked } from '../../../shared/teaching/asked.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
@@ -138,7 +139,19 @@ function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLi
   return [...unique]
     .filter(([, run]) => shown.includes(run))
     .slice(-EVIDENCE_MAX)
-    .map(([operation, run]) => evidenceLine(plan, run, describeOperation(operation)));
+    .map(([operation, run]) => {
+      const earlier = equalRequestsBefore(operation, rehearsal?.runs[run]?.operations ?? []);
+      return evidenceLine(plan, run, describeOperation(operation), earlier);
+    });
+}
+
+function equalRequestsBefore(operation: OperationRecord, operations: readonly OperationRecord[]): number {
+  const request = canonical(describeOperation(operation).request);
+  return operations
+    .slice(0, operations.indexOf(operation))
+    .filter(
+      (other) => other.node === operation.node && canonical(describeOperation(other).request) === request,
+    ).length;
 }
 
 /** Whether extra requests or faults have reached a cluster. Where time has run freely, they were the point. */

@@ -63,7 +63,7 @@ export const mongoSaidOk: LessonWords = {
       },
     },
     heal: {
-      caption: 'The partition heals, and A adopts the new primary’s log.',
+      caption: 'The partition heals. n1 adopts B’s log, and later leads again.',
       outcome: 'Blue is rolled back.',
       say: 'Ask the student at n1 what their phone said when they wrote blue. Nobody tells them that it is gone.',
       faq: [

@@ -21,7 +21,7 @@ export const oneServerDies: LessonWords = {
     'The time that the two writes took after the crash. Apple took under a second, and juice more than 20 seconds.',
   explains:
     'Each row is served by exactly one server, so the crash did not affect apple. Juice had to wait until n4’s session expired and another server had replayed its log. Nothing was lost. Instead of saying that a database is down, say which part, and for how long.',
-  hint: 'Time runs faster on the wall, so the wait looks short: ask the student at n3 how long it really took. A service that promises 99.99 % may be down for 53 minutes a year. How many such failovers is that?',
+  hint: 'Time runs faster on the wall, so the wait looks short: ask the student at n3 how long it really took. A service that promises 99.99% may be down for 53 minutes a year. How many such failovers is that?',
   interview: 'One server of your sharded database crashes. What do users notice?',
   answer:
     'Those who need that server’s data wait until the failure is detected and another server has taken over. Everyone else notices nothing.',
@@ -103,7 +103,7 @@ export const oneServerDies: LessonWords = {
   apply: {
     question:
       'Rows are spread evenly over 100 HBase servers, and one crashes. A page needs 50 random rows. How likely is it to stall?',
-    choices: ['About 1 %', 'About 40 %', 'Certain'],
+    choices: ['About 1%', 'About 40%', 'Certain'],
     explains:
       'Each row is fine with probability 0.99, and all 50 with 0.99 to the power of 50, about 0.6. Requests that touch many shards feel every failure.',
   },

@@ -27,7 +27,7 @@ export const answerBeforeQuestion: LessonWords = {
       caption: 'Each phone sends its own messages directly to the others, and never forwards any.',
       outcome: 'They are shown on arrival.',
       say: 'A sender keeps retrying until every phone has confirmed the message. So no message is ever lost in this chat.',
-      cards: { n3: { button: 'Say hi', prompt: 'Start the conversation.' } },
+      cards: { n3: { button: 'Ask “Anyone?”', prompt: 'Start the conversation.' } },
     },
     question: { say: 'B can still reach both of the others. Trace the path of each message separately.' },
     partition: {

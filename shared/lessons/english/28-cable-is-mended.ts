@@ -70,6 +70,7 @@ export const cableIsMended: LessonWords = {
     repair: {
       caption: 'First fix: an operator runs repair.',
       outcome: 'The replicas compare their data, and n1 gets blue.',
+      cards: { n1: { button: 'Run repair' } },
       say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week.',
     },
     hints: {

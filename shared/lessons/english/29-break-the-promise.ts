@@ -7,16 +7,16 @@ export const breakThePromise: LessonWords = {
   question:
     'A partition isolates two of the five nodes for the second half of the minute. What percentage of the minute’s requests succeed?',
   unit: '%',
-  headline: 'About 80 %: the target is missed, though no node crashed.',
+  headline: 'About 80%: the target is missed, though no node crashed.',
   term: {
     name: 'Service level objective (SLO)',
     definition:
-      'A measurable target over a stated period, such as 90 % of requests succeeding in each minute.',
+      'A measurable target over a stated period, such as 90% of requests succeeding in each minute.',
   },
   runs: { main: 'etcd, partition', crash: 'etcd, leader crash', available: 'Last write wins, partition' },
   decides: 'The share of all requests in the minute that succeeded.',
   explains:
-    'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20 %. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
+    'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20%. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
   hint: 'Afterwards, let teams plan a fault of at most 30 seconds that brings the share as low as possible, and try the plans in free play. An SLO that is written into a contract, with penalties, is called a service level agreement (SLA).',
   interview: 'How do you know that your system meets its availability target when the network fails?',
   answer:
@@ -24,7 +24,7 @@ export const breakThePromise: LessonWords = {
   slides: {
     lobby: { say: '“Highly available” means nothing until it is a number. Today we set one, and test it.' },
     promise: {
-      caption: 'Our target: 90 % of requests succeed in each minute.',
+      caption: 'Our target: 90% of requests succeed in each minute.',
       outcome: 'Each request needs a majority of the five nodes.',
       say: 'This is etcd, so reads need a majority as well as writes. The minute starts now.',
       cards: { n1: check, n2: check, n3: check, n4: check, n5: check },
@@ -63,12 +63,12 @@ export const breakThePromise: LessonWords = {
       ],
     },
     result: {
-      say: 'The same 30 seconds would easily meet a 90 % target measured over an hour. A target means nothing without its period.',
+      say: 'The same 30 seconds would easily meet a 90% target measured over an hour. A target means nothing without its period.',
       faq: [
         {
-          question: 'Isn’t 90 % very low?',
+          question: 'Isn’t 90% very low?',
           answer:
-            'Yes, we chose it to fit one minute. A typical target is 99.9 % per month, which allows about 43 minutes of total outage.',
+            'Yes, we chose it to fit one minute. A typical target is 99.9% per month, which allows about 43 minutes of total outage.',
         },
       ],
     },
@@ -87,16 +87,16 @@ export const breakThePromise: LessonWords = {
       outcome: 'Set a target for correctness as well as for availability.',
       say: 'If you measure only successful requests, the second design looks perfect.',
       checks: {
-        target: { label: '90 % target', yes: 'Met', no: 'Missed' },
+        target: { label: '90% target', yes: 'Met', no: 'Missed' },
         fresh: { label: 'Stale reads', yes: 'None', no: 'Some' },
       },
     },
   },
   apply: {
     question:
-      'The target is 99 % of requests per day, with even traffic. A partition fails half of all requests for 20 minutes. Is it met?',
-    choices: ['No: only 50 % succeeded', 'No: about 98.6 % succeeded', 'Yes: about 99.3 % succeeded'],
+      'The target is 99% of requests per day, with even traffic. A partition fails half of all requests for 20 minutes. Is it met?',
+    choices: ['No: only 50% succeeded', 'No: about 98.6% succeeded', 'Yes: about 99.3% succeeded'],
     explains:
-      'Half of 20 minutes equals 10 minutes of total outage. A day has 1,440 minutes, so about 0.7 % of its requests failed.',
+      'Half of 20 minutes equals 10 minutes of total outage. A day has 1,440 minutes, so about 0.7% of its requests failed.',
   },
 };

@@ -96,7 +96,7 @@ export const allThree: LessonWords = {
       ],
     },
     all: {
-      caption: 'All nineteen systems, the same partition.',
+      caption: 'All nineteen systems, in this one test.',
       outcome: 'No row has two ticks.',
       say: 'Find your favourite system. Some give up availability, some give up consistency, and some lose both.',
       faq: [
@@ -107,8 +107,8 @@ export const allThree: LessonWords = {
         },
       ],
       checks: {
-        available: { label: 'Available', yes: 'Yes', no: 'No' },
-        consistent: { label: 'Consistent', yes: 'Yes', no: 'No' },
+        available: { label: 'Available here', yes: 'Yes', no: 'No' },
+        consistent: { label: 'Consistent here', yes: 'Yes', no: 'No' },
       },
     },
     result: {
@@ -124,7 +124,7 @@ export const allThree: LessonWords = {
   },
   apply: {
     question:
-      'A vendor says: “Our database is linearizable and 99.999 % available.” Does that contradict the CAP theorem?',
+      'A vendor says: “Our database is linearizable and 99.999% available.” Does that contradict the CAP theorem?',
     choices: [
       'Yes: it must give up one of them',
       'No: partitions may just be rare',

@@ -47,10 +47,11 @@ async function prepareAndRun() {
     console.error('The build failed, so the tests did not run: see the messages above.');
     return { code: 1, summary: couldNotRun };
   }
+  // Many quick tests wait for sockets and timers, so one more worker than cores keeps the cores busy.
+  const workers = os.availableParallelism() + (suite === 'quick' ? 1 : 0);
   const defaults = [
     ...(chosen.length > 0 ? [] : projects.map((project) => `--project=${project}`)),
-    // Vitest's own default leaves one core unused.
-    ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${os.availableParallelism()}`]),
+    ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${workers}`]),
   ];
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-test-'));
   try {

@@ -1,4 +1,4 @@
-import { etcdDatagramFuzz, etcdFuzz, etcdMembersFuzz, etcdTransferFuzz } from '../support/etcd-fuzz.ts';
+import { etcdDatagramFuzz, etcdFuzz, etcdMembersFuzz, etcdTransferFuzz } from '../systems/etcd/etcd-fuzz.ts';
 import { inTurn, longFuzz } from '../support/long-fuzz.ts';
 
 /** Every fourth run over links that reorder messages, and half with members that come and go: in one of two, leaders hand over. */

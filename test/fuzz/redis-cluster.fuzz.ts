@@ -1,5 +1,5 @@
 import { everyFourth, longFuzz } from '../support/long-fuzz.ts';
-import { redisFuzz, redisMembersFuzz, redisMoves } from '../support/redis-fuzz.ts';
+import { redisFuzz, redisMembersFuzz, redisMoves } from '../systems/redis-cluster/redis-fuzz.ts';
 
 /** Every shape's and settings' claims in turn; some move slots from one shard to another. */
 const settings = [

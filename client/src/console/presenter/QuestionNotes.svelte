@@ -20,9 +20,9 @@
         <b style:background={choiceColour(index)}>{index + 1}</b>
         <span dir="auto">{choice}</span>
         {#if question.counts.length > 0}<strong class="tabular">
-          <span class="unseen">{t.votesLabel}:</span>
-          {t.votes(question.counts.map((round) => round[index] ?? 0))}
-        </strong>{/if}
+            <span class="unseen">{t.votesLabel}:</span>
+            {t.votes(question.counts.map((round) => round[index] ?? 0))}
+          </strong>{/if}
       </li>
     {/each}
   </ol>

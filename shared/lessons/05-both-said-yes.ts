@@ -64,6 +64,7 @@ export const bothSaidYes: LessonFacts = {
     {
       kind: 'compare',
       id: 'trade-off',
+      at: 27000,
       runs: ['main', 'majority'],
       view: { kind: 'copies', keys: ['colour'] },
       checks: [

@@ -49,7 +49,7 @@ export const oldFlag: LessonFacts = {
     },
     { kind: 'scene', id: 'stale', until: 15000, when: staleRead },
     { kind: 'scene', id: 'sync', until: 26000, when: syncedReadFails },
-    { kind: 'result' },
+    { kind: 'result', at: 15000 },
   ],
   choices: [
     { ops: cutOffRead, are: { got: 'on' } },

@@ -42,14 +42,9 @@ export const mongoSaidOk: LessonFacts = {
       until: 46000,
       when: { ops: { phase: 'during', at: 'B', kind: 'read' }, last: { got: 'red' } },
     },
-    {
-      kind: 'scene',
-      id: 'heal',
-      until: 82000,
-      focus: ['n1', 'n2'],
-      when: { all: [finalRead('red'), { held: 'colour', is: 'red' }] },
-    },
-    { kind: 'result' },
+    { kind: 'scene', id: 'heal', until: 50000, focus: ['n1', 'n2'], when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'read', until: 82000, when: finalRead('red') },
+    { kind: 'result', at: 50000 },
     {
       kind: 'scene',
       id: 'waits',
@@ -62,6 +57,7 @@ export const mongoSaidOk: LessonFacts = {
     {
       kind: 'compare',
       id: 'compare',
+      at: 46000,
       runs: ['main', 'majority'],
       view: { kind: 'copies', keys: ['colour'] },
       checks: [

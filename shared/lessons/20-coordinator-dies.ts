@@ -63,7 +63,15 @@ export const coordinatorDies: LessonFacts = {
       when: { all: [moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }] },
     },
     { kind: 'result', at: 17000 },
-    { kind: 'scene', id: 'guess', run: 'guess', from: 5000, until: 9000, when: { not: moneyIsRight } },
+    {
+      kind: 'scene',
+      id: 'guess',
+      run: 'guess',
+      from: 5000,
+      until: 9000,
+      view: { kind: 'copies', keys: ['alice', 'bob'] },
+      when: { not: moneyIsRight },
+    },
     {
       kind: 'compare',
       id: 'compare',

@@ -70,6 +70,7 @@ export const oneShopTwoStores: LessonFacts = {
     {
       kind: 'compare',
       id: 'compare',
+      at: 33000,
       runs: ['strict', 'loose', 'main'],
       checks: [
         { id: 'carts', when: cartsWork },

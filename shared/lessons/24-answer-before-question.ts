@@ -56,6 +56,7 @@ export const answerBeforeQuestion: LessonFacts = {
     {
       kind: 'compare',
       id: 'compare',
+      at: 13000,
       runs: ['main', 'causal'],
       checks: [
         { id: 'order', when: duringPartition([QUESTION, REPLY]) },

@@ -69,7 +69,7 @@ export const sceneWords = {
     side: (have: number, of: number, isMajority: boolean): string =>
       `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
-    request: (have: number, need: number): string => `${have} of ${need} needed`,
+    request: (have: number, need: number): string => `has ${have}, needs ${need}`,
   },
   clocks: {
     skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,

@@ -145,8 +145,10 @@ function* advance(fold: Fold, until: number, run: string): Generator<void> {
 
 /** When a slide needs a picture of a run; null if it needs none. */
 function pictureTime({ spec, run: own, pictureAt }: PlannedSlide, run: string, end: number): number | null {
-  if (spec.kind === 'compare')
-    return spec.runs.length <= PICTURED_RUNS_MAX && spec.runs.includes(run) ? end : null;
+  if (spec.kind === 'compare') {
+    const isPictured = spec.runs.length <= PICTURED_RUNS_MAX && spec.runs.includes(run);
+    return isPictured ? Math.min(spec.at ?? end, end) : null;
+  }
   return own === run && ['lobby', 'scene', 'question', 'result'].includes(spec.kind) ? pictureAt : null;
 }
 

@@ -51,6 +51,8 @@ const SlideSpec = v.variant('kind', [
     kind: v.literal('compare'),
     id: Id,
     runs: v.pipe(v.array(Name), v.minLength(2)),
+    /** The moment that the pictures show. Default: the end of each run. */
+    at: v.optional(Time),
     checks: v.pipe(v.array(v.strictObject({ id: Id, when: Fact })), v.maxLength(CHECKS_MAX)),
     when: v.optional(Fact),
     ...PICTURE,

@@ -52,7 +52,9 @@ test('a scene says who is being waited for, and then its outcome', () => {
 test('other clusters are compared only once all have finished', () => {
   const tally = { shown: 1, clusters: 6, finished: 4, same: 4 };
   expect(show(sceneContent({ tally }))).toContain('4 of 6 finished');
-  expect(show(sceneContent({ tally: { ...tally, finished: 6, same: 5 } }))).toContain('the same in 5 of 6');
+  expect(show(sceneContent({ tally: { ...tally, finished: 6, same: 5 } }))).toContain(
+    '5 of 6 clusters match',
+  );
 });
 
 test.each([

@@ -38,7 +38,7 @@ export const slideWords = {
   finished: (shown: number, finished: number, of: number): string =>
     `Cluster ${shown} · ${finished} of ${of} finished`,
   same: (shown: number, same: number, of: number): string =>
-    `Cluster ${shown} · the same in ${same} of ${of}`,
+    `Cluster ${shown} · ${same} of ${of} clusters match`,
   disturbance: {
     live: 'Extra requests or faults reached this cluster.',
     replaced: 'Showing the run without the extra requests or faults.',

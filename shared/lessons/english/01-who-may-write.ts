@@ -23,7 +23,7 @@ export const whoMayWrite: LessonWords = {
     },
     cluster: {
       caption:
-        'Five nodes each keep a copy of the data. A majority elects the leader, which handles every write.',
+        'Five nodes keep copies. The leader handles every request. If it goes silent, a majority can elect another.',
       say: 'This is etcd, the database behind Kubernetes. Right now n1 is the leader. Nodes that stop hearing from their leader call an election.',
     },
     red: {

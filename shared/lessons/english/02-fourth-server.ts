@@ -8,7 +8,7 @@ export const fourthServer: LessonWords = {
   term: {
     name: 'Fault tolerance',
     definition:
-      'How many nodes a cluster can lose and still have a majority: one of three, one of four, two of five.',
+      'How many nodes a cluster can lose and still have a majority: one with three or four nodes, two with five.',
   },
   runs: { main: 'Four nodes', three: 'Three nodes', five: 'Five nodes' },
   decides:

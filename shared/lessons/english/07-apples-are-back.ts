@@ -89,7 +89,7 @@ export const applesAreBack: LessonWords = {
     },
     set: {
       caption:
-        'The fix: the cart also records which additions it has seen. As before, A removes apples and B adds cheese.',
+        'The fix: a conflict-free replicated data type (CRDT), which can tell “removed” from “never added”. The same changes again.',
       say: 'This is a set in Riak. A data type that merges correctly by itself is called a CRDT: a conflict-free replicated data type.',
     },
     'set-merge': {

@@ -9,7 +9,7 @@ export const askOneOrTwo: LessonWords = {
   term: {
     name: 'Quorum overlap: W + R > N',
     definition:
-      'If W copies confirm a write and a read asks R, out of N in all, the read includes a copy that has the write.',
+      'If the W copies that confirm a write and the R that a read asks add up to more than N, they share a copy.',
   },
   runs: { main: 'n1 is isolated', overlap: 'n1 is back, but outdated' },
   decides: 'The two reads at n1 during the partition. The first returned red, and the second failed.',

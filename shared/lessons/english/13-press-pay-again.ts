@@ -13,7 +13,7 @@ export const pressPayAgain: LessonWords = {
   },
   labels: { n1: 'Bank', n2: 'Customer', n3: 'Shop' },
   runs: {
-    main: 'Our run',
+    main: 'Both replies are lost',
     'none-arrive': 'Neither request arrives',
     'one-arrives': 'One request arrives',
     quorum: 'A quorum write',

@@ -46,7 +46,7 @@ export const mongoSaidOk: LessonWords = {
       say: 'For the next few seconds, n1 has every reason to believe that it is still in charge.',
     },
     blue: {
-      caption: 'n1 writes blue with w: 1.',
+      caption: 'n1 writes blue. Its write concern, w: 1, asks for one copy.',
       outcome: 'It is confirmed at once, although no majority has it.',
       say: 'The application tells its customer that the change is saved.',
       cards: {
@@ -59,11 +59,11 @@ export const mongoSaidOk: LessonWords = {
       say: 'n1 has stepped down by now. The two logs have gone separate ways.',
       cards: {
         n4: { button: 'Read the colour', prompt: 'Your side has a new primary.' },
-        n5: { button: 'Write a dish', prompt: 'Business continues on your side.' },
+        n5: { button: 'Write another key', prompt: 'Business continues on your side.' },
       },
     },
     heal: {
-      caption: 'The partition heals. n1 adopts B’s log, and later leads again.',
+      caption: 'The partition heals, and A adopts the new primary’s log.',
       outcome: 'Blue is rolled back.',
       say: 'Ask the student at n1 what their phone said when they wrote blue. Nobody tells them that it is gone.',
       faq: [
@@ -73,6 +73,11 @@ export const mongoSaidOk: LessonWords = {
             'B has served reads and writes on the assumption that the colour is red. Inserting blue afterwards could contradict them.',
         },
       ],
+    },
+    read: {
+      caption: 'Later, n1 is elected primary again, and n2 reads.',
+      outcome: 'It gets red. Blue is gone for good.',
+      say: 'n1 has the highest priority, so it takes over once it has caught up. That does not bring blue back.',
       cards: { n2: { button: 'Read the colour', prompt: 'You had blue a moment ago.' } },
     },
     result: {
@@ -92,10 +97,10 @@ export const mongoSaidOk: LessonWords = {
     },
     compare: {
       caption: 'The same partition, two write concerns.',
-      outcome: 'A majority write waits, but its confirmation can be trusted.',
+      outcome: 'With w: majority, nobody is told OK for a write that may be undone.',
       say: 'The database is the same in both runs. Whether it behaves as a CP system depends on what each request asks for.',
       checks: {
-        quick: { label: 'Answer', yes: 'At once', no: 'After the heal' },
+        quick: { label: 'Answer', yes: 'At once', no: 'Only after a retry' },
         durable: { label: 'Confirmed write', yes: 'Kept', no: 'Lost' },
       },
     },

@@ -1,7 +1,7 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const sixApDatabases: LessonWords = {
-  title: 'Conflicts in six databases',
+  title: 'Conflicts in AP databases',
   question:
     'During a partition, region A writes blue, then region B writes green. What does A read before the heal, and after it?',
   choices: ['Green, then green', 'Blue, then green', 'Blue, then blue', 'An error, then green'],
@@ -22,7 +22,7 @@ export const sixApDatabases: LessonWords = {
   decides:
     'The read in region A during the partition, which returned blue, and the reads after it, which returned green.',
   explains:
-    'Each region answered from its own copy, so A returned blue although green was newer: a stale read. After the heal, DynamoDB kept the later write and dropped blue without telling anyone. All six databases are called AP, but that does not say what happens to conflicting writes.',
+    'Each region answered from its own copy, so A returned blue although green was newer: a stale read. After the heal, DynamoDB kept the later write and dropped blue without telling anyone. All these databases are called AP, but that does not say what happens to conflicting writes.',
   hint: 'Students often confuse Dynamo, the 2007 design that keeps both values, with DynamoDB. CouchDB keeps both but returns only one unless the reader asks for conflicts. DynamoDB also offers strongly consistent global tables, which need a majority of three regions.',
   interview:
     'Two regions write the same item in a DynamoDB global table at about the same time. What happens?',
@@ -87,7 +87,7 @@ export const sixApDatabases: LessonWords = {
       say: 'Dynamo uses vector clocks to see that neither write knew of the other. Despite the name, DynamoDB does not.',
     },
     compare: {
-      caption: 'Six AP databases accept both writes.',
+      caption: 'Six AP configurations accept both writes.',
       outcome: 'Only some of them keep both.',
       say: 'The label AP tells you that writes are accepted. You have to look up the conflict resolution separately.',
       faq: [

@@ -80,7 +80,7 @@ export const oneServerDies: LessonWords = {
     },
     etcd: {
       caption: 'In etcd, every node has every row, and the timeout is one second.',
-      outcome: 'A new leader is ready in time.',
+      outcome: 'n2 replaces n4 as leader in time.',
       say: 'Here the crashed node was the leader, so everyone was affected, but only for a second or two.',
       faq: [
         {

@@ -21,7 +21,7 @@ export const spendItTwice: LessonWords = {
   decides:
     'The two payments, which both succeeded, and the three balances after the partition healed, which add up to 400.',
   explains:
-    'Each side saw 100 in Alice’s account, so each allowed the payment. Both then wrote a balance of 0, and the merge kept one of those zeros. Bob and Carol each kept their 100. A rule such as “never spend more than you have” needs coordination: a node cannot check it alone.',
+    'Each side saw 100 in Alice’s account, so each allowed the payment. Both then wrote a balance of 0, and the merge kept one of those zeros. Bob and Carol each kept their payment. A rule such as “never spend more than you have” needs coordination: a node cannot check it alone.',
   hint: 'Ask the students who made the payments whether they did anything wrong. Some real cash machines do pay out while they cannot reach the bank, up to a limit. Which limit would the class choose?',
   interview: 'Should a bank accept payments during a partition?',
   answer:

@@ -79,8 +79,8 @@ export const coordinatorDies: LessonWords = {
       say: 'Ask why the participants do not simply give up after a while. The next slide tries that.',
     },
     guess: {
-      caption: 'What if a participant aborts after a timeout?',
-      outcome: 'This time the other was told to commit: half a transfer.',
+      caption: 'What if n4 gives up waiting, and aborts?',
+      outcome: 'n3 was told to commit: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
       faq: [
         {

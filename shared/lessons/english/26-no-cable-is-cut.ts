@@ -13,7 +13,7 @@ export const noCableIsCut: LessonWords = {
   runs: { main: 'Firewall', busy: '0.3-second delay', congested: '6-second delay' },
   decides: 'The write at n1 in each of the three runs. It was confirmed only with the short delay.',
   explains:
-    'A write at n1 needs a message to the leader and an answer back within 7 seconds. The firewall drops the answer, and with 6 seconds each way it comes too late. A node cannot tell these cases from a broken cable: all it sees is a timeout.',
+    'A write at n1 needs a message to the leader and an answer back within 7 seconds. The firewall drops everything the leader sends, and with 6 seconds each way it comes too late. A node cannot tell these cases from a broken cable: all it sees is a timeout.',
   hint: 'Ask which of these faults a person could cause with one typo. Wrong routes, expired certificates, failed DNS lookups and overload can all have the same effect, if they last longer than the timeout.',
   interview: 'Networks are reliable these days. Why plan for partitions?',
   answer:

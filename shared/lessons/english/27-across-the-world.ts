@@ -22,7 +22,7 @@ export const acrossTheWorld: LessonWords = {
   slides: {
     lobby: { say: 'Nothing will fail in this lesson. The only obstacle is the speed of light.' },
     regions: {
-      caption: 'Five etcd nodes on three continents. The leader, n1, is in the US.',
+      caption: 'Five etcd nodes, with one-way delays as shown. The leader, n1, is in the US.',
       say: 'Spreading the nodes like this lets the data survive the loss of any one region.',
     },
     distances: {

@@ -73,8 +73,8 @@ export const breakThePromise: LessonWords = {
       ],
     },
     crash: {
-      caption: 'What if the leader crashes instead, and its customers go elsewhere?',
-      outcome: 'After a quick failover, the target is met.',
+      caption: 'What if the leader crashes instead? We count the four running nodes.',
+      outcome: 'After a quick failover, they meet the target.',
       say: 'Here we count only requests to the four running nodes. A crash sounds worse than a partition, but it did less harm.',
     },
     available: {

@@ -96,7 +96,7 @@ export const allThree: LessonWords = {
       ],
     },
     all: {
-      caption: 'All nineteen systems, in this one test.',
+      caption: 'All nineteen, in this one test. Another test would sort them differently.',
       outcome: 'No row has two ticks.',
       say: 'Find your favourite system. Some give up availability, some give up consistency, and some lose both.',
       faq: [

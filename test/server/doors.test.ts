@@ -230,11 +230,15 @@ describe('who may say what', () => {
       expect(toAna).not.toContain(secret);
     for (const secret of ['Canary', room.secret, ben.token, ana.token])
       expect(toScreen).not.toContain(secret);
-    const events = ana.line.heard.map(({ event }) => event);
-    expect(events.filter((event) => !['engine', 'part', 'seat', 'frame', 'class'].includes(event))).toEqual(
-      [],
-    );
-    expect(new Set(screen.heard.map(({ event }) => event))).toEqual(
+    // Every connection is told that there is no question, card or slide.
+    const eventsOf = ({ heard }) =>
+      heard
+        .filter(({ payload }) => Object.values(payload).some((value) => value !== null))
+        .map(({ event }) => event);
+    expect(
+      eventsOf(ana.line).filter((event) => !['engine', 'part', 'seat', 'frame', 'class'].includes(event)),
+    ).toEqual([]);
+    expect(new Set(eventsOf(screen))).toEqual(
       new Set(['recording', 'entries', 'clock', 'names', 'classroom']),
     );
   });

@@ -96,12 +96,13 @@ describe('a server that is killed while a seat is taken away', () => {
       for (const folder of folders) {
         const second = await startApp({ folder, env: PATIENT });
         const back = new BrowserLine(second.url, room.code, studentHello(ana.token));
-        const told = () => back.heard.find(({ event }) => !['engine', 'part'].includes(event));
+        const told = () => back.heard.find(({ event }) => ['seat', 'gone', '*refused'].includes(event));
         await until('she is let in or not', () => told() !== undefined);
         const first = told();
         ends.add(first?.event ?? '');
         if (first?.event !== 'seat') {
           expect(first?.event).toBe(how === 'block' ? 'gone' : '*refused');
+          expect(back.all('activity')).toEqual([]);
           await until('the seat is free', () => mayJoin(second.url, room));
         }
         await second.stop();

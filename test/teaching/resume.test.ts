@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
@@ -28,8 +28,12 @@ test('the results of an act are recomputed if a crash comes just after the next 
   const room = await VirtualClass.open({ form: { system: 'last-write-wins', nodes: 3 } }, 1);
   await room.students[0].send('operate', { ref: newRef(), request: write('red') });
   await room.pass(500);
+  const writes = vi.spyOn(room.medium.sides, 'set');
   await room.give(EXAMPLE);
-  expect(room.classroom.stored.history.results).toEqual([]);
+  // The crash comes right after the write that began the act.
+  const [id, begun] = writes.mock.calls.find(([, text]) => JSON.parse(text).acts.length === 2);
+  expect(JSON.parse(begun).acts[0].results).toBeUndefined();
+  room.medium.sides.set(id, begun);
   await room.restart('kill');
   await room.pass(300);
   expect(room.wall.latest['classroom'].past).toMatchObject([

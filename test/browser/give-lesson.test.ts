@@ -146,7 +146,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await ana.getByText('2 of 2 right').waitFor();
 
   const saved = desk.waitForEvent('download');
-  await button(desk, 'Gradebook (CSV)').click();
+  await button(desk.getByRole('region', { name: 'Podium' }), 'Gradebook (CSV)').click();
   const gradebook = readFileSync(await (await saved).path(), 'utf8').replaceAll('"', '');
   expect(gradebook).toContain('Ana,2,2,1,2,1,1\r\nBen,2,2,1,1,0,1\r\n');
 

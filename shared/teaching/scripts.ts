@@ -13,7 +13,7 @@ export function runNames({ runs = {} }: Pick<Lesson, 'runs'>): string[] {
 
 /** A comparison run is the lesson's script with some fields replaced. */
 export function scriptOf({ script, runs = {} }: Pick<Lesson, 'script' | 'runs'>, run: string): Script {
-  return run === MAIN ? script : ({ ...script, ...lookUp(runs, run) } as Script);
+  return run === MAIN ? script : { ...script, ...lookUp(runs, run) };
 }
 
 /** Where a run is defined in the lesson file. */

@@ -2,14 +2,18 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../shared/sim/protocol.ts';
 import type { Setup } from '../../shared/sim/setup.ts';
 import { World } from '../../shared/sim/world.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { findSystem, SYSTEMS } from '../../shared/systems/index.ts';
 import { checkedDriver, checkedProtocol, type ContractCounts } from '../support/contract.ts';
 import { createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { toySetup } from '../support/toy.ts';
 
+/** By default Redis writes nothing to disk in so short a run, which would leave its saves untested. */
+const persistent = (name: string, setup: Setup): Setup =>
+  name === 'redis-cluster' ? { ...setup, knobs: { ...setup.knobs, appendOnly: true } } : setup;
+
 const setups: readonly (readonly [string, Setup])[] = [
   ['the toy', toySetup({ beatMs: 90, idleMs: 150, jitter: 9, connections: true })],
-  ...SYSTEMS.map((system) => [system.id, setupOfSystem(system, 4, 1)] as const),
+  ...SYSTEMS.map((system) => [system.id, persistent(system.id, setupOfSystem(system, 4, 1))] as const),
 ];
 
 /** What elects for ten seconds before it does anything lives longer. */
@@ -34,6 +38,11 @@ describe.each(setups)('the contract of a replica and its driver: %s', { timeout:
     expect(sum('durableChanges')).toBeGreaterThan(9);
     expect(sum('driverSteps')).toBeGreaterThan(30);
   });
+});
+
+test('redis-cluster keeps the contract without an append-only file, too', () => {
+  const setup = setupOfSystem(findSystem('redis-cluster'), 4, 1);
+  for (const seed of [1, 2, 3]) expect(run(setup, setup.protocol, seed, 6000).steps).toBeGreaterThan(50);
 });
 
 describe('the check of the contract finds a breach', () => {

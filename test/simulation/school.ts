@@ -33,7 +33,11 @@ export class School {
   async openClass(lasts: number): Promise<void> {
     const { machine, promises } = this.#world;
     const fate = this.#fate;
-    const opening = openingFrom(drawForm(fate), 300, machine.date);
+    const form = drawForm(fate);
+    // A lesson pauses time and may begin further recordings, which this simulation cannot follow. Lessons are given in
+    // test/teaching/unruly-class.ts.
+    if ('lesson' in form) return;
+    const opening = openingFrom(form, 300, machine.date);
     const { header } = opening;
     const made = await this.#create(opening);
     // A teacher who is told of no class opens another one.

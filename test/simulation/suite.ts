@@ -57,6 +57,8 @@ export type Stretch = { readonly first: number; readonly count: number };
 type Demand = { readonly ends: number; readonly hours: number };
 
 const RUNS = 216;
+/** The classes of the first half are shorter, so it needs more runs to meet the demand. */
+const EXTRA_RUNS = 36;
 const RUNS_TOGETHER = 12;
 
 /**
@@ -64,7 +66,10 @@ const RUNS_TOGETHER = 12;
  * else. New ones are the business of `npm run fuzz`; any change of the server makes other runs of these as well.
  */
 export const CI_SEEDS = {
-  firstHalf: inStretches(1, RUNS / 2, RUNS_TOGETHER),
+  firstHalf: [
+    ...inStretches(1, RUNS / 2, RUNS_TOGETHER),
+    ...inStretches(1 + RUNS, EXTRA_RUNS, RUNS_TOGETHER),
+  ],
   secondHalf: inStretches(1 + RUNS / 2, RUNS / 2, RUNS_TOGETHER),
 };
 

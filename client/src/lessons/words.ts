@@ -65,6 +65,10 @@ export const lessonsWords = {
     unexpected: 'unexpected text; names and strings need straight double quotes',
     syntaxCauses: SYNTAX_CAUSES,
   },
+  link: {
+    damaged: 'This lesson link is incomplete or damaged. Copy the whole link, or ask for the lesson file.',
+    tooLarge: (max: number): string => `The lesson in this link is larger than the limit of ${max} KiB.`,
+  },
 
   interview: 'Interview questions',
   interviewLead: 'What you may be asked about distributed systems, with good answers.',

@@ -5,7 +5,7 @@ import { defineConfig } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
 // `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `fuzz`.
-// docs/testing.md says which suite a new test belongs to.
+// docs/internals/testing.md says which suite a new test belongs to.
 const integration = [
   'test/**/*.integration.test.ts',
   'test/simulation/**/*.test.ts',

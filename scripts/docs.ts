@@ -3,7 +3,7 @@ import path from 'node:path';
 import { documents } from './support/documents.ts';
 
 /** npm run docs: writes the documents that are made from code. */
-const folder = path.join(import.meta.dirname, '../docs');
+const folder = path.join(import.meta.dirname, '../docs/reference');
 
 function before(name: string): string {
   const file = path.join(folder, name);
@@ -12,5 +12,5 @@ function before(name: string): string {
 
 for (const [name, text] of documents(before)) {
   writeFileSync(path.join(folder, name), text);
-  process.stdout.write(`docs/${name}\n`);
+  process.stdout.write(`docs/reference/${name}\n`);
 }

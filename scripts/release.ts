@@ -8,7 +8,7 @@ import { chooseVersion, closeChangelog } from './support/release.ts';
 const USAGE = `Usage: npm run release [-- VERSION]
 
 Freezes the engine if it has changed, sets the version, runs the compatibility tests and commits the result.
-See docs/releasing.md.`;
+See docs/internals/releasing.md.`;
 
 const NUMBER_FILE = 'shared/engine/number.ts';
 /** Everything that a release writes. */

@@ -51,14 +51,14 @@ test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...filesIn('docs', '.
   },
 );
 
-test('docs/http.md describes exactly the routes that the server registers', () => {
+test('docs/reference/http.md describes exactly the routes that the server registers', () => {
   // pages.ts serves the client, outside /api.
   const apiFiles = filesIn('server/http', '.ts').filter((file) => path.basename(file) !== 'pages.ts');
   const registered = [
     ...apiFiles.flatMap((file) => routesIn(file, '/api')),
     ...routesIn('server/app.ts', ''),
   ];
-  const documented = [...read('docs/http.md').matchAll(/^### `(.*)`$/gm)].map(([, route]) => route);
+  const documented = [...read('docs/reference/http.md').matchAll(/^### `(.*)`$/gm)].map(([, route]) => route);
   expect(registered).toContain('POST /api/classrooms');
   expect(documented.toSorted()).toEqual(registered.toSorted());
 });

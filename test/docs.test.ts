@@ -15,20 +15,20 @@ const documents = readdirSync(docs, { recursive: true, encoding: 'utf8' }).filte
 );
 const read = (file: string): string => readFileSync(file, 'utf8');
 
-test('docs/wire.md is what the code says (npm run docs writes it)', () => {
-  expect(read(path.join(docs, 'wire.md'))).toBe(wireText());
+test('docs/reference/wire.md is what the code says (npm run docs writes it)', () => {
+  expect(read(path.join(docs, 'reference/wire.md'))).toBe(wireText());
 });
 
-test('docs/running.md has every setting with its default', () => {
-  const text = read(path.join(docs, 'running.md'));
+test('docs/operating/configuration.md has every setting with its default', () => {
+  const text = read(path.join(docs, 'operating/configuration.md'));
   for (const [key, value] of Object.entries(readConfig({}))) {
     const row = text.split('\n').find((line) => line.startsWith('|') && line.includes(`\`${key}\``));
     expect(row, key).toContain(Array.isArray(value) ? '' : String(value));
   }
 });
 
-test('docs/formats.md shows a recording as it is written, with its chain', () => {
-  const text = read(path.join(docs, 'formats.md'));
+test('docs/reference/formats.md shows a recording as it is written, with its chain', () => {
+  const text = read(path.join(docs, 'reference/formats.md'));
   const lines = [...text.matchAll(/^\{"chain":.*\}$/gm)].map(([line]) => line).slice(0, 3);
   const chains: string[] = [];
   for (const line of lines) chains.push(decodeLine(line, chains.at(-1) ?? CHAIN_START).chain);

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { documents } from '../scripts/support/documents.ts';
 
-const docs = path.join(import.meta.dirname, '../docs');
+const docs = path.join(import.meta.dirname, '../docs/reference');
 
 /** Plays every system in every scenario: some 10 seconds of processor time. */
 test(
@@ -12,7 +12,7 @@ test(
   () => {
     const read = (name: string) => readFileSync(path.join(docs, name), 'utf8');
     const written = documents(read);
-    for (const [name, text] of written) expect(read(name), `docs/${name}`).toBe(text);
+    for (const [name, text] of written) expect(read(name), `docs/reference/${name}`).toBe(text);
     // A system that is gone, or has another id, leaves no page behind.
     const pages = readdirSync(path.join(docs, 'systems')).map((file) => `systems/${file}`);
     expect(pages.filter((page) => !written.has(page))).toEqual([]);

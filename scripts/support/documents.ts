@@ -11,7 +11,7 @@ import { systemText } from './system-text.ts';
 import { wireText } from './wire-text.ts';
 
 /**
- * The documents that are made from code, by their names below docs/. Takes some 20 seconds, because every system is
+ * The documents that are made from code, by their names below docs/reference/. Takes some 20 seconds, because every system is
  * played in every scenario. `before`: a document as it stands, or '' where there is none; what people wrote is kept.
  */
 export function documents(before: (name: string) => string): ReadonlyMap<string, string> {

@@ -4,7 +4,7 @@ import { summaryCell, type PlayedSystem } from './scenarios/scenario-table.ts';
 import { SCENARIOS } from './scenarios/scenarios.ts';
 import { sentence } from './system-text.ts';
 
-/** docs/systems.md: every system in a paragraph, and how each one stood the twelve scenarios in one table. */
+/** docs/reference/systems.md: every system in a paragraph, and how each one stood the twelve scenarios in one table. */
 export function systemsText(played: readonly PlayedSystem[]): string {
   return [
     '# The systems',

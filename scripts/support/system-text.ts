@@ -7,7 +7,7 @@ import { scenarioTable, type PlayedSystem } from './scenarios/scenario-table.ts'
 const SETTINGS = '## Settings';
 
 /**
- * docs/systems/NAME.md: settings, operations and errors out of the system's code, and what it did in every scenario.
+ * docs/reference/systems/NAME.md: settings, operations and errors out of the system's code, and what it did in every scenario.
  * `isMeasured`: its answers are held against the real system's. `before`: the page as it stands. The part above the settings, which people wrote, is kept.
  */
 export function systemText(

@@ -30,7 +30,7 @@ const OBSTACLES =
   'then says why: `damaged` with the `line` of its recording, made by another `version`, `swapped` with another ' +
   "class's file, `unwritable`, a list of `people` that cannot be read, or `unplayable`. `recording` leads to its replay.";
 
-/** docs/wire.md: the socket contract as a document, out of the table that the server runs on. */
+/** docs/reference/wire.md: the socket contract as a document, out of the table that the server runs on. */
 export function wireText(): string {
   const text = new SchemaText(NAMED);
   return [

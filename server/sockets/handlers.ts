@@ -81,7 +81,10 @@ export const HANDLERS: Handlers = {
 
   kill({ classroom: { killServer } }) {
     if (killServer === null)
-      return refusal('refused', 'this server may not be killed: see KILLABLE in docs/running.md');
+      return refusal(
+        'refused',
+        'this server may not be killed: see KILLABLE in docs/operating/configuration.md',
+      );
     killServer();
     return { ok: true };
   },

@@ -7,7 +7,7 @@ export type Model = (typeof MODELS)[number];
 /** A key or a client: a text or a number; null where there is only one. */
 export type Label = string | number | null;
 
-/** One line of a history as its author wrote it. docs/formats.md describes every field. */
+/** One line of a history as its author wrote it. docs/reference/formats.md describes every field. */
 export type HistoryLine = {
   readonly client: Label;
   readonly op: string;

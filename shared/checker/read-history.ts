@@ -11,7 +11,7 @@ import type { Numbered } from './prepare.ts';
 export type ReadHistory = { readonly lines: readonly Numbered[]; readonly unit: Unit };
 
 /**
- * Reads a history in any form that docs/formats.md has, told by what is in it: our own lines, or the calls and returns of
+ * Reads a history in any form that docs/reference/formats.md has, told by what is in it: our own lines, or the calls and returns of
  * Jepsen, Knossos, Elle, Maelstrom and Porcupine, as JSON, EDN or a log. Throws HistoryError with the place of what is wrong,
  * and for other files with what they are and what would help.
  */

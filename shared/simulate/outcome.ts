@@ -6,7 +6,7 @@ import type { DataView } from '../sim/protocol.ts';
 import type { LossCause } from '../sim/timeline.ts';
 import type { Fold, World } from '../engine/door.ts';
 
-/** How a run went, as the command-line programs print it. docs/formats.md describes it. */
+/** How a run went, as the command-line programs print it. docs/reference/formats.md describes it. */
 export type RunOutcome = {
   readonly system: string;
   readonly seed: number;

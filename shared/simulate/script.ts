@@ -119,7 +119,7 @@ export const Step = v.variant('do', [
 ]);
 export type Step = v.InferOutput<typeof Step>;
 
-/** A run written by a person: a cluster, what happens to it when, and when to stop. docs/formats.md describes it. */
+/** A run written by a person: a cluster, what happens to it when, and when to stop. docs/reference/formats.md describes it. */
 export const Script = v.strictObject({
   system: v.string(),
   knobs: v.optional(Knobs),

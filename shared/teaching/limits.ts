@@ -3,7 +3,7 @@ import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
 import { MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 
-/** The limits on a lesson file. docs/lesson-files.md lists them. */
+/** The limits on a lesson file. docs/reference/lesson-files.md lists them. */
 export const LESSON_LIMITS = {
   bytes: 65_536,
   runs: 60,

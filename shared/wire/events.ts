@@ -29,7 +29,7 @@ export const Hello = v.variant('role', [
 ]);
 export type Hello = v.InferOutput<typeof Hello>;
 
-/** Everything a browser may say. docs/wire.md is generated from this table and the next. */
+/** Everything a browser may say. docs/reference/wire.md is generated from this table and the next. */
 export const CLIENT_EVENTS = {
   ...STUDENT_EVENTS.client,
   ...WATCHER_EVENTS.client,

@@ -10,7 +10,7 @@ const promises = { availability: null, window: null };
 const A = ['n1', 'n2'];
 const B = ['n3', 'n4', 'n5'];
 
-/** The example in docs/teaching.md: five nodes with etcd, and a student on each side who writes. */
+/** The example in docs/teaching/free-play.md: five nodes with etcd, and a student on each side who writes. */
 const LESSON = [
   { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
   { at: 10_000, do: 'cut', between: ['A', 'B'] },

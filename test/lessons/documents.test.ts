@@ -8,8 +8,8 @@ import { LESSONS } from '../../shared/lessons/index.ts';
 import { check } from './support.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8');
-const lessonsPage = read('lessons.md');
-const claimsPage = read('claims.md');
+const lessonsPage = read('teaching/lessons.md');
+const claimsPage = read('teaching/claims.md');
 const numberOf = (id: string) => Number.parseInt(id, 10);
 /** A lesson as the page calls it: "1 who may write". */
 const nameOf = (id: string) => `${numberOf(id)} ${id.slice(3).replaceAll('-', ' ')}`;
@@ -19,7 +19,7 @@ const cellsOf = (line: string) =>
     .slice(1, -1)
     .map((cell) => cell.trim());
 
-describe('docs/lessons.md', () => {
+describe('docs/teaching/lessons.md', () => {
   test('has every lesson with its question and its minutes', () => {
     const rows = lessonsPage.split('\n').map((line) => cellsOf(line).slice(0, 3).join(' | ').toLowerCase());
     for (const { id, minutes } of LESSONS) {
@@ -56,13 +56,13 @@ describe('docs/lessons.md', () => {
   });
 
   test('shows a lesson of one’s own that comes out as it promises', () => {
-    const [, shown = ''] = /```json\n(.*?)\n```/s.exec(read('lesson-files.md')) ?? [];
+    const [, shown = ''] = /```json\n(.*?)\n```/s.exec(read('reference/lesson-files.md')) ?? [];
     const { lesson, rehearsal } = check(JSON.parse(shown));
     expect(rehearsal.answer).toBe(lesson.expected);
   });
 });
 
-test('docs/claims.md says of each claim which lessons try it, as the lessons do', () => {
+test('docs/teaching/claims.md says of each claim which lessons try it, as the lessons do', () => {
   const rows = claimsPage
     .split('\n')
     .map(cellsOf)

@@ -143,7 +143,7 @@ test('simultaneous requests are drawn without an order', () => {
 });
 
 test('the manual lists every mishap and every limit', () => {
-  const page = readFileSync(new URL('../../docs/lesson-files.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/reference/lesson-files.md', import.meta.url), 'utf8');
   const { bytes, untilMs, ...counts } = LESSON_LIMITS;
   const figures = [
     `${bytes / 1024} KiB`,

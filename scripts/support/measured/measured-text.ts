@@ -22,7 +22,7 @@ type Compared = {
 /** The words for a difference whose cause is not in the list. */
 const UNKNOWN = 'The cause is not known.';
 
-/** docs/measured.md: how many real answers the simulator reproduces, what that is worth, and why the others differ. */
+/** docs/reference/measured.md: how many real answers the simulator reproduces, what that is worth, and why the others differ. */
 export function measuredText(
   measurements: ReadonlyMap<string, Measurement>,
   known: readonly KnownDifference[],
@@ -114,7 +114,7 @@ function lineOf(name: string, { measured: { step, answers }, simulated }: Compar
   const value = 'value' in step && step.value !== undefined ? ` ${String(step.value)}` : '';
   const asked = `${step.at / 1000} s, ${clientOf(step)}: ${step.do} ${key}${value}`;
   return [
-    `[${name}](../test/measured/${name}.json)`,
+    `[${name}](../../test/measured/${name}.json)`,
     asked,
     tellAnswer(simulated),
     tellReal(answers, '<br>'),
@@ -142,4 +142,4 @@ Real runs of one script differ from each other where a request races a timeout. 
 - **CouchDB.** Revisions are computed as the server computes them, so the same edit wins a conflict. A separate test compares the winner and the conflicts of random revision trees with those that PouchDB finds.
 - **All systems.** Errors that report a refused connection count as equal whatever address they name.
 
-The scripts and all real answers are in [test/measured](../test/measured/README.md). \`npm run compare\` prints the differences, and \`npm run measure\` runs a script on real servers on your machine. A test fails if an answer differs that is not listed below, or if a listed one no longer does.`;
+The scripts and all real answers are in [test/measured](../../test/measured/README.md). \`npm run compare\` prints the differences, and \`npm run measure\` runs a script on real servers on your machine. A test fails if an answer differs that is not listed below, or if a listed one no longer does.`;

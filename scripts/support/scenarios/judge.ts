@@ -1,7 +1,7 @@
 import type { OperationRecord, Stored } from '../../../shared/sim/operation.ts';
 import type { Asked, Played, When, Witness, Written } from './play.ts';
 
-/** The fate of a write, as seen by everybody after the heal. docs/scenarios.md explains the words. */
+/** The fate of a write, as seen by everybody after the heal. docs/reference/scenarios.md explains the words. */
 export type Fate =
   'kept' | 'overwritten' | 'in conflict' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
 

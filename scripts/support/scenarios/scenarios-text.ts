@@ -1,7 +1,7 @@
 import { markdownTable } from '../markdown.ts';
 import { SCENARIOS } from './scenarios.ts';
 
-/** docs/scenarios.md: the scenarios, and how to read the tables that they fill. */
+/** docs/reference/scenarios.md: the scenarios, and how to read the tables that they fill. */
 export function scenariosText(): string {
   return `${[
     '# Twelve ways to break a network',

@@ -9,7 +9,7 @@ const FIELDS: readonly string[] = [
   ...['order', 'version', 'siblings', 'judged'],
 ];
 
-/** An operation out of the fields of its line (docs/formats.md). Throws HistoryError, also for a field that there is not. */
+/** An operation out of the fields of its line (docs/reference/formats.md). Throws HistoryError, also for a field that there is not. */
 export function ownLine(fields: Fields, at: number): HistoryLine {
   const stranger = keysOf(fields).find((name) => !FIELDS.includes(name));
   if (stranger !== undefined) {

@@ -5,7 +5,7 @@ import type { Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts
 
 const TEXTBOOK = 'the textbook code';
 
-/** A CP store of twenty lines, as introductions to the CAP theorem write it. docs/systems/quorum.md has the code in words. */
+/** A CP store of twenty lines, as introductions to the CAP theorem write it. docs/reference/systems/quorum.md has the code in words. */
 export const quorum: RunnableSystem = {
   id: 'quorum',
   family: 'textbook',

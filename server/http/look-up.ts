@@ -2,8 +2,9 @@ import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { ActResult } from '../../shared/wire/act-result.ts';
 import type { Obstacle } from '../../shared/wire/obstacle.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
+import { AskAgain } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
-import { StoreError } from '../stores/store.ts';
+import { StoreError, StoreUnavailable } from '../stores/store.ts';
 
 export type Found = {
   readonly classroom: Classroom | null;
@@ -27,6 +28,7 @@ export async function lookUp(registry: Registry, code: RoomCode): Promise<Found 
     const acts = stored?.history.results ?? [];
     return { classroom, recording, obstacle: classroom === null ? damaged?.obstacle : undefined, acts };
   } catch (error) {
+    if (error instanceof StoreUnavailable) throw new AskAgain(error.message);
     if (!(error instanceof StoreError)) throw error;
     return { classroom: null, recording: null, obstacle: { kind: 'unwritable' }, acts: [] };
   }

@@ -2,9 +2,10 @@ import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts
 import type { Codes, Known } from './codes.ts';
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { drawBelow } from '../secrets.ts';
+import { storeErrorOf } from '../stores/insist.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';
-import { StoreError, type Store } from '../stores/store.ts';
+import type { Store } from '../stores/store.ts';
 
 /**
  * Room codes for several processes. A code stays taken when its class is gone: it never leads anybody into another one,
@@ -52,7 +53,7 @@ export class RedisCodes implements Codes {
     try {
       return await this.#redis.send(command);
     } catch (error) {
-      throw new StoreError('unreadable', `the room codes cannot be read: ${(error as Error).message}`);
+      throw storeErrorOf('unreadable', 'cannot access the room codes in Redis', error);
     }
   }
 }

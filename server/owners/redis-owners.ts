@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { sleep, type Clock } from '../clock.ts';
 import type { Holding, Owned } from '../stores/owned.ts';
-import { StoreError } from '../stores/store.ts';
+import { storeErrorOf } from '../stores/insist.ts';
+import { StoreUnavailable } from '../stores/store.ts';
 import type { Loss, Owner, OwnersListener, SharedOwners } from './owners.ts';
 
 /** So long a class is a process's after it last said so. After a crash nobody else can have it sooner, unless it is dismissed. */
@@ -74,7 +75,7 @@ export class RedisOwners implements SharedOwners {
   async take(id: string): Promise<boolean> {
     // One that was lost is taken anew when all that was going on here has ended.
     if (this.#leases.has(id)) return this.holds(id);
-    if (this.#address === null) throw new StoreError('unwritable', 'the server has only just begun');
+    if (this.#address === null) throw new StoreUnavailable('unwritable', 'the server is still starting');
     const nonce = randomBytes(16).toString('hex');
     const holding = { classroom: id, token: `${this.#address} ${nonce}` };
     // Known before Redis knows: others may read it there and ask us before the answer is back.
@@ -114,7 +115,7 @@ export class RedisOwners implements SharedOwners {
   async find(id: string): Promise<Owner | null> {
     if (this.holds(id)) return null;
     const token = await this.#owned.ownerOf(id).catch((error: unknown) => {
-      throw new StoreError('unreadable', `nobody can tell who has the class: ${(error as Error).message}`);
+      throw storeErrorOf('unreadable', 'cannot look up the owner of the class', error);
     });
     const [address = '', nonce = ''] = (token ?? '').split(' ');
     // Somebody who only tidies up has no address, and is gone at once.
@@ -148,7 +149,7 @@ export class RedisOwners implements SharedOwners {
         return outcome === 'done';
       } catch (error) {
         if (tries === TAKES_MAX)
-          throw new StoreError('unwritable', `no class can be taken: ${(error as Error).message}`);
+          throw storeErrorOf('unwritable', 'cannot acquire the lease for the class', error);
         await sleep(this.#clock, AGAIN_AFTER_MS);
       }
     }

@@ -2,7 +2,7 @@ import { bringEngine } from '../engines.ts';
 import { describeError, type Log } from '../log.ts';
 import { loadBookmark, type Bookmark } from '../clusters/recording/bookmark.ts';
 import { CannotOpen, continueRecording, type Opened } from '../clusters/opening.ts';
-import type { Pause, Store } from '../stores/store.ts';
+import { StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
 
@@ -32,7 +32,7 @@ export class Reopener {
         'a recording has no bookmark of this version, and is folded at length',
       );
     } catch (error) {
-      if (error instanceof TooManyClassrooms) throw error;
+      if (error instanceof TooManyClassrooms || error instanceof StoreUnavailable) throw error;
       await pause();
       this.#log.warn({ recording: id, ...describeError(error) }, 'a bookmark was passed over');
     }

@@ -9,7 +9,7 @@ import type { PersonId } from '../clusters/seats/audience.ts';
 import { AskAgain, TooManyClassrooms } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { CodeGuard } from '../guard.ts';
-import { StoreError } from '../stores/store.ts';
+import { StoreError, StoreUnavailable } from '../stores/store.ts';
 
 /** The result of looking at a new connection. */
 export type Admission =
@@ -92,7 +92,7 @@ async function findClassroom(
     if (code !== null && (await registry.idOf(code)) !== undefined) return 'ended';
   } catch (error) {
     if (error instanceof TooManyClassrooms) return 'crowded';
-    if (error instanceof AskAgain) return 'draining';
+    if (error instanceof AskAgain || error instanceof StoreUnavailable) return 'draining';
     // Pages ask over HTTP why, and come back.
     if (error instanceof StoreError) return 'ended';
     throw error;

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { sleep, type Clock } from '../clock.ts';
 import type { Holding, Order, Owned } from './owned.ts';
 import { RedisRefusal, RedisSilence } from './redis.ts';
-import { StoreError } from './store.ts';
+import { StoreError, StoreUnavailable } from './store.ts';
 
 const AGAIN_AFTER_MS = 100;
 const KEEP_EVERY_MS = 1000;
@@ -12,6 +12,16 @@ export const GIVE_UP_AFTER_MS = 4000;
 /** Refusals of a Redis that is about to take orders again. */
 const SOON = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS)\b/;
 
+function isOutage(error: unknown): boolean {
+  return error instanceof RedisSilence || (error instanceof RedisRefusal && SOON.test(error.message));
+}
+
+/** The error that a store throws when a Redis command has failed. `what`: the operation, such as "cannot read X". */
+export function storeErrorOf(kind: StoreError['kind'], what: string, cause: unknown): StoreError {
+  const message = `${what}: ${(cause as Error).message}`;
+  return isOutage(cause) ? new StoreUnavailable(kind, message) : new StoreError(kind, message);
+}
+
 /** Asks again while Redis is silent or starts. Throws its last RedisSilence or RedisRefusal. */
 async function patiently<T>(clock: Clock, ask: () => Promise<T>): Promise<T> {
   const until = clock.now() + GIVE_UP_AFTER_MS;
@@ -19,8 +29,7 @@ async function patiently<T>(clock: Clock, ask: () => Promise<T>): Promise<T> {
     try {
       return await ask();
     } catch (error) {
-      const isSoon = error instanceof RedisSilence || SOON.test((error as Error).message);
-      if (!isSoon || clock.now() + AGAIN_AFTER_MS >= until) throw error;
+      if (!isOutage(error) || clock.now() + AGAIN_AFTER_MS >= until) throw error;
       await sleep(clock, AGAIN_AFTER_MS);
     }
   }
@@ -32,7 +41,7 @@ export async function readPatiently<T>(clock: Clock, what: string, read: () => P
     return await patiently(clock, read);
   } catch (error) {
     if (!isOfRedis(error)) throw error;
-    throw new StoreError('unreadable', `${what} cannot be read: ${error.message}`);
+    throw storeErrorOf('unreadable', `cannot read ${what}`, error);
   }
 }
 
@@ -57,14 +66,14 @@ export async function insist(
   }).catch((error: unknown) => {
     if (!isOfRedis(error)) throw error;
     // Redis compares before it refuses for want of space: then what was sent before has not been written either.
-    const isUnknown = isDoubtful && (error instanceof RedisSilence || SOON.test(error.message));
-    throw new StoreError(
-      isUnknown ? 'unknown' : 'unwritable',
-      `Redis cannot be written to: ${error.message}`,
+    throw storeErrorOf(
+      isDoubtful && isOutage(error) ? 'unknown' : 'unwritable',
+      'cannot write to Redis',
+      error,
     );
   });
   if (outcome === 'differs') throw new StoreError('broken', DIFFERS);
-  if (outcome === 'not-owner') throw new StoreError(isDoubtful ? 'unknown' : 'broken', NOT_OWNER);
+  if (outcome === 'not-owner') throw new StoreUnavailable(isDoubtful ? 'unknown' : 'broken', NOT_OWNER);
 }
 
 /** Does something to a class that this process does not serve, while nobody does. Throws StoreError. */

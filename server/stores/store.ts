@@ -113,6 +113,9 @@ export class StoreError extends Error {
   }
 }
 
+/** The store is down or failing over. Nothing is wrong with the class, so clients should retry shortly. */
+export class StoreUnavailable extends StoreError {}
+
 /** The operating system's word for what went wrong, without the path. */
 export function reasonOf(error: unknown): string {
   const code = (error as { code?: unknown }).code;

@@ -95,7 +95,7 @@ test('a taking whose answer is lost is one all the same', async () => {
   await clock.pass(3000);
   expect(await taken).toBe(true);
   first.line.isCut = true;
-  const failed = expect(first.owners.take('another')).rejects.toThrow('no class can be taken');
+  const failed = expect(first.owners.take('another')).rejects.toThrow('cannot acquire the lease');
   await clock.pass(3000);
   await failed;
 });

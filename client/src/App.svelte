@@ -44,6 +44,8 @@
         return show('recordings', {}, (await import('./replay/Recordings.svelte')).default);
       case 'check':
         return show('check', {}, (await import('./check/Check.svelte')).default);
+      case 'lesson':
+      case 'editor':
       case 'unknown':
         return null;
       default:

@@ -9,6 +9,9 @@ export type Route =
   | { readonly name: 'replay'; readonly id: string | null }
   | { readonly name: 'recordings' }
   | { readonly name: 'interview'; readonly code: string | null }
+  | { readonly name: 'lesson'; readonly id: string }
+  /** `id`: of a draft, or of the built-in lesson to copy. */
+  | { readonly name: 'editor'; readonly id: string | null }
   | { readonly name: 'check' }
   | { readonly name: 'unknown' };
 
@@ -29,6 +32,10 @@ export function parseRoute(pathname: string): Route {
       return second === null ? { name: 'unknown' } : { name: 'console', code: second };
     case 'interview':
       return { name: 'interview', code: second };
+    case 'lesson':
+      return second === null ? { name: 'unknown' } : { name: 'lesson', id: second };
+    case 'editor':
+      return { name: 'editor', id: second };
     case 'replay':
       return { name: 'replay', id: second };
     case 'recordings':
@@ -56,8 +63,10 @@ function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {
     case 'screen':
     case 'console':
       return `/${route.name}/${encodeURIComponent(route.code)}`;
+    case 'lesson':
+    case 'editor':
     case 'replay':
-      return route.id === null ? '/replay' : `/replay/${encodeURIComponent(route.id)}`;
+      return route.id === null ? `/${route.name}` : `/${route.name}/${encodeURIComponent(route.id)}`;
     case 'recordings':
     case 'check':
       return `/${route.name}`;

@@ -4,13 +4,11 @@ import express from 'express';
 import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
 import type { Config } from './config.ts';
-import { classroomRoutes } from './http/api.ts';
+import { createApi } from './http/api.ts';
 import { answerBelow } from './http/below.ts';
-import { errorHandler, notFound } from './http/errors.ts';
+import { errorHandler, mountApi, notFound } from './http/express.ts';
 import { demandOwnHost, ownHosts } from './http/hosts.ts';
 import { builtPages, securityHeaders, sourcePages } from './http/pages.ts';
-import { questionRoutes } from './http/questions.ts';
-import { recordingRoutes } from './http/recordings.ts';
 import type { Log } from './log.ts';
 import { createMetrics } from './metrics.ts';
 import { joinAddresses, serverAddresses } from './network/addresses.ts';
@@ -123,36 +121,24 @@ export async function createApp(parts: AppParts): Promise<App> {
   const base = config.PUBLIC_URL === undefined ? '' : new URL(config.PUBLIC_URL).pathname.replace(/\/$/, '');
   if (base !== '') answerBelow(http, base);
   const pages = parts.dev === true ? await sourcePages(parts.root, http) : builtPages(parts.root, base);
+  const monitor = {
+    health() {
+      const { trouble } = service;
+      const owned = sharing === null ? {} : { server: sharing.name, classes: sharing.owners.size };
+      return trouble === null ? { ok: true, ...owned } : { ok: false, reason: trouble, ...owned };
+    },
+    readiness() {
+      const reason = registry.isDraining ? 'the server is about to stop' : service.storeTrouble;
+      return { ready: reason === null, server: sharing?.name, reason };
+    },
+    metrics: () => metrics.text(),
+  };
+  const owners = sharing?.owners ?? null;
+  const api = createApi({ config, clock, log, registry, guard, library, owners, monitor, overload });
   web.disable('x-powered-by');
-  web.set('query parser', 'simple');
   web.use(securityHeaders(parts.dev === true));
   web.use(demandOwnHost(isOwnHost));
-  web.get('/healthz', (_request, response) => {
-    const { trouble } = service;
-    const owned = sharing === null ? {} : { server: sharing.name, classes: sharing.owners.size };
-    if (trouble === null) response.json({ ok: true, ...owned });
-    else response.status(503).json({ ok: false, reason: trouble, ...owned });
-  });
-  // For a balancer: whether people should be sent here.
-  web.get('/readyz', (_request, response) => {
-    const reason = registry.isDraining ? 'the server is about to stop' : service.storeTrouble;
-    response
-      .status(reason === null ? 200 : 503)
-      .json({ ready: reason === null, server: sharing?.name, reason });
-  });
-  web.get('/metrics', async (_request, response) => {
-    response.type('text/plain; version=0.0.4').send(await metrics.text());
-  });
-  const api = express.Router();
-  api.use((_request, response, next) => {
-    response.set('Cache-Control', 'no-store');
-    next();
-  });
-  api.use(classroomRoutes({ config, clock, registry, guard, library, overload }));
-  api.use(recordingRoutes({ registry, guard, config, owners: sharing?.owners ?? null }));
-  api.use(questionRoutes({ registry, guard, config, library, clock }));
-  api.use(notFound);
-  web.use('/api', api);
+  web.use(mountApi(api, config.TRUSTED_PROXIES));
   web.use(pages.router);
   web.use(notFound);
   web.use(errorHandler(log));

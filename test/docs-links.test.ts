@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { ROUTES } from '../server/http/routes/index.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -37,13 +38,6 @@ function brokenLinksOf(file: string): string[] {
   });
 }
 
-/** Routes as "GET /path", from calls such as `router.get('/path', …)`. */
-function routesIn(file: string, prefix: string): string[] {
-  return [...read(file).matchAll(/\.(get|post|put|patch|delete)\(\s*'(\/[^']*)'/g)].map(
-    ([, method = '', route = '']) => `${method.toUpperCase()} ${prefix}${route}`,
-  );
-}
-
 test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...filesIn('docs', '.md')])(
   'every relative link and anchor in %s resolves',
   (file) => {
@@ -52,12 +46,7 @@ test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...filesIn('docs', '.
 );
 
 test('docs/reference/http.md describes exactly the routes that the server registers', () => {
-  // pages.ts serves the client, outside /api.
-  const apiFiles = filesIn('server/http', '.ts').filter((file) => path.basename(file) !== 'pages.ts');
-  const registered = [
-    ...apiFiles.flatMap((file) => routesIn(file, '/api')),
-    ...routesIn('server/app.ts', ''),
-  ];
+  const registered = ROUTES.map((route) => `${route.method} ${route.path}`);
   const documented = [...read('docs/reference/http.md').matchAll(/^### `(.*)`$/gm)].map(([, route]) => route);
   expect(registered).toContain('POST /api/classrooms');
   expect(documented.toSorted()).toEqual(registered.toSorted());

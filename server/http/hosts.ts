@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import os from 'node:os';
 import type { RequestHandler } from 'express';
 import type { Config } from '../config.ts';
-import { sendError } from './errors.ts';
+import { ApiError } from './route.ts';
 
 /** Says whether a request's `Host` is a name of this server. */
 export type HostCheck = (host: string | undefined) => boolean;
@@ -30,9 +30,9 @@ export function ownHosts(config: Pick<Config, 'HOST' | 'PUBLIC_URL' | 'ALLOWED_O
 
 /** Turns requests to a name of somebody else away. */
 export function demandOwnHost(isOwn: HostCheck): RequestHandler {
-  return (request, response, next) => {
+  return (request, _response, next) => {
     if (isOwn(request.headers.host)) return next();
-    sendError(response, 403, 'not-allowed', 'this server is not known by that name: set PUBLIC_URL to it');
+    next(new ApiError(403, 'not-allowed', 'this server is not known by that name: set PUBLIC_URL to it'));
   };
 }
 

@@ -1,47 +1,24 @@
-import { json, type RequestHandler, type Response } from 'express';
 import { LessonError } from '../../shared/teaching/lesson-error.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { TooManyChecks } from '../classrooms/teaching/lesson-library.ts';
 import { Background, Cancelled } from '../clusters/background.ts';
-import { TooManyChecks, type LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
-import type { Clock } from '../clock.ts';
-import { sendError } from './errors.ts';
+import type { ApiDeps } from './context.ts';
+import { ApiError } from './route.ts';
 
-export interface UploadDeps {
-  readonly library: LessonLibrary;
-  readonly clock: Clock;
-}
-
-/** Room for the fields around a lesson file that is as large as allowed. */
-const ENVELOPE_BYTES = 128;
-
-/** Parses a JSON body that may hold a lesson file. A form with a thousand named nodes fits as well. */
-export function lessonBody(): RequestHandler {
-  const parse = json({ limit: LESSON_LIMITS.bytes + ENVELOPE_BYTES });
-  const message = `the request is too large: a lesson file or form may have at most ${LESSON_LIMITS.bytes / 1024} KiB`;
-  return (request, response, next) => {
-    parse(request, response, (error?: unknown) => {
-      if ((error as { status?: unknown } | undefined)?.status === 413)
-        sendError(response, 413, 'malformed', message);
-      else next(error);
-    });
-  };
-}
-
-/** Finds or checks a lesson. Returns null after it has sent the refusal, or if the client has gone away. */
+/** Finds a built-in lesson or checks a lesson file. Stops checking if the client disconnects. Throws ApiError. */
 export async function loadLesson(
-  { library, clock }: UploadDeps,
+  { library, clock }: ApiDeps,
   given: unknown,
-  response: Response,
-): Promise<Lesson | null> {
+  signal: AbortSignal,
+): Promise<Lesson> {
   const background = new Background(clock);
-  response.once('close', () => background.cancel());
+  signal.addEventListener('abort', () => background.cancel());
   try {
     return await library.load(given, background);
   } catch (error) {
-    if (error instanceof LessonError) sendError(response, 400, 'refused', error.message);
-    else if (error instanceof TooManyChecks) sendError(response, 503, 'overloaded', error.message);
-    else if (!(error instanceof Cancelled)) throw error;
-    return null;
+    if (error instanceof LessonError) throw new ApiError(400, 'refused', error.message);
+    if (error instanceof TooManyChecks) throw new ApiError(503, 'overloaded', error.message);
+    if (error instanceof Cancelled) throw new ApiError(400, 'malformed', 'the request was cancelled');
+    throw error;
   }
 }

@@ -1,0 +1,52 @@
+import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
+import type { Clock } from '../clock.ts';
+import type { Config } from '../config.ts';
+import type { CodeGuard } from '../guard.ts';
+import { KeyedBuckets } from '../limits.ts';
+import type { Log } from '../log.ts';
+import type { SharedOwners } from '../owners/owners.ts';
+import type { Registry } from '../registry/registry.ts';
+import { HeaderCache } from './header-cache.ts';
+import { LessonTitles } from './lesson-titles.ts';
+import type { Route } from './route.ts';
+
+/** What the monitoring routes report. */
+export interface Monitor {
+  health(): { readonly ok: boolean };
+  readiness(): { readonly ready: boolean };
+  metrics(): Promise<string>;
+}
+
+export interface ApiDeps {
+  readonly config: Config;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly registry: Registry;
+  readonly guard: CodeGuard;
+  readonly library: LessonLibrary;
+  /** Null if this is the only server. */
+  readonly owners: SharedOwners | null;
+  /** Null where there is no process to monitor, as in a browser. */
+  readonly monitor: Monitor | null;
+  /** Why no new classroom can be opened right now; null if one can. */
+  readonly overload: () => string | null;
+}
+
+/** What route handlers work with: the server's parts, and the state that routes keep between requests. */
+export interface ApiContext extends ApiDeps {
+  readonly creations: KeyedBuckets;
+  readonly headers: HeaderCache;
+  readonly titles: LessonTitles;
+}
+
+export type ApiRoute = Route<ApiContext>;
+
+export function createContext(deps: ApiDeps): ApiContext {
+  const { config, registry } = deps;
+  return {
+    ...deps,
+    creations: new KeyedBuckets(config.CREATE_PER_HOUR / 3600, config.CREATE_PER_HOUR),
+    headers: new HeaderCache(registry),
+    titles: new LessonTitles(registry),
+  };
+}

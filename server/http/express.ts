@@ -1,0 +1,72 @@
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { json, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
+import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { addressOf } from '../guard.ts';
+import type { Log } from '../log.ts';
+import type { Api } from './api.ts';
+import { malformed, noSuchRoute, toApiError } from './errors.ts';
+import { ApiError, type ApiResponse } from './route.ts';
+
+const API_PATHS = /^\/(api(\/|$)|(healthz|readyz|metrics)\/?$)/i;
+
+/** Room for the fields around a lesson file of the maximum size. */
+const ENVELOPE_BYTES = 128;
+const parseJson = json({ limit: LESSON_LIMITS.bytes + ENVELOPE_BYTES });
+
+/** Serves the API from Express, and leaves other paths to the next handler. */
+export function mountApi(api: Api, trustedProxies: number): RequestHandler {
+  return async (request, response, next) => {
+    if (!API_PATHS.test(request.path)) return next();
+    const disconnect = new AbortController();
+    response.once('close', () => disconnect.abort());
+    const answer = await api({
+      method: request.method,
+      // A request line may also hold a full URL.
+      url: request.url.replace(/^[^?]*/, () => request.path),
+      authorization: request.get('authorization'),
+      address: addressOf(request, trustedProxies),
+      signal: disconnect.signal,
+      readJson: () => readJson(request, response),
+    });
+    response.set('Cache-Control', 'no-store');
+    await send(response, answer);
+  };
+}
+
+export const notFound: RequestHandler = (_request, _response, next) => next(noSuchRoute());
+
+/** Gives errors outside the API the same form as those inside it. */
+export function errorHandler(log: Log): ErrorRequestHandler {
+  return (error: unknown, _request, response, next) => {
+    if (response.headersSent) return next(error);
+    return send(response, toApiError(clientFault(error) ?? error, log).response);
+  };
+}
+
+async function send(response: Response, answer: ApiResponse): Promise<void> {
+  response.status(answer.status).set(answer.headers ?? {});
+  if (answer.stream !== undefined) {
+    // If the file vanishes midway, a connection that closes early tells the client.
+    await pipeline(Readable.from(answer.stream), response).catch(() => response.destroy());
+  } else if (answer.json !== undefined) response.json(answer.json);
+  else response.send(answer.text);
+}
+
+function readJson(request: Request, response: Response): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    parseJson(request, response, (error?: unknown) => {
+      if (!(error instanceof Error)) return resolve(request.body);
+      const fault = clientFault(error);
+      const tooLarge = `the request is too large: a lesson file or form may have at most ${LESSON_LIMITS.bytes / 1024} KiB`;
+      reject(fault?.status === 413 ? new ApiError(413, 'malformed', tooLarge) : (fault ?? error));
+    });
+  });
+}
+
+/** Express marks an error that the client caused with a 4xx status. */
+function clientFault(error: unknown): ApiError | null {
+  if (error instanceof ApiError) return error;
+  const status = (error as { status?: unknown }).status;
+  return typeof status === 'number' && status >= 400 && status < 500 ? malformed(status) : null;
+}

@@ -1,0 +1,66 @@
+/** An HTTP request, independent of what carried it: Express on a server, or a message port in a browser. */
+export interface ApiRequest {
+  readonly method: string;
+  /** The path and query, such as `/api/recordings/ID?whole`. */
+  readonly url: string;
+  /** The value of the Authorization header. */
+  readonly authorization: string | undefined;
+  /** The client's IP address, for rate limits. */
+  readonly address: string;
+  /** Aborted when the client disconnects. */
+  readonly signal: AbortSignal;
+  /** Reads the JSON body; undefined if there is none. Throws ApiError. */
+  readJson(): Promise<unknown>;
+}
+
+export interface ApiResponse {
+  readonly status: number;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** At most one of `json`, `text` and `stream` is set. */
+  readonly json?: unknown;
+  readonly text?: string;
+  readonly stream?: AsyncIterable<Uint8Array>;
+}
+
+/** A request that matched a route. */
+export interface RouteRequest extends Pick<ApiRequest, 'address' | 'signal' | 'readJson'> {
+  /** The path's one parameter, such as the value of `:code`; empty if it has none. */
+  readonly param: string;
+  readonly query: URLSearchParams;
+  /** The secret or token from the Authorization header. */
+  readonly bearer: string | null;
+}
+
+/** Who may call a route. */
+export type Access = 'anyone' | 'instructor';
+
+export interface Route<Context> {
+  readonly method: 'GET' | 'POST' | 'DELETE';
+  readonly path: string;
+  readonly access: Access;
+  /** Markdown for the HTTP API reference. */
+  readonly doc: { readonly request: string; readonly response: string; readonly errors?: string };
+  /** Throws ApiError to refuse the request. */
+  handle(context: Context, request: RouteRequest): ApiResponse | Promise<ApiResponse>;
+}
+
+/** A refusal. `code` is part of the API; the message is for people. */
+export class ApiError extends Error {
+  override readonly name = 'ApiError';
+  readonly status: number;
+  readonly code: string;
+
+  constructor(status: number, code: string, message: string) {
+    super(message);
+    this.status = status;
+    this.code = code;
+  }
+
+  get response(): ApiResponse {
+    return { status: this.status, json: { error: { code: this.code, message: this.message } } };
+  }
+}
+
+export function ok(json: unknown): ApiResponse {
+  return { status: 200, json };
+}

@@ -1,0 +1,155 @@
+import * as v from 'valibot';
+import { complaint } from '../../../shared/base/complaint.ts';
+import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
+import { Reference } from '../../../shared/engine/reference.ts';
+import { OpeningError } from '../../classrooms/setup/opening-error.ts';
+import { openingFrom, openingWithLesson } from '../../classrooms/setup/opening-form.ts';
+import { TooManyClassrooms } from '../../registry/not-now.ts';
+import { StoreError } from '../../stores/store.ts';
+import { addressesOf } from '../class-addresses.ts';
+import type { ApiContext, ApiRoute } from '../context.ts';
+import { noSuchRoom, tooManyGuesses } from '../errors.ts';
+import { loadLesson } from '../lesson-upload.ts';
+import { lookUp } from '../look-up.ts';
+import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
+
+export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
+  {
+    method: 'POST',
+    path: '/api/classrooms',
+    access: 'anyone',
+    doc: {
+      request: [
+        'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. For free play, send these fields:',
+        '',
+        '| Field | Default | Meaning |',
+        '|---|---|---|',
+        "| `system` | required | A system's `id`. |",
+        "| `workload` | `key-value` | A workload's `id`. |",
+        '| `nodes` | 12 | The number of nodes. Together with `spares`, at most `MAX_NODES`. |',
+        '| `spares` | 0 | Extra nodes that are not members at first. |',
+        '| `groups` | to suit the system | A number from 1 to 26, or the nodes of each group: `{"A": ["n1"], "B": ["n2", "n3"]}`. |',
+        '| `overflow` | `refuse` | What happens when every node is taken: `refuse` new students, `share` nodes, or `grow` by another cluster. |',
+        "| `knobs`, `stores` | none | The system's settings, and additional stores, as in [scripts](formats.md#script). |",
+        '| `network` | `{"delay": 10, "jitter": 5}` | Message delay in milliseconds. |',
+        '| `seed` | random | The seed of the simulation. |',
+      ].join('\n'),
+      response:
+        'Returns 201 with `{code, id, secret, consoleUrl, screenUrl, joinUrl}`. The URLs are paths on this server. Keep `secret`: the server stores only its hash.',
+      errors:
+        '400 `refused` (the message names the invalid field), 429 `too-fast` (`CREATE_PER_HOUR`), 503 `overloaded`, 503 `crowded` (`MAX_CLASSROOMS`)',
+    },
+    handle: openClassroom,
+  },
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code',
+    access: 'anyone',
+    doc: {
+      request: 'Returns the state of a classroom.',
+      response: [
+        '| State | Reply |',
+        '|---|---|',
+        "| Running | `{code, system, title, workload, open, locked, full, ended: false, recording: null, classroom, act, clusters}`. `open` says whether a student can join, and `classroom` is the classroom's ID. `act` counts its lessons and free-play rounds from 1. |",
+        "| Ended | `{code, open: false, ended: true, recording, acts}`. `recording` is the ID of the last act's first recording, and `acts` has the write outcomes of each finished act. |",
+        '| Cannot resume | The same as for an ended class, with an [`obstacle`](wire.md#connecting) that says why. |',
+      ].join('\n'),
+      errors: '404 `no-room`',
+    },
+    handle: describeClassroom,
+  },
+  {
+    method: 'POST',
+    path: '/api/classrooms/:code/lesson',
+    access: 'instructor',
+    doc: {
+      request:
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice.',
+      response: 'Returns 201 with `{"ok": true}`.',
+      errors:
+        '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 503 `overloaded` (too many lesson files are being checked)',
+    },
+    handle: startLesson,
+  },
+];
+
+/** `lesson` is the ID of a built-in lesson, or a lesson file. */
+const WithLesson = v.strictObject({ lesson: v.unknown() });
+const NextLesson = v.strictObject({ lesson: v.unknown(), ref: Reference });
+
+async function openClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
+  const { config, clock, registry, creations } = context;
+  const body = await request.readJson();
+  const overload = context.overload();
+  if (overload !== null) throw new ApiError(503, 'overloaded', overload);
+  try {
+    const given = v.safeParse(WithLesson, body);
+    const lesson = given.success ? await loadLesson(context, given.output.lesson, request.signal) : null;
+    const { header, beginning } =
+      lesson === null
+        ? openingFrom(body, config.MAX_NODES, clock.wall())
+        : openingWithLesson(lesson, config.MAX_NODES, clock.wall());
+    if (!creations.take(request.address, clock.now()))
+      throw new ApiError(429, 'too-fast', 'too many classrooms were opened from this address: wait a while');
+    const { code, secret } = await registry.create(header, beginning);
+    const json = { code: formatRoomCode(code), id: header.id, secret, ...addressesOf(code, secret) };
+    return { status: 201, json };
+  } catch (error) {
+    if (error instanceof OpeningError) throw new ApiError(400, 'refused', error.message);
+    if (error instanceof TooManyClassrooms) throw new ApiError(503, 'crowded', error.message);
+    if (error instanceof StoreError) throw new ApiError(503, 'cannot-record', error.message);
+    throw error;
+  }
+}
+
+async function describeClassroom(
+  { registry, guard }: ApiContext,
+  { param, address }: RouteRequest,
+): Promise<ApiResponse> {
+  if (!guard.isOpen(address)) throw tooManyGuesses();
+  const code = parseRoomCode(param);
+  const found = code === null ? null : await lookUp(registry, code);
+  if (code === null || found === null) {
+    await guard.failed(address);
+    throw noSuchRoom();
+  }
+  const { classroom, recording, obstacle, acts } = found;
+  if (classroom === null || classroom.ended)
+    return ok({ code: formatRoomCode(code), open: false, ended: true, recording, obstacle, acts });
+  const { header, plan } = classroom.cluster.sequencer.fold;
+  const locked = classroom.clusters.every(({ sequencer }) => sequencer.fold.class.locked);
+  const full = classroom.full && classroom.stored.history.current.overflow === 'refuse';
+  return ok({
+    code: formatRoomCode(code),
+    system: header.system,
+    title: plan.system.title,
+    workload: header.workload,
+    open: !locked && !full,
+    locked,
+    full: classroom.full,
+    ended: false,
+    recording: null,
+    classroom: classroom.id,
+    act: classroom.stored.history.number,
+    clusters: classroom.clusters.length,
+  });
+}
+
+async function startLesson(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
+  const { registry, guard } = context;
+  const { param, address, bearer } = request;
+  const body = await request.readJson();
+  if (!guard.isOpen(address)) throw tooManyGuesses();
+  const code = parseRoomCode(param);
+  const classroom = code === null ? null : await registry.find(code);
+  if (classroom === null || bearer === null || !classroom.stored.keys.isInstructor(bearer)) {
+    await guard.failed(address);
+    throw new ApiError(403, 'not-allowed', "this needs a class that goes on, and its instructor's secret");
+  }
+  const given = v.safeParse(NextLesson, body);
+  if (!given.success) throw new ApiError(400, 'malformed', complaint(given.issues));
+  const lesson = await loadLesson(context, given.output.lesson, request.signal);
+  const answer = await classroom.giveLesson(lesson, given.output.ref);
+  if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
+  return { status: 201, json: { ok: true } };
+}

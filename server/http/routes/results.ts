@@ -1,0 +1,90 @@
+import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
+import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
+import { endingView } from '../../classrooms/views/ending-view.ts';
+import { gradebookOf } from '../../classrooms/views/gradebook.ts';
+import { pastQuestions, type Asker } from '../../classrooms/views/past-questions.ts';
+import type { ApiContext, ApiRoute } from '../context.ts';
+import { noSuchRoom, tooManyGuesses } from '../errors.ts';
+import { ApiError, ok, type RouteRequest } from '../route.ts';
+
+export const RESULT_ROUTES: readonly ApiRoute[] = [
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/questions',
+    access: 'anyone',
+    doc: {
+      request: "Lists a class's questions. A question is left out while its vote is open.",
+      response: [
+        'Returns `{questions}` in the form of `shared/wire/past-question.ts`.',
+        '',
+        '| Caller | Gets |',
+        '|---|---|',
+        '| Anyone | The questions that have a result. |',
+        '| Student | Also the other questions they answered, with their own votes in `mine` and `isRight`. |',
+        '| Instructor | All questions, with vote counts in `votes`. Add `?names` to see who chose each answer. |',
+      ].join('\n'),
+      errors: '403 `not-allowed` (the token is not from this classroom), 404 `no-room`',
+    },
+    async handle(context, request) {
+      const stored = await findStored(context, request);
+      if (stored === null) return ok({ questions: [] });
+      const asker = askerOf(stored, request.bearer, request.query.has('names'));
+      if (asker !== null) return ok({ questions: pastQuestions(stored, asker) });
+      await context.guard.failed(request.address);
+      throw new ApiError(403, 'not-allowed', 'this is no secret or seat of that very classroom');
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/gradebook',
+    access: 'instructor',
+    doc: {
+      request: "Returns each student's marks.",
+      response:
+        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote.',
+      errors: '403 `not-allowed`, 404 `no-room`',
+    },
+    async handle(context, request) {
+      const stored = await findStored(context, request);
+      if (stored?.keys.isInstructor(request.bearer ?? '') === true) return ok(gradebookOf(stored));
+      await context.guard.failed(request.address);
+      throw new ApiError(403, 'not-allowed', "the gradebook needs this classroom's instructor secret");
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/ending',
+    access: 'anyone',
+    doc: {
+      request: 'Summarises a class. The summary contains no names.',
+      response:
+        "Returns `{lessons, podium: null}`: each lesson that reached its result, with `title`, `answer`, `term`, and the class's scores in `prediction` and `apply`.",
+      errors: '404 `no-room`',
+    },
+    async handle(context, request) {
+      const stored = await findStored(context, request);
+      return ok(stored === null ? { lessons: [], podium: null } : endingView(stored, false));
+    },
+  },
+];
+
+/** The class whose code is in the path; null if its file cannot be read. Throws ApiError. */
+async function findStored(
+  { registry, guard }: ApiContext,
+  { param, address }: RouteRequest,
+): Promise<StoredClassroom | null> {
+  if (!guard.isOpen(address)) throw tooManyGuesses();
+  const code = parseRoomCode(param);
+  const known = code === null ? undefined : await registry.storedOf(code);
+  if (known !== undefined) return known.stored;
+  await guard.failed(address);
+  throw noSuchRoom();
+}
+
+/** Null if the proof is not from this class. */
+function askerOf({ keys, roster }: StoredClassroom, proof: string | null, names: boolean): Asker | null {
+  if (proof === null) return { is: 'anybody' };
+  if (keys.isInstructor(proof)) return { is: 'instructor', names };
+  const person = roster.find(proof);
+  return person === null ? null : { is: 'student', person };
+}

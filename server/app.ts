@@ -17,7 +17,7 @@ import { Front } from './owners/front.ts';
 import type { Sharing } from './owners/owners.ts';
 import { HANDLERS, type Handlers } from './sockets/handlers.ts';
 import { createService } from './service.ts';
-import { listenOn } from './sockets/sockets.ts';
+import { listenOn, socketTransport } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
 
 /** Everything a server is made of that touches the world outside. */
@@ -88,8 +88,7 @@ export async function createApp(parts: AppParts): Promise<App> {
     classroomGauge: metrics.classroom,
     gauge: metrics.gauge,
     handlers: parts.handlers ?? HANDLERS,
-    listen: listenOn(http),
-    isOwnHost,
+    transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
     joinUrls: (code, openedAt) => joinAddresses(serverAddresses(standing(), openedAt), code),
   });
   const { registry, guard, library } = service;

@@ -1,5 +1,5 @@
 import { renderUnicodeCompact } from 'uqr';
-import { isLoopback } from './network/addresses.ts';
+import { isLoopback } from './network/urls.ts';
 
 /** Facts that the person who started the server has to know. */
 export interface Started {

@@ -1,22 +1,10 @@
-import { pino, type DestinationStream, type Logger } from 'pino';
+import type { Logger } from 'pino';
 
 /**
  * The server's own journal: one JSON line an event, to standard error. No line carries a name, a token, a
  * secret, a payload or an address of anybody: what is never written needs no protection and no deletion.
  */
 export type Log = Pick<Logger, 'debug' | 'info' | 'warn' | 'error' | 'fatal'>;
-
-export function createLog(level: string, destination?: DestinationStream): Log {
-  // Standard output belongs to what a person at the terminal reads: addresses and the code to scan.
-  return pino({ level, base: undefined }, destination ?? standardError());
-}
-
-function standardError(): DestinationStream {
-  const destination = pino.destination({ dest: 2, sync: true });
-  // The terminal may be closed while the server goes on.
-  destination.on('error', () => undefined);
-  return destination;
-}
 
 /** An error without anything that a person typed: its class, its code and where it came from. */
 export function describeError(error: unknown): { error: string; code?: string; stack?: string } {

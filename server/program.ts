@@ -6,7 +6,9 @@ import path from 'node:path';
  * Names this very program: a digest of its files, as they were when it started. Another one may fold differently, so it
  * must not go on from a state that this one kept.
  */
-export const PROGRAM = digestOf(programFolders());
+export function programDigest(): string {
+  return digestOf(programFolders());
+}
 
 /** The built server is one folder, with its parts below it. Its source lies in two. */
 function programFolders(): string[] {

@@ -1,4 +1,5 @@
-import { createHash } from 'node:crypto';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { platform } from '#platform';
 import { hashBy } from '../shared/recording/chain.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
@@ -8,13 +9,12 @@ import type { Clock } from './clock.ts';
 import { troubleOf } from './clusters/recording/health.ts';
 import type { Config } from './config.ts';
 import { CodeGuard } from './guard.ts';
-import type { HostCheck } from './http/hosts.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { Log } from './log.ts';
 import type { Sharing } from './owners/owners.ts';
+import { Gateway, type Transport } from './sockets/gateway.ts';
 import type { SocketGauge } from './sockets/gauge.ts';
 import type { Handlers } from './sockets/handlers.ts';
-import { createSockets, type Listen } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
 
 export interface ServiceParts {
@@ -27,8 +27,7 @@ export interface ServiceParts {
   readonly classroomGauge: ClusterGauge;
   readonly gauge: SocketGauge;
   readonly handlers: Handlers;
-  readonly listen: Listen;
-  readonly isOwnHost: HostCheck;
+  readonly transport: Transport;
   /** Where students come in with a code. */
   readonly joinUrls: ClassroomDeps['joinUrls'];
 }
@@ -51,7 +50,7 @@ export interface Service {
 }
 
 export function createService(parts: ServiceParts): Service {
-  const { config, clock, log, store, handlers, isOwnHost } = parts;
+  const { config, clock, log, store, handlers, gauge } = parts;
   hashBy(sha256);
   const library = new LessonLibrary();
   const registry = new Registry(
@@ -68,7 +67,7 @@ export function createService(parts: ServiceParts): Service {
       },
       joinUrls: parts.joinUrls,
       serverName: () => parts.sharing?.name ?? null,
-      killServer: config.KILLABLE === 'yes' && parts.sharing !== null ? killProcess : null,
+      killServer: config.KILLABLE === 'yes' && parts.sharing !== null ? () => platform.crash() : null,
       nodesMax: config.MAX_NODES,
       library,
       store,
@@ -93,8 +92,8 @@ export function createService(parts: ServiceParts): Service {
         sequencer.cannotRecord(reason);
   });
   const guard = new CodeGuard(clock, config.FAILED_CODES_PER_MINUTE);
-  const { gauge, listen } = parts;
-  const sockets = createSockets(listen, { config, clock, log, registry, guard, isOwnHost, handlers, gauge });
+  const gateway = new Gateway({ clock, log, registry, guard, handlers, gauge });
+  const transport = parts.transport(gateway);
   const housekeeping = new Housekeeping({ registry, clock, log, retentionDays: config.RETENTION_DAYS });
   return {
     registry,
@@ -116,15 +115,15 @@ export function createService(parts: ServiceParts): Service {
       housekeeping.stop();
       await registry.close();
     },
-    close: () => sockets.close(),
+    close() {
+      gateway.close();
+      return transport.close();
+    },
   };
 }
 
-/** Leaves nothing the time to tidy up: the class has to go on all the same. */
-function killProcess(): void {
-  process.kill(process.pid, 'SIGKILL');
-}
-
 function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
+  const hash = platform.createSha256();
+  hash.update(text);
+  return bytesToHex(hash.digest());
 }

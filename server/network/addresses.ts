@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { formatRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import { reachable, type Surroundings } from './cards.ts';
+import { hostOf, isLoopback } from './urls.ts';
 
 /** What decides under which addresses a server can be reached. */
 export interface Standing {
@@ -44,19 +45,10 @@ export function joinAddresses(addresses: readonly string[], code: RoomCode): str
   return (open.length > 0 ? open : addresses).map((address) => `${address}/j/${formatRoomCode(code)}`);
 }
 
-/** Whether an address leads every machine to itself. */
-export function isLoopback(url: string): boolean {
-  return /^(localhost|.*\.localhost|127\.[\d.]*|::1|0\.0\.0\.0|::)$/.test(hostOf(url));
-}
-
 /** What a server that listens at one address, or at those of IPv4, can be reached at. */
 function narrowed(host: string, surroundings: Surroundings): ReturnType<typeof reachable> {
   if (host !== '0.0.0.0') return [{ address: host, isLikely: true }];
   return reachable(surroundings).filter(({ address }) => isIP(address) === 4);
-}
-
-function hostOf(url: string): string {
-  return new URL(url).hostname.replace(/^\[|\]$/g, '');
 }
 
 /** One address has one form: browsers leave the usual port out, and so does whoever types it. */

@@ -80,14 +80,15 @@ export class DamagedRecordings {
   async #isUnfinished(id: string): Promise<boolean> {
     const header = readHeader((await this.#store.firstLine(id)) ?? '');
     if (header === null || header.opened === null) return false;
-    let before = Buffer.alloc(0);
+    const decoder = new TextDecoder();
+    let before = '';
     let hasBegun = false;
     for await (const part of (await this.#store.read(id, null))?.bytes ?? []) {
-      const bytes = Buffer.concat([before, part]);
-      if (bytes.includes(END)) return false;
+      const text = before + decoder.decode(part, { stream: true });
+      if (text.includes(END)) return false;
       // A server that was killed while it opened a class leaves a recording that nobody has used.
-      hasBegun ||= USED.test(bytes.toString('latin1'));
-      before = bytes.subarray(-OVERLAP);
+      hasBegun ||= USED.test(text);
+      before = text.slice(-OVERLAP);
     }
     return hasBegun;
   }

@@ -1,8 +1,9 @@
 import type { Socket } from 'socket.io';
 import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
-import type { Connection, GoneReason } from '../clusters/seats/audience.ts';
+import type { GoneReason } from '../clusters/seats/audience.ts';
 import type { Clock } from '../clock.ts';
 import type { SocketGauge } from './gauge.ts';
+import type { ClientConnection } from './visitor.ts';
 
 /** Above this a browser is shown less; well above it, or for too long, it is cut off. */
 const SOFT_PACKETS = 256;
@@ -22,7 +23,7 @@ type Queue = { readonly writeBuffer: readonly { readonly data?: unknown }[] };
 type Below = { readonly transport?: { readonly socket?: { pause(): void; terminate(): void } } };
 
 /** A browser's socket as a classroom sees it. */
-export class SocketConnection implements Connection {
+export class SocketConnection implements ClientConnection {
   readonly #socket: Socket;
   readonly #clock: Clock;
   readonly #gauge: SocketGauge;

@@ -1,7 +1,6 @@
 import type { Role } from '../../shared/wire/event.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { PersonId } from '../clusters/seats/audience.ts';
-import type { SocketConnection } from './connection.ts';
+import type { Connection, PersonId } from '../clusters/seats/audience.ts';
 
 /**
  * The person behind a socket, settled when it connected. No message can change it; `join` and `leave` move
@@ -10,7 +9,15 @@ import type { SocketConnection } from './connection.ts';
 export interface Visitor {
   readonly role: Role;
   readonly classroom: Classroom;
-  readonly connection: SocketConnection;
+  readonly connection: ClientConnection;
   /** The student who has a seat; null for everybody else. */
   person: PersonId | null;
+}
+
+/** A connection as its transport provides it. */
+export interface ClientConnection extends Connection {
+  /** True when it was sent away for sending too much. */
+  readonly flooded: boolean;
+  /** Disconnects a client that has stopped reading. Called about once a second. */
+  checkPatience(now: number): void;
 }

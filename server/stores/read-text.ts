@@ -12,9 +12,10 @@ async function textOf(
 ): Promise<string | undefined> {
   const found = await store.read(id, bytesMax);
   if (found === undefined) return undefined;
-  const pieces: Uint8Array[] = [];
-  for await (const piece of found.bytes) pieces.push(piece);
-  return Buffer.concat(pieces).toString('utf8');
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  let text = '';
+  for await (const piece of found.bytes) text += decoder.decode(piece, { stream: true });
+  return text + decoder.decode();
 }
 
 /** A header with a thousand nodes takes some 30 kB. */

@@ -1,6 +1,7 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, test } from 'vitest';
-import { isLoopback, joinAddresses, serverAddresses } from '../../server/network/addresses.ts';
+import { joinAddresses, serverAddresses } from '../../server/network/addresses.ts';
+import { isLoopback } from '../../server/network/urls.ts';
 import type { Surroundings } from '../../server/network/cards.ts';
 import { bsdRoutes, linuxRoutes, windowsRoutes } from '../../server/network/routes.ts';
 

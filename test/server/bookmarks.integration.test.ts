@@ -4,7 +4,7 @@ import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { realClock } from '../../server/clock.ts';
 import { createScribe } from '../../server/clusters/recording/create-scribe.ts';
-import { createLog } from '../../server/log.ts';
+import { createLog } from '../../server/create-log.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import { createRecording } from '../../server/clusters/opening.ts';
 import { setupOf } from '../../shared/engine/setup.ts';

@@ -14,7 +14,7 @@ import { PersonLimits } from '../../server/sockets/limits.ts';
 import type { SocketConnection } from '../../server/sockets/connection.ts';
 import type { SocketGauge } from '../../server/sockets/gauge.ts';
 import type { Visitor } from '../../server/sockets/visitor.ts';
-import { createLog } from '../../server/log.ts';
+import { createLog } from '../../server/create-log.ts';
 import { openClass, startApp } from '../support/app.ts';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 30_000 });

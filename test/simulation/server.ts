@@ -2,7 +2,9 @@ import type { Config } from '../../server/config.ts';
 import type { Log } from '../../server/log.ts';
 import { createService, type Service } from '../../server/service.ts';
 import { lookUp } from '../../server/http/look-up.ts';
+import type { SocketGauge } from '../../server/sockets/gauge.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';
+import { socketTransport } from '../../server/sockets/sockets.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { FolderLock } from '../../server/stores/folder-lock.ts';
 import { StoreError } from '../../server/stores/store.ts';
@@ -66,15 +68,27 @@ export async function startServer(parts: {
     lock: () => Promise.resolve(lock),
     clock,
   });
+  const gauge: SocketGauge = {
+    connected: nothing,
+    disconnected: nothing,
+    refusedConnection: (reason) => machine.saw(`refused at the door: ${reason}`),
+    asked: nothing,
+    refused: (code) => machine.saw(`refused: ${code}`),
+    failed: (event) => tell('error')({ event }, 'a handler failed'),
+    sent: nothing,
+    wrote: nothing,
+    sentAway: (reason) => machine.saw(`sent away: ${reason}`),
+    cutOff: () => machine.saw('a slow browser cut off'),
+  };
+  const sockets = { config, clock, log: log as unknown as Log, gauge, isOwnHost: () => true };
   const service = createService({
     config,
     clock,
-    log: log as unknown as Log,
+    log: sockets.log,
     store,
     sharing: null,
     handlers: HANDLERS,
-    listen: network.listenFor(life),
-    isOwnHost: () => true,
+    transport: socketTransport(network.listenFor(life), sockets),
     joinUrls: (code) => [`http://192.168.1.2:3000/j/${code}`],
     classroomGauge: {
       appended: nothing,
@@ -83,18 +97,7 @@ export async function startServer(parts: {
       disagreed: () => tell('error')({}, 'a browser computed another node than the server'),
       resumed: (how) => machine.saw(`a seat resumed by ${how}`),
     },
-    gauge: {
-      connected: nothing,
-      disconnected: nothing,
-      refusedConnection: (reason) => machine.saw(`refused at the door: ${reason}`),
-      asked: nothing,
-      refused: (code) => machine.saw(`refused: ${code}`),
-      failed: (event) => tell('error')({ event }, 'a handler failed'),
-      sent: nothing,
-      wrote: nothing,
-      sentAway: (reason) => machine.saw(`sent away: ${reason}`),
-      cutOff: () => machine.saw('a slow browser cut off'),
-    },
+    gauge,
   });
   service.start();
   return {

@@ -7,7 +7,7 @@ import { realClock, type Clock } from '../../server/clock.ts';
 import { readConfig } from '../../server/config.ts';
 import type { Look } from '../../server/network/machine.ts';
 import type { Sharing } from '../../server/owners/owners.ts';
-import { createLog } from '../../server/log.ts';
+import { createLog } from '../../server/create-log.ts';
 import type { Handlers } from '../../server/sockets/handlers.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { Disk } from '../../server/stores/disk.ts';

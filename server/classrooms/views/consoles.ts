@@ -1,6 +1,6 @@
 import type { Clock } from '../../clock.ts';
 import type { Connection } from '../../clusters/seats/audience.ts';
-import { isLoopback } from '../../network/addresses.ts';
+import { isLoopback } from '../../network/urls.ts';
 import type { InstructorKeys } from '../state/instructor-keys.ts';
 import type { Onlookers } from './onlookers.ts';
 

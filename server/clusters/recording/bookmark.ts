@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
+import { platform } from '#platform';
 import { difference, isRecord, patch, type Delta } from '../../../shared/base/delta.ts';
 import type { State } from '../../../shared/engine/door.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import { PROGRAM } from '../../program.ts';
 import type { Pause, Store } from '../../stores/store.ts';
 import type { HeardTable } from '../seats/feeds.ts';
 
@@ -62,7 +62,7 @@ type List = { readonly path: readonly string[]; readonly items: readonly unknown
  * Only its engine knows what is in a state: here it is plain data, most of it in a few long lists.
  */
 export function* packBookmark(bookmark: Bookmark, program: string): Generator<string> {
-  const sum = createHash('sha256');
+  const sum = platform.createSha256();
   const counted = (text: string): string => {
     sum.update(text);
     return text;
@@ -86,7 +86,7 @@ export function* packBookmark(bookmark: Bookmark, program: string): Generator<st
     };
     if (places.has(by)) yield counted(JSON.stringify(line));
   }
-  yield JSON.stringify({ sha256: sum.digest('hex') });
+  yield JSON.stringify({ sha256: bytesToHex(sum.digest()) });
 }
 
 /** Plain data with its lists of records empty, which are put into `lists`. */
@@ -126,7 +126,7 @@ function* linesOf({ path, items }: List): Generator<string> {
 export async function loadBookmark(store: Store, id: string, pause: Pause): Promise<Bookmark | null> {
   const text = await store.readBookmark(id);
   if (text === undefined) return null;
-  const unpacking = unpackBookmark(text, PROGRAM);
+  const unpacking = unpackBookmark(text, platform.programId);
   for (;;) {
     const { done, value } = unpacking.next();
     if (done === true) return value;
@@ -166,12 +166,12 @@ function listAt(rest: unknown, path: readonly string[]): unknown[] {
 }
 
 function* checkSum(lines: readonly string[], expected: string): Generator<void> {
-  const sum = createHash('sha256');
+  const sum = platform.createSha256();
   for (const line of lines) {
     sum.update(line);
     yield;
   }
-  if (sum.digest('hex') !== expected) throw new BookmarkError('it was changed');
+  if (bytesToHex(sum.digest()) !== expected) throw new BookmarkError('it was changed');
 }
 
 function heardOf(row: readonly number[], names: readonly NodeId[]): Map<NodeId, number> {

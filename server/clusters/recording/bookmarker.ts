@@ -1,9 +1,9 @@
+import { platform } from '#platform';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { State } from '../../../shared/engine/door.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
-import { PROGRAM } from '../../program.ts';
 import type { Store } from '../../stores/store.ts';
 import { packBookmark, type Bookmark } from './bookmark.ts';
 import type { HeardTable } from '../seats/feeds.ts';
@@ -133,7 +133,7 @@ export class Bookmarker {
 
   async #pack(bookmark: Bookmark): Promise<string[]> {
     const lines: string[] = [];
-    const packing = new Slices(collect(packBookmark(bookmark, PROGRAM), lines), this.#parts.clock);
+    const packing = new Slices(collect(packBookmark(bookmark, platform.programId), lines), this.#parts.clock);
     await packing.finish(REST_MS);
     this.#costMs = packing.costMs;
     return lines;

@@ -1,0 +1,133 @@
+import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
+import { sleep } from '../clock.ts';
+import type { CodeGuard } from '../guard.ts';
+import type { Registry } from '../registry/registry.ts';
+import { drawBelow } from '../secrets.ts';
+import { admit, type Admission } from './admission.ts';
+import { Arrivals, HELD_MS } from './arrivals.ts';
+import { Dispatcher, type DispatchParts } from './dispatch.ts';
+import { PersonLimits, SeatLimits } from './limits.ts';
+import type { ClientConnection, Visitor } from './visitor.ts';
+
+export interface GatewayParts extends DispatchParts {
+  readonly registry: Registry;
+  readonly guard: CodeGuard;
+}
+
+export type Admitted = Exclude<Admission, { kind: 'refused' }>;
+
+/** What a transport knows about an admitted client. */
+export interface Client {
+  /** `mayShow`: whether the class is still this process's to show. */
+  connect(mayShow: () => boolean): ClientConnection;
+  /** The address at which its page was opened, where known. */
+  readonly pageAddress: string | null;
+  /** Older programs follow a lesson by the `lesson` event. */
+  readonly wantsPoints: boolean;
+}
+
+/** Where a transport delivers what one client does. */
+export interface Session {
+  /** The last argument may be a function that takes the acknowledgement. */
+  receive(event: unknown, args: readonly unknown[]): void;
+  closed(): void;
+}
+
+/** Carries connections to a gateway: Socket.IO on a server, message ports in a Web Worker. */
+export type Transport = (gateway: Gateway) => { close(): Promise<void> };
+
+const CHECK_EVERY_MS = 1000;
+/** Browsers that come while the server stops try again within this time, not all at once. */
+const RETURN_SPREAD_MS = 1000;
+
+/** Admits clients and attaches them to their classrooms, whatever carries their messages. */
+export class Gateway {
+  readonly #parts: GatewayParts;
+  readonly #arrivals = new Arrivals();
+  readonly #seatLimits = new SeatLimits();
+  readonly #live = new Set<ClientConnection>();
+  readonly #cancelChecks: () => void;
+
+  constructor(parts: GatewayParts) {
+    this.#parts = parts;
+    this.#cancelChecks = parts.clock.every(CHECK_EVERY_MS, () => {
+      const now = parts.clock.now();
+      for (const connection of this.#live) connection.checkPatience(now);
+      parts.guard.sweep();
+      this.#arrivals.sweep(now);
+    });
+  }
+
+  /** Counts a new connection. False if the address has opened too many. */
+  knock(address: string): boolean {
+    return this.#arrivals.knock(address, this.#parts.clock.now());
+  }
+
+  /** Decides on a client's hello. */
+  async admit(address: string, room: unknown, hello: unknown): Promise<Admission> {
+    const { registry, guard, clock } = this.#parts;
+    const admission = await admit(registry, guard, address, room, hello);
+    if (admission.kind === 'refused') return this.#refuse(admission.code);
+    if (this.#mayEnter(admission)) return admission;
+    await sleep(clock, HELD_MS);
+    return this.#refuse('crowded');
+  }
+
+  /** Null when the client was only let in to be sent away. */
+  attach(admission: Admitted, client: Client): Session | null {
+    const { registry, gauge, clock } = this.#parts;
+    const isServed = () => admission.kind !== 'draining' && registry.serves(admission.classroom);
+    const connection = client.connect(isServed);
+    if (admission.kind === 'draining' || admission.kind === 'blocked' || !isServed()) {
+      if (admission.kind === 'draining') connection.sendAway('draining', drawBelow(RETURN_SPREAD_MS));
+      else if (isServed()) connection.sendAway('blocked');
+      // Its classroom left memory since it said hello: the next attempt brings it back.
+      else connection.sendAway('draining', 0);
+      return null;
+    }
+    const { kind: role, classroom } = admission;
+    const person = admission.kind === 'student' ? admission.person : null;
+    const visitor: Visitor = { role, classroom, connection, person };
+    const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
+    const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
+    const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#parts);
+    this.#live.add(connection);
+    gauge.connected(role);
+    if (admission.kind === 'screen') classroom.attachScreen(connection, admission.cluster);
+    else if (admission.kind === 'instructor')
+      classroom.attachConsole(connection, {
+        secret: admission.secret,
+        cluster: admission.cluster,
+        address: client.pageAddress,
+        wantsPoints: client.wantsPoints,
+      });
+    else if (person !== null) classroom.attachStudent(person, connection, admission.resume);
+    return {
+      receive: (event, args) => dispatcher.receive(event, args),
+      closed: () => {
+        this.#live.delete(connection);
+        if (connection.flooded) limits().cool(clock.now());
+        gauge.disconnected(role);
+        classroom.detach(connection, visitor.person);
+      },
+    };
+  }
+
+  close(): void {
+    this.#cancelChecks();
+  }
+
+  #mayEnter(admission: Admitted): boolean {
+    if (admission.kind === 'blocked' || admission.kind === 'draining') return true;
+    const { kind, classroom } = admission;
+    const now = this.#parts.clock.now();
+    return kind === 'student' && admission.person !== null
+      ? this.#seatLimits.of(classroom, admission.person).comeBack(now)
+      : this.#arrivals.enter(classroom, kind, now);
+  }
+
+  #refuse(code: ConnectionRefusal): Admission {
+    this.#parts.gauge.refusedConnection(code);
+    return { kind: 'refused', code };
+  }
+}

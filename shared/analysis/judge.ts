@@ -1,4 +1,5 @@
 import type { Json } from '../base/json.ts';
+import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
@@ -82,15 +83,20 @@ export type Findings = Pick<RunJudgement, 'mishaps' | 'untested' | 'stale' | 'lo
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
 export function judge(run: JudgedRun, promises: Promises): RunJudgement {
+  return atOnce(judgeInPieces(run, promises));
+}
+
+/** The same, yielding between the steps so that a server can do other work. */
+export function* judgeInPieces(run: JudgedRun, promises: Promises): Generator<void, RunJudgement> {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
-  const counted = count(run, find(run, judgeable, promises), promises);
-  return { ...counted, verdicts: verdictsOf(run, judgeable, promises) };
+  const counted = count(run, yield* find(run, judgeable, promises), promises);
+  return { ...counted, verdicts: yield* verdictsOf(run, judgeable, promises) };
 }
 
 /** Everything that can be found in a run without asking any model for a verdict. */
 export function findIn(run: JudgedRun, promises: Promises): Findings {
   const operations = dataOperations(run.operations);
-  return find(run, judgeableOf({ header: run.header, operations }), promises);
+  return atOnce(find(run, judgeableOf({ header: run.header, operations }), promises));
 }
 
 /** Counts a run, with what was found in it. */
@@ -128,14 +134,17 @@ export function count(
   };
 }
 
-function find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Findings {
+function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Generator<void, Findings> {
   const { held } = run;
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
   const ending = { held, since: settledSince(run.stretches) };
-  const found = judgeable.parts.flatMap(({ history }) => anomaliesOf(history, EVERY, ending));
+  const found = yield* flatMapInPieces(judgeable.parts, ({ history }) => anomaliesOf(history, EVERY, ending));
   const stale = found.filter(({ kind }) => kind === 'stale read' || kind === 'resurrected delete');
-  const losses = held === null ? null : judgeable.parts.flatMap(({ history }) => lostWrites(history, held));
+  const losses =
+    held === null
+      ? null
+      : yield* flatMapInPieces(judgeable.parts, ({ history }) => lostWrites(history, held));
   const told = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
   const mishaps = [
     ...told.map(({ kind, story, operations: shown }): Mishap => {
@@ -156,15 +165,15 @@ function find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Findi
   };
 }
 
-function verdictsOf(run: JudgedRun, { parts }: Judgeable, { window }: Promises): Verdict[] {
+function verdictsOf(run: JudgedRun, { parts }: Judgeable, { window }: Promises): Generator<void, Verdict[]> {
   const operations = dataOperations(run.operations);
   const options = { cuts: cutsOf(run.stretches), ...(window === null ? {} : { bound: window }) };
-  return CONSISTENCIES.map((consistency) => {
+  return flatMapInPieces(CONSISTENCIES, (consistency) => {
     const judgement = checkParts(parts, consistency, options);
     const { verdict, reason, story = null, witness = [] } = judgement;
     const at = verdict === 'violated' ? timeOf(judgement) : null;
     const named = witness.flatMap((operation) => operations[operation.at]?.id ?? []);
-    return { consistency, verdict, reason, at, story, witness: named };
+    return [{ consistency, verdict, reason, at, story, witness: named }];
   });
 }
 

@@ -62,3 +62,17 @@ export function* stringifyInPieces(value: object, depth = 2 * DEPTH): Generator<
   }
   return `{${parts.join()}}`;
 }
+
+/** `flatMap` that yields before each item and after the last. */
+export function* flatMapInPieces<T, U>(
+  items: readonly T[],
+  map: (item: T) => readonly U[],
+): Generator<void, U[]> {
+  const mapped: (readonly U[])[] = [];
+  for (const item of items) {
+    yield;
+    mapped.push(map(item));
+  }
+  yield;
+  return mapped.flat();
+}

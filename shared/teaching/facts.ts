@@ -35,6 +35,15 @@ export function needsStretches(fact: Fact): boolean {
   return 'divergence' in fact || 'split' in fact;
 }
 
+/** The fields of facts and measures that are answered from `Evidence.judgement`. */
+const JUDGED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'lost'];
+
+/** Whether any fact or measure within a value, such as a question or a slide, needs the judge. */
+export function needsJudgement(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return JUDGED_FIELDS.some((field) => field in value) || Object.values(value).some(needsJudgement);
+}
+
 /** Finds a fact true, or false, or not tested. */
 export function find(fact: Fact, runs: Runs): Finding {
   if ('all' in fact)

@@ -3,8 +3,8 @@ import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Fold, World } from '../engine/door.ts';
 import type { OperationRecord } from '../sim/operation.ts';
-import { find, type Evidence, type Runs } from './facts.ts';
-import { judge, type RunJudgement } from '../analysis/judge.ts';
+import { find, needsJudgement, type Evidence, type Runs } from './facts.ts';
+import { judge, judgeInPieces, type JudgedRun, type RunJudgement } from '../analysis/judge.ts';
 import { measure } from './measuring.ts';
 import { heldBy } from '../analysis/observation.ts';
 import type { Question } from './question.ts';
@@ -58,22 +58,42 @@ export function faultsAfter(
   return { from, until: ends.at(-1)?.at ?? Infinity };
 }
 
+const NO_PROMISES = { availability: null, window: null };
+
+function judgedRunOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun & Pick<Evidence, 'held'> {
+  const { header, world } = fold;
+  const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
+  return { header, operations: world.operations, stretches, groups, held: heldBy(fold) };
+}
+
 /** A run as it stands, for facts. `stretches`: how the cluster stood when, as somebody has noted it. */
 export function evidenceOf(fold: Fold, faults: Evidence['faults'], stretches: readonly Stretch[]): Evidence {
-  const { header, world } = fold;
-  const held = heldBy(fold);
+  const run = judgedRunOf(fold, stretches);
   let judgement: RunJudgement | null = null;
   return {
-    operations: world.operations,
-    groups: world.groups,
+    operations: run.operations,
+    groups: fold.world.groups,
     faults,
-    held,
+    held: run.held,
     get judgement() {
-      const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
-      const run = { header, operations: world.operations, stretches, groups, held };
-      return (judgement ??= judge(run, { availability: null, window: null }));
+      return (judgement ??= judge(run, NO_PROMISES));
     },
   };
+}
+
+/** The same for a server: if the facts within `asked` need the judge, it runs now, in pieces, and not when they ask. */
+export function* evidenceFor(
+  asked: unknown,
+  fold: Fold,
+  faults: Evidence['faults'],
+  stretches: readonly Stretch[],
+): Generator<void, Evidence> {
+  if (!needsJudgement(asked)) return evidenceOf(fold, faults, stretches);
+  const run = judgedRunOf(fold, stretches);
+  // A live cluster goes on between the pieces.
+  const operations = run.operations.map((operation) => ({ ...operation }));
+  const judgement = yield* judgeInPieces({ ...run, operations }, NO_PROMISES);
+  return { operations, groups: fold.world.groups, faults, held: run.held, judgement };
 }
 
 /** A run restricted to what happened since a moment. `answeredOnly`: requests that still wait do not count yet. */

@@ -7,7 +7,7 @@ import { looksAt } from '../recording/looks.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
-import { evidenceOf, faultsAfter, grade } from './grading.ts';
+import { evidenceFor, faultsAfter, grade } from './grading.ts';
 import { LessonError } from './lesson-error.ts';
 import { predictionOf } from './lesson-questions.ts';
 import { planOf, type LessonPlan, type PlannedSlide } from './plan.ts';
@@ -102,24 +102,26 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
   const fold = foldOf({ ...header, engine });
   const observation = new Observation();
   const earlier: Scene[] = [];
-  const capture = (now: number): void => {
+  function* capture(now: number): Generator<void> {
     for (const { slide, at, still } of pictured) {
       if (at !== now || still === undefined) continue;
       const scene = sceneOf(fold, { ...pictureOptions(plan, slide, run), earlier });
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') earlier.push(scene);
+      yield;
       if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
-      still.holds =
-        find(slide.spec.when, { main: evidenceOf(fold, faults, observation.stretches) }).is === true;
+      const { when } = slide.spec;
+      const main = yield* evidenceFor(when, fold, faults, observation.stretches);
+      still.holds = find(when, { main }).is === true;
     }
-  };
+  }
   const looks = new Set(looksAt(entries, end));
   const stops = new Set([...looks, ...entries.map(({ at }) => at), ...pictured.map(({ at }) => at)]);
   let next = 0;
   for (const now of [...stops].sort((a, b) => a - b)) {
     yield* advance(fold, now, run);
     // A scene ends just before the steps at its `until`. The last one includes them.
-    if (now < end) capture(now);
+    if (now < end) yield* capture(now);
     for (let entry = entries[next]; entry?.at === now; entry = entries[++next]) {
       const refusal = fold.refuse(entry.command);
       if (refusal !== null) throw errorInRun(run, `${places[next]}.${refusal}`);
@@ -128,8 +130,12 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
     }
     if (looks.has(now)) observation.look(now, assess(fold));
   }
-  capture(end);
-  return evidenceOf(fold, faults, observation.stretches);
+  yield* capture(end);
+  const asked = [
+    predictionOf(plan.lesson),
+    plan.slides.filter(({ spec }) => spec.kind === 'compare').map(({ spec }) => spec),
+  ];
+  return yield* evidenceFor(asked, fold, faults, observation.stretches);
 }
 
 function* advance(fold: Fold, until: number, run: string): Generator<void> {

@@ -6,7 +6,13 @@ import { readInPieces } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
 import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
-import { evidenceOf, faultsAfter, grade, hasStandingFault, since } from '../../../shared/teaching/grading.ts';
+import {
+  evidenceFor,
+  faultsAfter,
+  grade,
+  hasStandingFault,
+  since,
+} from '../../../shared/teaching/grading.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { readText } from '../../stores/read-text.ts';
@@ -51,7 +57,8 @@ export class Grader {
     const { at = 0, isBroken = false } = asked ?? {};
     const entries = await this.entriesOf(cluster);
     const stretches = await this.#stretchesOf(cluster, question, entries);
-    const run = evidenceOf(cluster.sequencer.fold, faultsAfter(entries, at, isBroken), stretches);
+    const faults = faultsAfter(entries, at, isBroken);
+    const run = await this.#background.run(evidenceFor(question, cluster.sequencer.fold, faults, stretches));
     return gradeOf(question, since(run, stretches, at, question.goal !== undefined), others);
   }
 
@@ -65,7 +72,8 @@ export class Grader {
     const entries = await this.entriesOf(cluster);
     const stretches = await this.#stretchesOf(cluster, question, entries);
     const period = typeof faults === 'number' ? faultsAfter(entries, faults) : faults;
-    return gradeOf(question, evidenceOf(cluster.sequencer.fold, period, stretches), others);
+    const run = await this.#background.run(evidenceFor(question, cluster.sequencer.fold, period, stretches));
+    return gradeOf(question, run, others);
   }
 
   async #stretchesOf(

@@ -3,7 +3,7 @@ import type { Entry } from '../../../shared/engine/command.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { Asked, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
-import { find, needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
+import { find, needsJudgement, type Evidence } from '../../../shared/teaching/facts.ts';
 import { evidenceOf } from '../../../shared/teaching/grading.ts';
 import {
   advance,
@@ -286,8 +286,8 @@ export class LessonDriver {
     const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
       const main = evidenceOf(player.cluster.sequencer.fold, this.#faultsIn(player), []);
-      // A fact about the cluster's history would take a replay. It is trusted only if nobody has interfered.
-      const holds = needsStretches(when) ? !player.progress.isDisturbed : find(when, { main }).is === true;
+      // A fact that needs the judge would hold up other classes. It is trusted only if nobody has interfered.
+      const holds = needsJudgement(when) ? !player.progress.isDisturbed : find(when, { main }).is === true;
       this.#outcomes.set(player, { slide: reached, holds });
     }
     this.#deps.onChange(player.cluster);

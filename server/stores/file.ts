@@ -2,6 +2,7 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { realClock, type Clock } from '../clock.ts';
+import { appendLine } from './append-line.ts';
 import { FileLog, type LogFile } from './file-log.ts';
 import { lockFolder, type FolderLock } from './folder-lock.ts';
 import { FolderWatch } from './folder-watch.ts';
@@ -45,6 +46,9 @@ export async function openFileStore(
   }
 }
 
+/** A side file's text without its last line break, and the open recordings of its classroom. */
+type KeptSide = { text: string | undefined; readonly recordings: Set<string> };
+
 class FileStore implements Store {
   readonly aside: SetAside;
   readonly #folder: string;
@@ -52,8 +56,8 @@ class FileStore implements Store {
   readonly #lock: FolderLock;
   readonly #assure: () => Promise<void>;
   readonly #watch: FolderWatch;
-  /** What lies beside the recordings that are open: whoever deletes a whole folder deletes it as well. */
-  readonly #sides = new Map<string, { text: string | undefined }>();
+  /** The side files of the classrooms that have a recording open, to restore them if the folder is deleted. */
+  readonly #sides = new Map<string, KeptSide>();
 
   constructor(folder: string, disk: Disk, lock: FolderLock, clock: Clock) {
     this.#folder = folder;
@@ -160,7 +164,19 @@ class FileStore implements Store {
 
   async writeSide(id: string, text: string): Promise<void> {
     await this.#replace(this.#side(id), [text], 'the list of people');
-    for (const [open, side] of this.#sides) if (classroomOf(open) === classroomOf(id)) side.text = text;
+    const side = this.#sides.get(classroomOf(id));
+    if (side !== undefined) side.text = text;
+  }
+
+  async appendSide(id: string, line: string, at: number): Promise<boolean> {
+    const isAppended = await appendLine(this.#disk, this.#side(id), line, at, this.#assure).catch(
+      (error: unknown) => {
+        throw new StoreError('unwritable', `the list of people cannot be written: ${reasonOf(error)}`);
+      },
+    );
+    const side = this.#sides.get(classroomOf(id));
+    if (isAppended && side?.text !== undefined) side.text += `\n${line}`;
+    return isAppended;
   }
 
   async readBookmark(id: string): Promise<string | undefined> {
@@ -203,14 +219,20 @@ class FileStore implements Store {
   async #keep(id: string, handle: Handle): Promise<KeptFile> {
     const file = this.#log(id);
     const { ino } = await this.#disk.stat(file);
-    this.#sides.set(id, { text: (await this.readSide(id))?.trimEnd() });
+    const classroom = classroomOf(id);
+    const text = this.#sides.get(classroom)?.text ?? (await this.readSide(id))?.trimEnd();
+    const side = this.#sides.get(classroom) ?? { text, recordings: new Set() };
+    this.#sides.set(classroom, side);
+    side.recordings.add(id);
     return new KeptFile(this.#disk, file, handle, ino, {
       returned: async () => {
-        const side = this.#sides.get(id)?.text;
-        if (side !== undefined && (await this.readSide(id)) === undefined) await this.writeSide(id, side);
+        if ((await this.readSide(id)) === undefined && side.text !== undefined)
+          await this.writeSide(id, side.text);
         await this.#syncFolder();
       },
-      closed: () => this.#sides.delete(id),
+      closed: () => {
+        if (side.recordings.delete(id) && side.recordings.size === 0) this.#sides.delete(classroom);
+      },
     });
   }
 

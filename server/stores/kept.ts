@@ -49,6 +49,14 @@ end
 return all
 `);
 
+const BESIDE = new RedisScript(`
+local found = redis.call('HMGET', KEYS[1], 'text', 'lines')
+if not found[1] then return false end
+local parts = { found[1] }
+for line = 1, tonumber(found[2] or 0) do parts[line + 1] = redis.call('HGET', KEYS[1], line) end
+return table.concat(parts)
+`);
+
 export class RedisKept implements Kept {
   readonly #redis: Redis;
 
@@ -87,7 +95,7 @@ export class RedisKept implements Kept {
   }
 
   async beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    const text = await this.#redis.send(['HGET', keysOf(log)[what], 'text']);
+    const text = await BESIDE.run(this.#redis, [keysOf(log)[what]], []);
     return text === null ? null : bytesOf(text);
   }
 

@@ -55,6 +55,14 @@ export type Order =
       readonly number: number;
       readonly bytes: Buffer;
     }
+  /** Adds bytes to the people that this owner has `put`, which must end at `place`. Numbered like `put`, so a repeated or late one is passed over. */
+  | {
+      readonly verb: 'extend';
+      readonly log: string;
+      readonly number: number;
+      readonly place: number;
+      readonly bytes: Buffer;
+    }
   | { readonly verb: 'drop-bookmark'; readonly log: string }
   | { readonly verb: 'remove'; readonly log: string; readonly people: 'deleted' | 'stays' }
   | { readonly verb: 'set-aside'; readonly log: string; readonly at: number; readonly people: SidePlan }
@@ -88,9 +96,20 @@ if verb == 'leave' then return call('DEL', owner) end
 
 if verb == 'put' then
   local key = word == 'people' and people or bookmark
-  local last = call('HMGET', key, 'token', 'number')
+  local last = call('HMGET', key, 'token', 'number', 'lines')
   if last[1] == token and tonumber(last[2]) > place then return 1 end
-  call('HSET', key, 'text', bytes, 'token', token, 'number', place)
+  call('HSET', key, 'text', bytes, 'token', token, 'number', place, 'size', #bytes)
+  for line = 1, tonumber(last[3] or 0) do call('HDEL', key, line) end
+  call('HDEL', key, 'lines')
+  return 1
+end
+if verb == 'extend' then
+  local last = call('HMGET', people, 'token', 'number', 'lines', 'size')
+  if last[1] ~= token then return -2 end
+  if tonumber(last[2]) >= place then return 1 end
+  if tonumber(last[4]) ~= size then return -2 end
+  local line = tonumber(last[3] or 0) + 1
+  call('HSET', people, line, bytes, 'lines', line, 'number', place, 'size', size + #bytes)
   return 1
 end
 if verb == 'drop-bookmark' then call('DEL', bookmark) return 1 end
@@ -197,6 +216,8 @@ function valuesOf(order: Order): Values {
       return [order.log, order.at, order.size, order.rest, order.bytes];
     case 'put':
       return [order.log, order.number, 0, order.what, order.bytes];
+    case 'extend':
+      return [order.log, order.number, order.place, '', order.bytes];
     case 'remove':
       return [order.log, 0, 0, order.people, NOTHING];
     case 'set-aside':

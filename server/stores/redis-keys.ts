@@ -26,6 +26,7 @@ export function keysOf(recording: string) {
     packed: key(`packed:${recording}`),
     /** Hashes: `text`, which a bookmark has packed; whose `token` put it there, and the `number` that it had among theirs. */
     bookmark: key(`bookmark:${recording}`),
+    /** It also has the number of `lines` that were appended to `text`, in the fields `1`, `2` and so on, and the `size` of it all. */
     people: key(`people:${classroom}`),
     peopleAside: key(`people-aside:${classroom}`),
   };

@@ -109,6 +109,18 @@ export class RedisStore implements Store {
     return this.#put(checkedId(id), 'people', Buffer.from(`${text}\n`));
   }
 
+  async appendSide(id: string, line: string, at: number): Promise<boolean> {
+    const bytes = Buffer.from(`${line}\n`);
+    try {
+      await this.#order(checkedId(id), { verb: 'extend', log: id, number: ++this.#puts, place: at, bytes });
+      return true;
+    } catch (error) {
+      // Redis has another text, after a failover to a replica that lagged, say.
+      if (error instanceof StoreError && error.kind === 'broken') return false;
+      throw error;
+    }
+  }
+
   async readBookmark(id: string): Promise<string | undefined> {
     const packed = await this.#beside(checkedId(id), 'bookmark');
     return packed === null ? undefined : (await unpack(packed)).toString('utf8');

@@ -9,7 +9,8 @@ import type { Place, Reading } from '../../shared/recording/read.ts';
  * S4 After a failed `sync` the log takes nothing more: what reached the disk is unknown, and asking again
  *    may be answered with a success that is not true.
  * S5 One process at a time writes to a recording. One that has lost it, frozen for a while say, writes nothing more.
- * S6 A side file is there as a whole, in its old or its new form, or not at all.
+ * S6 A side file is there as a whole, in its old or its new form, or not at all. Only a line that was being appended
+ *    may be incomplete.
  * S7 A recording that is read from a place on is checked before it all the same: what is damaged there is found.
  */
 export interface Store {
@@ -29,6 +30,11 @@ export interface Store {
   /** What is kept beside a recording, which is not part of it: who sat where. All of one classroom have the same. */
   readSide(id: string): Promise<string | undefined>;
   writeSide(id: string, text: string): Promise<void>;
+  /**
+   * Adds a line to a side file that this process has written, as durably as `writeSide`. `at`: the bytes that it should have,
+   * counting a line break after each write. Returns false and writes nothing if it is missing or has another length.
+   */
+  appendSide(id: string, line: string, at: number): Promise<boolean>;
   /** A short cut to the end of a recording, as text; undefined when there is none. */
   readBookmark(id: string): Promise<string | undefined>;
   /** Writes the lines of a bookmark in the place of the one before, or removes it. Throws StoreError. */

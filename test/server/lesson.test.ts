@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
 import { startApp } from '../support/app.ts';
 import { connectInstructor, join, newRef, type BrowserLine } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
@@ -122,9 +123,10 @@ test('a scene that is begun twice at once is played once, and a disk that fails 
 
   await teacher.ask('cue', point(1));
   const people = path.join(folder, name.replace('.jsonl', '.people.json'));
-  const asked = JSON.parse(readFileSync(people, 'utf8')).lesson.reached;
+  const reached = () => parseClassroomFile(readFileSync(people, 'utf8'), name).lesson.reached;
+  const asked = reached();
   disk.onCall = () => {
-    if (JSON.parse(readFileSync(people, 'utf8')).lesson.reached > asked) disk.failing.set('rename', 'ENOSPC');
+    if (reached() > asked) disk.failing.set('rename', 'ENOSPC');
   };
   expect(await teacher.ask('cue', point(2))).toEqual({ ok: true });
   await idle(2);

@@ -57,6 +57,7 @@ describe('the file of people', () => {
     const writes: string[] = [];
     const store = {
       writeSide: (_: string, text: string) => Promise.resolve(void writes.push(text)),
+      appendSide: (_: string, line: string) => Promise.resolve(writes.push(line) > 0),
     } as unknown as Parameters<typeof StoredClassroom.create>[0];
     const { stored: people } = StoredClassroom.create(store, 'a-class', 'K7M2QX');
     const nodes = Array.from({ length: 100 }, (_, i) => `n${i + 1}`);

@@ -46,6 +46,16 @@ const order: fc.Arbitrary<Order> = fc.oneof(
       bytes,
     }),
   },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      verb: fc.constant('extend' as const),
+      log,
+      number: place,
+      place: fc.nat(3),
+      bytes,
+    }),
+  },
   fc.record({ verb: fc.constantFrom('drop-bookmark' as const, 'remove-aside' as const), log }),
   fc.record({
     verb: fc.constant('remove' as const),
@@ -89,7 +99,7 @@ test('the model in memory answers random orders as the script does, and has the 
     { seed: 19, numRuns: 60 },
   );
   // Orders that are always refused would agree as well.
-  for (const verb of ['append', 'pack', 'cut', 'load'])
+  for (const verb of ['append', 'pack', 'cut', 'load', 'extend'])
     for (const outcome of ['done', 'differs']) {
       expect(seen).toContain(`${verb}: ${outcome}`);
     }

@@ -150,6 +150,10 @@ describe.each([
     expect(await store.readBookmark(ID)).toBeUndefined();
     const before = await store.stamp(ID);
     await store.writeSide(ID, '{"people":1}');
+    expect(await store.appendSide(ID, '"Zoë"', 13)).toBe(true);
+    expect(await store.appendSide(ID, '"at the wrong place"', 13)).toBe(false);
+    expect(await store.appendSide(LATER, '"Ben"', 20)).toBe(true);
+    expect(await store.readSide(ID)).toBe('{"people":1}\n"Zoë"\n"Ben"\n');
     await store.writeSide(ID, '{"Zoë":2}');
     expect(await store.stamp(ID)).not.toBe(before);
     expect(await store.readSide(LATER)).toBe('{"Zoë":2}\n');

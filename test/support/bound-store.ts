@@ -10,6 +10,7 @@ export function boundStore(store: Store): Store {
     read: (id, bytesMax) => store.read(id, bytesMax),
     readSide: (id) => store.readSide(id),
     writeSide: (id, text) => store.writeSide(id, text),
+    appendSide: (id, line, at) => store.appendSide(id, line, at),
     readBookmark: (id) => store.readBookmark(id),
     writeBookmark: (id, lines) => store.writeBookmark(id, lines),
     remove: (id, withSide) => store.remove(id, withSide),

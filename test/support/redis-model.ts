@@ -124,6 +124,14 @@ export class RedisModel implements Owned, Kept {
           all.set(key, { token, number: order.number, text: order.bytes });
         return 'done';
       }
+      case 'extend': {
+        const last = this.#people.get(classroomOf(order.log));
+        if (last?.token !== token) return 'differs';
+        if (last.number >= order.number) return 'done';
+        if (last.text.length !== order.place) return 'differs';
+        Object.assign(last, { number: order.number, text: Buffer.concat([last.text, order.bytes]) });
+        return 'done';
+      }
       default:
         this.#tidy(order);
         return 'done';

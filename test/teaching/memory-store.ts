@@ -52,6 +52,8 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
     },
     readSide: async (id) => sides.get(classroomOf(id)),
     writeSide: (id, text) => write(() => sides.set(classroomOf(id), text)),
+    appendSide: (id, line) =>
+      write(() => sides.set(classroomOf(id), `${sides.get(classroomOf(id))}\n${line}`)).then(() => true),
     readBookmark: async (id) => bookmarks.get(id),
     writeBookmark: (id, lines) =>
       write(() => (lines === null ? bookmarks.delete(id) : bookmarks.set(id, textOf(lines)))),

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
@@ -31,7 +32,7 @@ test('the results of an act are recomputed if a crash comes just after the next 
   const writes = vi.spyOn(room.medium.sides, 'set');
   await room.give(EXAMPLE);
   // The crash comes right after the write that began the act.
-  const [id, begun] = writes.mock.calls.find(([, text]) => JSON.parse(text).acts.length === 2);
+  const [id, begun] = writes.mock.calls.find(([, text]) => parseClassroomFile(text, '').acts.length === 2);
   expect(JSON.parse(begun).acts[0].results).toBeUndefined();
   room.medium.sides.set(id, begun);
   await room.restart('kill');
@@ -45,7 +46,7 @@ test('so are those of the last act, if it comes just after the class has ended',
   const room = await VirtualClass.open({ form: { system: 'last-write-wins', nodes: 3 } });
   const { id } = room.classroom;
   await room.teacher.send('everywhere', { ref: newRef(), command: { kind: 'end' } });
-  expect(JSON.parse(room.medium.sides.get(id)).acts[0].results).toBeUndefined();
+  expect(parseClassroomFile(room.medium.sides.get(id), id).acts[0].results).toBeNull();
   await room.restart('kill');
   expect(JSON.parse(room.medium.sides.get(id)).acts[0].results).toHaveLength(1);
 });

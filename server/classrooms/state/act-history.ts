@@ -74,7 +74,7 @@ export class ActHistory {
   }
 
   changeCurrent(change: (act: Act) => Partial<Act>): Promise<void> {
-    return this.#file.change((state) => {
+    return this.#file.append((state) => {
       const acts = state.acts.map((act, i) =>
         i === state.acts.length - 1 ? { ...act, ...change(act) } : act,
       );

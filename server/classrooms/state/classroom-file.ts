@@ -1,18 +1,28 @@
 import { StoreError, type Store } from '../../stores/store.ts';
 import type { ClassroomState } from './classroom-state.ts';
-import { codeIn, faultIn, parseClassroomFile, serializeClassroomFile } from './file-format.ts';
+import {
+  codeIn,
+  faultIn,
+  parseClassroomFile,
+  serializeChange,
+  serializeClassroomFile,
+} from './file-format.ts';
 
 /** Changes that may wait for a slow disk. */
 const WAITING_MAX = 4000;
 
+/** Appended lines may grow to the size of the state before them, and at least to this many bytes. */
+const APPENDED_MIN = 64 * 1024;
+
 type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
+  readonly mode: 'rewrite' | 'append';
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 };
 
-/** The classroom's state, stored as one atomic file. A change takes effect only once it is written. */
+/** The classroom's state, stored as one file: a whole state, and the changes appended since. A change takes effect only once it is written. */
 export class ClassroomFile {
   readonly id: string;
   readonly #store: Store;
@@ -20,6 +30,8 @@ export class ClassroomFile {
   #waiting: Waiting[] = [];
   #writing = false;
   #closed = false;
+  /** The file is rewritten when it would pass `limit`. Null at first and after a failed write: its end may be incomplete. */
+  #size: { readonly bytes: number; readonly limit: number } | null = null;
 
   /** `id`: the classroom's. A new state is not stored before its first change. */
   constructor(store: Store, id: string, state: ClassroomState) {
@@ -52,28 +64,40 @@ export class ClassroomFile {
   }
 
   /**
-   * The only way to change the state: `change` computes the next one, it is written, and then everybody sees
+   * Changes the state: `change` computes the next one, it is written, and then everybody sees
    * it. Changes that come during a write share the one after it. Throws StoreError, and then nothing has changed.
    */
   change(change: Change): Promise<void> {
+    return this.#accept(change, 'rewrite');
+  }
+
+  /**
+   * Like `change`, for what happens often: only the difference is written. Whatever it replaces stays in the file until
+   * the next rewrite, so it must not be used to erase anything.
+   */
+  append(change: Change): Promise<void> {
+    return this.#accept(change, 'append');
+  }
+
+  /** Writes what waits, and takes no change any more: the file may be another's from now on. */
+  close(): Promise<void> {
+    this.#closed = true;
+    return this.#enqueue((state) => state, 'append').catch(() => undefined);
+  }
+
+  #accept(change: Change, mode: Waiting['mode']): Promise<void> {
     if (this.#closed) return Promise.reject(new StoreError('unwritable', 'the list of people is closed'));
     if (this.#waiting.length >= WAITING_MAX) {
       return Promise.reject(
         new StoreError('unwritable', 'too much waits to be written to the list of people'),
       );
     }
-    return this.#enqueue(change);
+    return this.#enqueue(change, mode);
   }
 
-  /** Writes what waits, and takes no change any more: the file may be another's from now on. */
-  close(): Promise<void> {
-    this.#closed = true;
-    return this.#enqueue((state) => state).catch(() => undefined);
-  }
-
-  #enqueue(change: Change): Promise<void> {
+  #enqueue(change: Change, mode: Waiting['mode']): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ change, resolve, reject });
+      this.#waiting.push({ change, mode, resolve, reject });
       void this.#write();
     });
   }
@@ -86,7 +110,11 @@ export class ClassroomFile {
       this.#waiting = [];
       try {
         const next = batch.reduce((state, { change }) => change(state), this.#state);
-        if (next !== this.#state) await this.#store.writeSide(this.id, serializeClassroomFile(next));
+        if (next !== this.#state)
+          await this.#save(
+            next,
+            batch.every(({ mode }) => mode === 'append'),
+          );
         this.#state = next;
         for (const { resolve } of batch) resolve();
       } catch (error) {
@@ -95,4 +123,26 @@ export class ClassroomFile {
     }
     this.#writing = false;
   }
+
+  async #save(next: ClassroomState, mayAppend: boolean): Promise<void> {
+    const size = mayAppend ? this.#size : null;
+    this.#size = null;
+    if (size !== null) {
+      const line = serializeChange(this.#state, next);
+      const bytes = size.bytes + bytesOf(line);
+      if (bytes <= size.limit && (await this.#store.appendSide(this.id, line, size.bytes))) {
+        this.#size = { bytes, limit: size.limit };
+        return;
+      }
+    }
+    const text = serializeClassroomFile(next);
+    await this.#store.writeSide(this.id, text);
+    const bytes = bytesOf(text);
+    this.#size = { bytes, limit: bytes + Math.max(APPENDED_MIN, bytes) };
+  }
+}
+
+/** With the line break that the store adds. */
+function bytesOf(line: string): number {
+  return new TextEncoder().encode(line).length + 1;
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { difference, patch, type Delta } from '../../../shared/base/delta.ts';
 import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { Act, ClassroomState, Student } from './classroom-state.ts';
@@ -10,7 +11,7 @@ const Newer = v.object({ version: v.pipe(v.number(), v.minValue(VERSION + 1)) })
 
 /** Null if the text is not a classroom file of a known version. `id`: the classroom's. */
 export function parseClassroomFile(text: string, id: string): ClassroomState | null {
-  const parsed = v.safeParse(AnyVersion, parseJson(text));
+  const parsed = v.safeParse(AnyVersion, withChanges(splitFile(text)));
   if (!parsed.success) return null;
   const file = migrate(parsed.output, id);
   const { code, secret, offered = [], namesShown, joinUrl = null, asked, shown, lesson } = file;
@@ -29,8 +30,21 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
 }
 
 export function serializeClassroomFile(state: ClassroomState): string {
+  return JSON.stringify(contentOf(state));
+}
+
+/** The line that turns a file with the state `before` into one with the state `after`. */
+export function serializeChange(before: ClassroomState, after: ClassroomState): string {
+  // A vote should not cost a comparison of every student.
+  const skipped = before.students === after.students ? { students: new Map() } : {};
+  return JSON.stringify(
+    difference(contentOf({ ...before, ...skipped }), contentOf({ ...after, ...skipped })),
+  );
+}
+
+function contentOf(state: ClassroomState): Version3 {
   const { code, secret, offered, namesShown, joinUrl, acts, questions, lesson, students, blocked } = state;
-  const file: Version3 = {
+  return {
     version: VERSION,
     code,
     secret,
@@ -56,20 +70,39 @@ export function serializeClassroomFile(state: ClassroomState): string {
     })),
     blocked: [...blocked],
   };
-  return JSON.stringify(file);
 }
 
 /** The room code in a file of any version, even a newer one; null if there is none. */
 export function codeIn(text: string): string | null {
-  const found = v.safeParse(WithCode, parseJson(text));
+  const found = v.safeParse(WithCode, splitFile(text).base);
   return found.success ? found.output.code : null;
 }
 
 /** Why a file cannot be parsed, as a sentence without its subject. */
 export function faultIn(text: string): string {
-  return v.safeParse(Newer, parseJson(text)).success
+  return v.safeParse(Newer, splitFile(text).base).success
     ? 'was written by a newer version: start that one again'
     : 'is damaged: put back a copy';
+}
+
+type Split = { readonly base: unknown; readonly changes: readonly string[] };
+
+/** A file is one JSON value, followed by a line for each change that was appended. An editor may have indented the value. */
+function splitFile(text: string): Split {
+  const [first = '', ...changes] = text.split('\n');
+  const base = parseJson(first);
+  return base === null ? { base: parseJson(text), changes: [] } : { base, changes };
+}
+
+/** Null if a change is damaged. An incomplete one at the end was never acknowledged, and is ignored. */
+function withChanges({ base, changes }: Split): unknown {
+  const deltas = changes.map(parseJson);
+  const complete = deltas.slice(0, deltas.findLastIndex((delta) => delta !== null) + 1);
+  try {
+    return complete.reduce((content, delta) => patch(content, delta as Delta), base);
+  } catch {
+    return null;
+  }
 }
 
 function parseJson(text: string): unknown {

@@ -17,7 +17,7 @@ export class LessonProgress {
 
   /** Changes the position and the lesson's questions in one write. Does nothing once another act has begun. */
   change(act: number, change: (teaching: Teaching, isPresent: IsPresent) => Teaching): Promise<void> {
-    return this.#file.change((state) => {
+    return this.#file.append((state) => {
       if (state.lesson === null || state.acts.length !== act) return state;
       const before = { position: state.lesson, questions: state.questions };
       const { position, questions } = change(before, (person) => state.students.has(person));

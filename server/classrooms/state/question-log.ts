@@ -25,7 +25,7 @@ export class QuestionLog {
   /** Validates the event against the state that it changes, so that what is acknowledged is also stored. */
   async apply(event: QuestionEvent): Promise<Answer<object>> {
     let answer: Answer<object> = { ok: true };
-    await this.#file.change((state) => {
+    await this.#file.append((state) => {
       const questions = applyQuestionEvent(state.questions, event, (person) => state.students.has(person));
       if (!('refusal' in questions)) return questions === state.questions ? state : { ...state, questions };
       answer = refusal('refused', questions.refusal);

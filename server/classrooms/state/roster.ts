@@ -97,7 +97,7 @@ export class Roster {
     const person = `p${++this.#count}`;
     const token = newSecret(16);
     const hashes = { token: hashSecret(token), ref: hashSecret(ref) };
-    await this.#file.change((state) => {
+    await this.#file.append((state) => {
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
       const students = new Map(
         [...state.students].filter(
@@ -118,7 +118,11 @@ export class Roster {
   }
 
   async confirm(person: PersonId): Promise<void> {
-    await this.#edit(person, (student) => (student.ref === null ? student : { ...student, ref: null }));
+    await this.#file.append((state) => {
+      const student = state.students.get(person);
+      if (student === undefined || student.ref === null) return state;
+      return { ...state, students: new Map(state.students).set(person, { ...student, ref: null }) };
+    });
   }
 
   /** Returns the new name: the wanted one, or a similar free one. Null if they have left. */

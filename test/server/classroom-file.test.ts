@@ -1,0 +1,111 @@
+import { expect, test, vi } from 'vitest';
+import { StoredClassroom } from '../../server/classrooms/state/stored-classroom.ts';
+import { Medium, openMemoryStore } from '../teaching/memory-store.ts';
+
+const ID = 'a-class';
+const QUESTION = { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] };
+
+async function openClass(students: number) {
+  const medium = new Medium();
+  const store = openMemoryStore(medium);
+  const [rewrites, appends] = [vi.spyOn(store, 'writeSide'), vi.spyOn(store, 'appendSide')];
+  const { stored } = StoredClassroom.create(store, ID, 'K7M2QX');
+  const seated = await Promise.all(
+    Array.from({ length: students }, (_, i) =>
+      stored.roster.sit({ cluster: ID, node: `n${i}` }, `Student ${i}`, `join-${i}`),
+    ),
+  );
+  const ask = () => {
+    const ref = `question-${stored.questions.current.asked.length}`;
+    return stored.questions.apply({ kind: 'ask', question: QUESTION, ref, role: null, askedAt: {} });
+  };
+  const vote = (person: string, answer = 1) =>
+    stored.questions.apply({ kind: 'vote', index: stored.questions.current.shown, person, answer });
+  const written = () =>
+    [...rewrites.mock.calls, ...appends.mock.calls].reduce((sum, [, text]) => sum + text.length, 0);
+  const people = seated.map(({ person }) => person);
+  return { medium, store, stored, people, ask, vote, written, appends };
+}
+
+const votesIn = async (store) => (await StoredClassroom.load(store, ID)).questions.shown.asked.votes;
+
+test('the bytes written per vote do not grow with the history of the class', async () => {
+  const bytesPerVote = async (earlierQuestions: number) => {
+    const { people, ask, vote, written } = await openClass(100);
+    for (let i = 0; i < earlierQuestions; i++) {
+      await ask();
+      await Promise.all(people.map((person) => vote(person)));
+    }
+    await ask();
+    const before = written();
+    // One at a time, so that no votes share a write, and enough of them to include the rewrites.
+    for (let i = 0; i < 2000; i++) await vote(people[i % 100], Math.floor(i / 100) % 2);
+    return (written() - before) / 2000;
+  };
+  const [fresh, old] = [await bytesPerVote(0), await bytesPerVote(90)];
+  expect(fresh).toBeLessThan(500);
+  expect(old).toBeLessThan(500);
+});
+
+test('the file stays bounded however often students change their vote', async () => {
+  const { medium, store, ask, vote } = await openClass(1);
+  await ask();
+  for (let i = 0; i < 1000; i++) await vote('p1', i % 2);
+  expect(medium.sides.get(ID).length).toBeLessThan(70_000);
+  expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+});
+
+test('a line that a crash cut short is ignored, and nothing is appended to it', async () => {
+  const { medium, store, ask, vote } = await openClass(3);
+  await ask();
+  await vote('p1');
+  const acknowledged = medium.sides.get(ID);
+  await vote('p2');
+  const whole = medium.sides.get(ID);
+  for (let end = acknowledged.length; end < whole.length; end++) {
+    medium.sides.set(ID, whole.slice(0, end));
+    expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+  }
+  const restarted = await StoredClassroom.load(store, ID);
+  await restarted.questions.apply({ kind: 'vote', index: 0, person: 'p3', answer: 0 });
+  expect(await votesIn(store)).toEqual([{ p1: 1, p3: 0 }]);
+});
+
+test('a damaged line before the last makes the file damaged, instead of losing votes silently', async () => {
+  const { medium, store, ask, vote } = await openClass(2);
+  await ask();
+  await vote('p1');
+  await vote('p2');
+  const lines = medium.sides.get(ID).split('\n');
+  medium.sides.set(ID, lines.with(-2, lines.at(-2).slice(1)).join('\n'));
+  expect(await StoredClassroom.load(store, ID)).toBeNull();
+});
+
+test('a file that an editor has indented, or saved with CRLF, opens', async () => {
+  const { medium, store, stored, ask, vote } = await openClass(2);
+  await ask();
+  await vote('p1');
+  medium.sides.set(ID, `${medium.sides.get(ID)}\n`.replaceAll('\n', '\r\n'));
+  expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+  await stored.save();
+  medium.sides.set(ID, JSON.stringify(JSON.parse(medium.sides.get(ID)), null, 2));
+  expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+});
+
+test('the whole file is written if the store no longer has what was last written', async () => {
+  const { medium, store, ask, vote, appends } = await openClass(2);
+  await ask();
+  await vote('p1');
+  medium.sides.delete(ID);
+  appends.mockResolvedValueOnce(false);
+  await vote('p2');
+  expect(await votesIn(store)).toEqual([{ p1: 1, p2: 1 }]);
+});
+
+test('a name is erased from the file when its student leaves or is renamed', async () => {
+  const { medium, stored } = await openClass(3);
+  await stored.roster.remove('p3');
+  expect(medium.sides.get(ID)).not.toContain('Student 2');
+  await stored.roster.rename('p2', 'Ana');
+  expect(medium.sides.get(ID)).not.toContain('Student 1');
+});

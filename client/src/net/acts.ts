@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { ActResult } from '../../../shared/wire/act-result.ts';
-import { serverPath } from '../ui/server-path.ts';
+import { apiFetch } from './transport.ts';
 
 const Ended = v.object({
   /** The first recording of the last act. */
@@ -30,7 +30,7 @@ export async function fetchActs(code: string, pause = wait): Promise<readonly (r
 
 async function ask(code: string): Promise<v.InferOutput<typeof Ended> | null> {
   try {
-    const response = await fetch(serverPath(`/api/classrooms/${encodeURIComponent(code)}`));
+    const response = await apiFetch(`/api/classrooms/${encodeURIComponent(code)}`);
     const parsed = v.safeParse(Ended, await response.json());
     return parsed.success ? parsed.output : null;
   } catch {

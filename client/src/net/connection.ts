@@ -13,6 +13,7 @@ import type {
 } from '../../../shared/wire/events.ts';
 import type { ConnectionStatus } from './status.ts';
 import { LastingSocket } from './socket.ts';
+import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';
 
 /** The server's answer, or why there is none. `no-answer` alone leaves open whether something was done. */
 export type Answer<E extends ClientEventName> =
@@ -43,7 +44,7 @@ export function openConnection(
   hello: () => Hello | Promise<Hello | null>,
 ): Connection {
   const handlers = new Map<string, Set<(payload: unknown) => void>>();
-  const socket = new LastingSocket(
+  const socket = createSocket(
     room,
     async () => {
       const said = await hello();
@@ -81,9 +82,13 @@ export function openConnection(
   };
 }
 
+function createSocket(...parts: Parameters<LocalTransport['createSocket']>): ClassSocket {
+  return localTransport()?.createSocket(...parts) ?? new LastingSocket(...parts);
+}
+
 /** Asks once. Nothing is kept for later: a cut that arrives a minute late would be worse than none. */
 async function ask<E extends ClientEventName>(
-  socket: LastingSocket,
+  socket: ClassSocket,
   contract: Contract,
   event: E,
   payload: ClientPayload<E>,

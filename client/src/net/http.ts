@@ -3,7 +3,7 @@ import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { Obstacle } from '../../../shared/wire/obstacle.ts';
 import type { ClosedClass } from './status.ts';
-import { serverPath } from '../ui/server-path.ts';
+import { apiFetch } from './transport.ts';
 
 const KnobBase = {
   name: v.string(),
@@ -112,7 +112,7 @@ export async function call<T>(
 ): Promise<T> {
   let body: unknown;
   try {
-    const response = await fetch(serverPath(path), request);
+    const response = await apiFetch(path, request);
     body = await response.json();
   } catch {
     throw new HttpError('');

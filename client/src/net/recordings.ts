@@ -5,7 +5,7 @@ import type { Recording } from '../../../shared/recording/recording.ts';
 import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { call } from './http.ts';
 import { recall, recallAll, remember } from '../ui/storage.ts';
-import { serverPath } from '../ui/server-path.ts';
+import { apiFetch } from './transport.ts';
 
 /** A recording as the server lists it. */
 const Listed = v.object({
@@ -35,7 +35,7 @@ const KEY = 'instructor:';
 /** The recordings on this server, latest first; null when the list could not be had. */
 export async function listRecordings(): Promise<Listed[] | null> {
   try {
-    const response = await fetch(serverPath('/api/recordings'));
+    const response = await apiFetch('/api/recordings');
     const list = v.safeParse(List, await response.json());
     return response.ok && list.success ? list.output.recordings : null;
   } catch {
@@ -52,7 +52,7 @@ export async function fetchRecording(id: string): Promise<Recording | null> {
 /** The same, for a thread that has the time to read it. */
 export async function fetchRecordingText(id: string): Promise<string | null> {
   try {
-    const response = await fetch(serverPath(`/api/recordings/${encodeURIComponent(id)}`));
+    const response = await apiFetch(`/api/recordings/${encodeURIComponent(id)}`);
     return response.ok ? await response.text() : null;
   } catch {
     return null;
@@ -70,7 +70,7 @@ export async function deleteRecording(id: string): Promise<boolean> {
   const own = await ownRoomOf(id);
   if (own === null) return false;
   try {
-    const response = await fetch(serverPath(`/api/recordings/${encodeURIComponent(id)}`), {
+    const response = await apiFetch(`/api/recordings/${encodeURIComponent(id)}`, {
       method: 'DELETE',
       headers: { Authorization: `Bearer ${own.secret}` },
     });
@@ -95,7 +95,7 @@ export async function ownRoomOf(
   for (const { name, text } of likely) {
     const code = name.slice(KEY.length);
     try {
-      const response = await fetch(serverPath(`/api/classrooms/${encodeURIComponent(code)}`));
+      const response = await apiFetch(`/api/classrooms/${encodeURIComponent(code)}`);
       const room = v.safeParse(Room, await response.json());
       if (!room.success) continue;
       // The room names the last act's recording; the secret is good for all of them.

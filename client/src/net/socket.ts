@@ -3,6 +3,7 @@ import { CONNECTION_REFUSALS, type ConnectionRefusal } from '../../../shared/wir
 import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
 import type { ConnectionStatus } from './status.ts';
 import { onReturn } from './return.ts';
+import type { ClassSocket } from './transport.ts';
 import { serverPath } from '../ui/server-path.ts';
 
 const ANSWER_MS = 8000;
@@ -12,7 +13,7 @@ const CROWDED_MS = 4000;
 const MENDED_MS = 10_000;
 
 /** The socket and its ways of staying alive; what is said over it is the connection's business. */
-export class LastingSocket {
+export class LastingSocket implements ClassSocket {
   readonly #room: string;
   readonly #socket: Socket;
   readonly #listeners = new Set<(status: ConnectionStatus) => void>();

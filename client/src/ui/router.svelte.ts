@@ -1,21 +1,31 @@
-import { parseRoute, type Route } from './router.ts';
+import { parseRoute, routePathIn, type Route } from './router.ts';
 
 /** Where the page is: follows the address bar, and links inside the product without loading the page anew. */
 class Router {
-  #path = $state(location.pathname);
+  #path = $state(routePathIn(location));
   readonly route: Route = $derived(parseRoute(this.#path));
+  #onLeave: ((address: string) => void) | null = null;
 
   /** Listens until the page goes away. */
   start(): void {
-    addEventListener('popstate', () => (this.#path = location.pathname));
+    addEventListener('popstate', () => {
+      if (this.#onLeave === null) this.#path = routePathIn(location);
+    });
     document.addEventListener('click', (event) => this.#onClick(event));
+  }
+
+  /** Keeps the page at one path, as in a frame. `onLeave` gets every address of the product that it would go to. */
+  confine(path: string, onLeave: (address: string) => void): void {
+    this.#path = path;
+    this.#onLeave = onLeave;
   }
 
   /** Goes to an address of the product, with query and fragment. */
   go(address: string, how: 'push' | 'replace' = 'push'): void {
+    if (this.#onLeave !== null) return this.#onLeave(address);
     if (how === 'push') history.pushState(null, '', address);
     else history.replaceState(null, '', address);
-    this.#path = location.pathname;
+    this.#path = routePathIn(location);
     scrollTo(0, 0);
   }
 
@@ -23,10 +33,11 @@ class Router {
     if (event.defaultPrevented || event.button !== 0) return;
     if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
     const link = event.target instanceof Element ? event.target.closest('a') : null;
-    if (link === null || link.target !== '' || link.hasAttribute('download')) return;
-    if (link.origin !== location.origin || parseRoute(link.pathname).name === 'unknown') return;
+    if (link === null || link.hasAttribute('download')) return;
+    if (link.target !== '' && this.#onLeave === null) return;
+    if (link.origin !== location.origin || parseRoute(routePathIn(link)).name === 'unknown') return;
     // A link within the page moves the focus; the browser does that best.
-    if (link.pathname === location.pathname && link.hash !== '') return;
+    if (routePathIn(link) === this.#path && link.hash !== '') return;
     event.preventDefault();
     this.go(link.pathname + link.search + link.hash);
   }

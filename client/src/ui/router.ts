@@ -1,4 +1,5 @@
 import { serverPath, withoutBase } from './server-path.ts';
+import { isStaticSite } from './site.ts';
 
 /** Every address of the product. A code is as the person typed it; the screen parses it. */
 export type Route =
@@ -49,7 +50,16 @@ export function parseRoute(pathname: string): Route {
 
 /** The address of a route. An instructor's secret goes into the fragment, which no server ever sees. */
 export function pathOf(route: Exclude<Route, { name: 'unknown' }>): string {
-  return serverPath(placeOf(route));
+  const place = placeOf(route);
+  if (!isStaticSite) return serverPath(place);
+  // A static host has no fallback page for unknown paths, so the route goes into the query.
+  return serverPath(place === '/' ? '/index.html' : `/index.html?at=${place}`);
+}
+
+/** The path for `parseRoute` in an address that `pathOf` made. */
+export function routePathIn({ pathname, search }: Pick<URL, 'pathname' | 'search'>): string {
+  if (!isStaticSite || !['/', '/index.html'].includes(withoutBase(pathname))) return pathname;
+  return serverPath(/^\?at=([^?&]*)/.exec(search)?.[1] ?? '/');
 }
 
 function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {

@@ -1,11 +1,14 @@
+import { isStaticSite } from './site.ts';
+
 /**
- * The path that the server's pages lie below, where it shares a name with others: `/quorum` of
- * `https://school.example/quorum`. The server writes it into the page.
+ * The path that the pages lie below: `/quorum` of `https://school.example/quorum`. A server writes it into the page. All
+ * pages of an exported site are in its top folder.
  */
-const BASE =
-  globalThis.document
-    ?.querySelector<HTMLMetaElement>('meta[name="server-path"]')
-    ?.content.replace(/\/$/, '') ?? '';
+const BASE = isStaticSite
+  ? location.pathname.slice(0, location.pathname.lastIndexOf('/'))
+  : (globalThis.document
+      ?.querySelector<HTMLMetaElement>('meta[name="server-path"]')
+      ?.content.replace(/\/$/, '') ?? '');
 
 /** An address of the server, such as `/api/systems`, as this page has to ask for it. */
 export function serverPath(path: string): string {

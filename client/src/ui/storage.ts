@@ -1,7 +1,19 @@
 const PREFIX = 'quorum-call:';
 
+const memory = new Map<string, string | null>();
+let soloCode: string | null = null;
+
+/**
+ * Keeps whatever belongs to this tab or to the class `code` in this page's memory. The frames of a solo class share the
+ * browser's storage, where they would take each other's seats.
+ */
+export function keepInMemory(code: string): void {
+  soloCode = code;
+}
+
 /** A text that this browser remembers under a name; null where it remembers nothing or may not. */
 export function recall(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
+  if (isInMemory(name, scope)) return memory.get(name) ?? null;
   try {
     return area(scope).getItem(PREFIX + name);
   } catch {
@@ -14,6 +26,7 @@ export function recall(name: string, scope: 'browser' | 'tab' = 'browser'): stri
  * until it is closed, which is better than not at all.
  */
 export function remember(name: string, text: string | null, scope: 'browser' | 'tab' = 'browser'): void {
+  if (isInMemory(name, scope)) return void memory.set(name, text);
   try {
     if (text === null) area(scope).removeItem(PREFIX + name);
     else area(scope).setItem(PREFIX + name, text);
@@ -31,6 +44,10 @@ export function recallAll(beginning: string): { readonly name: string; readonly 
   } catch {
     return [];
   }
+}
+
+function isInMemory(name: string, scope: 'browser' | 'tab'): boolean {
+  return soloCode !== null && (scope === 'tab' || name.includes(soloCode));
 }
 
 function area(scope: 'browser' | 'tab'): Storage {

@@ -1,0 +1,43 @@
+import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
+import { serverPath } from '../ui/server-path.ts';
+import type { ConnectionStatus } from './status.ts';
+
+/** Carries one classroom's events and acknowledgements. */
+export interface ClassSocket {
+  readonly status: ConnectionStatus;
+  onStatus(listener: (status: ConnectionStatus) => void): () => void;
+  open(): void;
+  /** Resolves to the acknowledgement, or to null if none came. */
+  emit(event: string, payload: unknown): Promise<unknown>;
+  reconnect(): void;
+  close(): void;
+  /** The server has sent `gone`. */
+  sentAway(gone: ServerPayload<'gone'>): void;
+}
+
+/** Reaches a classroom service that is not behind the network, such as the one in a Web Worker. */
+export interface LocalTransport {
+  fetch(path: string, request?: RequestInit): Promise<Response>;
+  /** `hello` is called before each attempt to connect. */
+  createSocket(
+    room: string,
+    hello: () => Promise<Hello | null>,
+    onEvent: (event: string, payload: unknown) => void,
+  ): ClassSocket;
+}
+
+let local: LocalTransport | null = null;
+
+/** Sends this page's API calls and new connections to `transport` from now on. */
+export function useLocalTransport(transport: LocalTransport): void {
+  local = transport;
+}
+
+export function localTransport(): LocalTransport | null {
+  return local;
+}
+
+/** Every call of the HTTP API goes through here. `path` starts with `/api/`. */
+export function apiFetch(path: string, request?: RequestInit): Promise<Response> {
+  return local === null ? fetch(serverPath(path), request) : local.fetch(path, request);
+}

@@ -83,14 +83,22 @@ export type Findings = Pick<RunJudgement, 'mishaps' | 'untested' | 'stale' | 'lo
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
 export function judge(run: JudgedRun, promises: Promises): RunJudgement {
-  return atOnce(judgeInPieces(run, promises));
+  const { counted, verdictOn } = atOnce(examine(run, promises));
+  return { ...counted, verdicts: CONSISTENCIES.map(verdictOn) };
 }
 
-/** The same, yielding between the steps so that a server can do other work. */
-export function* judgeInPieces(run: JudgedRun, promises: Promises): Generator<void, RunJudgement> {
+/** A run whose anomalies are found and counted. A model is checked when its verdict is first asked for. */
+export type Examination = {
+  readonly counted: Omit<RunJudgement, 'verdicts'>;
+  readonly verdictOn: (consistency: Consistency) => Verdict;
+};
+
+/** Yields between its steps, so that a server can do other work. */
+export function* examine(run: JudgedRun, promises: Promises): Generator<void, Examination> {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
   const counted = count(run, yield* find(run, judgeable, promises), promises);
-  return { ...counted, verdicts: yield* verdictsOf(run, judgeable, promises) };
+  const verdicts: Partial<Record<Consistency, Verdict>> = {};
+  return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, promises, model)) };
 }
 
 /** Everything that can be found in a run without asking any model for a verdict. */
@@ -165,16 +173,19 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
   };
 }
 
-function verdictsOf(run: JudgedRun, { parts }: Judgeable, { window }: Promises): Generator<void, Verdict[]> {
+function verdictOf(
+  run: JudgedRun,
+  { parts }: Judgeable,
+  { window }: Promises,
+  consistency: Consistency,
+): Verdict {
   const operations = dataOperations(run.operations);
   const options = { cuts: cutsOf(run.stretches), ...(window === null ? {} : { bound: window }) };
-  return flatMapInPieces(CONSISTENCIES, (consistency) => {
-    const judgement = checkParts(parts, consistency, options);
-    const { verdict, reason, story = null, witness = [] } = judgement;
-    const at = verdict === 'violated' ? timeOf(judgement) : null;
-    const named = witness.flatMap((operation) => operations[operation.at]?.id ?? []);
-    return [{ consistency, verdict, reason, at, story, witness: named }];
-  });
+  const judgement = checkParts(parts, consistency, options);
+  const { verdict, reason, story = null, witness = [] } = judgement;
+  const at = verdict === 'violated' ? timeOf(judgement) : null;
+  const named = witness.flatMap((operation) => operations[operation.at]?.id ?? []);
+  return { consistency, verdict, reason, at, story, witness: named };
 }
 
 /** Since when all running nodes have been on one side and have held the same; infinite where they do not yet. */

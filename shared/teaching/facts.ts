@@ -1,9 +1,10 @@
 import { unreachable } from '../base/assert.ts';
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
+import { CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import type { Asked, Became, Fact, SimpleFact, Span, Which } from './fact.ts';
-import type { RunJudgement } from '../analysis/judge.ts';
+import type { Examination, Verdict } from '../analysis/judge.ts';
 
 /** True, false, or null: nobody has tried it. */
 export type Truth = boolean | null;
@@ -17,7 +18,8 @@ export interface Evidence {
   /** The values of each key that replicas hold, each value once. */
   readonly held: Readonly<Table<readonly unknown[]>>;
   /** Worked out when a fact asks for it: that can take a while. */
-  readonly judgement: RunJudgement;
+  readonly judgement: Examination['counted'];
+  readonly verdictOn: (model: Consistency) => Verdict;
 }
 
 /** What was found, and the operations that decided it, the latest last. */
@@ -35,13 +37,23 @@ export function needsStretches(fact: Fact): boolean {
   return 'divergence' in fact || 'split' in fact;
 }
 
-/** The fields of facts and measures that are answered from `Evidence.judgement`. */
+/** The fields of facts and measures that the judge answers. */
 const JUDGED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'lost'];
+
+function objectsWithin(value: unknown): object[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return [value, ...Object.values(value).flatMap(objectsWithin)];
+}
 
 /** Whether any fact or measure within a value, such as a question or a slide, needs the judge. */
 export function needsJudgement(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return JUDGED_FIELDS.some((field) => field in value) || Object.values(value).some(needsJudgement);
+  return objectsWithin(value).some((object) => JUDGED_FIELDS.some((field) => field in object));
+}
+
+/** The consistency models on which the facts within a value want a verdict. */
+export function modelsWithin(value: unknown): Consistency[] {
+  const named = objectsWithin(value).map((object) => ('verdict' in object ? object.verdict : null));
+  return CONSISTENCIES.filter((model) => named.includes(model));
 }
 
 /** Finds a fact true, or false, or not tested. */
@@ -90,15 +102,14 @@ function findIn(fact: SimpleFact, run: Evidence | null): Finding {
     const is = 'is' in fact ? isOnly : values.length === fact.distinct;
     return { is, by: run.operations.filter(({ key, kind }) => key === fact.held && kind !== 'read') };
   }
-  const shown = new Set(shownBy(fact, run.judgement));
-  return { is: findJudged(fact, run.judgement), by: run.operations.filter(({ id }) => shown.has(id)) };
+  const shown = new Set(shownBy(fact, run));
+  return { is: findJudged(fact, run), by: run.operations.filter(({ id }) => shown.has(id)) };
 }
 
 /** The ids of the operations that show what the judge has found. */
-function shownBy(fact: JudgedFact, { verdicts, mishaps }: RunJudgement): readonly string[] {
+function shownBy(fact: JudgedFact, { judgement: { mishaps }, verdictOn }: Evidence): readonly string[] {
   if ('mishap' in fact) return mishaps.find(({ kind }) => kind === fact.mishap)?.operations ?? [];
-  if ('verdict' in fact)
-    return verdicts.find(({ consistency }) => consistency === fact.verdict)?.witness ?? [];
+  if ('verdict' in fact) return verdictOn(fact.verdict).witness;
   return [];
 }
 
@@ -118,9 +129,9 @@ type JudgedFact = Extract<
   { verdict: unknown } | { mishap: unknown } | { divergence: unknown } | { split: unknown }
 >;
 
-function findJudged(fact: JudgedFact, { verdicts, mishaps, scorecard }: RunJudgement): Truth {
+function findJudged(fact: JudgedFact, { judgement: { mishaps, scorecard }, verdictOn }: Evidence): Truth {
   if ('verdict' in fact) {
-    const verdict = verdicts.find(({ consistency }) => consistency === fact.verdict)?.verdict;
+    const { verdict } = verdictOn(fact.verdict);
     return verdict === 'ok' || verdict === 'violated' ? verdict === (fact.is ?? 'ok') : null;
   }
   if ('mishap' in fact) return mishaps.some(({ kind }) => kind === fact.mishap);

@@ -1,10 +1,11 @@
+import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Fold, World } from '../engine/door.ts';
 import type { OperationRecord } from '../sim/operation.ts';
-import { find, needsJudgement, type Evidence, type Runs } from './facts.ts';
-import { judge, judgeInPieces, type JudgedRun, type RunJudgement } from '../analysis/judge.ts';
+import { find, modelsWithin, needsJudgement, type Evidence, type Runs } from './facts.ts';
+import { examine, type Examination } from '../analysis/judge.ts';
 import { measure } from './measuring.ts';
 import { heldBy } from '../analysis/observation.ts';
 import type { Question } from './question.ts';
@@ -58,42 +59,51 @@ export function faultsAfter(
   return { from, until: ends.at(-1)?.at ?? Infinity };
 }
 
-const NO_PROMISES = { availability: null, window: null };
-
-function judgedRunOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun & Pick<Evidence, 'held'> {
-  const { header, world } = fold;
-  const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
-  return { header, operations: world.operations, stretches, groups, held: heldBy(fold) };
-}
-
 /** A run as it stands, for facts. `stretches`: how the cluster stood when, as somebody has noted it. */
 export function evidenceOf(fold: Fold, faults: Evidence['faults'], stretches: readonly Stretch[]): Evidence {
-  const run = judgedRunOf(fold, stretches);
-  let judgement: RunJudgement | null = null;
-  return {
-    operations: run.operations,
-    groups: fold.world.groups,
-    faults,
-    held: run.held,
-    get judgement() {
-      return (judgement ??= judge(run, NO_PROMISES));
-    },
-  };
+  return gather(fold, faults, stretches).evidence;
 }
 
-/** The same for a server: if the facts within `asked` need the judge, it runs now, in pieces, and not when they ask. */
+/** The same for a server: what the facts within `asked` need of the judge is worked out now, in pieces. */
 export function* evidenceFor(
   asked: unknown,
   fold: Fold,
   faults: Evidence['faults'],
   stretches: readonly Stretch[],
 ): Generator<void, Evidence> {
-  if (!needsJudgement(asked)) return evidenceOf(fold, faults, stretches);
-  const run = judgedRunOf(fold, stretches);
-  // A live cluster goes on between the pieces.
-  const operations = run.operations.map((operation) => ({ ...operation }));
-  const judgement = yield* judgeInPieces({ ...run, operations }, NO_PROMISES);
-  return { operations, groups: fold.world.groups, faults, held: run.held, judgement };
+  const { evidence, examined } = gather(fold, faults, stretches);
+  if (needsJudgement(asked)) {
+    const { verdictOn } = yield* examined();
+    yield* flatMapInPieces(modelsWithin(asked), (model) => [verdictOn(model)]);
+  }
+  return evidence;
+}
+
+function gather(
+  fold: Fold,
+  faults: Evidence['faults'],
+  stretches: readonly Stretch[],
+): { readonly evidence: Evidence; readonly examined: () => Generator<void, Examination> } {
+  const { header, world } = fold;
+  // A live cluster goes on while it is judged.
+  const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(fold)];
+  const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
+  let examination: Examination | null = null;
+  function* examined(): Generator<void, Examination> {
+    const run = { header, operations, stretches, groups, held };
+    return (examination ??= yield* examine(run, { availability: null, window: null }));
+  }
+  const evidence: Evidence = {
+    operations,
+    groups: world.groups,
+    faults,
+    held,
+    get judgement() {
+      return atOnce(examined()).counted;
+    },
+    verdictOn: (model) => atOnce(examined()).verdictOn(model),
+  };
+  return { evidence, examined };
 }
 
 /** A run restricted to what happened since a moment. `answeredOnly`: requests that still wait do not count yet. */
@@ -103,7 +113,7 @@ export function since(
   at: number,
   answeredOnly: boolean,
 ): Evidence {
-  const { groups, faults, held } = run;
+  const { groups, faults, held, verdictOn } = run;
   const recent = stretches
     .filter(({ until }) => until > at)
     .map((one) => ({ ...one, from: Math.max(one.from, at) }));
@@ -114,6 +124,7 @@ export function since(
     groups,
     faults,
     held,
+    verdictOn,
     get judgement() {
       const { mishaps, scorecard, ...judgement } = run.judgement;
       const { longestDivergence, splitBrain } = score({ operations: [], stretches: recent, groups: [] });

@@ -26,7 +26,7 @@ test('Next act leads the same people to another system, and nobody scans again',
   await dialog.getByRole('radio', { name: /^Dynamo \(/ }).check();
   await dialog.getByRole('radio', { name: 'Shopping cart' }).check({ force: true });
   await expectAccessible(desk);
-  await dialog.getByRole('button', { name: 'Begin the next act' }).click();
+  await dialog.getByRole('button', { name: 'Start the next act' }).click();
   await dialog.waitFor({ state: 'hidden' });
 
   for (const phone of phones) await phone.getByRole('button', { name: /^Add/ }).first().waitFor();
@@ -46,7 +46,7 @@ test('Next act leads the same people to another system, and nobody scans again',
   await desk.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
   await desk.getByRole('button', { name: 'End class' }).click();
   await desk.getByRole('button', { name: 'End the class' }).click();
-  const results = desk.getByRole('region', { name: 'What became of the writes' });
+  const results = desk.getByRole('region', { name: 'What happened to the writes' });
   await results.getByRole('link', { name: 'Replay of act 1: etcd (Raft)' }).waitFor();
   await results.getByRole('link', { name: 'Replay of act 2: Dynamo (2007)' }).waitFor();
   expect(room.complaints).toEqual([]);

@@ -25,7 +25,7 @@ test('on plain http the private link is copied, and Cut, Heal all and Undo do wh
   await page.getByText('Cut A ↔ B', { exact: true }).waitFor();
   await expectAccessible(page);
   await page.getByRole('button', { name: /^Heal all/ }).click();
-  await page.getByText(/There are no faults/).waitFor();
+  await page.getByText(/No faults/).waitFor();
   await page
     .getByRole('button', { name: /^Undo( |$)/ })
     .first()

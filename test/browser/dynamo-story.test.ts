@@ -73,7 +73,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await expectAccessible(wall);
     await operate(studentIn('A'), 'Read');
     await latestOperation(studentIn('A'), /read cart.*ok/s);
-    await studentIn('A').getByText('2 values at the same time').first().waitFor();
+    await studentIn('A').getByText('2 conflicting values').first().waitFor();
     await expectAccessible(studentIn('A'));
   });
 

@@ -34,7 +34,7 @@ describe('etcd: two of five are cut off', () => {
     await desk.getByText('5 of 5 here').waitFor();
     // The second Ada was given a suffix instead of being turned away.
     await desk.getByRole('button', { name: /Ada 2/ }).first().waitFor();
-    await desk.getByRole('region', { name: 'The situation' }).getByText('QUORUM').first().waitFor();
+    await desk.getByRole('region', { name: 'Cluster status' }).getByText('QUORUM').first().waitFor();
     await expectAccessible(desk);
     await expectAccessible(studentIn('A'));
   });
@@ -111,10 +111,10 @@ describe('etcd: two of five are cut off', () => {
 
   test('everybody stops and looks up, and goes on', async () => {
     await desk.keyboard.press('Space');
-    for (const page of students) await page.getByText('Held: eyes up').first().waitFor();
+    for (const page of students) await page.getByText('Paused: eyes up').first().waitFor();
     await expectAccessible(studentIn('B'));
     await desk.keyboard.press('Space');
-    for (const page of students) await page.getByText('Held: eyes up').first().waitFor({ state: 'hidden' });
+    for (const page of students) await page.getByText('Paused: eyes up').first().waitFor({ state: 'hidden' });
   });
 
   test('the recording replays the whole story', async () => {

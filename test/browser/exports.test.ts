@@ -26,7 +26,7 @@ test('the CSV files of a live class name the right students and keep their text'
 
   const desk = await opened.console();
   await desk.getByRole('tab', { name: 'Judge' }).click();
-  await desk.getByLabel('With people’s names').check();
+  await desk.getByLabel('Include names').check();
   const [, first, second] = await download(desk, 'Operations (CSV)');
   expect(first).toContain('"n1","","write रंग = first"');
   expect(second).toContain(`"n1","'007","write रंग = second"`);

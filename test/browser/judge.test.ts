@@ -45,7 +45,7 @@ describe('the judge', () => {
 
   test('a run that broke: verdict, what went wrong, scorecard; its witness leads into the diagram', async () => {
     const page = await open('dynamo');
-    await line(page, /^\s*Linearizable.*broken since 0:07\.0/s).waitFor();
+    await line(page, /^\s*Linearizable.*violated since 0:07\.0/s).waitFor();
     await line(page, /^\s*Sequential.*holds/s).waitFor();
     await line(page, /Stale read.*n1 read green at 7\.\d+ s, after the write of blue by n4/s).waitFor();
     const groups = page.getByRole('group', { name: 'By group' });
@@ -72,7 +72,7 @@ describe('the judge', () => {
   test('a run that did not break: and nothing that has a name went wrong', async () => {
     const page = await open('mongodb');
     await line(page, /^\s*Linearizable.*holds/s).waitFor();
-    await page.getByText('No known anomaly was found.').waitFor();
+    await page.getByText('No known anomalies found.').waitFor();
   });
 
   test('the diagram by keyboard: zoom, pan, past and future, search, and the same in words', async () => {
@@ -82,7 +82,7 @@ describe('the judge', () => {
     const diagram = page.getByRole('region', { name: 'Space-time diagram' });
     const stands = diagram.getByRole('application');
     await stands.focus();
-    await diagram.getByText('Working out this part').waitFor({ state: 'detached' });
+    await diagram.getByText('Loading this part').waitFor({ state: 'detached' });
     const [from, until] = await span(diagram);
     await page.keyboard.press('+');
     await expect.poll(async () => length(await span(diagram))).toBeLessThan(until - from);
@@ -108,7 +108,7 @@ describe('the judge', () => {
     const table = diagram.getByRole('table');
     await table.getByRole('row', { name: /n4.*asks: write colour = blue/ }).waitFor();
     await table
-      .getByRole('row', { name: /sends n\d/ })
+      .getByRole('row', { name: /sends to n\d/ })
       .first()
       .waitFor();
     await expectAccessible(page);
@@ -119,17 +119,17 @@ describe('the judge', () => {
     await page.getByRole('radio', { name: 'What if' }).check();
     const again = panel(page).getByRole('button', { name: 'Run it again' });
     await again.click();
-    await page.getByText('The two runs are identical, event by event.').waitFor();
+    await page.getByText('The two runs are identical, event for event.').waitFor();
     await panel(page).getByRole('checkbox', { name: /^Cut / }).first().check();
     await again.click();
-    await page.getByText(/They differ from 0:03\.0 on/).waitFor();
-    await page.getByRole('row', { name: /^Linearizable broken.*holds$/ }).waitFor();
+    await page.getByText(/The runs diverge at 0:03\.0/).waitFor();
+    await page.getByRole('row', { name: /^Linearizable violated.*holds$/ }).waitFor();
     await page.getByRole('radio', { name: 'Compare systems' }).check();
     await panel(page).getByRole('button', { name: 'Compare systems' }).click();
     const systems = page.getByRole('group', { name: 'Compare systems' });
     await systems.getByRole('row', { name: /^Voldemort/ }).waitFor({ timeout: 90_000 });
     await systems.getByRole('row', { name: /^etcd \(Raft\) holds/ }).waitFor();
-    await systems.getByRole('row', { name: /^Textbook: last write wins broken/ }).waitFor();
+    await systems.getByRole('row', { name: /^Textbook: last write wins violated/ }).waitFor();
     await expectAccessible(page);
   });
 
@@ -154,19 +154,15 @@ describe('the judge', () => {
     await page.getByRole('heading', { name: 'What happened to n1’s operations' }).waitFor();
     await panel(page)
       .getByRole('listitem')
-      .filter({ hasText: /read colour.*You were told.*red.*The truth.*stale.*n4/s })
+      .filter({ hasText: /read colour.*You were told.*red.*What really happened.*stale.*n4/s })
       .waitFor();
     await expectAccessible(page);
     await panel(page)
-      .getByText('Operations that succeed, at least (%)')
+      .getByText('Minimum availability (%)')
       .locator('..')
-      .getByText('kept')
+      .getByText('met', { exact: true })
       .waitFor();
-    await panel(page)
-      .getByText('Reads are behind by at most (ms)')
-      .locator('..')
-      .getByText('broken')
-      .waitFor();
+    await panel(page).getByText('Maximum staleness (ms)').locator('..').getByText('violated').waitFor();
     await page.getByRole('radio', { name: 'Report' }).check();
     const download = page.waitForEvent('download');
     await panel(page).getByRole('button', { name: 'Operations (CSV)' }).click();

@@ -27,7 +27,7 @@ describe('a lecture in several clusters', () => {
     const late = await lesson.page(lesson.room.joinUrl, { viewport: { width: 390, height: 844 } });
     await late.getByLabel('Your name').fill('Cem');
     await late.getByRole('button', { name: 'Join', exact: true }).click();
-    await late.getByText('Every node has its student').waitFor();
+    await late.getByText('All nodes are taken').waitFor();
     await expectAccessible(late);
     await operate(phone, 'Write', 'red');
 
@@ -48,7 +48,7 @@ describe('a lecture in several clusters', () => {
       ref: newRef(),
       command: { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false },
     });
-    await wall.getByRole('heading', { name: /^4 clusters write on more than one side/ }).waitFor();
+    await wall.getByRole('heading', { name: /^4 clusters accept writes on more than one side/ }).waitFor();
     await expectAccessible(wall);
   });
 
@@ -78,7 +78,7 @@ describe('a lecture in several clusters', () => {
     await (await teacher()).ask('everywhere', { ref: newRef(), command: { kind: 'end' } });
     await wall.getByRole('heading', { name: 'This class is over' }).waitFor();
     for (const page of [wall, phone]) {
-      const results = page.getByRole('region', { name: 'What became of the writes' });
+      const results = page.getByRole('region', { name: 'What happened to the writes' });
       await results.getByText('Act 2').waitFor();
       expect(await results.innerText()).toMatch(
         /Act 1\s+etcd \(Raft\)[^]*1\s+ok[^]*Act 2\s+Cassandra[^]*4 clusters/,

@@ -52,7 +52,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
 
   await button(/^4 /).waitFor();
   await phone.context().setOffline(true);
-  await phone.getByText('Your device lost the server').first().waitFor();
+  await phone.getByText('Connection lost').first().waitFor();
   await button(/^4 /).click();
   await phone.getByText('will be sent when you reconnect').waitFor();
   await expectAccessible(phone);

@@ -43,7 +43,7 @@ describe('the pages around a class', () => {
       return transfer;
     }, text);
     await page.locator('main').dispatchEvent('drop', { dataTransfer: files });
-    await page.getByText('Every recorded digest agrees.').waitFor();
+    await page.getByText('All recorded digests match.').waitFor();
     expect(new URL(page.url()).pathname).toBe('/replay');
     await opened.close();
   });

@@ -29,7 +29,7 @@ const phases: readonly {
       { kind: 'hold', held: true },
     ],
     wall: /EYES UP/,
-    student: /Held: eyes up/,
+    student: /Paused: eyes up/,
   },
 ];
 
@@ -65,7 +65,7 @@ describe('a reload', () => {
       await ada.getByRole('region', { name: 'Your node', exact: true }).waitFor();
       expect(await nodeOf(ada), name).toBe(node);
       await shows(ada, student);
-      await desk.getByRole('region', { name: 'The situation' }).waitFor();
+      await desk.getByRole('region', { name: 'Cluster status' }).waitFor();
       await desk.getByText('1 of 3 here').waitFor();
       await shows(wall, onWall);
     }

@@ -18,7 +18,7 @@ describe('a recording file in a browser', () => {
 
   test.each(['etcd', 'dynamo'])('the golden recording of %s agrees at every checkpoint', async (system) => {
     const page = await open(`${system}.jsonl`, readFileSync(`test/fixtures/golden/${system}-1.jsonl`));
-    await page.getByText('Every recorded digest agrees.').waitFor();
+    await page.getByText('All recorded digests match.').waitFor();
     await page.close();
   });
 
@@ -26,7 +26,7 @@ describe('a recording file in a browser', () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl');
     const page = await open('torn.jsonl', whole.subarray(0, whole.length - 40));
     await page.getByRole('slider').first().waitFor();
-    expect(await page.locator('body').innerText()).toMatch(/middle of/i);
+    expect(await page.locator('body').innerText()).toMatch(/last line of the file is incomplete/i);
     await page.close();
   });
 
@@ -34,7 +34,7 @@ describe('a recording file in a browser', () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
     await saved.getByText('saved again with other line ends and empty lines').waitFor();
-    await saved.getByText('Every recorded digest agrees.').waitFor();
+    await saved.getByText('All recorded digests match.').waitFor();
     await saved.close();
     const wide = await open('wide.jsonl', Buffer.from(`\uFEFF${whole}`, 'utf16le'));
     await wide.getByText('wide.jsonl is written in UTF-16: save it as UTF-8.').waitFor();
@@ -55,7 +55,7 @@ describe('a recording file in a browser', () => {
         data,
       });
     }
-    await page.getByText('golden cannot be read: it is a folder, or it is gone.').waitFor();
+    await page.getByText('golden cannot be read: it is a folder or no longer exists.').waitFor();
     expect(await page.getByText('Drop a recording file here').isVisible()).toBe(true);
     await page.close();
   });

@@ -55,7 +55,7 @@ describe('a saved report', () => {
     await expect.poll(() => scrubber.getAttribute('aria-valuetext')).not.toBe(before);
     await report.getByRole('radio', { name: 'Diagram' }).check();
     await report.getByRole('application', { name: 'Space-time diagram' }).waitFor();
-    await report.getByText('Every recorded digest agrees.').waitFor();
+    await report.getByText('All recorded digests match.').waitFor();
     await report.getByRole('link', { name: /Back to the report/ }).click();
     await report.getByRole('heading', { name: 'Scorecard' }).waitFor();
     expect(complaints).toEqual([]);

@@ -57,14 +57,14 @@ describe('staying joined', () => {
     await latestOperation(page, /red.*ok/s);
     await page.context().setOffline(true);
     await page
-      .getByText(/lost the server/)
+      .getByText(/Connection lost/)
       .first()
       .waitFor();
     expect(await page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
     await desk.getByText('0 of 3 here').waitFor();
     await page.context().setOffline(false);
     await page
-      .getByText(/lost the server/)
+      .getByText(/Connection lost/)
       .first()
       .waitFor({ state: 'hidden' });
     await desk.getByText('1 of 3 here').waitFor();
@@ -139,12 +139,12 @@ describe('staying joined', () => {
     await latestOperation(page, /red.*ok/s);
     await stage.server.kill();
     await page
-      .getByText(/lost the server/)
+      .getByText(/Connection lost/)
       .first()
       .waitFor();
     await stage.server.start();
     await page
-      .getByText(/lost the server/)
+      .getByText(/Connection lost/)
       .first()
       .waitFor({ state: 'hidden' });
     await data(page, 'red');
@@ -173,8 +173,8 @@ describe('staying joined', () => {
     const desk = await lesson.console();
     await desk.goto(`${lesson.origin}/console/${lesson.room.code}`);
     await desk.reload();
-    await desk.getByRole('button', { name: 'Hold' }).waitFor();
+    await desk.getByRole('button', { name: 'Pause time' }).waitFor();
     await desk.keyboard.press('Space');
-    await desk.getByRole('button', { name: 'Go on' }).waitFor();
+    await desk.getByRole('button', { name: 'Resume time' }).waitFor();
   });
 });

@@ -23,7 +23,7 @@ describe('a class that cannot go on', () => {
         .getByText(/Its recording is damaged at line \d/)
         .first()
         .waitFor();
-      expect(await page.getByText('This class cannot go on').count()).toBe(1);
+      expect(await page.getByText('This class can’t be resumed').count()).toBe(1);
     }
     expect(await newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
     await newcomer.getByRole('link', { name: 'Watch the replay' }).click();

@@ -60,13 +60,13 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await desk.getByText('3 of 5 here').waitFor();
     await desk.getByRole('button', { name: /^Pause all/ }).click();
     await wall.getByText('EYES UP').waitFor();
-    await grace.getByRole('heading', { name: 'Held: eyes up' }).waitFor();
+    await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
 
     // A reload brings the new page, and the same node.
     const node = await nodeOf(before);
     await before.context().unrouteAll();
     await before.reload();
-    await before.getByRole('heading', { name: 'Held: eyes up' }).waitFor();
+    await before.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
     await holds(before, 'orange');
     expect(await nodeOf(before)).toBe(node);
 

@@ -192,7 +192,7 @@ describe('what is taken along', () => {
       'not counted: node down',
       'yes',
       'no',
-      'not counted: under way',
+      'not counted: pending',
     ]);
     expect(judgement.scorecard.everybody).toMatchObject({
       down: 1,

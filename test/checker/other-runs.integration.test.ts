@@ -136,7 +136,7 @@ describe('a what-if', () => {
     const other = played(scriptOf([...LESSON.slice(0, 1), read, ...crashes], 20_000), {
       system: 'cassandra',
     });
-    expect(linearizable(other)).toMatchObject({ verdict: 'vacuous', reason: 'too little was read' });
+    expect(linearizable(other)).toMatchObject({ verdict: 'vacuous', reason: 'too few reads' });
     const { original } = other.bots ?? {};
     expect(original && linearizable(original)?.verdict).toBe('vacuous');
   });

@@ -7,8 +7,8 @@ const closed = { recording: '2026-01-01-abcdefgh', obstacle: { kind: 'damaged', 
 
 test('a class that cannot go on is not called ended: the console says why, and leads to its replay', () => {
   render(Door, { why: 'ended', code: 'ABC-DEF', closed });
-  expect(screen.getByRole('heading').textContent).toBe('This class cannot go on');
-  expect(screen.getByText(/damaged at line 7\. Put back a copy of 2026-01-01-abcdefgh\.jsonl/)).toBeTruthy();
+  expect(screen.getByRole('heading').textContent).toBe('This class can’t be resumed');
+  expect(screen.getByText(/damaged at line 7\. Restore 2026-01-01-abcdefgh\.jsonl/)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Open the replay' }).getAttribute('href')).toContain(
     closed.recording,
   );

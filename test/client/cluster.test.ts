@@ -60,7 +60,7 @@ describe('the picture as data', () => {
     expect(late?.messages).toBe(during.bundles[0]?.waiting);
     expect(late?.retryIn).toBeGreaterThan(0);
     expect(whyOf({ text, late: { messages: 4, retryIn: 2100 } })).toMatch(
-      /4 messages still wait: the next try is in 3 s\.$/,
+      /4 messages still queued: next retry in 3 s\.$/,
     );
     expect(whyOf({ text, late: { messages: 4, retryIn: 900 } })).not.toContain('wait');
     fold.advance(20_000);

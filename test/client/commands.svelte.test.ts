@@ -61,7 +61,7 @@ describe('commands of a console', () => {
   test('a refusal stands at the control that asked, in words, until it asks again', async () => {
     script.answers = [{ ok: false, code: 'refused', message: 'node: n3 is down already' }];
     expect(await commands.give('node n3', { kind: 'crash', node: 'n3', disk: 'kept' })).toBe(false);
-    expect(commands.refusal('node n3')).toBe('That is not possible now: n3 is down already.');
+    expect(commands.refusal('node n3')).toBe('Couldn’t do that: n3 is down already.');
     expect(commands.refusal('essentials')).toBeNull();
     await commands.give('node n3', { kind: 'restart', node: 'n3' });
     expect(commands.refusal('node n3')).toBeNull();
@@ -110,7 +110,7 @@ describe('commands of a console', () => {
     script.answers = [{ ok: true, refused } as never];
     expect(await commands.give('undo', { kind: 'undo', fault: 4 })).toBe(true);
     expect(script.asked).toMatchObject([{ event: 'everywhere', payload: { command: HEAL } }]);
-    expect(commands.refusal('undo')).toBe('Not done in cluster 3: n9 is no node.');
+    expect(commands.refusal('undo')).toBe('Failed in cluster 3: n9 is no node.');
     reach.isEverywhere = false;
     await commands.give('essentials', HEAL);
     await commands.end('end');

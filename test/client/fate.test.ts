@@ -64,11 +64,11 @@ test('a write without a majority says how many answer and how many are needed, a
   sitting.go(6000);
   sitting.ask(write);
   sitting.go(2000);
-  expect(sitting.latest.reason).toBe('2 of 5 nodes answer, 3 are needed.');
+  expect(sitting.latest.reason).toBe('2 of 5 nodes answer, but 3 are needed.');
   sitting.go(20_000);
   expect(sitting.latest).toMatchObject({
     class: 'info',
-    reason: '2 of 5 nodes answer, 3 are needed.',
+    reason: '2 of 5 nodes answer, but 3 are needed.',
     since: '',
   });
   sitting.cluster.command({ kind: 'operate', node: 'n4', operation: { ...write, value: 'green' } });
@@ -76,7 +76,7 @@ test('a write without a majority says how many answer and how many are needed, a
   // Connections are tried again up to as long after a cut as it has lasted.
   sitting.go(30_000);
   expect(sitting.latest).toMatchObject({
-    reason: '2 of 5 nodes answer, 3 are needed.',
+    reason: '2 of 5 nodes answer, but 3 are needed.',
     since: 'Your node now holds colour = green.',
   });
   sitting.seat.stop();
@@ -95,7 +95,7 @@ test('a read of the own copy says that it may be old while others are silent, an
   sitting.go(1000);
   expect(sitting.latest).toMatchObject({
     class: 'ok',
-    reason: 'This may be old. No answer from n3, n4, n5.',
+    reason: 'This may be stale. No answer from n3, n4, n5.',
   });
   sitting.seat.stop();
 });

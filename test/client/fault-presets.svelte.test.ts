@@ -66,7 +66,7 @@ test('a bridge is the node that is chosen, and may come and go', async () => {
   await fireEvent.change(screen.getByRole('combobox', { name: /^First node/ }), {
     target: { value: 'n3' },
   });
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Comes and goes' }));
+  await fireEvent.click(screen.getByRole('checkbox', { name: 'Flapping' }));
   await fireEvent.change(screen.getByRole('spinbutton', { name: /^down/ }), { target: { value: '2.5' } });
   await press('Cut into a bridge');
   await vi.waitFor(() =>
@@ -85,7 +85,7 @@ test('a bridge is the node that is chosen, and may come and go', async () => {
 test('a firewall cuts one kind of traffic', async () => {
   const desk = await show('Cut');
   for (const group of [/^A /, /^B /]) await fireEvent.click(screen.getByRole('checkbox', { name: group }));
-  await fireEvent.change(screen.getByRole('combobox', { name: 'What is lost' }), {
+  await fireEvent.change(screen.getByRole('combobox', { name: 'Traffic to drop' }), {
     target: { value: 'replicas' },
   });
   await press('Cut A ↔ B');

@@ -99,7 +99,7 @@ test('a literal error is explained by its system, whatever names and numbers are
     for (const { error } of system.errors) {
       const other = error.replaceAll(/\b\d+\b/g, '7').replaceAll(/\bn\d\b/g, 'n12');
       expect(explain('error', other, system), `${system.id}: ${other}`).not.toMatch(
-        /^A program would be told/,
+        /^This is the error that the real system/,
       );
     }
   }

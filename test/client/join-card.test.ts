@@ -25,13 +25,13 @@ test('the server is asked for another address, and the code follows what it says
   desk.state.watch.joinUrls = [OTHER, ONE];
   flushSync();
   expect(screen.getByLabelText(`QR code of ${OTHER}`)).toBeTruthy();
-  expect(screen.queryByText(/Only this computer/)).toBe(null);
+  expect(screen.queryByText(/only on this computer/)).toBe(null);
 });
 
 test.each(['http://localhost:3000/j/K7M-2QD', 'http://[::1]:3000/j/K7M-2QD'])(
   'an address that leads every device to itself is marked: %s',
   (url) => {
     openCard([url]);
-    expect(screen.getByText(/Only this computer reaches this address/)).toBeTruthy();
+    expect(screen.getByText(/This address works only on this computer/)).toBeTruthy();
   },
 );

@@ -194,7 +194,7 @@ describe('the panel', () => {
     const { rerender } = render(JudgePanel, { ...props, at: 20_000 });
     const item = screen.getAllByText('Linearizable')[0]?.closest('li');
     if (item === null || item === undefined) throw new Error('there is no verdict');
-    within(item).getByText(/^broken/);
+    within(item).getByText(/^violated/);
     within(item).getByText(/n2 read red at 12\.\d+ s, after n4's write of blue/);
     await fireEvent.click(within(item).getByRole('button', { name: /n2.*read colour/ }));
     const read = judging.judged?.operations.find(({ node }) => node === 'n2');
@@ -219,8 +219,8 @@ describe('the panel', () => {
     await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
     expect(bench.orders).toMatchObject([{ kind: 'what-if', change: { without: [2] } }]);
     bench.work();
-    await screen.findByText(/They differ from 0:05\.0 on/);
-    expect(screen.getByRole('row', { name: /^Linearizable broken.*holds$/ })).toBeDefined();
+    await screen.findByText(/The runs diverge at 0:05\.0/);
+    expect(screen.getByRole('row', { name: /^Linearizable violated.*holds$/ })).toBeDefined();
   });
 
   test('a moment is chosen, and a cut that stands then can end there', async () => {
@@ -231,7 +231,7 @@ describe('the panel', () => {
     const moments = [{ at: 5000, sign: 'cut' as const, node: null, text: 'Cut A | B' }];
     render(WhatIf, { judging, script: SCRIPT, at: 7000, moments, foldAt });
     await fireEvent.click(screen.getByRole('button', { name: 'From here: 0:07.0' }));
-    await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A.*it ends then$/ }));
+    await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A.*ends at that point$/ }));
     await fireEvent.change(screen.getByLabelText('System'), { target: { value: 'etcd' } });
     screen.getByText(/a new cluster takes over/);
     await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
@@ -241,6 +241,6 @@ describe('the panel', () => {
     screen.getByText(/took over with 1 operation that had been acknowledged\.$/);
     await fireEvent.change(screen.getByLabelText('Or from a turning point'), { target: { value: '5000' } });
     screen.getByText('0:05.0');
-    expect(screen.getByRole('spinbutton', { name: /when, in seconds/ })).toBeDefined();
+    expect(screen.getByRole('spinbutton', { name: /time in seconds/ })).toBeDefined();
   });
 });

@@ -27,7 +27,7 @@ test('the wall tells of a take-over until people have read it', async () => {
   try {
     render(NewOwner, { name: 'b:3000', before: 'a:3000' });
     expect(screen.getByRole('status').textContent).toContain(
-      'Server b:3000 took this class over from a:3000.',
+      'Server b:3000 took over this class from a:3000.',
     );
     await vi.advanceTimersByTimeAsync(61_000);
     expect(screen.queryByRole('status')).toBeNull();

@@ -27,7 +27,7 @@ describe('faults', () => {
     await screen.findByText('since 3.0 s');
     expect(desk.commands).toEqual([CUT_AB]);
     await fireEvent.click(button('Undo: Cut A ↔ B'));
-    await screen.findByText(/There are no faults/);
+    await screen.findByText(/No faults/);
     expect(desk.run.fold.world.isCut('n1', 'n4')).toBe(false);
   });
 
@@ -37,7 +37,7 @@ describe('faults', () => {
     await fireEvent.click(screen.getByRole('checkbox', { name: /^B / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^A / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: 'One way only' }));
-    await fireEvent.click(button('Turn round'));
+    await fireEvent.click(button('Reverse'));
     await fireEvent.click(button('Cut A → B'));
     await vi.waitFor(() => expect(desk.commands).toEqual([{ ...CUT_AB, oneWay: true }]));
   });
@@ -46,10 +46,10 @@ describe('faults', () => {
     const desk = new LocalDesk();
     render(FaultPanel, { desk: desk.state });
     await fireEvent.click(screen.getByRole('radio', { name: 'Slow or lossy' }));
-    await fireEvent.click(button('Set on these links'));
+    await fireEvent.click(button('Apply to these links'));
     expect(screen.getByRole('alert').textContent).toContain('at least one');
     await fireEvent.input(screen.getByRole('spinbutton', { name: /^Loss/ }), { target: { value: '12.5' } });
-    await fireEvent.click(button('Set on these links'));
+    await fireEvent.click(button('Apply to these links'));
     await screen.findByText('A ↔ B: loss 12.5 %');
     expect(desk.run.fold.world.quality('n1', 'n4').loss).toBe(125_000);
   });
@@ -135,18 +135,18 @@ describe('people', () => {
     render(Absent, { desk: desk.state });
     expect(screen.getByText('slow')).toBeTruthy();
     expect(screen.getByText('0 of 2 students are ready')).toBeTruthy();
-    expect(button('n1: slow, what it shows may be late')).toBeTruthy();
+    expect(button('n1: slow, so the display may lag')).toBeTruthy();
     expect(button('n4: connection lost')).toBeTruthy();
-    expect(screen.queryByRole('button', { name: 'Hold time for them' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Pause until they’re back' })).toBeNull();
     desk.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
     expect(await screen.findByText('2 of 3 students have lost their connection.')).toBeTruthy();
     desk.seat(ana, { ...ana, node: 'n5', name: 'Cem' });
     expect(
-      await screen.findByRole('button', { name: /^n5: ready, but a reload loses this seat/ }),
+      await screen.findByRole('button', { name: /^n5: ready, but reloading will lose this seat/ }),
     ).toBeTruthy();
     expect(screen.getByText('1 of 2 students are ready')).toBeTruthy();
     desk.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
-    await fireEvent.click(button('Hold time for them'));
+    await fireEvent.click(button('Pause until they’re back'));
     await vi.waitFor(() => expect(desk.commands).toEqual([{ kind: 'hold', held: true }]));
     await vi.waitFor(() => expect(screen.queryByText(/have lost their connection/)).toBeNull());
   });

@@ -127,7 +127,7 @@ test('nothing offers or suggests a request until free play opens', async () => {
   cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
   await phone.runUntil(90_000);
   await phone.activity({});
-  expect(text()).toContain('2 values at the same time');
+  expect(text()).toContain('2 conflicting values');
   expect(button(/^(Write|Read|Merge)/)).toBeNull();
   expect(text()).not.toMatch(/merge|press read/i);
   await tap('Back to the lesson');
@@ -211,7 +211,7 @@ describe('a node describes itself without contradiction:', () => {
     const phone = await openPhone('primary-replica', 'n1');
     await phone.runUntil(20_000);
     expect(phone.cluster.world.view('n1').role).toBe('primary');
-    expect(text()).not.toContain('You think you lead');
+    expect(text()).not.toContain('You think you are the leader');
   });
 
   test('DynamoDB has leaders', async () => {

@@ -173,7 +173,7 @@ test('a goal in free play stands above the request form until it is reached', as
   expect(screen.getByRole('heading', { name: 'Read red.' })).toBeDefined();
   expect(screen.getByRole('button', { name: 'Write' })).toBeDefined();
   await phone.question({ ...goal, is: 'graded', right: [1] });
-  expect(text()).toContain('It has happened!');
+  expect(text()).toContain('Goal reached!');
   expect(text()).not.toContain('You did not vote');
 });
 

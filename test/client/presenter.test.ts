@@ -335,7 +335,7 @@ test('the Ask dialog says what is wrong, cuts nothing, and takes a tolerance of 
   await type('Question', 'x'.repeat(354));
   expect(errors()).toEqual(['This is 354 characters long. Shorten it to 300 or fewer.']);
   await type('Question', 'How many?');
-  await type('Right if off by at most', '0.5');
+  await type('Allowed error', '0.5');
   await fireEvent.submit(button('Ask everybody'));
   await fireEvent.submit(button('Ask everybody'));
   expect(connection.asked).toMatchObject([{ payload: { cue: { question: { number: { within: 0.5 } } } } }]);

@@ -198,7 +198,7 @@ test('a folder is refused in words, and a file that was saved again is played wi
   const folder = { name: 'recordings', size: 4096, arrayBuffer: () => Promise.reject(new Error('gone')) };
   expect(await openFile(folder as unknown as File)).toEqual({
     run: null,
-    complaint: 'recordings cannot be read: it is a folder, or it is gone.',
+    complaint: 'recordings cannot be read: it is a folder or no longer exists.',
   });
   const saved = await openFile(new File([asText(RECORDING).replaceAll('\n', '\r\n')], 'a.jsonl'));
   expect(saved).toMatchObject({ complaint: null, note: expect.stringContaining('line ends') as string });

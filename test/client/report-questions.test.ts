@@ -28,10 +28,10 @@ function asked(names: readonly [string[][], string[][]] | null): PastQuestion {
 
 test('questions become a table with both votes, the share that was right in each, and what decided it', () => {
   const [head = [], red = [], blue = []] = questionRows([asked(null)]);
-  expect(head).not.toContain('Who, alone');
+  expect(head).not.toContain('Names, first vote');
   expect(red).toEqual([
     ...['1', '=SUM(A1) <b>who</b>?', 'Red', '2', '0', 'no', '33 %', '100 %'],
-    'n1: read colour ended ok and gave blue.',
+    'n1: read colour succeeded and returned blue.',
   ]);
   expect(blue.slice(2, 6)).toEqual(['@Blue', '1', '3', 'yes']);
   const csv = toCsv(questionRows([asked(null)]));

@@ -144,8 +144,8 @@ test.each<[Partial<ToldQuestion>, string]>([
   [{ right: [0, 3] }, 'No'],
   [{ right: [1, 2] }, 'The outcome differed between clusters.'],
   [{ right: [0, 0] }, 'The run did not decide this question.'],
-  [{ kind: 'number', right: [1, 0], span: { min: 0, max: 9, unit: 's', found: 4 } }, 'It was 4 s'],
-  [{ kind: 'goal', choices: [], right: [1] }, 'It has happened!'],
+  [{ kind: 'number', right: [1, 0], span: { min: 0, max: 9, unit: 's', found: 4 } }, 'The result was 4 s'],
+  [{ kind: 'goal', choices: [], right: [1] }, 'Goal reached!'],
 ])('a graded poll has what came true as its headline: %o', (changes, expected) => {
   show(sceneContent(), pollOf({ is: 'graded', counts: [[2, 1]], ...changes }));
   expect(headline()).toBe(expected);

@@ -55,12 +55,14 @@ test('a leader whose members speak every two seconds is not told that it is alon
   for (let at = 3500; at < 9000; at += 500) {
     connection.say('frame', cluster.frame(at));
     await tick();
-    expect(screen.queryByText(/You think you lead/), String(at)).toBeNull();
+    expect(screen.queryByText(/You think you are the leader/), String(at)).toBeNull();
   }
   cluster.command({ kind: 'isolate', node: 'n1' });
   connection.say('frame', cluster.frame(13_000));
   await tick();
-  expect(screen.getByText(/You think you lead, but none of 2 others answered/)).toBeDefined();
+  expect(
+    screen.getByText(/You think you are the leader, but none of the 2 other nodes responded/),
+  ).toBeDefined();
 });
 
 test('an operation is asked by its button, with the key and the value that are chosen', async () => {
@@ -106,7 +108,7 @@ test('siblings stand side by side until somebody merges them', async () => {
   connection.say('frame', cluster.frame(90_000));
   await tick();
   const data = screen.getByRole('region', { name: 'Data on your node' });
-  expect(within(data).getByText('2 values at the same time')).toBeDefined();
+  expect(within(data).getByText('2 conflicting values')).toBeDefined();
   expect(within(data).getByText('red')).toBeDefined();
   expect(within(data).getByText('green')).toBeDefined();
   expect(within(data).getByRole('button', { name: 'Merge' })).toBeDefined();
@@ -116,10 +118,10 @@ test('a held class keeps what is there readable and takes the controls away', as
   await show('etcd', 'n2');
   connection.say('class', news({ held: true }));
   await tick();
-  expect(screen.getByRole('heading', { name: 'Held: eyes up' })).toBeDefined();
+  expect(screen.getByRole('heading', { name: 'Paused: eyes up' })).toBeDefined();
   expect(screen.getByTestId('role')).toBeDefined();
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Write' }).disabled).toBe(true);
-  expect(announcements.assertive.text).toMatch(/^Held: eyes up/);
+  expect(announcements.assertive.text).toMatch(/^Paused: eyes up/);
 });
 
 test('a crashed node is part of the exercise; a lost connection is not', async () => {
@@ -129,12 +131,12 @@ test('a crashed node is part of the exercise; a lost connection is not', async (
   await tick();
   expect(screen.getByRole('heading', { name: 'Your node has crashed' })).toBeDefined();
   expect(screen.getByTestId('role').textContent).toBe('Down');
-  expect(screen.queryByText(/lost the server/)).toBeNull();
+  expect(screen.queryByText(/Connection lost/)).toBeNull();
   expect(screen.getByText('live')).toBeDefined();
 
   connection.become({ kind: 'lost', because: null });
   await new Promise((resolve) => setTimeout(resolve, 600));
-  expect(screen.getByText(/Your device lost the server. Not part of the exercise/)).toBeDefined();
+  expect(screen.getByText(/Connection lost. This is not part of the exercise/)).toBeDefined();
   expect(screen.getByText('offline')).toBeDefined();
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Write' }).disabled).toBe(true);
 });
@@ -158,7 +160,7 @@ test('the end of the class leaves the screen readable, with the way to the repla
   );
   const summary = await screen.findByRole(
     'region',
-    { name: 'What became of the writes' },
+    { name: 'What happened to the writes' },
     { timeout: 60_000 },
   );
   expect(within(summary).getByText('2').parentElement?.textContent).toMatch(/2\s*info/);
@@ -176,7 +178,7 @@ test('who holds nothing is told that others do only where keys have nodes of the
   await tick();
   const data = screen.getByRole('region', { name: 'Data on your node' });
   expect(within(data).getByText(/Nothing yet/)).toBeDefined();
-  expect(within(data).queryByText(/Other nodes keep this/)).toBeNull();
+  expect(within(data).queryByText(/This data is stored on other nodes/)).toBeNull();
 });
 
 test('who serves keys of its own in HBase is not told that writes wait for a leader', async () => {

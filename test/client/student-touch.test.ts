@@ -74,7 +74,7 @@ test('a pause keeps what somebody was typing, and where', async () => {
 
 test('a word of the field is explained where it stands', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'committed' }));
-  await screen.findByText(/committed once more than half of the nodes have it/, {}, { timeout: 60_000 });
+  await screen.findByText(/committed once a majority of the nodes has it/, {}, { timeout: 60_000 });
 });
 
 test('a cut and its end are said once each', async () => {
@@ -100,5 +100,5 @@ test('a cut and its end are said once each', async () => {
   // Connections are tried again up to as long after a cut as it has lasted.
   await live(75_000);
   expect(said.filter((text) => text.startsWith('No answer from'))).toEqual(['No answer from n1, n3.']);
-  expect(said.filter((text) => text === 'All nodes answer again.')).toHaveLength(1);
+  expect(said.filter((text) => text === 'All nodes are responding again.')).toHaveLength(1);
 });

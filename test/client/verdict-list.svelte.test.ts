@@ -21,7 +21,7 @@ test('all models that are not decided share one line, which says why', () => {
   const rows = screen.getAllByRole('listitem');
   expect(rows).toHaveLength(3);
   const last = within(rows.at(-1) as HTMLElement);
-  expect(last.getByText('Not decided: Sequential, Causal, Monotonic reads')).toBeTruthy();
+  expect(last.getByText('Undecided: Sequential, Causal, Monotonic reads')).toBeTruthy();
   expect(last.getByText('Sequential, Monotonic reads: no order was found.')).toBeTruthy();
   expect(last.getByText('Causal: a count does not tell whose changes are in it.')).toBeTruthy();
 });
@@ -29,5 +29,5 @@ test('all models that are not decided share one line, which says why', () => {
 test('where everything is decided there is no such line', () => {
   render(VerdictList, { verdicts: [verdict('causal', 'ok')], byId: new Map(), at: 0, onseek: null });
   expect(screen.getAllByRole('listitem')).toHaveLength(1);
-  expect(screen.queryByText(/Not decided/)).toBeNull();
+  expect(screen.queryByText(/Undecided/)).toBeNull();
 });

@@ -145,7 +145,7 @@ describe('who can write', () => {
 
   test('sides that both write, and values that met, say so', () => {
     const played = new Played('vector-clock').cut();
-    expect(said(played)).toBe('A and B write apart from each other.');
+    expect(said(played)).toBe('A and B accept writes independently.');
     played.ask('n1', write('red')).ask('n4', write('blue')).heal(130_000);
     expect(standing(played).term).toBe('CONFLICTS 1');
   });
@@ -195,7 +195,7 @@ describe('what became of what was asked', () => {
     expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: waits 4 s']);
     expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 writes green: saved', 'n3 reads colour: green']);
     played.fold.advance(played.fold.now + 8000);
-    expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: nobody knows']);
+    expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: outcome unknown']);
   });
 
   test('a read that times out is not called refused, and an increment says its amount', () => {
@@ -233,11 +233,11 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
   expect(listen(3000)).toEqual([]);
   played.cut(0);
   expect(listen(20_000)).toEqual([
-    'The network is cut: A and B cannot hear each other.',
+    'Network partition: A and B cannot reach each other.',
     'B can write. A cannot.',
   ]);
   played.heal(0);
-  expect(listen(20_000)).toEqual(['All running nodes hear each other again.', 'Everybody can write.']);
+  expect(listen(20_000)).toEqual(['All running nodes can reach each other again.', 'Everybody can write.']);
 });
 
 test('a page that the browser has translated goes on telling the truth', async () => {
@@ -278,6 +278,6 @@ test('a part of the cluster says its people’s names, and an old leader that it
   ] as const;
   render(BlocCard, { bloc, holdings: holdingsOf(played.fold), asks, names: { n1: 'Ana' }, leaders: ['n2'] });
   const card = within(screen.getByRole('region', { name: 'Group A' }));
-  for (const text of ['cannot write', 'Ana', 'waits', '3 s', 'n2 thinks it leads'])
+  for (const text of ['cannot write', 'Ana', 'waits', '3 s', 'n2 thinks it’s the leader'])
     expect(card.getByText(text)).toBeTruthy();
 });

@@ -64,7 +64,7 @@ export class Lesson {
 
   async isolate(node: string): Promise<void> {
     await this.desk.getByRole('tab', { name: 'Faults' }).click();
-    const section = this.desk.locator('section', { hasText: 'Cut off one node' }).last();
+    const section = this.desk.locator('section', { hasText: 'Isolate one node' }).last();
     await section.getByLabel('Node').selectOption(node);
     await section.getByRole('button', { name: 'Isolate', exact: true }).click();
     await this.desk.getByText(`Isolated ${node}`).first().waitFor();
@@ -73,7 +73,7 @@ export class Lesson {
   async heal(): Promise<void> {
     await this.desk.getByRole('button', { name: /^Heal all/ }).click();
     await this.desk.getByRole('tab', { name: 'Faults' }).click();
-    await this.desk.getByText('There are no faults').first().waitFor();
+    await this.desk.getByText('No faults').first().waitFor();
   }
 
   /** Waits until a fact of the inside of a node reads so, which only the console sees. */
@@ -96,7 +96,7 @@ export class Lesson {
     const page = await this.room.page(`/replay/${this.room.room.id}`, {
       viewport: { width: 1440, height: 900 },
     });
-    await page.getByText('Every recorded digest agrees.').waitFor();
+    await page.getByText('All recorded digests match.').waitFor();
     await page.keyboard.press('End');
     await page.getByRole('radio', { name: 'Judge' }).check();
     return page.getByRole('region', { name: 'Judge' }).getByRole('listitem');

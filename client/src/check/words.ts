@@ -8,23 +8,23 @@ export const check = {
   fair: 'You can join. Anything marked below may be slower or missing.',
   bad: 'This device can’t take part from this network.',
   names: {
-    reach: 'The server answers',
+    reach: 'Server reachable',
     websocket: 'Live connection (WebSocket)',
     polling: 'Live connection without WebSocket (polling)',
     delay: 'Delay',
-    storage: 'This device remembers your place',
+    storage: 'This device remembers your seat',
     awake: 'The screen stays on',
   },
   results: {
     yes: 'yes',
     no: 'no',
-    delay: (text: string) => `${text} there and back`,
-    wsBlocked: 'blocked by this network; the other way is used',
-    storageNo: 'no: if you reload the page, you lose your place. Leave private mode if you can',
-    awakeNo: 'this browser can’t do that here: keep touching the screen, or set it to stay on',
-    noReach: 'no: is the address right, and is the device on the same network?',
+    delay: (text: string) => `${text} round trip`,
+    wsBlocked: 'blocked by this network; polling is used instead',
+    storageNo: 'no: reloading the page will lose your seat. Turn off private browsing if you can',
+    awakeNo: 'not supported here: touch the screen now and then, or set it to stay on',
+    noReach: 'no: check the address, and that this device is on the same network',
   },
-  copyTitle: 'For the person who runs the network',
+  copyTitle: 'For your network administrator',
   copyText: (host: string, port: string) =>
     `Quorum Call needs HTTP and WebSocket (Upgrade: websocket) to ${host}, TCP port ${port}, path /socket.io/. ` +
     'Devices must be able to reach that address: client isolation on the access point prevents it. ' +

@@ -18,13 +18,13 @@ export const clusterWords = {
   paused: 'paused',
   /** The student's real browser, not the simulated node. */
   away: 'student offline',
-  isolated: 'cut off from everybody',
+  isolated: 'isolated from all other nodes',
   conflict: (values: number): string => `holds ${values} conflicting values`,
   term: (term: number): string => `term ${term}`,
   bot: 'bot',
   neverHeard: 'never heard from',
-  oldNews: 'not heard from lately',
-  moveHint: 'Arrow keys go from node to node; Shift and an arrow key move a node to another group.',
+  oldNews: 'not heard from recently',
+  moveHint: 'Use the arrow keys to select a node, and Shift with an arrow key to move it to another group.',
 
   /** Keys that nobody has written. */
   nothing: 'nothing yet',
@@ -40,19 +40,19 @@ export const clusterWords = {
     'one-way-ba': 'one way',
     partly: 'partly cut',
   },
-  oneWay: (from: string, to: string): string => `messages get from ${from} to ${to} only`,
+  oneWay: (from: string, to: string): string => `one way only, from ${from} to ${to}`,
   oneWayShort: 'one way',
   openLinks: (open: number, links: number): string =>
     `${open} of ${counted(links, { one: 'link', other: 'links' })}`,
   /** Messages that a cut keeps back. */
-  wait: (messages: number): string => `${messages} wait`,
+  wait: (messages: number): string => `${messages} queued`,
   /** Why a heal has no effect yet. Seconds of the run. */
   late: (messages: number, seconds: number): string =>
-    `${counted(messages, { one: 'message still waits', other: 'messages still wait' })}: the next try is in ${seconds} s.`,
+    `${counted(messages, { one: 'message still queued', other: 'messages still queued' })}: next retry in ${seconds} s.`,
   slowBy: (ms: number): string => `+${ms} ms`,
   lossy: (perMillion: number): string => `${Number((perMillion / 10_000).toFixed(1))} % lost`,
-  pressToCut: 'Press to cut; with Shift, one way only.',
-  pressToHeal: 'Press to heal.',
+  pressToCut: 'Click to cut; Shift-click to cut one direction.',
+  pressToHeal: 'Click to heal.',
 
   headline: {
     quorum: 'QUORUM',
@@ -71,7 +71,7 @@ export const clusterWords = {
     'read-write': 'works',
     read: 'read only',
     write: 'write only',
-    none: 'no answer',
+    none: 'unavailable',
   } satisfies Record<KeyService, string>,
   moreKeys: (count: number): string => `and ${count} more`,
 
@@ -80,7 +80,7 @@ export const clusterWords = {
     beat: 'heartbeat',
     vote: 'vote',
     data: 'data',
-    answer: 'answer',
+    answer: 'reply',
     client: 'client',
     reset: 'reset',
   },

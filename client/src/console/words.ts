@@ -13,17 +13,16 @@ import { faultText, sideName } from '../run/fault-words.ts';
 export const consoleWords = {
   title: 'Console',
   pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
-  opening: 'Opening the classroom …',
-  unreachable: 'The server cannot be reached. Trying again …',
+  opening: 'Opening the classroom…',
+  unreachable: 'Can’t reach the server. Retrying…',
   door: {
     noSecretTitle: 'This page is for the instructor',
     noSecret:
-      'This browser has no instructor key for this room. Open the private link that you were shown when you opened the classroom.',
-    wrongTitle: 'This key does not open the room',
-    wrong: 'The instructor key in this link is wrong or out of date. Open the newest private link.',
+      'This browser doesn’t have the instructor key for this room. Open the private link you were given when you opened the classroom.',
+    wrongTitle: 'Wrong instructor key',
+    wrong: 'The instructor key in this link is wrong or out of date. Open the most recent private link.',
     noRoomTitle: (code: string): string => `No room with code ${code}`,
-    noRoom:
-      'Check the code. If this was your class, look for it among the recordings: it says there what is missing.',
+    noRoom: 'Check the code. If this was your class, find it under Recordings, which shows what is missing.',
     endedTitle: 'This class has ended',
     ended: 'Its recording can be replayed.',
     /** `id`: of its recording, where the server could say. */
@@ -31,45 +30,45 @@ export const consoleWords = {
       const file = `${id ?? 'ID'}.jsonl`;
       switch (obstacle.kind) {
         case 'damaged':
-          return `Put back a copy of ${file} if you have one. The replay shows the class up to that line.`;
+          return `Restore ${file} from a backup if you have one. The replay shows the class up to that line.`;
         case 'version':
-          return 'Start that version again.';
+          return 'Run that version of the server again.';
         case 'swapped':
-          return `Look for the right ${file}, and give both files their own names.`;
+          return `Find the correct ${file}, and restore the original names of both files.`;
         case 'unwritable':
-          return `Give it the right to write to ${file}.`;
+          return `Give the server write permission for ${file}.`;
         case 'people':
-          return `Put back ${id ?? 'ID'}.people.json, or start the version that wrote it.`;
+          return `Restore ${id ?? 'ID'}.people.json, or run the version that wrote it.`;
         case 'unplayable':
-          return 'The server’s log says where it stops.';
+          return 'See the server log for where it fails.';
         default:
           return unreachable(obstacle);
       }
     },
-    comesBack: 'As soon as the class can go on, this page and all phones come back by themselves.',
-    reloadTitle: 'There is a newer console',
+    comesBack: 'This page and all phones will reconnect automatically once the class can resume.',
+    reloadTitle: 'The console has been updated',
     reload: 'The server was updated since this page was loaded.',
     reloadButton: 'Reload this page',
     replay: 'Open the replay',
     home: 'Open a new classroom',
-    noKeyInText: 'There is no key in this text. Paste the whole private link.',
+    noKeyInText: 'No key found. Paste the whole private link.',
     recordings: 'Recordings',
     paste: 'Private console link or key',
     pasteButton: 'Use this key',
   },
   gone: {
-    superseded: 'This console was opened in another tab or on another device, and goes on there.',
+    superseded: 'This console is now open in another tab or on another device.',
     rotated:
       'The instructor key was changed on another console, so this one can no longer control the class. Open the new private link.',
-    draining: 'The server is restarting. This page reconnects by itself.',
+    draining: 'The server is restarting. This page will reconnect automatically.',
     ended: 'The class has ended.',
-    flooding: 'This console sent too much at once, so the server disconnected it.',
+    flooding: 'The server disconnected this console because it sent too many requests.',
     other: 'The server closed this console.',
     reopen: 'Use it here',
   },
   header: {
     server: (name: string): string => `on ${name}`,
-    serverText: 'The server that has this class. If it is gone, another one takes the class over.',
+    serverText: 'The server that hosts this class. If it fails, another server takes over.',
     room: 'Room',
     join: 'Join at',
     wall: 'Open the wall',
@@ -80,8 +79,8 @@ export const consoleWords = {
     screens: 'Other screens',
     inClusters: (students: number, clusters: number): string =>
       `${counted(students, { one: 'student', other: 'students' })} in ${clusters} clusters`,
-    inClustersText: 'students of all clusters',
-    peopleText: 'students whose browser is connected, of all seats',
+    inClustersText: 'students in all clusters',
+    peopleText: 'connected students, out of all seats',
     recording: 'Recording',
     ended: 'Ended',
     clock: 'Virtual time',
@@ -93,10 +92,10 @@ export const consoleWords = {
   },
   joinCard: {
     title: 'Join',
-    address: 'Address in the code',
+    address: 'Address in the QR code',
     addressHelp: 'Students must be able to reach this address from their network.',
     onlyHere:
-      'Only this computer reaches this address. Join a network, or open this page at the address by which others reach the computer.',
+      'This address works only on this computer. Connect to a network, or open this page at an address that other devices can reach.',
     qr: (url: string): string => `QR code of ${url}`,
     noAddress: 'The server’s address is not known yet.',
   },
@@ -105,10 +104,10 @@ export const consoleWords = {
     join: 'For students',
     screen: 'For the wall',
     privateTitle: 'Your private console link',
-    privateWarning: 'Anybody with this link can do everything that you can. Do not show it on the wall.',
-    shown: 'It was shown once in this browser. Change the key to get a new link.',
+    privateWarning: 'Anybody with this link has full control of the class. Don’t show it on the wall.',
+    shown: 'The link is shown only once in this browser. Change the key to get a new one.',
     rotate: 'Change the instructor key',
-    rotateText: 'This makes a new private link. Other consoles can no longer control the class.',
+    rotateText: 'This creates a new private link. Other consoles will lose control of the class.',
   },
   recovery: {
     title: 'Keep your private link',
@@ -118,30 +117,30 @@ export const consoleWords = {
   },
   lock: {
     locked: 'This classroom is locked.',
-    text: 'Locking keeps new students out. Those who are in stay in and can come back.',
+    text: 'Locking keeps new students out. Students who have already joined can stay and reconnect.',
   },
   kill: {
     open: 'Kill the real server',
-    ask: 'The cluster on the wall is simulated; the server that runs this class is real. Ask the class first: what becomes of your nodes and of what was written, if that server dies now?',
-    sees: 'You will see screens stand still for a few seconds, and then go on with everything that was answered. Three things do it, and the wall names them:',
+    ask: 'The cluster on the wall is simulated, but the server running this class is real. Ask the class first: what happens to your nodes and your writes if that server dies now?',
+    sees: 'Screens will freeze for a few seconds, then resume with every acknowledged operation intact. The wall names the three mechanisms behind this failover:',
     parts: [
       [
         'A lease:',
-        'the server has this class for four seconds at a time. When it stops renewing, another one may take it.',
+        'the server owns this class for four seconds at a time. If it stops renewing the lease, another server can take over.',
       ],
-      ['A token:', 'each taking has its own. The store refuses what an earlier owner still writes.'],
+      ['A fencing token:', 'each new owner gets a new token. The store rejects writes from earlier owners.'],
       [
         'A log:',
-        'every command was written down before it was answered, so the next owner comes to the same state.',
+        'every command is logged before it is acknowledged, so the next owner can rebuild the same state.',
       ],
     ],
-    others: 'Other classes on that server move as well.',
+    others: 'Other classes on that server will fail over too.',
     confirm: 'Kill it',
     cancel: 'Cancel',
   },
   end: {
     title: 'End this class?',
-    text: 'Everything stops for good and every student’s screen says so. The recordings are kept.',
+    text: 'This ends the class permanently for every student. The recordings are kept.',
     confirm: 'End the class',
     cancel: 'Cancel',
   },
@@ -154,11 +153,11 @@ export const consoleWords = {
   },
   essentials: {
     title: 'Controls',
-    hold: 'Hold',
-    goOn: 'Go on',
+    hold: 'Pause time',
+    goOn: 'Resume time',
     step: 'Step',
-    stepText: 'Lets the next event happen while time is held.',
-    stepOne: 'Lets the next event happen in the cluster in view, while time is held.',
+    stepText: 'Runs the next event while time is paused.',
+    stepOne: 'Runs the next event in the cluster you are viewing, while time is paused.',
     pace: 'Pace',
     slower: 'Slower',
     faster: 'Faster',
@@ -176,7 +175,7 @@ export const consoleWords = {
   },
   cutting: {
     title: 'Cut',
-    text: 'Nobody on one side will hear anybody on the other.',
+    text: 'Creates a network partition: no messages get from one side to the other.',
     off: (group: string): string => `${group} from all others`,
     apart: 'All groups from each other',
   },
@@ -185,18 +184,18 @@ export const consoleWords = {
     title: 'Keyboard shortcuts',
     switch: 'Single-key shortcuts',
     switchText:
-      'They are off while you type in a field. Switch them off here if you dictate to your computer.',
-    hold: 'Hold time, or let it go on',
-    step: 'Next event, while time is held',
+      'Shortcuts are disabled while you type in a field. Turn them off here if you use voice control.',
+    hold: 'Pause or resume time',
+    step: 'Next event, while time is paused',
     slower: 'Slower',
     faster: 'Faster',
-    cut: 'Cut the groups apart',
+    cut: 'Cut the links between groups',
     heal: 'Heal all links',
-    join: 'Join card with QR code',
+    join: 'Show the QR code for joining',
     names: 'Names on the wall',
     lock: 'Lock or unlock the classroom',
-    undo: 'Undo the last fault, or healing',
-    help: 'This list',
+    undo: 'Undo the last fault or heal',
+    help: 'Show this list',
   },
   checklist: {
     title: 'First lesson',
@@ -204,15 +203,15 @@ export const consoleWords = {
     show: 'Checklist',
     steps: {
       wall: ['Open the wall', 'Press “Open the wall” and drag the new window to the projector.'],
-      students: ['Students join', 'They scan the code on the wall. Bots play every free seat.'],
-      groups: ['Make groups', 'Drag nodes between groups, or use “Quick arrange” under Groups.'],
+      students: ['Students join', 'They scan the QR code on the wall. Bots play the remaining nodes.'],
+      groups: ['Create groups', 'Drag nodes between groups, or use “Quick arrange” under Groups.'],
       cut: ['Cut', 'Press C and choose the groups to separate. Ask first: which side can still write?'],
-      heal: ['Heal', 'Press H. Watch how the two sides settle their differences.'],
+      heal: ['Heal', 'Press H. Watch how the two sides reconcile their data.'],
       act: ['Next act', 'Press “Next act” and choose another system. Everybody stays in the class.'],
-      replay: ['Replay', 'Open “Replay” at the top and go back to the moment of the cut.'],
+      replay: ['Replay', 'Open “Replay” at the top and go back to the start of the partition.'],
     },
     done: 'done',
-    allDone: 'That was the whole lesson.',
+    allDone: 'You have completed every step.',
   },
   tabs: {
     label: 'Panels',
@@ -224,32 +223,33 @@ export const consoleWords = {
     node: 'Node',
     operations: 'Operations',
   },
-  trouble: (why: string): string => `The server cannot record, so it refuses every command: ${why}`,
+  trouble: (why: string): string =>
+    `The server can’t write the recording, so it is rejecting all commands: ${why}`,
   policy: {
     title: 'When a student’s browser loses its connection',
-    keep: ['Keep', 'The node runs on without its student.'],
-    pause: ['Pause', 'The node freezes with its state until the browser is back.'],
-    crash: ['Crash', 'The node stops, and restarts from its disk when the browser is back.'],
+    keep: ['Keep', 'The node keeps running without its student.'],
+    pause: ['Pause', 'The node is paused, with its state intact, until the browser reconnects.'],
+    crash: ['Crash', 'The node crashes, and restarts from disk when the browser reconnects.'],
   } satisfies Record<LossPolicy | 'title', string | readonly [string, string]>,
   bots: {
     title: 'Bots',
     off: 'Off',
     slow: 'Slow',
     busy: 'Busy',
-    text: 'Nodes without a student read and write by themselves.',
+    text: 'Nodes without a student read and write automatically.',
   } satisfies Record<BotLoad | 'title' | 'text', string>,
   picture: 'The cluster',
   notReady: 'Nothing to show yet.',
-  pictureFailed: 'The picture could not be drawn. The class runs on.',
-  drawAgain: 'Draw again',
-  stopped: (why: string): string => `This console can no longer follow the class: ${why}`,
+  pictureFailed: 'Couldn’t draw the picture. The class is still running.',
+  drawAgain: 'Redraw',
+  stopped: (why: string): string => `This console has stopped updating: ${why}`,
 } as const;
 
 /** Why something was refused. The server's own reason begins with the field's name, which a person need not read. */
 export function refusalText(code: keyof typeof common.refusal, message: string): string {
   if (code !== 'refused' || message === '') return common.refusal[code];
   const reason = message.replace(/^[\w.]+: /, '');
-  return `That is not possible now: ${reason}.`;
+  return `Couldn’t do that: ${reason}.`;
 }
 
 /** A headline for the ear: some readers spell out what is written in capitals. */
@@ -266,11 +266,11 @@ export function newsText(news: News): string {
     case 'undone':
       return `Undone: ${faultText(news.fault.what)}.`;
     case 'whole':
-      return 'All faults are gone.';
+      return 'All faults have been cleared.';
     case 'leader':
-      return news.node === null ? 'Nobody leads now.' : `${news.node} leads now.`;
+      return news.node === null ? 'There is no leader now.' : `${news.node} is now the leader.`;
     case 'held':
-      return news.held ? 'Time is held.' : 'Time goes on.';
+      return news.held ? 'Time is paused.' : 'Time has resumed.';
     case 'side':
       return `${sideName(news.side)}: ${spoken(news.side.state).toLowerCase()}. ${news.side.text}`;
     case 'headline':
@@ -282,8 +282,8 @@ export function newsText(news: News): string {
 
 /** Words of the strip above the tabs, which shows the sides of the cluster. */
 export const situationWords = {
-  title: 'The situation',
+  title: 'Cluster status',
   nodes: (count: number): string => (count === 1 ? '1 node' : `${count} nodes`),
-  leads: (node: string): string => `${node} leads`,
+  leads: (node: string): string => `leader: ${node}`,
   more: (count: number): string => `and ${count} more sides`,
 } as const;

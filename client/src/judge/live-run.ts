@@ -101,16 +101,23 @@ export class LiveRun {
     const base = { consistency: 'linearizable', at: null, story: null, witness: [] } as const;
     switch (finding.kind) {
       case 'ok':
-        return { ...base, verdict: 'ok', reason: 'everything so far can be put in an order' };
+        return { ...base, verdict: 'ok', reason: 'a valid order exists for all operations so far' };
       case 'vacuous':
-        return { ...base, verdict: 'vacuous', reason: 'nothing was read yet' };
+        return { ...base, verdict: 'vacuous', reason: 'nothing has been read yet' };
       case 'undecided':
-        return { ...base, verdict: 'unknown', reason: 'only the whole history can tell: check all models' };
+        return { ...base, verdict: 'unknown', reason: 'needs the full history: check all models' };
       case 'violated': {
         const { at, operations } = finding;
         const story = tell('kv', operations, cutsOf(stretches));
         const witness = operations.flatMap((operation) => this.#operations[operation.at]?.id ?? []);
-        return { ...base, verdict: 'violated', reason: 'no order explains these', at, story, witness };
+        return {
+          ...base,
+          verdict: 'violated',
+          reason: 'no valid order exists for these operations',
+          at,
+          story,
+          witness,
+        };
       }
     }
   }

@@ -179,9 +179,7 @@ function weigh(judgement: RunJudgement, operations: readonly OperationRecord[], 
   );
   if (reads.length >= READS_MIN) return judgement;
   const verdicts = judgement.verdicts.map((verdict): Verdict => {
-    return verdict.verdict === 'ok'
-      ? { ...verdict, verdict: 'vacuous', reason: 'too little was read' }
-      : verdict;
+    return verdict.verdict === 'ok' ? { ...verdict, verdict: 'vacuous', reason: 'too few reads' } : verdict;
   });
   return { ...judgement, verdicts };
 }

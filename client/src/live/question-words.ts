@@ -7,25 +7,25 @@ import { operationText, optionsText } from '../run/operation-words.ts';
 export type ToldQuestion = NonNullable<ServerPayload<'question'>['question']>;
 
 const ENDS = {
-  ok: 'ended ok',
-  fail: 'was refused',
-  info: 'has no answer: nobody can tell what became of it',
+  ok: 'succeeded',
+  fail: 'failed',
+  info: 'has an unknown outcome',
 } as const;
 
 /** The words of questions, the same on phone, wall and console. */
 export const questionWords = {
   letter: (place: number) => String.fromCharCode(65 + place),
   answered: (count: number, of: number) => `${count} of ${of} answered`,
-  alone: 'alone',
-  talked: 'after talking',
-  second: 'Talk to your neighbours, and answer again.',
-  untried: 'Nobody has tried it, so nobody was right or wrong.',
+  alone: 'first vote',
+  talked: 'after discussion',
+  second: 'Talk to your neighbours, then vote again.',
+  untried: 'Nobody tried it, so no answer is right or wrong.',
   happened: 'What happened',
   clusters: (count: number) => (count === 1 ? 'in 1 cluster' : `in ${count} clusters`),
   /** The operation that decided it, in a sentence. */
   by: ({ node, request, got, class: end, error }: Deciding): string => {
     const what = operationText(request) + optionsText(request.options ?? null);
-    const back = got === null || end !== 'ok' ? '' : ` and gave ${got === '' ? 'nothing' : got}`;
+    const back = got === null || end !== 'ok' ? '' : ` and returned ${got === '' ? 'nothing' : got}`;
     return `${node}: ${what} ${ENDS[end]}${back}${error === null ? '' : ` (${error})`}.`;
   },
   why: 'Why',
@@ -34,11 +34,11 @@ export const questionWords = {
   number: (value: number, unit: string): string => (unit === '' ? String(value) : `${value} ${unit}`),
   numberLabel: (min: number, max: number, unit: string): string =>
     `A whole number from ${min} to ${max}${unit === '' ? '' : `, in ${unit}`}`,
-  cameOut: (number: string): string => `It was ${number}`,
+  cameOut: (number: string): string => `The result was ${number}`,
   goal: 'Make this happen',
   goalOpen: 'It has not happened yet. Everybody can try.',
-  goalReached: 'It has happened!',
-  goalMissed: 'It has not happened.',
+  goalReached: 'Goal reached!',
+  goalMissed: 'Goal not reached.',
 } as const;
 
 /** What came true, in the words of the question; null where the run has not said it. */

@@ -3,7 +3,7 @@ import { counted } from '../ui/format.ts';
 
 /** What became of writes, as every summary of a class says it. */
 export const resultsWords = {
-  title: 'What became of the writes',
+  title: 'What happened to the writes',
   act: (number: number): string => `Act ${number}`,
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
   none: 'Nobody wrote anything.',
@@ -17,8 +17,8 @@ export const resultsWords = {
   means: {
     ok: outcomeWords.ok.text,
     fail: outcomeWords.fail.text,
-    info: 'Nobody can tell whether it happened.',
-    lost: 'It was answered with ok, and yet no node has kept it, or anything newer.',
+    info: 'Outcome unknown: it may or may not have taken effect.',
+    lost: 'The write was acknowledged, but no node kept it or a newer value.',
   },
   conflicts: (count: number): string => counted(count, { one: 'conflict', other: 'conflicts' }),
   replay: 'Replay',

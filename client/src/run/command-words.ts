@@ -7,7 +7,7 @@ import { operationText } from './operation-words.ts';
 export function describeCommand(command: Command): string {
   switch (command.kind) {
     case 'operate':
-      return `${command.node} asks: ${operationText(command.operation)}`;
+      return `${command.node} requests: ${operationText(command.operation)}`;
     case 'cut':
       return `Cut ${linksName(command)}${howText(command)}`;
     case 'shape':
@@ -15,7 +15,7 @@ export function describeCommand(command: Command): string {
     case 'sever':
       return `Cut ${command.pairs.map((pair) => pair.join(' → ')).join(', ')}${howText(command)}`;
     case 'heal':
-      if (command.between === null) return 'Everything healed';
+      if (command.between === null) return 'Healed all links';
       return `Healed ${linksName(command.between)}`;
     case 'undo':
       return `Fault ${command.fault} undone`;
@@ -40,17 +40,19 @@ export function describeCommand(command: Command): string {
     case 'move':
       return `${command.node} moved to ${command.group}`;
     case 'seat':
-      return command.by === 'bot' ? `A bot takes ${command.node}` : `A student takes ${command.node}`;
+      return command.by === 'bot'
+        ? `A bot takes over ${command.node}`
+        : `A student takes over ${command.node}`;
     case 'presence':
       return command.is === 'away'
         ? `Student at ${command.node} offline (real)`
-        : `Student at ${command.node} back`;
+        : `Student at ${command.node} back online`;
     case 'hold':
-      return command.held ? 'Time is held' : 'Time goes on';
+      return command.held ? 'Time paused' : 'Time resumed';
     case 'pace':
       return `Pace ${paceText(command.perMille)}`;
     case 'policy':
-      return `When a browser is lost: ${command.onLoss}`;
+      return `When a browser disconnects: ${command.onLoss}`;
     case 'lock':
       return command.locked ? 'Classroom locked' : 'Classroom unlocked';
     case 'promise':
@@ -63,13 +65,13 @@ export function describeCommand(command: Command): string {
 }
 
 function partText({ only }: { readonly only?: 'server' | undefined }): string {
-  return only === 'server' ? ', its server alone' : '';
+  return only === 'server' ? ', server process only' : '';
 }
 
 function promiseText({ availabilityPerMille, window }: Promised): string {
   const parts = [
     availabilityPerMille === null ? [] : [`${availabilityPerMille / 10} % of operations succeed`],
-    window === null ? [] : [`no read is more than ${window} ms behind`],
+    window === null ? [] : [`no read is more than ${window} ms stale`],
   ].flat();
-  return parts.length === 0 ? 'Nothing is promised' : `Promised: ${parts.join(', ')}`;
+  return parts.length === 0 ? 'No targets set' : `Targets: ${parts.join(', ')}`;
 }

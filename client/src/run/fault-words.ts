@@ -48,27 +48,27 @@ function qualityText({ delay, jitter, loss, duplication }: Partial<Quality>): st
 export const shapeWords: Readonly<Record<ShapeName, { readonly name: string; readonly models: string }>> = {
   halves: {
     name: 'two halves',
-    models: 'Two rooms of equal size lose the cable between them: nobody may have a majority.',
+    models: 'The link between two equally sized rooms fails, so there may be no majority on either side.',
   },
   minority: {
     name: 'minority and majority',
-    models: 'The smaller part of the machines loses its uplink: one side still has a majority.',
+    models: 'A minority of the nodes loses its uplink. The other side still has a majority.',
   },
   sides: {
     name: 'several sides',
-    models: 'A backbone fails and leaves islands: perhaps no side has a majority.',
+    models: 'A backbone failure leaves several islands, possibly none with a majority.',
   },
   bridge: {
     name: 'a bridge',
-    models: 'Two halves lose sight of each other, but one machine still hears both.',
+    models: 'Two halves can’t reach each other, but one node can still reach both.',
   },
   star: {
     name: 'a star',
-    models: 'Only one machine is reachable from everywhere, as with a misconfigured hub.',
+    models: 'Every node can reach only one central node, as with a misconfigured hub.',
   },
   ring: {
     name: 'a ring of majorities',
-    models: 'Routing fails in places: every machine still hears a majority, and no two the same one.',
+    models: 'Routing partly fails: every node can still reach a majority, but each reaches a different one.',
   },
 };
 

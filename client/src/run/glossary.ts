@@ -18,153 +18,152 @@ const WORDS: Readonly<Record<string, string>> = {
   ok: outcomeWords.ok.text,
   fail: outcomeWords.fail.text,
   info: outcomeWords.info.text,
-  'under way': outcomeWords.open.text,
+  pending: outcomeWords.open.text,
 
   // Roles of a node.
-  leader: 'One node decides the order of all changes, and the others follow it.',
-  follower: 'A follower copies what the leader decides, and passes writes on to it.',
+  leader: 'The leader decides the order of all writes, and the other nodes follow it.',
+  follower: 'A follower replicates the leader’s log and forwards writes to the leader.',
   'pre-candidate':
-    'The node hears no leader and asks whether the others would vote for it, before it disturbs them.',
-  candidate: 'The node wants to lead. It needs the votes of more than half of all nodes.',
-  looking: 'The node looks for a leader, and until there is one it can change nothing.',
-  learner: 'A learner copies everything but has no vote, so it cannot slow decisions down.',
-  observer: 'An observer copies everything but has no vote.',
+    'The node can’t reach a leader. Before starting an election, it checks whether the others would vote for it (pre-vote).',
+  candidate: 'The node is standing for election as leader. It needs votes from a majority of the nodes.',
+  looking: 'The node is looking for a leader. It can’t accept writes until one is elected.',
+  learner: 'A learner replicates all data but doesn’t vote, so it can’t slow down commits.',
+  observer: 'An observer replicates all data but doesn’t vote.',
   arbiter: 'An arbiter votes in elections but holds no data.',
-  rollback: 'The node takes back writes that it had and the majority never got.',
-  startup: 'The node copies the data of another one before it takes part.',
+  rollback: 'The node is undoing writes that never reached a majority.',
+  startup: 'The node is copying another node’s data before it takes part.',
   replica: 'A replica is a node with a copy of the data.',
-  server: 'A server keeps the keys that are assigned to it.',
-  master: 'The master of some keys takes the writes to them, and its replicas copy it.',
-  primary: 'The primary takes all writes, and the others copy it.',
-  client: 'This node holds no copy. It asks the nodes that do.',
-  spare: 'A spare node runs, but is no member of the cluster until it joins.',
-  shard: 'A shard is a part of the data with a home of its own.',
-  coordinator: 'The coordinator asks all nodes involved for a yes, and then decides for all.',
-  'in doubt': 'The node has promised to go along, and has not heard what was decided. It must wait.',
-  'lock service': 'The lock service says who has the lock, and until when.',
-  resource: 'The resource is what the lock protects, here the page that is written on.',
-  down: 'A node that is down does nothing, and the others cannot tell that from a cut.',
+  server: 'A server stores the keys assigned to it.',
+  master: 'A master accepts the writes for its keys, and its replicas copy them.',
+  primary: 'The primary accepts all writes, and the other nodes replicate them.',
+  client: 'This node stores no data. It sends requests to the nodes that do.',
+  spare: 'A spare node is running but has not joined the cluster.',
+  shard: 'A shard is a subset of the data, stored separately from the rest.',
+  coordinator: 'The coordinator asks every participant to vote, then decides whether to commit or abort.',
+  'in doubt': 'The node voted yes but hasn’t heard the decision. It is blocked until it does.',
+  'lock service': 'The lock service decides who holds the lock, and until when.',
+  resource: 'The resource is what the lock protects: here, the page being written.',
+  down: 'A node that is down does nothing. To the other nodes, this looks the same as a network partition.',
 
   // Numbers that grow.
-  term: 'A term is the time between two elections. A higher number beats a lower one, so an old leader notices that it was replaced.',
+  term: 'A term is the period from one election to the next. A higher term wins, which is how an old leader learns that it has been replaced.',
   revision: 'The revision counts all changes so far. Two nodes with the same revision hold the same data.',
-  log: 'The log lists all changes in their order. Every node goes through the same list, so all come to the same data.',
-  committed:
-    'A change is committed once more than half of the nodes have it. From then on it cannot be lost.',
-  applied: 'This node has carried out the changes up to this number.',
-  logged: 'This node has written the changes up to this number to its disk.',
-  epoch: 'An epoch is the time of one leader or owner. A higher number beats a lower one.',
+  log: 'The log lists all writes in order. Every node applies the same log, so all reach the same state.',
+  committed: 'A write is committed once a majority of the nodes has it. After that it can’t be lost.',
+  applied: 'This node has applied the log up to this entry.',
+  logged: 'This node has written the log to disk up to this entry.',
+  epoch: 'An epoch is one leader’s or owner’s period in charge. A higher epoch wins.',
   'update sequence':
-    'This number counts the changes at this node. Others ask what has come since the last one they know.',
+    'This number counts the changes at this node. Other nodes ask for the changes since the last number they saw.',
   'replication offset':
-    'This is how far the node has come in the stream of changes. A replica with less is behind.',
-  'newest token seen': 'Each new owner of the lock gets a higher number, and the page can refuse lower ones.',
-  oplog: 'The oplog lists the changes of the primary, and the other members copy it from there.',
-  'majority has': 'More than half of the members have the changes up to this number, so they stay.',
+    'This is the node’s position in the replication stream. A replica with a lower offset is lagging.',
+  'newest token seen':
+    'Each new lock holder gets a higher fencing token, so the resource can reject lower ones.',
+  oplog: 'The oplog is the primary’s log of writes. The other members replicate it.',
+  'majority has': 'A majority of the members has the writes up to this number, so they won’t be rolled back.',
   'primary last heard':
-    'This is when the node last heard the primary. After too long a silence it may be replaced.',
+    'This is when the node last heard from the primary. A primary that stays silent too long may be replaced.',
 
   // What a node does for others or waits for.
-  leases:
-    'A lease is a promise that ends by itself when nobody renews it. A lock that hangs on one comes free again.',
+  leases: 'A lease expires unless it is renewed. A lock attached to it is then released.',
   sessions:
-    'A session is the line between a client and the cluster. What hangs on it goes when the client is silent for too long.',
-  serves: 'This says whom the node answers now. Without a leader it answers nobody, or reads only.',
-  kept: 'The node keeps writes for another one that does not answer, and hands them over later.',
-  slops: 'A slop is a write that is kept for a node that does not answer, and delivered when it is back.',
-  hints: 'A hint is a write that is kept for a node that does not answer, and delivered when it is back.',
+    'A session links a client to the cluster. If the client is silent too long, the session expires and its ephemeral data is deleted.',
+  serves: 'This shows which requests the node serves. Without a leader it serves none, or only reads.',
+  kept: 'The node stores writes for an unreachable node and delivers them later (hinted handoff).',
+  slops: 'A slop is a write stored for an unreachable node and delivered when that node is back.',
+  hints: 'A hint is a write stored for an unreachable node and delivered when that node is back.',
   'thought down':
-    'This node has had no answer from these for so long that it no longer asks them. They may be well.',
-  tombstones: 'A tombstone marks something that was deleted, so that an old copy does not bring it back.',
+    'This node suspects that these nodes have failed and has stopped sending them requests. They may still be running.',
+  tombstones: 'A tombstone marks deleted data so that a stale replica can’t bring it back.',
   'left until nodetool cleanup':
-    'These keys belong to other nodes now. The old copies stay until somebody cleans up.',
-  status: 'This is where the node stands between joining the cluster and leaving it.',
-  'not confirmed by': 'This node has sent these changes on, and the other one has not said that it has them.',
-  outbox: 'Changes wait in the outbox until the other node has confirmed them, so that none is forgotten.',
-  prepared:
-    'The node has said yes to this transaction. It keeps the data locked until it hears the decision.',
-  votes: 'These are the votes that have come in, or whether this node has one.',
-  'waiting for locks': 'These transactions wait for data that another transaction has locked.',
-  lock: 'This is who has the lock, and until when.',
-  promised: 'The node has promised to take these changes once the primary says so.',
-  'replicas heard': 'These replicas have answered the primary lately.',
+    'These keys now belong to other nodes. The old copies remain until somebody runs a cleanup.',
+  status: 'This is the node’s membership status, from joining the cluster to leaving it.',
+  'not confirmed by': 'This node has sent these changes, but the other node hasn’t acknowledged them.',
+  outbox: 'Changes stay in the outbox until the other node acknowledges them, so none is lost.',
+  prepared: 'The node voted yes on this transaction. It holds its locks until it hears the decision.',
+  votes: 'This shows the votes received so far, or whether this node has a vote.',
+  'waiting for locks': 'These transactions are waiting for locks held by another transaction.',
+  lock: 'This shows who holds the lock, and until when.',
+  promised: 'The node has promised to apply these writes when the primary commits them.',
+  'replicas heard': 'These replicas have responded to the primary recently.',
 
   // Which data is where.
   region: 'A Region is a group of data centres in one part of the world. Each has a copy.',
-  leads: 'The data is cut into partitions: p0 r1 is partition 0 in Region 1. This node decides for these.',
+  leads:
+    'The data is split into partitions: p0 r1 is partition 0 in Region 1. This node is the leader of these.',
   follows:
-    'The data is cut into partitions: p0 r1 is partition 0 in Region 1. This node copies these from their leaders.',
-  'copies of shards': 'The data is cut into shards. This node keeps a copy of these.',
-  regions: 'The keys are cut into regions, and each region is served by one server at a time.',
-  'region server':
-    'A region server is the only one that answers for its keys, until the master gives them to another.',
-  zookeeper: 'ZooKeeper keeps the list of who is alive and who is master. It decides by majority.',
+    'The data is split into partitions: p0 r1 is partition 0 in Region 1. This node replicates these from their leaders.',
+  'copies of shards': 'The data is split into shards. This node stores a replica of these.',
+  regions: 'The keys are split into regions, and each region is served by one server at a time.',
+  'region server': 'A region server is the only server for its keys until the master reassigns them.',
+  zookeeper:
+    'ZooKeeper tracks which nodes are alive and which is the master. It needs a majority to make changes.',
   slots: 'All keys are spread over 16384 slots, and each slot has one master.',
-  migrating: 'These slots are on their way from this node to another one.',
-  importing: 'These slots are on their way to this node.',
+  migrating: 'These slots are moving from this node to another.',
+  importing: 'These slots are moving to this node.',
   blocked: 'The node does nothing else until this is finished.',
-  replicas: 'These nodes copy this one, and one of them takes its place if it fails.',
+  replicas: 'These nodes replicate this one. If it fails, one of them takes over (failover).',
   'cluster state':
-    'With “fail” the node refuses everything, because some keys have no master or it hears too few masters.',
-  'fail?': 'This node has had no answer from these, and asks the other masters whether they have.',
-  'config epoch': 'When two masters claim the same slots, the one with the higher config epoch has them.',
-  'to move': 'So many parts of the data still have to move to their new nodes.',
-  ring: 'All nodes stand on a ring, and each key belongs to the next ones on it.',
+    'In the “fail” state the node rejects all requests, because some keys have no master or it can reach too few masters.',
+  'fail?':
+    'This node suspects that these nodes have failed, and is checking whether the other masters agree.',
+  'config epoch': 'When two masters claim the same slots, the higher config epoch wins.',
+  'to move': 'This many parts of the data still have to move to their new nodes.',
+  ring: 'Nodes are placed on a hash ring, and each key belongs to the next nodes along it (consistent hashing).',
   claimant: 'The claimant is the member that plans who gets which part of the data.',
-  joining: 'These nodes are on their way into the cluster.',
-  leaving: 'These nodes hand their data over and leave the cluster.',
-  exiting: 'These nodes have handed everything over and are about to stop.',
+  joining: 'These nodes are joining the cluster.',
+  leaving: 'These nodes are handing off their data before leaving the cluster.',
+  exiting: 'These nodes have handed off all their data and are about to stop.',
   'server.state': 'The server is taking over keys from others.',
-  'cluster.xml': 'This is which server has which parts of the data.',
+  'cluster.xml': 'This shows which server owns which partitions of the data.',
 
   // MongoDB and CouchDB.
-  state: 'This is what the member calls itself.',
-  member: 'Only members of the set hold data and vote.',
-  'pulls from': 'The member copies the changes from this one, which need not be the primary.',
-  'rollback file': 'Writes that were taken back are kept in a file, for somebody to look at.',
+  state: 'This is the state that the member reports for itself.',
+  member: 'Only members of the replica set hold data and vote.',
+  'pulls from': 'The member replicates from this node, which may not be the primary.',
+  'rollback file': 'Rolled-back writes are saved to a file for an administrator to review.',
   deleted:
-    'These documents were deleted here. A note of it stays, so that an old copy does not bring them back.',
-  'replicates to': 'The node sends its changes to these.',
-  'cannot replicate to': 'These do not answer. The node tries again by itself.',
-  'maintenance mode': 'The node copies data and answers no questions until it is done.',
-  'not connected to': 'The connection to these is broken.',
+    'These documents were deleted here. A tombstone remains so that a stale replica can’t bring them back.',
+  'replicates to': 'The node sends its changes to these nodes.',
+  'cannot replicate to': 'These nodes aren’t responding. The node retries automatically.',
+  'maintenance mode': 'The node is copying data and serves no requests until it has finished.',
+  'not connected to': 'The connection to these nodes is down.',
 
   // How strictly people ask.
-  linearizable: 'A linearizable read never shows anything old. It has to ask others first.',
-  serializable:
-    'A serializable read is answered by this node alone: at once, but perhaps with something old.',
-  quorum: 'A quorum is so many nodes that any two quorums share one. It is often more than half.',
+  linearizable: 'A linearizable read is never stale, because the node checks with the others first.',
+  serializable: 'A serializable read is answered by this node alone. It is fast but may be stale.',
+  quorum: 'A quorum is a set of nodes large enough that any two quorums overlap. It is often a majority.',
   majority: 'More than half of all nodes. There cannot be two majorities at the same time.',
 };
 
 /** What stands beside a value, by system: how it tells an old value from a new one. */
 const VERSIONS: Readonly<Record<string, string>> = {
-  etcd: 'rev is the number of the change that wrote this value. A higher one is newer.',
+  etcd: 'rev is the revision that wrote this value. A higher revision is newer.',
   zookeeper:
-    'The version counts how often this value was changed. “Ephemeral” means: it goes when its client does.',
-  mongodb:
-    'This is the place of the write in the list of all changes, and the term of the primary that took it.',
+    'The version counts the changes to this value. An ephemeral value is deleted when its client’s session ends.',
+  mongodb: 'This is the write’s position in the oplog, and the term of the primary that accepted it.',
   dynamo:
-    'n1:2 means: n1 has written it twice. Where neither of two values has seen the other’s writes, both stay.',
-  riak: 'n1:2 means: n1 has written it twice. Where neither of two values has seen the other’s writes, both stay.',
+    'This is a vector clock: n1:2 means that n1 has written twice. If two writes are concurrent, both values are kept.',
+  riak: 'This is a vector clock: n1:2 means that n1 has written twice. If two writes are concurrent, both values are kept.',
   voldemort:
-    'n1:2 means: n1 has written it twice. Where neither of two values has seen the other’s writes, both stay.',
+    'This is a vector clock: n1:2 means that n1 has written twice. If two writes are concurrent, both values are kept.',
   'vector-clock':
-    'n1:2 means: n1 has written it twice. Where neither of two values has seen the other’s writes, both stay.',
-  dynamodb: 'This is the place of the write in the partition’s list of changes. A higher number is newer.',
-  cassandra: 'This is the time of the write, by the clock of the node that took it. The latest time wins.',
-  'redis-cluster': 'The offset says how far this node has come in the stream of changes.',
-  hbase: 'This is the region that the key belongs to, and the number of the change in it.',
-  couchdb: 'The first number counts how often the document was changed. The letters tell two changes apart.',
+    'This is a vector clock: n1:2 means that n1 has written twice. If two writes are concurrent, both values are kept.',
+  dynamodb: 'This is the write’s position in the partition’s log. A higher number is newer.',
+  cassandra:
+    'This is the write’s timestamp, from the clock of the node that accepted it. The last write wins.',
+  'redis-cluster': 'The offset is this node’s position in the replication stream.',
+  hbase: 'This is the key’s region, and the write’s sequence number within it.',
+  couchdb: 'The first number counts the document’s revisions. The letters distinguish conflicting revisions.',
   quorum: 'This is the version number of the write, and who wrote it. The highest number wins.',
   'last-write-wins':
-    'This is the time of the write, by the clock of the node that took it. The latest time wins.',
-  'primary-replica': 'The first number is the epoch of the primary, the second counts its changes.',
-  'single-copy': 'The first number is the epoch of the primary, the second counts its changes.',
+    'This is the write’s timestamp, from the clock of the node that accepted it. The last write wins.',
+  'primary-replica': 'The first number is the primary’s epoch; the second counts its writes.',
+  'single-copy': 'The first number is the primary’s epoch; the second counts its writes.',
   'two-phase-commit':
-    'While a transaction is not decided, the keys in it are locked and others have to wait.',
-  lease: 'This is the number of the lock with which the value was written. The page can refuse lower ones.',
-  outbox: 'Every node keeps its own list of changes, and sends them to the others when it can.',
+    'Until a transaction commits or aborts, its keys are locked and other transactions must wait.',
+  lease: 'This is the fencing token that the value was written with. The resource can reject lower tokens.',
+  outbox: 'Every node keeps its own log of changes and sends them to the others when it can.',
 };
 
 /** Longest first: `region server` is not a region. */
@@ -190,9 +189,9 @@ export function explain(kind: Tapped['kind'], of: string, system: System): strin
 
 /** For what an engine of another time says in words of its own. */
 const GENERAL = {
-  version: 'This tells a newer value from an older one.',
-  word: 'This is a word of the system’s own.',
-  error: 'A program would be told just this by the real system.',
+  version: 'The version shows which of two values is newer.',
+  word: 'This term is specific to this system.',
+  error: 'This is the error that the real system would return to a program.',
 } as const;
 
 /** An error without what differs from one time to the next: numbers, names, and what is quoted. */

@@ -3,7 +3,7 @@ import { clockTime, counted } from '../ui/format.ts';
 /** Words for showing everybody a moment. */
 export const momentWords = {
   title: 'Moments',
-  text: 'Show everybody a moment of this class. Time is held, students see their own node as it was, and the wall shows the whole cluster.',
+  text: 'Show everybody an earlier moment of this class. Time pauses, students see their own node as it was, and the wall shows the whole cluster.',
   over: 'The class has ended, so moments are shown on the wall only. Students can replay their own node.',
   none: 'There are no moments yet.',
   show: 'Show all',
@@ -14,7 +14,7 @@ export const momentWords = {
   back: 'Back to now',
   backToEnd: 'Back to the end',
   wallShows: (at: string): string => `The wall shows ${at}.`,
-  everybodySees: (at: string): string => `Everybody looks at ${at}.`,
+  everybodySees: (at: string): string => `Everybody is viewing ${at}.`,
   wallAt: (at: string): string => `As it was at ${at}`,
 } as const;
 
@@ -24,9 +24,9 @@ export const turningWords = {
   split: (why: string): string => `Split brain: ${why}`,
   diverged: (keys: number): string =>
     keys === 0
-      ? 'Some keys hold concurrent values from here on'
-      : `Replicas differ in ${counted(keys, { one: 'key', other: 'keys' })} from here on`,
-  converged: 'All replicas agree again',
+      ? 'Some keys now hold conflicting values'
+      : `Replicas now differ on ${counted(keys, { one: 'key', other: 'keys' })}`,
+  converged: 'All replicas have converged',
   refused: (node: string, what: string, error: string): string =>
-    `First operation to fail: ${node}, ${what}: ${error}`,
+    `First failed operation: ${node}, ${what}: ${error}`,
 } as const;

@@ -16,7 +16,7 @@ export const operationWords: Readonly<Record<OperationKind, string>> = {
   add: 'Add',
   remove: 'Remove',
   cas: 'Compare and set',
-  increment: 'Count up',
+  increment: 'Increment',
   append: 'Append',
   sync: 'Sync',
   create: 'Create',
@@ -48,14 +48,14 @@ export function standingOf(operation: OperationRecord): Standing {
 export const outcomeWords: Readonly<
   Record<Standing, { readonly word: string; readonly full: string; readonly text: string }>
 > = {
-  ok: { word: 'ok', full: 'ok', text: 'It certainly happened.' },
-  fail: { word: 'fail', full: 'fail', text: 'It certainly did not happen.' },
+  ok: { word: 'ok', full: 'ok', text: 'It definitely took effect.' },
+  fail: { word: 'fail', full: 'fail', text: 'It definitely did not take effect.' },
   info: {
     word: 'info',
-    full: 'info: nobody can tell',
-    text: 'Nobody can tell: it may have happened, may still happen, or never will.',
+    full: 'info: outcome unknown',
+    text: 'Outcome unknown: it may have taken effect, may do so later, or may never.',
   },
-  open: { word: 'under way', full: 'under way', text: 'No answer yet.' },
+  open: { word: 'pending', full: 'pending', text: 'No response yet.' },
 };
 
 /** A stored value as people read it: `red`, `apples, bread`, `nothing`. */
@@ -95,7 +95,7 @@ export function operationText(operation: OperationRequest | OperationRecord): st
     case 'cas':
       return `set ${key} from ${valueText(operation.expected)} to ${valueText(operation.value)}`;
     case 'increment':
-      return hasValue ? `count ${key} up by ${value}` : `count ${key} up`;
+      return hasValue ? `increment ${key} by ${value}` : `increment ${key}`;
     case 'append':
       return `append ${value} to ${key}`;
     case 'transfer':
@@ -145,7 +145,7 @@ function valuesText({ value, values }: Result): string {
 /** Results beside the values: a status, a fencing token, how many replicas have the write. */
 export function resultNotes({ applied, status, token, replicas, conflicts }: Result): string[] {
   return [
-    applied === false ? 'not applied: something else was there' : '',
+    applied === false ? 'not applied: the current value didn’t match' : '',
     status === undefined ? '' : `HTTP ${status}`,
     token === undefined ? '' : `token ${token}`,
     replicas === undefined ? '' : `on ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} in time`,

@@ -14,7 +14,7 @@ export const spacetimeWords = {
   diagram: 'Diagram',
   title: 'Space-time diagram',
   roleDescription: 'space-time diagram',
-  help: 'Arrow keys go from event to event and from line to line; + and − zoom, Shift with ← and → moves, Enter goes there, P shows past and future, F follows the operation, T shows the table, 0 shows the whole run, Escape clears the choice.',
+  help: 'Arrow keys move between events and lines. + and − zoom, Shift with ← or → pans, Enter jumps to the event, P shows its causal past and future, F follows the operation, T shows the table, 0 shows the whole run and Escape clears the selection.',
 
   controls: 'Diagram',
   lines: 'Lines',
@@ -25,35 +25,35 @@ export const spacetimeWords = {
   all: 'Whole run',
   follow: 'Follow',
   live: 'Live',
-  lookingBack: 'Looking back. The class goes on.',
+  lookingBack: 'You are viewing the past. The class is still running.',
   followAgain: 'Follow again',
   keptSince: (since: string): string =>
-    `Kept since ${since}; the oldest events are dropped when there are too many.`,
+    `Showing events since ${since}. The oldest are dropped when there are too many.`,
   table: 'Table',
   search: 'Search',
   searchHint: 'message or key',
   previous: 'Previous match',
   next: 'Next match',
-  found: (count: number): string => (count === 0 ? 'nothing found here' : `${count} found`),
+  found: (count: number): string => (count === 0 ? 'no matches here' : `${count} found`),
   foundMany: (count: number): string => `${count}+ found`,
 
-  collapse: (group: string): string => `Draw ${group} as one line`,
-  expand: (group: string): string => `Draw each node of ${group}`,
+  collapse: (group: string): string => `Collapse ${group} into one line`,
+  expand: (group: string): string => `Expand ${group} into its nodes`,
   hide: (name: string): string => `Hide ${name}`,
   show: (name: string): string => `Show ${name}`,
   hidden: 'Hidden:',
   showAll: 'Show all',
 
-  reading: 'Working out this part of the run …',
-  failed: (why: string): string => `This part of the run cannot be shown: ${why}.`,
-  overfull: 'Too much happens in this time to show all of it. Zoom in.',
+  reading: 'Loading this part of the run…',
+  failed: (why: string): string => `Couldn’t show this part of the run: ${why}.`,
+  overfull: 'Too many events to show in this range. Zoom in.',
   heaped: (all: number, scale: number, slotMs: number): string =>
-    `${counted(all, MESSAGES)}. Where they are dense, bars count them: a full bar is ${scale.toLocaleString(LOCALE)} in ${length(slotMs)}. Zoom in for arrows.`,
+    `${counted(all, MESSAGES)}. Dense traffic is shown as bars: a full bar is ${scale.toLocaleString(LOCALE)} in ${length(slotMs)}. Zoom in to see arrows.`,
   heap: (name: string, { from, until, counts }: Heap): string =>
     `${name}, ${exactTime(from)} to ${exactTime(until)}: ${counts.map(({ kind, count }) => `${count.toLocaleString(LOCALE)} ${kind === 'lost' ? 'sent and lost' : `arrived: ${clusterWords.looks[kind]}`}`).join(', ')}`,
   shown: (all: number, from: string, until: string): string =>
     `${counted(all, MESSAGES)}, ${from} to ${until}`,
-  nothingChosen: 'Choose an arrow, a sign or a bar to read it and to see what led to it.',
+  nothingChosen: 'Select an arrow, a symbol or a bar to see its details and what caused it.',
 
   goThere: 'Go there',
   cone: 'Past and future',
@@ -63,17 +63,17 @@ export const spacetimeWords = {
 
   sent: (from: string, to: string, text: string): string => `${from} → ${to}: ${text}`,
   took: (sent: string, arrived: string, ms: number): string => `sent ${sent}, arrived ${arrived}, ${ms} ms`,
-  waits: (sent: string, next: string): string => `sent ${sent}, waits for its link, next try ${next}`,
+  waits: (sent: string, next: string): string => `sent ${sent}, queued for its link, next retry ${next}`,
   waited: (sent: string, arrived: string, ms: number): string =>
-    `sent ${sent}, waited ${length(ms)} for its link, arrived ${arrived}`,
+    `sent ${sent}, queued ${length(ms)} for its link, arrived ${arrived}`,
   underWay: (sent: string, due: string): string => `sent ${sent}, due ${due}`,
   lostAt: (sent: string, at: string, cause: LossCause): string =>
-    `sent ${sent}, lost ${at === sent ? 'at once' : at}: ${LOSSES[cause]}`,
+    `sent ${sent}, lost ${at === sent ? 'immediately' : at}: ${LOSSES[cause]}`,
   ofOperation: (text: string): string => `for ${text}`,
-  sends: (to: string, text: string): string => `sends ${to}: ${text}`,
-  takes: (from: string, text: string): string => `takes from ${from}: ${text}`,
+  sends: (to: string, text: string): string => `sends to ${to}: ${text}`,
+  takes: (from: string, text: string): string => `receives from ${from}: ${text}`,
   loses: (to: string, text: string, cause: LossCause): string => `to ${to}, lost (${LOSSES[cause]}): ${text}`,
-  asks: (text: string): string => `asks: ${text}`,
+  asks: (text: string): string => `requests: ${text}`,
   ends: (text: string, outcome: string): string => `${text}: ${outcome}`,
   everybody: 'all',
   mark: (name: MarkName): string => MARKS[name],
@@ -84,10 +84,10 @@ export const spacetimeWords = {
   tableCaption: (from: string, until: string): string => `What happened from ${from} to ${until}`,
   columns: { at: 'At', node: 'Node', what: 'What happened' },
   tableCut: (shown: number, all: number): string =>
-    `The first ${shown} of ${counted(all, EVENTS)}: zoom in for the rest.`,
-  noEvents: 'Nothing happened in this time.',
+    `Showing the first ${shown} of ${counted(all, EVENTS)}. Zoom in for the rest.`,
+  noEvents: 'No events in this range.',
 
-  legend: 'Signs',
+  legend: 'Legend',
   signs: {
     leader: 'leads',
     role: 'role',
@@ -99,7 +99,7 @@ export const spacetimeWords = {
     person: 'by a person',
   },
   lost: 'lost',
-  waiting: 'waits for its link',
+  waiting: 'queued for its link',
 } as const;
 
 /** A length of time as short as it can be said: `25 ms`, `1.6 s`. */
@@ -115,20 +115,20 @@ export function tickTime(ms: number, apart: number): string {
 
 const LOSSES: Readonly<Record<LossCause, string>> = {
   cut: 'the link is cut',
-  loss: 'the link loses messages',
+  loss: 'random packet loss',
   down: 'the node is down',
-  overflow: 'there was no room left for it to wait',
+  overflow: 'the queue was full',
   closed: 'its connection was closed',
-  expired: 'it came too late',
+  expired: 'it arrived too late',
 };
 
 const MARKS: Readonly<Record<MarkName, string>> = {
   leader: 'leader',
   role: 'role',
   members: 'members',
-  halt: 'gives up',
+  halt: 'halts',
   commit: 'commit',
-  truncate: 'drops entries',
+  truncate: 'truncates its log',
   rollback: 'discards acknowledged writes',
   conflict: 'conflict',
   merge: 'merge',

@@ -4,7 +4,7 @@ import { valueText } from '../run/operation-words.ts';
 /** What was asked, and what an operation that succeeds has done with it. No name: the value itself, or the key. */
 const DEEDS: Readonly<Record<OperationKind, readonly [done: string, what?: string]>> = {
   read: ['answered', 'your read'],
-  watch: ['answered', 'your question'],
+  watch: ['answered', 'your watch request'],
   sync: ['done', 'your sync'],
   write: ['saved'],
   cas: ['saved'],
@@ -13,7 +13,7 @@ const DEEDS: Readonly<Record<OperationKind, readonly [done: string, what?: strin
   append: ['added'],
   remove: ['removed'],
   delete: ['deleted'],
-  increment: ['counted', 'your count'],
+  increment: ['counted', 'your increment'],
   like: ['counted', 'your like'],
   post: ['posted', 'your post'],
   send: ['sent', 'your message'],
@@ -23,7 +23,7 @@ const DEEDS: Readonly<Record<OperationKind, readonly [done: string, what?: strin
   transfer: ['paid', 'your money'],
   checkout: ['placed', 'your order'],
   join: ['added to the cluster'],
-  leave: ['taken out of the cluster'],
+  leave: ['removed from the cluster'],
   lead: ['made the leader'],
   reshard: ['moved'],
 };
@@ -49,11 +49,11 @@ export const fate = {
   has: (holder: string, { kind, key }: OperationRecord) =>
     `${holder} has ${kind === 'lock' ? 'the ' : ''}${key}.`,
   tooFew: (answer: number, all: number, needed: number) =>
-    `${answer} of ${all} nodes ${answer === 1 ? 'answers' : 'answer'}, ${needed} are needed.`,
+    `${answer} of ${all} nodes ${answer === 1 ? 'answers' : 'answer'}, but ${needed} are needed.`,
   noAnswer: (nodes: readonly string[]) =>
-    nodes.length > 3 ? `${nodes.length} nodes do not answer.` : `No answer from ${nodes.join(', ')}.`,
+    nodes.length > 3 ? `No answer from ${nodes.length} nodes.` : `No answer from ${nodes.join(', ')}.`,
   noLeader: 'There is no leader yet.',
-  maybeOld: 'This may be old.',
+  maybeOld: 'This may be stale.',
 
   isThere: (key: string, value: string) => `It was saved: your node now holds ${key} = ${value}.`,
   isOther: (key: string, value: string) => `Your node now holds ${key} = ${value}.`,

@@ -19,45 +19,45 @@ export const student = {
   /** Sentences on where the node stands, as far as it can know: none of them tells who is cut off from whom. */
   standing: {
     leads: (answered: number, others: number) =>
-      `You decide for everybody. ${answered} of ${others} others answered in the last 3 s.`,
+      `You are the leader. ${answered} of ${others} other nodes responded in the last 3 s.`,
     leadsAlone: (others: number) =>
-      `You think you lead, but none of ${others} others answered in the last 3 s.`,
+      `You think you are the leader, but none of the ${others} other nodes responded in the last 3 s.`,
     leadsQuietly: 'You are the leader. No messages have arrived in the last 3 s.',
     leadersByKey: 'Each range of keys has its own leader, which orders the writes to it.',
-    follows: (leader: string, age: string) => `You follow ${leader}, heard ${age} ago.`,
+    follows: (leader: string, age: string) => `Your leader is ${leader}, last heard ${age} ago.`,
     followsSilent: (leader: string, age: string) =>
-      `You follow ${leader}, but it has been silent for ${age}.`,
-    asking: 'You hear no leader, and ask whether you could lead.',
-    standing: 'You ask the others for their votes.',
+      `Your leader is ${leader}, but it has been silent for ${age}.`,
+    asking: 'You can’t reach a leader, so you are checking whether you could win an election.',
+    standing: 'You are a candidate, asking the other nodes for their votes.',
     assigns: 'You are the master. You decide which node serves which keys.',
-    serves: 'You serve the keys that the master gave you. You need not ask it.',
+    serves: 'You serve the keys that the master assigned to you, without consulting it.',
     owns: 'You are the master of some keys. Writes to them go through you.',
-    arbitrates: 'You vote, but hold no data.',
-    rollsBack: 'You are undoing writes that the others do not have.',
-    startsUp: 'You are copying the data of the others before you take part.',
+    arbitrates: 'You vote in elections but hold no data.',
+    rollsBack: 'You are rolling back writes that the other nodes don’t have.',
+    startsUp: 'You are copying data from the other nodes before you take part.',
     isSpare: 'Your node has not joined the cluster. The cluster decides without you until you join.',
-    asksOthers: 'You hold no data. You ask the nodes that do.',
-    keepsShard: 'You keep some of the keys. A transfer needs a yes from both nodes.',
-    coordinates: 'You ask the nodes involved for a yes, and then decide.',
-    inDoubt: 'You said yes, but do not know what was decided. The key stays locked.',
-    servesLock: 'You hand out the lock, each time with a higher token.',
-    isResource: 'You are what the lock protects: only its holder should write here.',
+    asksOthers: 'You hold no data. You send requests to the nodes that do.',
+    keepsShard: 'You store some of the keys. A transfer commits only if both nodes vote yes.',
+    coordinates: 'You ask the participants to vote, then decide to commit or abort.',
+    inDoubt: 'You voted yes but haven’t heard the decision. The key stays locked.',
+    servesLock: 'You grant the lock, each time with a higher fencing token.',
+    isResource: 'You are the resource that the lock protects. Only the lock holder should write here.',
     alone: 'You have no leader.',
-    leaderless: 'You know no leader, so writes have to wait.',
+    leaderless: 'You don’t know of a leader, so writes have to wait.',
     down: 'Your node is down. The others cannot tell whether it is down, slow or cut off.',
     paused: 'Your node is paused. Messages from the others wait until it resumes.',
-    alike: 'All nodes are equal. Nobody leads, and everybody accepts writes.',
+    alike: 'There is no leader. All nodes are equal, and each accepts writes.',
     conflicts: (count: number) =>
-      `${counted(count, { one: 'key holds', other: 'keys hold' })} more than one value.`,
+      `${counted(count, { one: 'key holds', other: 'keys hold' })} conflicting values.`,
   },
 
   data: 'Data on your node',
   dataEmpty: 'Nothing yet.',
-  dataElsewhere: 'Other nodes keep this data.',
+  dataElsewhere: 'This data is stored on other nodes.',
   readHint: 'Press Read to see it.',
-  facts: 'Inner state',
-  siblings: (count: number) => `${count} values at the same time`,
-  siblingsText: 'Neither writer had seen the other’s value.',
+  facts: 'Internal state',
+  siblings: (count: number) => `${count} conflicting values`,
+  siblingsText: 'The writes were concurrent: neither writer had seen the other’s value.',
   lastRead: 'from your last read',
   merge: 'Merge',
 
@@ -66,12 +66,12 @@ export const student = {
   heard: (age: string) => `heard ${age} ago`,
   silent: (age: string) => `silent ${age}`,
   never: 'no answer yet',
-  peersNone: 'Nobody has anything to say to your node at the moment.',
+  peersNone: 'No other node is sending messages to yours at the moment.',
   peersMore: (count: number) => `and ${count} more`,
   leaderMark: 'leader',
 
   messages: 'Messages',
-  messagesEmpty: 'Nothing has come or gone yet.',
+  messagesEmpty: 'No messages sent or received yet.',
   ways: { in: 'from', out: 'to', mark: 'your node' },
   peersNamed: (peers: readonly string[]) =>
     peers.length <= 3 ? peers.join(', ') : counted(peers.length, { one: 'node', other: 'nodes' }),
@@ -80,7 +80,7 @@ export const student = {
   operate: 'Run an operation',
   key: 'Key',
   otherKey: 'Another key…',
-  newKey: 'Name of the key',
+  newKey: 'Key name',
   value: 'Value',
   otherValue: 'other',
   item: 'Item',
@@ -92,13 +92,13 @@ export const student = {
   /** A thing that belongs to the student's own node. */
   own: (node: string, name: string) => (name === '' ? node : `${node} · ${name}`),
   needsValue: 'Choose or type a value first.',
-  needsNumber: 'This has to be a whole number.',
+  needsNumber: 'Enter a whole number.',
   needsKey:
-    'A key begins with a letter, a digit, / or {. Use up to 48 letters, digits, spaces or . _ : / - { }',
+    'Start the key with a letter, a digit, / or {. Use up to 48 letters, digits, spaces or . _ : / - { }',
 
   history: 'Your operations',
   earlier: (count: number) => counted(count, { one: 'earlier one', other: 'earlier ones' }),
-  historyEmpty: 'Your operations appear here, with how they ended.',
+  historyEmpty: 'Your operations and their outcomes will appear here.',
   asks: { sending: 'sending', refused: 'not sent' },
   took: (ms: number) => `took ${duration(ms)}`,
   waits: (ms: number) => `for ${duration(ms)}`,
@@ -107,29 +107,30 @@ export const student = {
     [answerText(kind, result), ...resultNotes(result)].filter((part) => part !== '').join('; '),
   dismiss: 'Dismiss',
 
-  held: 'Held: eyes up',
-  heldText: 'Your instructor has stopped time. Look at the wall.',
-  released: 'Time goes on.',
+  held: 'Paused: eyes up',
+  heldText: 'Your instructor has paused time. Look at the wall.',
+  released: 'Time has resumed.',
   nodeAt: (at: string) => `Your node at ${at}`,
-  nodeAtText: 'This is what your node knew then. Your instructor is showing everybody this moment.',
+  nodeAtText:
+    'This is what your node knew at that time. Your instructor is showing this moment to everybody.',
   ended: 'This classroom has ended',
-  endedText: 'Thank you for being a node. The whole class can be replayed.',
+  endedText: 'Thanks for taking part. You can replay the whole class.',
   pace: (perMille: number) =>
     perMille > 1000
-      ? `Time runs ${perMille / 1000} times as fast`
-      : `Time runs at 1/${Math.round(1000 / perMille)} of its speed`,
+      ? `Time is running at ${perMille / 1000}× speed`
+      : `Time is running at 1/${Math.round(1000 / perMille)} speed`,
   crashed: 'Your node has crashed',
   crashedText: 'This is part of the exercise. Until your node is restarted, its operations fail or wait.',
   frozen: 'Your node is paused',
   frozenText: 'This is part of the exercise, like a long garbage collection. Your node will not notice.',
-  back: 'Your node runs again.',
+  back: 'Your node is running again.',
 
   /** Sentences that are said aloud, each once. */
   say: {
     role: (role: string, term: number | null) =>
       term === null ? `Your node is ${role}.` : `Your node is ${role} in term ${term}.`,
     group: (group: string) => `You are in ${group}.`,
-    allAnswer: 'All nodes answer again.',
+    allAnswer: 'All nodes are responding again.',
   },
 } as const;
 

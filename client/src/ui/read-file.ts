@@ -22,6 +22,6 @@ async function bytesOf(file: File): Promise<Uint8Array> {
     return new Uint8Array(await file.arrayBuffer());
   } catch {
     // A browser hands over a folder like a file, and refuses when it is read.
-    throw new FileTextError('cannot be read: it is a folder, or it is gone');
+    throw new FileTextError('cannot be read: it is a folder or no longer exists');
   }
 }

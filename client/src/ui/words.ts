@@ -5,17 +5,17 @@ import type { ConnectionRefusal, RefusalCode } from '../../../shared/wire/refusa
 /** Words of every page. */
 export const common = {
   product: 'Quorum Call',
-  loadFailed: 'This page could not be loaded. Check your connection, then try again.',
+  loadFailed: 'Couldn’t load this page. Check your connection, then try again.',
   reload: 'Reload the page',
   close: 'Close',
-  news: 'News',
+  news: 'Notifications',
   copy: 'Copy',
   copied: 'Copied',
-  selected: 'Selected. Copy it with your keyboard or by a long press.',
+  selected: 'Selected. Copy it with the keyboard or a long press.',
   group: (name: string) => (/^group\b/i.test(name) ? name : `Group ${name}`),
   noGroup: 'No group',
   theme: 'Appearance',
-  themes: { auto: 'Like the device', light: 'Light', dark: 'Dark' },
+  themes: { auto: 'Match device', light: 'Light', dark: 'Dark' },
 
   /** A replica's role in plain words. Roles that are not here are shown as the protocol names them. */
   role: (role: string): string => ROLES[role] ?? role.charAt(0).toUpperCase() + role.slice(1),
@@ -26,21 +26,21 @@ export const common = {
     connecting: 'connecting',
     offline: 'offline',
     stopped: 'stopped',
-    lost: 'Your device lost the server. Not part of the exercise. Reconnecting…',
-    back: 'Back. You’re up to date.',
+    lost: 'Connection lost. This is not part of the exercise. Reconnecting…',
+    back: 'Reconnected. You’re up to date.',
     unreachable: 'Can’t reach the server. Trying again…',
     test: 'Test my connection',
   },
 
   refused: {
     'no-room': 'There is no classroom with this code.',
-    'not-allowed': 'This link or device is not allowed here.',
+    'not-allowed': 'This link or device doesn’t have access.',
     reload: 'There is a newer version of this page. Please reload.',
     ended: 'This classroom has ended.',
     crowded: 'The server is full at the moment. Trying again…',
   } satisfies Record<ConnectionRefusal, string>,
 
-  stuck: 'This class cannot go on',
+  stuck: 'This class can’t be resumed',
   /** Why a class that has not ended lets nobody in: the sentence after `stuck`. */
   obstacle: (obstacle: Obstacle): string => {
     switch (obstacle.kind) {
@@ -49,13 +49,13 @@ export const common = {
       case 'version':
         return 'It was recorded by a newer version of Quorum Call.';
       case 'swapped':
-        return 'Its file holds the recording of another class.';
+        return 'Its file contains the recording of a different class.';
       case 'unwritable':
-        return 'The server may not write to its recording.';
+        return 'The server has no permission to write to its recording.';
       case 'people':
-        return 'The list of its people is missing, damaged or of a newer version.';
+        return 'Its list of students is missing, damaged or from a newer version.';
       case 'unplayable':
-        return 'Its recording does not fit this version of Quorum Call.';
+        return 'Its recording is incompatible with this version of Quorum Call.';
       default:
         return unreachable(obstacle);
     }
@@ -67,23 +67,23 @@ export const common = {
     blocked: 'Your instructor blocked this device.',
     ended: 'This classroom has ended.',
     draining: 'The server is restarting. You’ll be back in a moment…',
-    rotated: 'The instructor link was replaced by a new one. This page no longer has control.',
-    flooding: 'This page sent too much at once, so the server disconnected it.',
+    rotated: 'The instructor link has been replaced, so this page can no longer control the class.',
+    flooding: 'The server disconnected this page because it sent too many requests.',
   },
 
   /** Reasons why a request was refused. None of these changed anything. */
   refusal: {
-    malformed: 'The server did not understand that. Nothing was changed.',
-    'not-allowed': 'You may not do that here. Nothing was changed.',
-    'too-fast': 'That was too fast. Wait a second, then try again.',
-    refused: 'That is not possible now. Nothing was changed.',
-    full: 'Every place in this classroom is taken. Ask your instructor for more nodes.',
-    locked: 'This classroom is locked. Ask your instructor to open it.',
+    malformed: 'The server couldn’t understand the request. Nothing was changed.',
+    'not-allowed': 'You don’t have permission to do that. Nothing was changed.',
+    'too-fast': 'Too many requests. Wait a second, then try again.',
+    refused: 'That isn’t possible right now. Nothing was changed.',
+    full: 'This classroom is full. Ask your instructor to add more nodes.',
+    locked: 'This classroom is locked. Ask your instructor to unlock it.',
     blocked: 'Your instructor blocked this device.',
-    'no-seat': 'You have no place in this classroom. Join again.',
+    'no-seat': 'You don’t have a seat in this classroom. Join again.',
     ended: 'This classroom has ended.',
     'cannot-record':
-      'The server cannot record at the moment, so it refuses everything. Tell your instructor.',
+      'The server can’t write the recording, so it is rejecting all requests. Tell your instructor.',
     internal: 'Something went wrong on the server. Nothing was changed.',
     offline: 'Your device is not connected. Nothing was sent.',
     'no-answer': 'No answer from the server yet.',
@@ -94,10 +94,10 @@ export const common = {
 const ROLES: Readonly<Record<string, string | undefined>> = {
   leader: 'Leader',
   follower: 'Follower',
-  'pre-candidate': 'Asking around',
-  candidate: 'Asking for votes',
+  'pre-candidate': 'Pre-candidate',
+  candidate: 'Candidate',
   looking: 'Looking for a leader',
-  client: 'Without a copy',
+  client: 'No local copy',
   rollback: 'Rolling back',
   startup: 'Starting up',
   down: 'Down',
@@ -107,7 +107,7 @@ const ROLES: Readonly<Record<string, string | undefined>> = {
 export const pages = {
   loading: 'Loading…',
   tryAgain: 'Try again',
-  notFoundTitle: 'There is no such page',
-  notFoundText: 'Check the address, or go back to the start.',
-  toStart: 'Go to the start',
+  notFoundTitle: 'Page not found',
+  notFoundText: 'Check the address, or go to the home page.',
+  toStart: 'Go to the home page',
 } as const;

@@ -4,7 +4,7 @@ import { operationText, valueText } from '../run/operation-words.ts';
 /** Words for what people ask, as short as a wall wants them. */
 export const askWords = {
   what,
-  title: 'Asked just now',
+  title: 'Latest requests',
   asks: 'asks',
   waits: 'waits',
   watches: 'watches',
@@ -12,7 +12,7 @@ export const askWords = {
   /** A read that failed may have timed out: nobody need have refused it. */
   unanswered: 'not answered',
   notApplied: 'not changed',
-  ends: { ok: 'saved', fail: 'refused', info: 'nobody knows', lost: 'lost', gone: 'replaced' },
+  ends: { ok: 'saved', fail: 'refused', info: 'outcome unknown', lost: 'lost', gone: 'replaced' },
   /** How success is called where nothing is saved. */
   done: {
     lock: 'has it',

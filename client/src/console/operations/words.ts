@@ -1,13 +1,13 @@
 /** Words of the tab Operations. */
 export const listWords = {
   title: 'Operations',
-  none: 'No operations yet. Students read and write on their devices. You can do it at any node, under Node.',
+  none: 'No operations yet. Students read and write from their devices, and you can run an operation at any node under Node.',
   at: 'At',
   node: 'Node',
   asked: 'Operation',
   outcome: 'Outcome',
-  answer: 'Answer',
+  answer: 'Response',
   latency: 'Latency',
-  sinceSides: (time: string): string => `since the sides last changed, at ${time}`,
-  sinceStart: 'since the beginning',
+  sinceSides: (time: string): string => `since the partition last changed, at ${time}`,
+  sinceStart: 'since the start',
 } as const;

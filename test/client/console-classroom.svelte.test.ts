@@ -180,7 +180,7 @@ describe('the form of the next act', () => {
     expect(say([2], 'share')).toMatch(
       /^3 students move to the next act.* Some students will share: there are 2 nodes\.$/,
     );
-    expect(say([2], 'grow')).toMatch(/There are 2 clusters with 4 nodes in all\.$/);
+    expect(say([2], 'grow')).toMatch(/There are 2 clusters with 4 nodes in total\.$/);
     expect(say([8], 'share', { waiting: 2 })).toMatch(/There is also room for the 2 who are waiting\.$/);
     expect(say([5], 'share', { students: 0 })).toMatch(/^Nobody has joined yet/);
   });

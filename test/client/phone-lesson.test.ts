@@ -229,7 +229,7 @@ describe('a node describes itself without contradiction:', () => {
       cluster.command({ kind: 'operate', node: 'n1', operation: write('red') });
       await phone.runUntil(time);
     }
-    expect(text()).toContain('1 of 2 others answered');
+    expect(text()).toContain('1 of 2 other nodes responded');
   });
 });
 

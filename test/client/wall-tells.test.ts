@@ -174,7 +174,7 @@ describe('who can write', () => {
     const told = withStranded(assess(played.fold), played.fold);
     const { parts, why } = standingOf(told, groupsIn(played));
     expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
-    expect(why).toMatch(`${far}: cannot hear ${leader}`);
+    expect(why).toMatch(`${far}: cannot reach the leader, ${leader}`);
   });
 
   test('who stands for election wears no tick', () => {

@@ -117,7 +117,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   );
   expect(sentence([cluster(1), cluster(2, null)])).toBe('2 clusters are ready');
   expect(sentence([cluster(1), cluster(2, { writes: writes({ ok: 1 }) })])).toBe(
-    '2 clusters took every write',
+    '2 clusters accepted every write',
   );
   expect([lost, refused, silent, cluster(1), cluster(1, null)].map(fateText)).toEqual([
     '2 lost',

@@ -106,7 +106,7 @@ describe('the judge', () => {
     await expectAccessible(page);
     await diagram.getByRole('checkbox', { name: 'Table' }).check();
     const table = diagram.getByRole('table');
-    await table.getByRole('row', { name: /n4.*asks: write colour = blue/ }).waitFor();
+    await table.getByRole('row', { name: /n4.*requests: write colour = blue/ }).waitFor();
     await table
       .getByRole('row', { name: /sends to n\d/ })
       .first()

@@ -25,7 +25,7 @@ describe('a lesson with', () => {
     await latestOperation(ada, /write colour = blue.*ok/s);
     await holds(ada, 'blue');
     await operate(radia, 'Read');
-    await latestOperation(radia, /read colour.*under way/s);
+    await latestOperation(radia, /read colour.*pending/s);
 
     await lesson.pace('10×');
     await latestOperation(radia, /read colour.*ok.*read red/s);
@@ -70,7 +70,7 @@ describe('a lesson with', () => {
     await operate(grace, 'Write', 'gold');
     await latestOperation(grace, /write colour = gold.*ok.*on 0 replicas in time/s);
     await operate(ada, 'Write', 'green');
-    await latestOperation(ada, /write colour = green.*under way/s);
+    await latestOperation(ada, /write colour = green.*pending/s);
 
     await lesson.pace('10×');
     await latestOperation(ada, /write colour = green.*info.*Cluster retry deadline exceeded/s);

@@ -80,12 +80,12 @@ describe('staying joined', () => {
     await desk.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByText('Your node is paused').first().waitFor();
     await operate(page, 'Write', 'violet');
-    await latestOperation(page, /violet.*under way/s);
+    await latestOperation(page, /violet.*pending/s);
     // An answer that comes late must not be taken for one that never comes.
     await page.waitForTimeout(2500);
-    await latestOperation(page, /violet.*under way/s);
+    await latestOperation(page, /violet.*pending/s);
     await page.reload();
-    await latestOperation(page, /violet.*under way/s);
+    await latestOperation(page, /violet.*pending/s);
     await desk.getByRole('button', { name: 'Resume', exact: true }).first().click();
     await latestOperation(page, /violet.*ok/s);
   });

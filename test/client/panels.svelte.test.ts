@@ -121,7 +121,7 @@ describe('people', () => {
     const desk = new LocalDesk();
     desk.seat(ana, ben);
     render(Roster, { desk: desk.state });
-    expect(screen.getByText(/^offline 0:2\d$/)).toBeTruthy();
+    expect(screen.getByText(/^away 0:2\d$/)).toBeTruthy();
     expect(screen.getByText('here')).toBeTruthy();
     expect(screen.getAllByText('bot')).toHaveLength(3);
     expect(desk.state.attendance).toEqual({ here: 1, away: 1, seats: 5 });

@@ -236,7 +236,7 @@ export const judgeWords = {
   why: 'Why',
   moments: 'Moments',
   operations: 'Operations',
-  reportColumns: ['At', 'Node', 'Person', 'Operation', 'Outcome', 'Latency (ms)', 'Mark', 'Available'],
+  reportColumns: ['At', 'Node', 'Person', 'Operation', 'Outcome', 'Took (ms)', 'Mark', 'Available'],
   reportFooter:
     'All times are virtual times in the simulated cluster. Verdicts come from checking the recorded history, not from what a system claims to guarantee.',
 } as const;

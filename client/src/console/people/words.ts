@@ -1,7 +1,7 @@
 /** Words of the tab People. */
 export const rosterWords = {
-  here: 'online',
-  away: (time: string): string => `offline ${time}`,
+  here: 'here',
+  away: (time: string): string => `away ${time}`,
   awayText: 'Their browser has lost its connection. This is real, not a simulated partition.',
   slow: 'slow',
   slowText: 'Their browser is connected but falling behind, so its display may lag.',
@@ -49,7 +49,7 @@ export const rosterWords = {
   admit: 'Let them join again',
   renameBack: 'Undo',
   renamed: (name: string): string => `Renamed to ${name}.`,
-  counter: (here: number, seats: number): string => `${here} of ${seats} online`,
+  counter: (here: number, seats: number): string => `${here} of ${seats} here`,
   filter: 'Find a person or node',
   noMatch: 'No person or node matches.',
   cancel: 'Cancel',

@@ -1,5 +1,6 @@
 import type { Table } from '../base/table.ts';
 import type { Traffic } from '../sim/command.ts';
+import type { Move, OpenDecision } from '../sim/decision.ts';
 import type { Fault, Quality } from '../sim/faults.ts';
 import type { Leadership } from '../sim/ledger.ts';
 import type { Body, NodeState } from '../sim/node.ts';
@@ -116,6 +117,10 @@ export interface World {
   readonly operations: readonly OperationRecord[];
   /** Every time a replica said that it now leads. */
   readonly leaders: readonly Leadership[];
+  /** Every decision that was left to a person and has taken effect, in order. Absent before engine 7. */
+  readonly moves?: readonly Move[];
+  /** The decision that a node is waiting for. Absent before engine 7. */
+  decision?(id: NodeId): OpenDecision | null;
   /** The node that leads now. */
   readonly leader: NodeId | null;
   readonly counts: Counts;
@@ -166,6 +171,9 @@ export interface Mirror {
   readonly heard: Readonly<Table<number>>;
   /** The node's own operations, in the order of invocation. */
   readonly operations: readonly OperationRecord[];
+  /** The decision that the node is waiting for, and its past ones in order. Absent before engine 7. */
+  readonly decision?: OpenDecision | null;
+  readonly moves?: readonly Move[];
   /** Told what the node does, as its inputs are taken. */
   set observe(observer: Observer<[event: MirrorEvent]> | null);
   take(input: SeatInput): void;

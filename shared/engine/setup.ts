@@ -71,6 +71,11 @@ function systemOf(choice: Choice): RunnableSystem {
     const field = `stores.${name}`;
     // Its keys are those that begin with its name and a slash: the first one ends the name.
     if (name.includes('/')) throw new HeaderError(`${field}: the name of a store has no slash`);
+    if (lookUp(store.knobs, 'byHand') !== undefined) {
+      throw new HeaderError(
+        `${field}.knobs.byHand: decisions are made by hand in clusters of one store only`,
+      );
+    }
     const inStore = named(`${field}.system`, store.system);
     stores[name] = { system: inStore, knobs: settings(inStore, store.knobs, choice, `${field}.`) };
   }

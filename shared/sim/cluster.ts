@@ -4,7 +4,7 @@ import { Agenda, timerKey, type AgendaItem, type Delivery } from './agenda.ts';
 import type { NetworkCommand } from './faults.ts';
 import { Ledger } from './ledger.ts';
 import { Network } from './network.ts';
-import { createNode, type Body, type Crash, type NodeHost, type NodeInput } from './node.ts';
+import { createNode, drawsOf, type Body, type Crash, type NodeHost, type NodeInput } from './node.ts';
 import { takeInput } from './take-input.ts';
 import type { NodeId } from './operation.ts';
 import type { Setup } from './setup.ts';
@@ -97,7 +97,7 @@ export class Cluster {
   /** Gives a node an input now, whatever its state. */
   input(slot: Slot, input: NodeInput): void {
     const node = slot.node;
-    const random = draw(this.#seeds[slot.index] ?? 0, node.inputs + 1);
+    const random = draw(this.#seeds[slot.index] ?? 0, drawsOf(node) + 1);
     this.onInput?.(node.id, { at: this.now, random, input });
     const wasUp = node.up;
     this.#acting = slot.index;
@@ -211,7 +211,7 @@ export class Cluster {
 
   #resetAll({ index, node }: Slot): void {
     if (!this.setup.protocol.connections) return;
-    for (const peer of this.slots) if (peer.index !== index) this.#reset(index, peer.index, node.inputs);
+    for (const peer of this.slots) if (peer.index !== index) this.#reset(index, peer.index, drawsOf(node));
   }
 
   #createHost(): NodeHost {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { DecisionId } from './decision.ts';
 import { Name, Request } from './operation.ts';
 import { ShapeName } from './shapes.ts';
 
@@ -37,6 +38,8 @@ export type StoppedPart = v.InferOutput<typeof StoppedPart>;
 export const ClusterCommand = v.variant('kind', [
   /** A person at a node asks an operation of the system. */
   v.strictObject({ kind: v.literal('operate'), node: Name, operation: Request }),
+  /** A person makes the decision that a node has open. */
+  v.strictObject({ kind: v.literal('decide'), node: Name, decision: DecisionId, option: Name }),
   /** Cuts the links from one set of nodes to another; both directions unless one way. A firewall cuts one kind. */
   v.strictObject({
     kind: v.literal('cut'),

@@ -17,6 +17,7 @@ export function crash(
   else if (node.up) node.durable = clone(definition.protocol.durable(node.replica));
   node.up = false;
   node.paused = false;
+  delete node.deciding;
   if (only === 'server' && definition.driver.outlivesServer === true) {
     node.hasClient = true;
     host.cancelAllTimers(node, 'replica');

@@ -1,4 +1,6 @@
 import { assert } from '../base/assert.ts';
+import { freeze } from '../base/json.ts';
+import type { Move } from './decision.ts';
 import type { NodeId, Operation, OperationRecord, Outcome } from './operation.ts';
 import type { Mark } from './protocol.ts';
 import type { LossCause } from './timeline.ts';
@@ -14,6 +16,8 @@ export type LedgerState = {
   readonly operations: readonly OperationRecord[];
   readonly leaders: readonly Leadership[];
   readonly counts: Counts;
+  /** Absent while there are none. */
+  readonly moves?: readonly Move[];
 };
 
 /** The notes of a run: its history of operations, who led when, and what became of its messages. */
@@ -21,6 +25,7 @@ export class Ledger {
   #operations: OperationRecord[] = [];
   #open = new Map<string, OperationRecord>();
   #leaders: Leadership[] = [];
+  #moves: Move[] = [];
   #counts: Counts = {
     events: 0,
     sent: 0,
@@ -36,12 +41,17 @@ export class Ledger {
     return this.#leaders;
   }
 
+  get moves(): readonly Move[] {
+    return this.#moves;
+  }
+
   get counts(): Counts {
     return this.#counts;
   }
 
   mark(node: NodeId, mark: Mark, at: number): void {
     if (mark.name === 'leader') this.#leaders.push({ at, node, term: mark.term });
+    else if (mark.move !== undefined) this.#moves.push(freeze(mark.move));
   }
 
   invoked(node: NodeId, operation: Operation, at: number): void {
@@ -77,7 +87,8 @@ export class Ledger {
   }
 
   save(): LedgerState {
-    return { operations: this.#operations, leaders: this.#leaders, counts: this.#counts };
+    const moves = this.#moves.length === 0 ? {} : { moves: this.#moves };
+    return { operations: this.#operations, leaders: this.#leaders, counts: this.#counts, ...moves };
   }
 
   load(state: LedgerState): void {
@@ -85,6 +96,7 @@ export class Ledger {
     for (const record of this.#operations) if (record.returned !== null) Object.freeze(record);
     this.#open = new Map(this.#operations.filter((o) => o.returned === null).map((o) => [o.id, o]));
     this.#leaders = [...state.leaders];
+    this.#moves = (state.moves ?? []).map(freeze);
     this.#counts = state.counts;
   }
 }

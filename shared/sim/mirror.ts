@@ -1,5 +1,7 @@
 import { digest } from '../base/digest.ts';
 import type { Table } from '../base/table.ts';
+import { openDecisionOf } from './by-hand.ts';
+import type { Move, OpenDecision } from './decision.ts';
 import type { NodeDefinition, NodeHost, NodeState } from './node.ts';
 import { takeInput } from './take-input.ts';
 import type { OperationRecord } from './operation.ts';
@@ -53,6 +55,16 @@ export class Mirror {
     return this.#definition.protocol.view(this.#node.replica);
   }
 
+  /** The decision that the node is waiting for. */
+  get decision(): OpenDecision | null {
+    return openDecisionOf(this.#node);
+  }
+
+  /** The node's own decisions that have taken effect, in order. */
+  get moves(): readonly Move[] {
+    return this.#ledger.moves;
+  }
+
   /** When each peer was last heard from, virtual time. */
   get heard(): Readonly<Table<number>> {
     return this.#heard;
@@ -96,7 +108,10 @@ export class Mirror {
       setTimer: () => undefined,
       cancelTimer: () => undefined,
       cancelAllTimers: () => undefined,
-      mark: (_, mark) => this.observe?.({ kind: 'mark', at: this.#now, mark }),
+      mark: (node, mark) => {
+        if (mark.move !== undefined) this.#ledger.mark(node.id, mark, this.#now);
+        this.observe?.({ kind: 'mark', at: this.#now, mark });
+      },
       invoked: (node, operation) => this.#ledger.invoked(node.id, operation, this.#now),
       finished: (node, id, outcome) => {
         this.#ledger.finished(node.id, id, outcome, this.#now);

@@ -1,8 +1,9 @@
 import type { StoppedPart } from './command.ts';
+import type { OpenDecision } from './decision.ts';
 import type { Driver } from './driver.ts';
 import { membersOf } from './members.ts';
 import type { NodeId, Operation, OperationRequest, Outcome } from './operation.ts';
-import type { Config, Mark, Protocol } from './protocol.ts';
+import type { Config, Input, Mark, Protocol, Shape } from './protocol.ts';
 
 /** The algorithms every node of a cluster runs. */
 export interface NodeDefinition {
@@ -12,6 +13,8 @@ export interface NodeDefinition {
   readonly nodes: readonly NodeId[];
   /** Those of the nodes that run and do not belong to the cluster at the beginning; none unless given. */
   readonly spares?: readonly NodeId[];
+  /** The kinds of decision that people make in place of the protocol's rule; none unless given. */
+  readonly byHand?: readonly string[];
 }
 
 /** The setup that a replica and a driver of this definition are told when they start. */
@@ -40,6 +43,10 @@ export type NodeState = {
   drift?: { readonly perMillion: number; readonly since: number };
   /** Inputs taken; numbers the node's draws. */
   inputs: number;
+  /** Those of them that were a person's choices; absent while there were none. */
+  choices?: number;
+  /** Present while the replica waits for a decision. */
+  deciding?: Deciding;
   /** Messages sent; numbers them. */
   sent: number;
   /** Operations invoked; numbers them. */
@@ -50,6 +57,20 @@ export type NodeState = {
   driver: object;
   /** The content of the disk while the node is down. */
   durable: unknown;
+};
+
+/** An input with its draw. */
+export type Queued = { readonly input: Input<Shape>; readonly random: number };
+
+/** A replica that is stopped at a decision. */
+export type Deciding = {
+  open: OpenDecision;
+  /** The node's clock at the first attempt: a rerun must arrive at the same decisions. */
+  readonly now: number;
+  /** The decisions already made in this step. */
+  readonly answers: string[];
+  /** The input that led to the decision, then those that arrived since. */
+  queue: Queued[];
 };
 
 /** The content of a message that one node sends another across a link. */
@@ -76,6 +97,7 @@ export type NodeInput =
   | ({ readonly kind: 'crash' } & Crash)
   | { readonly kind: 'pause'; readonly only?: StoppedPart }
   | { readonly kind: 'resume' }
+  | { readonly kind: 'decide'; readonly option: string }
   | { readonly kind: 'skew'; readonly offset: number; readonly drift?: number }
   | { readonly kind: 'jump'; readonly by: number };
 
@@ -93,6 +115,11 @@ export interface NodeHost {
   mark(node: NodeState, mark: Mark): void;
   invoked(node: NodeState, operation: Operation): void;
   finished(node: NodeState, id: string, outcome: Outcome): void;
+}
+
+/** The node's inputs that have used a draw. A choice uses none, so agreeing with the rule changes nothing. */
+export function drawsOf({ inputs, choices }: NodeState): number {
+  return choices === undefined ? inputs : inputs - choices;
 }
 
 /** How far a node's clock is ahead of true time, milliseconds. */

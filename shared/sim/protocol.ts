@@ -1,5 +1,6 @@
 import type { Table } from '../base/table.ts';
 import type { StoppedPart } from './command.ts';
+import type { Decision, Move } from './decision.ts';
 import type { NodeId, Value } from './operation.ts';
 
 /** The types of one protocol, gathered so that everything else has a single parameter. All are plain data. */
@@ -72,6 +73,8 @@ export type Mark = {
   /** The term or epoch it belongs to, where the protocol has one. */
   readonly term: number | null;
   readonly text: string;
+  /** Only for a `decision`. */
+  readonly move?: Move;
 };
 
 export type MarkName =
@@ -101,7 +104,9 @@ export type MarkName =
   | 'expire'
   /** A transaction is prepared, or was given up. */
   | 'prepare'
-  | 'abort';
+  | 'abort'
+  /** A decision that was left to a person has taken effect. */
+  | 'decision';
 
 /** Supplied by the world with each input. */
 export interface Ambient {
@@ -109,6 +114,8 @@ export interface Ambient {
   readonly now: number;
   /** A fresh uint32. More are derived from it with `draw(random, i)`. */
   readonly random: number;
+  /** Only where decisions are made by hand: gives the option to take. */
+  readonly choose?: ((decision: Decision) => string) | undefined;
 }
 
 /** A replica as it looks from outside, in the words every screen uses. */
@@ -208,6 +215,8 @@ export interface Protocol<P extends Shape = Shape> {
   /** The state before `start`: fresh when `durable` is null, recovered otherwise. `durable` may be kept. */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
   step(state: P['state'], input: Input<P>, ambient: Ambient): Effects<P>;
+  /** True if a step with this input may reach `choose`. Only such a step can be stopped, at the cost of copying the state. */
+  mayDecide?(state: P['state'], input: Input<P>): boolean;
   /** The part of the state that is on disk, and left by a crash. A step that changes it says `saves`. */
   durable(state: P['state']): P['durable'];
   /** Freezes what a state read from text holds and never changes, a log's entries say: copies then share it. */

@@ -1,5 +1,6 @@
 import { lookUp } from '../base/table.ts';
 import { LEADER, type ClusterCommand, type Side } from './command.ts';
+import type { OpenDecision } from './decision.ts';
 import type { Fault } from './faults.ts';
 import { isAboutNode, type NodeId, type OperationRequest } from './operation.ts';
 import { refuseShape } from './shapes.ts';
@@ -11,6 +12,7 @@ interface Situation {
   readonly setup: { readonly nodes: readonly NodeId[] };
   readonly groups: Readonly<Table<NodeId[]>>;
   readonly faults: readonly Fault[];
+  decision(id: NodeId): OpenDecision | null;
   node(id: NodeId): { readonly up: boolean; readonly paused: boolean; readonly hasClient?: true };
 }
 
@@ -19,6 +21,8 @@ export function refuse(world: Situation, command: ClusterCommand): string | null
   switch (command.kind) {
     case 'operate':
       return unknownNode(world, 'node', command.node) ?? refuseOperation(world, command.operation);
+    case 'decide':
+      return unknownNode(world, 'node', command.node) ?? refuseChoice(world, command);
     case 'cut':
     case 'link':
       return unknownSide(world, 'from', command.from) ?? unknownSide(world, 'to', command.to);
@@ -77,6 +81,21 @@ export function refuse(world: Situation, command: ClusterCommand): string | null
  */
 function refuseOperation(world: Situation, { kind, key }: OperationRequest): string | null {
   return isAboutNode(kind) ? unknownNode(world, 'key', key) : null;
+}
+
+function refuseChoice(
+  world: Situation,
+  { node, decision, option }: ClusterCommand & { kind: 'decide' },
+): string | null {
+  if (!isUp(world, node)) return `node: ${node} is down`;
+  if (world.node(node).paused) return `node: ${node} is paused`;
+  const open = world.decision(node);
+  if (open?.id !== decision) {
+    const now = open === null ? 'it has no open decision' : `its open decision is ${open.id}`;
+    return `decision: ${decision} is not open at ${node}; ${now}`;
+  }
+  if (open.chosen !== null) return `decision: ${node} has already chosen ${open.chosen}`;
+  return open.options.includes(option) ? null : `option: ${option} is not one of ${open.options.join(', ')}`;
 }
 
 /** Where the server alone is down, the rest of the machine can still crash. */

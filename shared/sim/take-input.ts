@@ -1,4 +1,5 @@
 import { assert, unreachable } from '../base/assert.ts';
+import { recordChoice } from './by-hand.ts';
 import {
   configOf,
   type NodeDefinition,
@@ -36,6 +37,9 @@ export function takeInput(
     }
     case 'operation':
       operate(definition, node, input.request, at, random, host);
+      return;
+    case 'decide':
+      recordChoice(node, input.option);
       return;
     case 'crash':
       new Turn(definition, node, at, random, host).crash(input);

@@ -1,6 +1,7 @@
 import { assert, unreachable } from '../base/assert.ts';
 import { draw } from '../base/random.ts';
 import { step } from './audit.ts';
+import { ByHandStep } from './by-hand.ts';
 import { crash } from './crash.ts';
 import type { DriverInput, DriverShape } from './driver.ts';
 import {
@@ -24,6 +25,7 @@ const IDS_PER_INCARNATION = 1_000_000;
 export class Turn {
   readonly #definition: NodeDefinition;
   readonly #node: NodeState;
+  readonly #at: number;
   readonly #now: number;
   readonly #random: number;
   readonly #host: NodeHost;
@@ -35,6 +37,7 @@ export class Turn {
   constructor(definition: NodeDefinition, node: NodeState, at: number, random: number, host: NodeHost) {
     this.#definition = definition;
     this.#node = node;
+    this.#at = at;
     this.#now = at + clockOffsetOf(node, at);
     this.#random = random;
     this.#host = host;
@@ -48,7 +51,11 @@ export class Turn {
     if (this.#halted) return;
     const node = this.#node;
     const host = this.#host;
-    const { outputs } = step(this.#definition.protocol, node, input, this.#ambient());
+    const definition = this.#definition;
+    const outputs =
+      definition.byHand === undefined
+        ? step(definition.protocol, node, input, this.#ambient()).outputs
+        : new ByHandStep(definition, node, host, this.#at).take(input, this.#ambient());
     for (const output of outputs) {
       switch (output.kind) {
         case 'send':

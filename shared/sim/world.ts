@@ -2,8 +2,10 @@ import { assert } from '../base/assert.ts';
 import { digest } from '../base/digest.ts';
 import { clone } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
+import { openDecisionOf } from './by-hand.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterCommand, Traffic } from './command.ts';
+import type { Move, OpenDecision } from './decision.ts';
 import type { Fault, Quality } from './faults.ts';
 import type { Counts, Leadership } from './ledger.ts';
 import { configOf, type NodeState } from './node.ts';
@@ -86,6 +88,11 @@ export class World {
     return this.#cluster.ledger.leaders;
   }
 
+  /** Every decision that was left to a person and has taken effect, in order. */
+  get moves(): readonly Move[] {
+    return this.#cluster.ledger.moves;
+  }
+
   get counts(): Readonly<Counts> {
     return this.#cluster.ledger.counts;
   }
@@ -98,6 +105,11 @@ export class World {
   asked(id: NodeId): number {
     const { node, backlog } = this.#cluster.slot(id);
     return node.operations + backlog.filter(({ kind }) => kind === 'operation').length;
+  }
+
+  /** The decision that a node is waiting for. */
+  decision(id: NodeId): OpenDecision | null {
+    return openDecisionOf(this.#cluster.slot(id).node);
   }
 
   view(id: NodeId): ReplicaView {
@@ -176,6 +188,9 @@ export class World {
       case 'operate':
         cluster.deliver(cluster.slot(command.node), { kind: 'operation', request: command.operation });
         return;
+      case 'decide':
+        cluster.input(cluster.slot(command.node), { kind: 'decide', option: command.option });
+        return;
       case 'crash':
         cluster.crash(cluster.slot(command.node), {
           disk: command.disk,
@@ -231,12 +246,14 @@ export class World {
    * from each peer last.
    */
   seat(id: NodeId, heard: Table<number>): SeatMirror {
+    const moves = this.moves.filter((move) => move.node === id);
     return packMirror(this.setup, {
       node: this.#cluster.slot(id).node,
       now: this.now,
       heard,
       ledger: {
         operations: this.operations.filter((operation) => operation.node === id),
+        ...(moves.length === 0 ? {} : { moves }),
         // Counts and leaders of the whole cluster are nobody's here.
         leaders: [],
         counts: {

@@ -65,6 +65,11 @@ function commandOf(
         ...(flap === undefined ? {} : { flap }),
       };
     }
+    case 'decide': {
+      // `placeChoices` finds the decision that the step means.
+      const { decision = '', option } = step;
+      return { kind: 'decide', node: nodeOf(step.node, place, cluster), decision, option };
+    }
     case 'heal':
       return { kind: 'heal', between: linksOf(step, place, cluster) };
     case 'isolate':

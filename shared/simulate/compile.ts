@@ -7,8 +7,8 @@ import { currentEngine, planOf } from '../engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../engine/header.ts';
 import { FORMAT_VERSION } from '../recording/codec.ts';
 import { membersOf } from '../sim/members.ts';
-import type { ClusterCommand } from '../sim/command.ts';
 import { drawRequest } from '../workloads/load.ts';
+import { placeChoices, type Placed } from './choices.ts';
 import { commandsOf, type ScriptedCluster } from './commands.ts';
 import { commandsOfDistances } from './distances.ts';
 import { explain } from './explain.ts';
@@ -49,15 +49,13 @@ export function compileScript(script: Script): Compiled {
   commands.push(...loadOf(script, cluster));
   // The sort is stable: what is at the same time stays in the order of the script.
   commands.sort((a, b) => a.at - b.at);
+  const placed = placeChoices(header, commands, script.until);
   return {
     header,
-    entries: commands.map(({ at, command }, index) => ({ seq: index + 1, at, command, ref: null })),
-    places: commands.map(({ place }) => place),
+    entries: placed.map(({ at, command }, index) => ({ seq: index + 1, at, command, ref: null })),
+    places: placed.map(({ place }) => place),
   };
 }
-
-/** A command, when, and the part of the script it came from. */
-type Placed = { readonly place: string; readonly at: number; readonly command: ClusterCommand };
 
 function distancesOf({ distances }: Script, { groups }: Header): Placed[] {
   if (distances === undefined) return [];

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { isDeeper } from '../base/json.ts';
 import { Flap, StoppedPart, Traffic } from '../sim/command.ts';
+import { DecisionId } from '../sim/decision.ts';
 import { isAboutNode, Name, OPERATION_KINDS, Options, Value } from '../sim/operation.ts';
 import { ShapeName } from '../sim/shapes.ts';
 import { CauseName } from './causes.ts';
@@ -72,6 +73,7 @@ const Change = { node: Name, via: v.optional(Name), options: v.optional(Options)
 /** The steps of a script, by the word after `do`. */
 export const Step = v.variant('do', [
   AskedStep,
+  v.strictObject({ ...done('decide'), node: Name, decision: v.optional(DecisionId), option: Name }),
   v.strictObject({ ...done('cut'), ...Links, traffic: v.optional(Traffic), flap: v.optional(Flap) }),
   v.strictObject({ ...done('heal'), ...Links }),
   v.strictObject({ ...done('cause'), cause: CauseName, ...Links }),

@@ -7,6 +7,7 @@ import { mongodb } from './mongodb/mongodb.ts';
 import { riak } from './riak/riak.ts';
 import { redisCluster } from './redis-cluster/redis-cluster.ts';
 import { zooKeeper } from './zookeeper/zookeeper.ts';
+import { boxOffice } from './textbook/box-office/box-office.ts';
 import { lastWriteWins } from './textbook/last-write-wins.ts';
 import { quorum } from './textbook/quorum.ts';
 import { lease } from './textbook/lease/lease.ts';
@@ -40,6 +41,7 @@ export const SYSTEMS: readonly RunnableSystem[] = [
   voldemort,
   lease,
   outbox,
+  boxOffice,
 ];
 
 export function findSystem(id: string): RunnableSystem | undefined {

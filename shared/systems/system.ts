@@ -3,6 +3,7 @@ import { keysOf, type Table } from '../base/table.ts';
 import type { Driver } from '../sim/driver.ts';
 import { isMembershipChange, type NodeId, type OperationKind } from '../sim/operation.ts';
 import type { Protocol, ReplicaView } from '../sim/protocol.ts';
+import type { DecisionKind } from './decisions.ts';
 import type { OperationOption } from './options.ts';
 
 /** One setting of a system: what a teacher may turn, with the real default and where it is documented. */
@@ -26,7 +27,7 @@ export type Knob = {
   | { readonly kind: 'choice'; readonly default: string; readonly choices: readonly string[] }
 );
 
-/** The settings of a run, by knob name; every knob of the system is present. */
+/** The settings of a run, by knob name; every knob of the system is present, and `byHand` while it is on. */
 export type Knobs = Table<number | boolean | string>;
 
 /** A literal error of the real client. */
@@ -60,6 +61,8 @@ export interface System {
   readonly label: string;
   readonly pacelc: string;
   readonly knobs: readonly Knob[];
+  /** The decisions that the setting `byHand` can leave to people, each with one sentence. */
+  readonly decisions?: readonly { readonly kind: DecisionKind; readonly text: string }[];
   /** The operations its driver carries out. An application makes the others from these. */
   readonly kinds: readonly OperationKind[];
   readonly options: readonly OperationOption[];
@@ -123,7 +126,7 @@ export function resolveKnobs(system: System, given: unknown, nodes: number): Kno
   if (!record.success) throw new KnobError('knobs: must be an object of settings');
   const names = system.knobs.map((knob) => knob.name);
   for (const name of keysOf(record.output)) {
-    if (!names.includes(name)) {
+    if (name !== 'byHand' && !names.includes(name)) {
       throw new KnobError(`knobs.${name}: ${system.id} has no such setting; it has ${names.join(', ')}`);
     }
   }
@@ -132,9 +135,31 @@ export function resolveKnobs(system: System, given: unknown, nodes: number): Kno
     const value = Object.hasOwn(record.output, knob.name) ? record.output[knob.name] : knob.default;
     knobs[knob.name] = checkKnob(knob, value);
   }
+  const byHand = checkByHand(system, record.output['byHand'] ?? false);
+  if (byHand.length > 0) knobs['byHand'] = byHand.join(' ');
   const refusal = system.refuseKnobs(knobs, nodes);
   if (refusal !== null) throw new KnobError(`knobs.${refusal}`);
   return knobs;
+}
+
+/** The kinds of decision that people make under these resolved settings; none in an ordinary run. */
+export function kindsByHand(knobs: Readonly<Knobs>): string[] {
+  const kinds = knobs['byHand'];
+  return typeof kinds === 'string' ? kinds.split(' ') : [];
+}
+
+/** `byHand` is true for all of a system's decisions, false for none, or a text that lists their kinds. */
+function checkByHand({ id, decisions = [] }: System, value: unknown): string[] {
+  if (value === false) return [];
+  const kinds: string[] = decisions.map(({ kind }) => kind);
+  if (kinds.length === 0) throw new KnobError(`knobs.byHand: ${id} has no decisions to make by hand here`);
+  if (value === true) return kinds;
+  const listed = typeof value === 'string' ? value.split(/[\s,]+/).filter((kind) => kind !== '') : null;
+  if (listed?.every((kind) => kinds.includes(kind)) === true)
+    return kinds.filter((kind) => listed.includes(kind));
+  throw new KnobError(
+    `knobs.byHand: ${JSON.stringify(value)} is not true, false or a text that lists some of ${kinds.join(', ')}`,
+  );
 }
 
 function checkKnob(knob: Knob, value: unknown): number | boolean | string {

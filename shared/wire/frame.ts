@@ -28,6 +28,7 @@ import type { SeatInput } from '../sim/timeline.ts';
  * | 15 | pause of the server alone | |
  * | 16 | crash of the server alone | `kept` or `lost` |
  * | 17 | arrival: connection to a server reset, whose node's clients go on | sender, number |
+ * | 18 | choice for the open decision | option |
  */
 export type FlatInputs = readonly unknown[];
 
@@ -56,6 +57,9 @@ export function flatten(input: SeatInput, flat: unknown[]): void {
       return;
     case 'resume':
       flat.push(10);
+      return;
+    case 'decide':
+      flat.push(18, given.option);
       return;
     case 'skew':
       if (given.drift === undefined) flat.push(11, given.offset);
@@ -148,6 +152,8 @@ function readInput(code: number, next: Next): NodeInput {
       return { kind: 'crash', disk: next(Disk), only: 'server' };
     case 17:
       return arrival(next, () => ({ kind: 'disconnected', only: 'server' }));
+    case 18:
+      return { kind: 'decide', option: next(v.string()) };
     default:
       throw new RangeError(`a frame has an input of code ${code}`);
   }

@@ -1,6 +1,6 @@
 import type { Driver } from '../sim/driver.ts';
 import type { NodeDefinition } from '../sim/node.ts';
-import { systemFor, type Knobs, type RunnableSystem, type System } from '../systems/system.ts';
+import { kindsByHand, systemFor, type Knobs, type RunnableSystem, type System } from '../systems/system.ts';
 import type { Workload } from './workload.ts';
 
 /**
@@ -20,5 +20,13 @@ export function definitionOf(
   knobs: Knobs,
   { nodes, spares }: Pick<NodeDefinition, 'nodes' | 'spares'>,
 ): NodeDefinition {
-  return { protocol: system.protocol, driver, knobs, nodes, ...(spares === undefined ? {} : { spares }) };
+  const byHand = kindsByHand(knobs);
+  return {
+    protocol: system.protocol,
+    driver,
+    knobs,
+    nodes,
+    ...(spares === undefined ? {} : { spares }),
+    ...(byHand.length === 0 ? {} : { byHand }),
+  };
 }

@@ -8,6 +8,8 @@ export function describeCommand(command: Command): string {
   switch (command.kind) {
     case 'operate':
       return `${command.node} requests: ${operationText(command.operation)}`;
+    case 'decide':
+      return `${command.node} chooses: ${command.option}`;
     case 'cut':
       return `Cut ${linksName(command)}${howText(command)}`;
     case 'shape':

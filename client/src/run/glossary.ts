@@ -80,6 +80,7 @@ const WORDS: Readonly<Record<string, string>> = {
   status: 'This is the node’s membership status, from joining the cluster to leaving it.',
   'not confirmed by': 'This node has sent these changes, but the other node hasn’t acknowledged them.',
   outbox: 'Changes stay in the outbox until the other node acknowledges them, so none is lost.',
+  'seats on hold': 'The node is holding each of these seats for a customer whose sale isn’t decided yet.',
   prepared: 'The node voted yes on this transaction. It holds its locks until it hears the decision.',
   votes: 'This shows the votes received so far, or whether this node has a vote.',
   'waiting for locks': 'These transactions are waiting for locks held by another transaction.',
@@ -163,6 +164,7 @@ const VERSIONS: Readonly<Record<string, string>> = {
   'two-phase-commit':
     'Until a transaction commits or aborts, its keys are locked and other transactions must wait.',
   lease: 'This is the fencing token that the value was written with. The resource can reject lower tokens.',
+  'box-office': 'This is the node that sold the seat or wrote the value.',
   outbox: 'Every node keeps its own log of changes and sends them to the others when it can.',
 };
 

@@ -43,6 +43,7 @@ export function momentsOf(entries: readonly Entry[]): Moment[] {
     if (command.kind === 'pace' && isLessonRef(ref)) return [];
     switch (command.kind) {
       case 'operate':
+      case 'decide':
       case 'horizon':
       case 'seat':
         return [];
@@ -109,6 +110,8 @@ export function momentOfMark(at: number, node: NodeId, mark: Mark): Moment | nul
     case 'expire':
     case 'abort':
       return { at, sign: null, node, text: named(node, mark.text) };
+    case 'decision':
+      return mark.move?.by === 'hand' ? { at, sign: null, node, text: named(node, mark.text) } : null;
     case 'leader':
     case 'role':
     case 'commit':

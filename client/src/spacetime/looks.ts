@@ -58,6 +58,7 @@ function lookOfMark({ name }: Mark): SignLook {
     case 'failover':
     case 'lease':
     case 'prepare':
+    case 'decision':
       return 'note';
     default:
       return unreachable(name);

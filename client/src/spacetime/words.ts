@@ -142,4 +142,5 @@ const MARKS: Readonly<Record<MarkName, string>> = {
   expire: 'expired',
   prepare: 'prepared',
   abort: 'aborted',
+  decision: 'decides',
 };

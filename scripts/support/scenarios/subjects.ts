@@ -54,8 +54,9 @@ export const SUBJECTS: readonly Subject[] = SYSTEMS.flatMap((system) =>
     { system: system.id, title: 'defaults' },
     ...VARIANTS.filter((variant) => variant.system === system.id),
   ].map(({ title, knobs = {}, read = {}, write = {} }: Variant): Subject => {
-    // In a system called AP any node takes writes, so none can put them in order.
-    const isOrdered = system.label !== 'AP' && knobs['mode'] !== 'global-eventual';
+    // In a system called AP any node takes writes, so none can put them in order. The box office orders only its sales.
+    const isOrdered =
+      system.label !== 'AP' && system.id !== 'box-office' && knobs['mode'] !== 'global-eventual';
     return { system, title, knobs, read, write, isOrdered };
   }),
 );

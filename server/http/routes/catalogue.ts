@@ -16,7 +16,7 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Lists the systems and workloads.',
       response:
-        'Returns `{systems, workloads}`. Each system has `id`, `family`, `title`, `summary`, `label`, `pacelc`, `knobs` (its settings), `options`, `errors`, `hasLeader` and `membersChange`.',
+        'Returns `{systems, workloads}`. Each system has `id`, `family`, `title`, `summary`, `label`, `pacelc`, `knobs` (its settings), `options`, `errors`, `hasLeader`, `membersChange` and `decisions` (those that the setting `byHand` can leave to students).',
     },
     handle: () =>
       ok({ systems: currentEngine.systems.map(describeSystem), workloads: currentEngine.workloads }),
@@ -69,5 +69,19 @@ function describeLesson({ id, minutes, script }: LessonFacts) {
 function describeSystem(system: System) {
   const { id, family, title, summary, label, pacelc, knobs, options, errors, hasLeader } = system;
   const membersChange = hasMembership(system);
-  return { id, family, title, summary, label, pacelc, knobs, options, errors, hasLeader, membersChange };
+  const decisions = system.decisions ?? [];
+  return {
+    id,
+    family,
+    title,
+    summary,
+    label,
+    pacelc,
+    knobs,
+    options,
+    errors,
+    hasLeader,
+    membersChange,
+    decisions,
+  };
 }

@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import type { DecisionKind, FactsOf, OptionOf } from '../decisions.ts';
 import type { Ambient, Effects, Input, MarkName, Output, Shape } from '../../sim/protocol.ts';
 
 /**
@@ -87,6 +88,18 @@ export function mark<P extends Shape>(
   term: number | null = null,
 ): void {
   turn.outputs.push({ kind: 'mark', mark: { name, term, text } });
+}
+
+/**
+ * A branch that a person may take in place of the rule. `describe` is called only in runs with decisions by hand; the
+ * protocol's turn must carry the ambient's `choose`.
+ */
+export function choose<K extends DecisionKind>(
+  turn: Ambient,
+  rule: NoInfer<OptionOf<K>>,
+  describe: () => { kind: K; about: string; options: readonly OptionOf<K>[]; facts: FactsOf<K> },
+): OptionOf<K> {
+  return turn.choose === undefined ? rule : (turn.choose({ ...describe(), rule }) as OptionOf<K>);
 }
 
 export function setTimer<P extends Shape>(turn: TurnOf<P>, timer: P['timer'], after: number): void {

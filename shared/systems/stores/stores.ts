@@ -32,6 +32,7 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
     ...main,
     // Whose members they would be is not said by a node's name.
     kinds: main.kinds.filter((kind) => !isAboutNode(kind)),
+    decisions: [],
     protocol: storesProtocol(all),
     driver: storesDriver(all, storeFor),
     errors: systems.flatMap(({ errors }) => errors),

@@ -1,0 +1,124 @@
+import { assert } from '../base/assert.ts';
+import { clone } from '../base/json.ts';
+import { step } from './audit.ts';
+import { DECISION_WINDOW, type Decision, type Move, type OpenDecision } from './decision.ts';
+import type { Deciding, NodeDefinition, NodeHost, NodeState, Queued } from './node.ts';
+import type { Ambient, Input, Output, Shape } from './protocol.ts';
+
+/** The replica timer that closes an open decision. No protocol has a timer of this name. */
+const DECISION_TIMER = '#decision';
+
+/** With more inputs than this waiting, a node follows the rule until it has caught up. */
+const QUEUE_MAX = 200;
+
+/** The decision that a node is waiting for. A paused node cannot be asked. */
+export function openDecisionOf({ deciding, paused }: NodeState): OpenDecision | null {
+  return paused ? null : (deciding?.open ?? null);
+}
+
+/** Stores a choice. It takes effect when the decision closes, so that its timing does not change the run. */
+export function recordChoice(node: NodeState, option: string): void {
+  assert(node.deciding !== undefined, `${node.id} is given a choice and has no open decision`);
+  node.deciding.open = { ...node.deciding.open, chosen: option };
+  node.choices = (node.choices ?? 0) + 1;
+}
+
+/**
+ * One input to a replica whose decisions are made by hand. The protocol runs on a copy of its state. If it reaches an
+ * unanswered decision, the copy and its outputs are discarded and later inputs queue up. When the decision closes, the
+ * step runs again with the chosen option, or the rule's.
+ */
+export class ByHandStep {
+  readonly #definition: NodeDefinition;
+  readonly #node: NodeState;
+  readonly #host: NodeHost;
+  readonly #at: number;
+  readonly #outputs: Output<Shape>[] = [];
+  #queue: Queued[] = [];
+  #isOverloaded = false;
+
+  /** `at`: true virtual time. */
+  constructor(definition: NodeDefinition, node: NodeState, host: NodeHost, at: number) {
+    this.#definition = definition;
+    this.#node = node;
+    this.#host = host;
+    this.#at = at;
+  }
+
+  take(input: Input<Shape>, { now, random }: Ambient): readonly Output<Shape>[] {
+    const node = this.#node;
+    const { deciding } = node;
+    if (deciding === undefined) this.#queue = [{ input, random }];
+    else if (input.kind === 'timer' && input.timer === DECISION_TIMER) this.#close(deciding);
+    else deciding.queue.push({ input, random });
+    while (node.deciding === undefined && this.#queue.length > 0) this.#attempt(now, []);
+    return this.#outputs;
+  }
+
+  #close({ open, now, answers, queue }: Deciding): void {
+    delete this.#node.deciding;
+    this.#queue = queue;
+    this.#isOverloaded = queue.length > QUEUE_MAX;
+    const { due, chosen, ...decision } = open;
+    const option = chosen ?? open.rule;
+    this.#mark(decision, due - DECISION_WINDOW, chosen);
+    this.#attempt(now, [...answers, option]);
+  }
+
+  /** Runs the first queued input, and keeps the result unless it needs a further decision. */
+  #attempt(now: number, answers: string[]): void {
+    const node = this.#node;
+    const [first] = this.#queue;
+    assert(first !== undefined, `${node.id} has no input to decide on`);
+    const unanswered: Decision[] = [];
+    let used = 0;
+    const choose = (decision: Decision): string => {
+      if (this.#definition.byHand?.includes(decision.kind) !== true) return decision.rule;
+      const answer = answers[used++];
+      // Its facts may be parts of the state, which the step goes on changing.
+      if (answer === undefined) unanswered.push(clone(decision));
+      return answer ?? decision.rule;
+    };
+    const { protocol } = this.#definition;
+    const mayStop = !this.#isOverloaded && protocol.mayDecide?.(node.replica, first.input) === true;
+    const trial = mayStop ? { ...node, replica: clone(node.replica) } : node;
+    const ambient = { now, random: first.random, choose };
+    const { outputs } = step(protocol, trial, first.input, ambient);
+    const [next] = unanswered;
+    if (next !== undefined && mayStop) {
+      const open = { ...next, id: idOf(next), due: this.#at + DECISION_WINDOW, chosen: null };
+      node.deciding = { open, now, answers, queue: this.#queue };
+      this.#host.setTimer(node, 'replica', DECISION_TIMER, DECISION_WINDOW);
+      return;
+    }
+    for (const decision of unanswered) this.#mark(decision, this.#at, null);
+    node.replica = trial.replica;
+    this.#queue.shift();
+    for (const output of outputs) this.#emit(output);
+  }
+
+  #emit(output: Output<Shape>): void {
+    this.#outputs.push(output);
+    if (output.kind === 'halt') this.#queue = [];
+    // A timer that fired while the node was deciding no longer counts once it is reset.
+    if (output.kind === 'set-timer' || output.kind === 'cancel-timer') {
+      this.#queue = this.#queue.filter(({ input }) => input.kind !== 'timer' || input.timer !== output.timer);
+    }
+  }
+
+  #mark(decision: Decision, opened: number, chosen: string | null): void {
+    const { id: node } = this.#node;
+    const { kind, rule } = decision;
+    const option = chosen ?? rule;
+    const by = chosen === null ? 'rule' : 'hand';
+    const move: Move = { ...decision, id: idOf(decision), node, opened, at: this.#at, option, by };
+    const how =
+      chosen === null ? 'by the rule' : option === rule ? 'by hand' : `by hand, the rule says ${rule}`;
+    const text = `${node} decides (${kind}): ${option}, ${how}`;
+    this.#outputs.push({ kind: 'mark', mark: { name: 'decision', term: null, text, move } });
+  }
+}
+
+function idOf({ kind, about }: Decision): string {
+  return `${kind}/${about}`;
+}

@@ -1,0 +1,43 @@
+import * as v from 'valibot';
+import type { Json } from '../base/json.ts';
+import type { NodeId } from './operation.ts';
+
+/** How long a decision stays open, in virtual milliseconds of true time. */
+export const DECISION_WINDOW = 100;
+
+export const DecisionId = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
+
+/** A branch in a protocol that a person may take in place of the protocol's rule. */
+export type Decision = {
+  /** `serve`, `vote`: one of the system's `decisions`. */
+  readonly kind: string;
+  /** Tells it from the node's other decisions of the same kind. */
+  readonly about: string;
+  readonly options: readonly string[];
+  /** The option that the protocol takes by itself. */
+  readonly rule: string;
+  /** What the node knows, as data. Screens put it into words. */
+  readonly facts: { readonly [name: string]: Json };
+};
+
+/** The decision that a node is waiting for. */
+export type OpenDecision = Decision & {
+  /** Its name in a `decide` command. */
+  readonly id: string;
+  /** When it closes, in true virtual time whatever the node's clock says. A choice must come before that. */
+  readonly due: number;
+  /** Null until somebody has chosen. */
+  readonly chosen: string | null;
+};
+
+/** A decision that has taken effect. */
+export type Move = Decision & {
+  readonly id: string;
+  readonly node: NodeId;
+  /** When the decision opened and when it took effect, in true virtual time. */
+  readonly opened: number;
+  readonly at: number;
+  readonly option: string;
+  /** `rule`: nobody chose in time. */
+  readonly by: 'hand' | 'rule';
+};

@@ -1,0 +1,65 @@
+import { foldOf, planOf } from '../engine/engines.ts';
+import type { Header } from '../engine/header.ts';
+import type { ClusterCommand } from '../sim/command.ts';
+import { DECISION_WINDOW } from '../sim/decision.ts';
+import { kindsByHand } from '../systems/system.ts';
+import { ScriptError } from './script.ts';
+
+/** A command, when, and the part of the script it came from. */
+export type Placed = { readonly place: string; readonly at: number; readonly command: ClusterCommand };
+
+type Choice = Placed & { readonly command: { readonly kind: 'decide' } };
+
+/**
+ * Gives each `decide` step the time and id of its decision. Nobody can know those before the run, so a step means the
+ * node's first unanswered decision from the step's time on: of any kind, or of the kind or id that it names. `commands`
+ * are in the order of their times. Throws ScriptError.
+ */
+export function placeChoices(header: Header, commands: readonly Placed[], until: number): readonly Placed[] {
+  const first = commands.find(isChoice);
+  if (first === undefined) return commands;
+  if (kindsByHand(planOf(header).knobs).length === 0) {
+    throw new ScriptError(`${first.place}.do: decide needs the setting knobs.byHand`);
+  }
+  const fold = foldOf(header);
+  const placed: Placed[] = [];
+  let waiting: Choice[] = [];
+
+  const apply = (step: Placed): void => {
+    const { place, at, command } = step;
+    const refusal = fold.refuse(command);
+    if (refusal !== null) throw new ScriptError(`${place}.${refusal}, at ${at}`);
+    fold.apply({ seq: fold.seq + 1, at, command, ref: null });
+    placed.push(step);
+  };
+  const tryChoice = ({ place, command }: Choice): boolean => {
+    const open = fold.world.decision?.(command.node) ?? null;
+    if (open?.chosen !== null || !['', open.kind, open.id].includes(command.decision)) return false;
+    apply({ place, at: fold.now, command: { ...command, decision: open.id } });
+    return true;
+  };
+  const advance = (to: number): void => {
+    do {
+      // Half a window at a time, so that no decision opens and closes unseen.
+      fold.advance(waiting.length === 0 ? to : Math.min(to, fold.now + DECISION_WINDOW / 2));
+      waiting = waiting.filter((choice) => !tryChoice(choice));
+    } while (fold.now < to);
+  };
+
+  for (const step of commands) {
+    advance(step.at);
+    if (isChoice(step)) waiting.push(step);
+    else apply(step);
+    advance(step.at);
+  }
+  if (waiting.length > 0) advance(until);
+  const [missed] = waiting;
+  if (missed === undefined) return placed;
+  const { node, decision } = missed.command;
+  const which = decision === '' ? 'decision' : `decision ${decision}`;
+  throw new ScriptError(`${missed.place}.decision: ${node} has no ${which} from ${missed.at} to the end`);
+}
+
+function isChoice(step: Placed): step is Choice {
+  return step.command.kind === 'decide';
+}

@@ -53,7 +53,9 @@ export class Calendar {
   #isEveryClassUsed(): boolean {
     const { disk, promises } = this.#parts;
     return promises.rooms.every(({ id, mayHaveEnded }) => {
-      return mayHaveEnded || (disk.touched(`${FOLDER}/${id}.jsonl`) ?? 0) > this.#holidaysUntil;
+      const isUsed = (recording: string) =>
+        (disk.touched(`${FOLDER}/${recording}.jsonl`) ?? 0) > this.#holidaysUntil;
+      return mayHaveEnded || [...disk.recordingsOf(FOLDER, id).keys()].some(isUsed);
     });
   }
 }

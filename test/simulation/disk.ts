@@ -38,6 +38,15 @@ export class SimulatedDisk {
     return this.#files.get(path)?.bytes;
   }
 
+  /** The recordings of a class as a program would read them now, by ID. */
+  recordingsOf(folder: string, classroom: string): Map<string, Buffer> {
+    const prefix = `${folder}/`;
+    const files = [...this.#files].filter(
+      ([path]) => path.startsWith(prefix + classroom) && path.endsWith('.jsonl'),
+    );
+    return new Map(files.map(([path, { bytes }]) => [path.slice(prefix.length, -'.jsonl'.length), bytes]));
+  }
+
   /** When a file was last written to, by the machine's date; undefined when there is none. */
   touched(path: string): number | undefined {
     return this.#files.get(path)?.touched;

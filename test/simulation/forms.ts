@@ -1,6 +1,12 @@
-import { LESSONS } from '../../shared/lessons/index.ts';
+import {
+  openingFrom,
+  openingWithLesson,
+  type ClassOpening,
+} from '../../server/classrooms/setup/opening-form.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { BUILT_IN } from '../lessons/support.ts';
 import { pick, type Chance } from './machine.ts';
 
 /**
@@ -20,9 +26,15 @@ const QUIET = [
   'voldemort',
 ];
 
+/** Every start of the server rehearses a class's lesson again, so these are the ones that are quickest to rehearse. */
+const LESSONS = BUILT_IN.filter(({ id }) =>
+  [8, 10, 12, 14, 20, 21, 22, 24, 25].includes(Number.parseInt(id)),
+);
+
 /** How somebody opens a class: with a system and something to do with it, or with a lesson. */
-export function drawForm(chance: Chance): object {
-  if (chance(6) === 0) return { lesson: pick(LESSONS, chance).id };
+export function drawOpening(chance: Chance, date: number): ClassOpening {
+  if (chance(6) === 0) return openingWithLesson(parseLesson(pick(LESSONS, chance)), 300, date);
   const system = chance(4) === 0 ? pick(SYSTEMS, chance).id : pick(QUIET, chance);
-  return { system, workload: pick(WORKLOADS, chance).id, nodes: 3 + chance(4), seed: chance(1000) };
+  const workload = pick(WORKLOADS, chance).id;
+  return openingFrom({ system, workload, nodes: 3 + chance(4), seed: chance(1000) }, 300, date);
 }

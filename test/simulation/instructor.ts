@@ -29,8 +29,7 @@ export class Instructor extends Screen {
   #hasBegun = false;
   /** The next point of the lesson that is given; null where there is none. */
   #point: number | null = null;
-  /** Time stands until somebody has asked what the lesson wants of them. */
-  #isKept = false;
+  #slide: ServerPayload<'slide'> = { slide: null, notes: null };
 
   constructor(
     name: string,
@@ -57,19 +56,35 @@ export class Instructor extends Screen {
 
   protected override heard(event: string, text: string): void {
     super.heard(event, text);
+    if (event === 'slide') this.#slide = JSON.parse(text) as ServerPayload<'slide'>;
     if (event !== 'lesson') return;
     const { lesson } = JSON.parse(text) as ServerPayload<'lesson'>;
     this.#point = lesson === null ? null : lesson.point + 1;
-    this.#isKept = lesson !== null && lesson.waitsFor.length > 0;
   }
 
   command(command: InstructorCommand): Promise<Answer | null> {
     return this.insist('command', { ref: this.newRef(), command });
   }
 
-  /** Another press goes on without those who have not clicked. */
-  async goOnWithoutThem(): Promise<void> {
-    if (this.#isKept) await this.#press();
+  get shownTo(): number {
+    return this.recorded.shownTo;
+  }
+
+  /** Whether the console shows a lesson that has not reached its last slide. */
+  get isInLesson(): boolean {
+    const { notes } = this.#slide;
+    return notes !== null && notes.next.does !== 'end';
+  }
+
+  /** The presenter view's large button. */
+  async next(): Promise<void> {
+    const { slide, notes } = this.#slide;
+    if (slide === null || notes === null) return;
+    const move = notes.next.does === 'skip-cards' ? 'skip-cards' : 'next';
+    await this.ask('cue', {
+      ref: this.newRef(),
+      cue: { kind: 'slide', move, act: notes.act, from: slide.index },
+    });
   }
 
   async act(): Promise<void> {
@@ -121,7 +136,7 @@ export class Instructor extends Screen {
     const { chance } = this.world;
     await this.command({ kind: 'hold', held: true });
     if (chance(2) === 0) await this.ask('step', { by: pick(['event', 'frame'] as const, chance) });
-    if (chance(2) === 0) await this.ask('show', { at: chance(this.room.shownTo + 1) });
+    if (chance(2) === 0) await this.ask('show', { at: chance(this.shownTo + 1) });
     await this.command({ kind: 'hold', held: false });
   }
 
@@ -132,11 +147,11 @@ export class Instructor extends Screen {
     await this.ask('everywhere', { ref: this.newRef(), command });
     if (chance(2) === 0) await this.ask('look', { cluster: null });
     // As buttons offer it, but also when it is not its turn.
-    if (this.#point !== null && chance(3) !== 0) return this.#press();
+    if (this.#point !== null && chance(3) !== 0) return chance(4) === 0 ? this.#press() : this.next();
     await this.ask('cue', { ref: this.newRef(), cue: pick(CUES, chance) });
   }
 
-  /** The one button of a lesson. */
+  /** The one button of a lesson on an older console. */
   async #press(): Promise<void> {
     if (this.#point === null) return;
     await this.ask('cue', { ref: this.newRef(), cue: { kind: 'point', point: this.#point } });

@@ -5,7 +5,7 @@ import { Life, type Aim } from './life.ts';
 import { chanceOf, pick, type Chance, type Machine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { Promises } from './promises.ts';
-import type { End } from './room.ts';
+import type { End } from './recorded.ts';
 import { startServer, type Closed, type Server } from './server.ts';
 
 /** A process that does not end by itself is ended, as `main.ts` does. */

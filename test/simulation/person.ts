@@ -144,7 +144,7 @@ export abstract class Person {
     event: E,
     payload: ClientPayload<E>,
   ): Promise<Answer | null> {
-    const { promises, machine, chance } = this.world;
+    const { machine, chance } = this.world;
     for (let attempt = 0; attempt < 6 && !this.isDone; attempt++) {
       const answer = await this.ask(event, payload);
       if (answer?.ok === true) {
@@ -154,7 +154,7 @@ export abstract class Person {
           const isKnown = seq !== null && this.room.wasShown(seq, payload.ref);
           machine.saw(isKnown ? 'a duplicate dropped' : 'done when asked again');
         }
-        promises.acknowledged(this.room, payload.ref, seq, event === 'command');
+        this.room.acknowledge(payload.ref, seq, event === 'command');
       }
       if (answer !== null) return answer;
       await machine.wait(500 + chance(3000));

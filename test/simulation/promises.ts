@@ -3,7 +3,8 @@ import { readRecording } from '../../shared/recording/read.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import type { SimulatedDisk } from './disk.ts';
 import type { Machine } from './machine.ts';
-import type { End, Room } from './room.ts';
+import type { End, Recorded } from './recorded.ts';
+import type { Room } from './room.ts';
 import { FOLDER, type Trouble } from './server.ts';
 
 /**
@@ -11,13 +12,14 @@ import { FOLDER, type Trouble } from './server.ts';
  *
  * P1 An acknowledged command is in the recording once, at the place that was told. After a loss of power this holds for
  *    commands of the instructor.
- * P2 A reference is recorded at most once, and asked again it has the same answer.
+ * P2 A reference is at most once in a recording, and asked again it has the same answer.
  * P3 An entry that was shown is never another one, and time that was shown does not go back.
  * P4 A student with a confirmed seat gets that seat and no other, until the instructor takes it.
  * P5 A taken seat has one owner, and an owner one seat.
  * P6 A class stops only by a disk that lost something, and no error is logged without a fault of the disk.
  * P7 Every browser and every wall computes what the server has.
- * P8 Forty seconds after the last fault every class takes commands, answers its students, and its time passes.
+ * P8 Forty seconds after the last fault every class takes commands, answers its students, and its time passes;
+ *    a lesson can be given to its end.
  * P9 A recording played from its start agrees with all its checkpoints.
  * P10 Nobody who does not belong to a class learns or changes anything of it.
  *
@@ -44,16 +46,12 @@ export class Promises {
     this.#broken ??= `${promise}: ${message}`;
   }
 
-  acknowledged(room: Room, ref: string, seq: number | null, isDurable: boolean): void {
-    this.#demand('P2', room.acknowledge(ref, seq, isDurable));
+  named(room: Room, ref: string, act: number, id: string): void {
+    this.#demand('P2', room.name(ref, act, id));
   }
 
-  named(room: Room, ref: string, id: string): void {
-    this.#demand('P2', room.name(ref, id));
-  }
-
-  shown(room: Room, entries: readonly Entry[]): void {
-    this.#demand('P3', room.show(entries));
+  shown(recorded: Recorded, entries: readonly Entry[]): void {
+    this.#demand('P3', recorded.show(entries));
   }
 
   /** The server has written into its log. */
@@ -70,23 +68,21 @@ export class Promises {
   /** Compares the disk with what people were told, while no server runs. */
   audit(end: End): void {
     for (const room of this.rooms) {
-      const bytes = this.#disk.peek(`${FOLDER}/${room.id}.jsonl`);
-      if (bytes === undefined) {
+      const files = this.#disk.recordingsOf(FOLDER, room.id);
+      if (!files.has(room.id)) {
         // One that has ended gets old, and is deleted.
         if (!room.mayHaveEnded) this.break('P1', `${room.id} is gone`);
         continue;
       }
-      if (bytes.at(-1) !== 10) this.#machine.saw('a torn tail');
+      if ([...files.values()].some((bytes) => bytes.at(-1) !== 10)) this.#machine.saw('a torn tail');
       const lost = () => this.#machine.saw('an operation lost with the power, as documented');
-      this.#demand('P1', room.audit(bytes, end, lost));
+      this.#demand('P1', room.audit(files, end, lost));
     }
   }
 
   /** Plays every class again from its start: it must come to the same end, by every checkpoint on the way. */
   replay(): void {
-    for (const { id } of this.rooms) {
-      const bytes = this.#disk.peek(`${FOLDER}/${id}.jsonl`);
-      if (bytes === undefined) continue;
+    for (const [id, bytes] of this.rooms.flatMap((room) => [...this.#disk.recordingsOf(FOLDER, room.id)])) {
       const { recording } = readRecording(bytes.toString());
       if (recording === null) return this.break('P9', `${id} cannot be read`);
       const replay = new Replay(recording);

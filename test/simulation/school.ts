@@ -3,7 +3,7 @@ import type { Registry } from '../../server/registry/registry.ts';
 import { openingFrom } from '../../server/classrooms/setup/opening-form.ts';
 import { formatRoomCode } from '../../shared/classroom/room-code.ts';
 import { Colleague } from './colleague.ts';
-import { drawForm } from './forms.ts';
+import { drawOpening } from './forms.ts';
 import { Instructor } from './instructor.ts';
 import type { Lives } from './lives.ts';
 import { chanceOf, type Chance } from './machine.ts';
@@ -14,6 +14,8 @@ import { glance, Stranger } from './stranger.ts';
 import { Student } from './student.ts';
 
 type Opening = ReturnType<typeof openingFrom>;
+
+const PRESSES_MAX = 200;
 
 /** The classes of a run, and everybody in them. */
 export class School {
@@ -33,11 +35,7 @@ export class School {
   async openClass(lasts: number): Promise<void> {
     const { machine, promises } = this.#world;
     const fate = this.#fate;
-    const form = drawForm(fate);
-    // A lesson pauses time and may begin further recordings, which this simulation cannot follow. Lessons are given in
-    // test/teaching/unruly-class.ts.
-    if ('lesson' in form) return;
-    const opening = openingFrom(form, 300, machine.date);
+    const opening = drawOpening(fate, machine.date);
     const { header } = opening;
     const made = await this.#create(opening);
     // A teacher who is told of no class opens another one.
@@ -80,7 +78,6 @@ export class School {
     const { machine } = this.#world;
     while (this.#lives.server === null) await machine.wait(100);
     const { registry } = this.#lives.server.service;
-    // A run knows one recording of each class, and a lesson would begin further ones.
     const made = registry.create(header, { ...beginning, overflow: 'refuse' }).catch((error: unknown) => {
       if (error instanceof TooManyClassrooms) machine.saw('a class too many');
       return null;
@@ -132,20 +129,23 @@ export class School {
   async #probeInstructor(instructor: Instructor): Promise<void> {
     const { machine, promises } = this.#world;
     const { room } = instructor;
-    const before = room.shownTo;
     for (const command of [
       { kind: 'hold', held: false } as const,
-      { kind: 'pace', perMille: 1000 } as const,
+      { kind: 'pace', perMille: instructor.isInLesson ? 10_000 : 1000 } as const,
     ]) {
       const answer = await instructor.command(command);
       if (answer?.code === 'ended' && room.mayHaveEnded) return;
       if (answer?.ok !== true) promises.break('P8', `${room.id} does not go on: ${JSON.stringify(answer)}`);
     }
-    for (let looks = 0; looks < 10; looks++) {
-      await instructor.goOnWithoutThem();
-      await machine.wait(200);
+    for (let presses = 0; instructor.isInLesson; presses++) {
+      if (presses === PRESSES_MAX) return promises.break('P8', `the lesson of ${room.id} cannot be finished`);
+      await instructor.next();
+      await machine.wait(500);
+      if (!instructor.isInLesson) machine.saw('a lesson finished');
     }
-    if (room.shownTo < before + 500) promises.break('P8', `time stands in ${room.id} at ${room.shownTo}`);
+    const before = instructor.shownTo;
+    await machine.wait(2000);
+    if (instructor.shownTo < before + 500) promises.break('P8', `time stands in ${room.id} at ${before}`);
   }
 
   async #probeStudent(student: Student): Promise<void> {
@@ -160,13 +160,19 @@ export class School {
   /** Every seat that is taken has one owner, and every owner a seat. */
   #checkOwners(): void {
     const { promises } = this.#world;
-    for (const { id, cluster } of this.#lives.server?.service.registry.classrooms ?? []) {
+    const classrooms = this.#lives.server?.service.registry.classrooms ?? [];
+    const all = classrooms.flatMap(({ id, clusters, stored }) =>
+      clusters.map((cluster, i) => ({ id, cluster, number: i + 1, act: stored.history.number })),
+    );
+    for (const { id, cluster, number, act } of all) {
       // Everybody has gone home.
       if (cluster.ended) continue;
       const owners = this.people.flatMap((person) =>
-        person instanceof Student && person.room.id === id && !person.isDone ? (person.node ?? []) : [],
+        person instanceof Student && person.room.id === id && person.cluster === number && !person.isDone
+          ? (person.node ?? [])
+          : [],
       );
-      if (new Set(owners).size < owners.length)
+      if (act === 1 && new Set(owners).size < owners.length)
         promises.break('P5', `${id}: two people sit at one of ${owners.join()}`);
       for (const [node, seat] of Object.entries(cluster.sequencer.fold.class.seats)) {
         const isOwned = owners.includes(node);

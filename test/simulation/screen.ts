@@ -7,6 +7,8 @@ import { Person } from './person.ts';
 export class Screen extends Person {
   #fold: ReturnType<typeof classOf> | null = null;
   #now = 0;
+  /** The recording that is shown. */
+  protected recorded = this.room.recording(this.room.id);
 
   protected hello(): Hello {
     return { wire: WIRE_VERSION, role: 'screen' };
@@ -25,12 +27,13 @@ export class Screen extends Person {
     const { promises, machine } = this.world;
     if (event === 'recording') {
       const recording = JSON.parse(text) as ServerPayload<'recording'>;
-      promises.shown(this.room, recording.entries);
-      this.#show(recording.now, this.room.keptTo);
+      this.recorded = this.room.recording(recording.header.id);
+      promises.shown(this.recorded, recording.entries);
+      this.#show(recording.now, this.recorded.keptTo);
       if (this.folds) this.#fold = classOf(recording);
     } else if (event === 'entries') {
       const { entries } = JSON.parse(text) as ServerPayload<'entries'>;
-      promises.shown(this.room, entries);
+      promises.shown(this.recorded, entries);
       for (const entry of entries) this.#fold?.apply(entry);
     } else if (event === 'clock') {
       const { now, digest } = JSON.parse(text) as ServerPayload<'clock'>;
@@ -45,6 +48,6 @@ export class Screen extends Person {
   #show(now: number, from: number): void {
     if (now < from) this.world.promises.break('P3', `time went back from ${from} to ${now}`);
     this.#now = now;
-    this.room.shownTo = Math.max(this.room.shownTo, now);
+    this.recorded.shownTo = Math.max(this.recorded.shownTo, now);
   }
 }

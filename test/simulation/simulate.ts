@@ -92,7 +92,9 @@ export async function simulate(seed: number): Promise<Outcome> {
     notes: machine.notes,
     seen: machine.seen,
     ends: lives.ends.kill + lives.ends.power + lives.ends.stop,
-    classMs: promises.rooms.reduce((sum, { shownTo }) => sum + shownTo, 0),
+    classMs: promises.rooms
+      .flatMap(({ recordings }) => [...recordings.values()])
+      .reduce((sum, { shownTo }) => sum + shownTo, 0),
     events: machine.events,
   };
 }
@@ -116,7 +118,9 @@ function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises
     const { health } = cluster.sequencer;
     if (health.kind === 'stopped' && !disk.troubles.hasLost)
       promises.break('P6', `a class stopped: ${health.message}`);
-    const nodes = stored.roster.at(cluster.id).map((person) => stored.roster.placeOf(person)?.node);
+    // Once a lesson has started over, latecomers may share a node.
+    if (stored.history.number > 1) continue;
+    const nodes = stored.roster.all.map((person) => JSON.stringify(stored.roster.placeOf(person)));
     if (new Set(nodes).size !== nodes.length) promises.break('P5', 'two people sit at one node');
   }
 }

@@ -17,6 +17,9 @@ export class Student extends Person {
   #sureSince: number | null = null;
   /** True while a request to leave is out, which may be granted without a word. */
   #isLeaving = false;
+  #act = 1;
+  /** Which of the act's clusters the student is in, from 1. */
+  cluster = 1;
   #joinRef = this.newRef();
   #running: { readonly run: string; readonly mirror: ReturnType<typeof nodeOf> } | null = null;
 
@@ -50,13 +53,14 @@ export class Student extends Person {
   }
 
   protected heard(event: string, text: string): void {
+    if (event === 'part') this.#enterAct(JSON.parse(text) as ServerPayload<'part'>);
     if (event === 'seat') this.#sit(JSON.parse(text) as ServerPayload<'seat'>);
     if (event === 'frame') this.#follow(JSON.parse(text) as ServerPayload<'frame'>);
     if (event === 'question') void this.#answer(JSON.parse(text) as ServerPayload<'question'>);
     if (event === 'card') this.#card = (JSON.parse(text) as ServerPayload<'card'>).request;
     if (event === 'operation') {
       const { ref, id } = JSON.parse(text) as ServerPayload<'operation'>;
-      this.world.promises.named(this.room, ref, id);
+      this.world.promises.named(this.room, ref, this.#act, id);
     }
   }
 
@@ -131,6 +135,13 @@ export class Student extends Person {
     this.#isLeaving = false;
     this.#running = null;
     this.#joinRef = this.newRef();
+  }
+
+  #enterAct({ act, cluster }: ServerPayload<'part'>): void {
+    if (act < this.#act) this.world.promises.break('P3', `${this.name} is back in act ${act}`);
+    if (act > this.#act) this.world.machine.saw('a lesson that started over');
+    this.#act = act;
+    this.cluster = cluster;
   }
 
   #sit(seat: ServerPayload<'seat'>): void {

@@ -25,6 +25,8 @@ const MUST_SEE = [
   'a failed sync',
   'a folder that was away for a moment',
   'a full disk',
+  'a lesson finished',
+  'a lesson that started over',
   'a line that froze',
   'a node compared',
   'a seat resumed by snapshot',
@@ -56,9 +58,7 @@ export type Stretch = { readonly first: number; readonly count: number };
 /** At least so much must have happened in all stretches together. */
 type Demand = { readonly ends: number; readonly hours: number };
 
-const RUNS = 216;
-/** The classes of the first half are shorter, so it needs more runs to meet the demand. */
-const EXTRA_RUNS = 36;
+const RUNS = 240;
 const RUNS_TOGETHER = 12;
 
 /**
@@ -66,10 +66,7 @@ const RUNS_TOGETHER = 12;
  * else. New ones are the business of `npm run fuzz`; any change of the server makes other runs of these as well.
  */
 export const CI_SEEDS = {
-  firstHalf: [
-    ...inStretches(1, RUNS / 2, RUNS_TOGETHER),
-    ...inStretches(1 + RUNS, EXTRA_RUNS, RUNS_TOGETHER),
-  ],
+  firstHalf: inStretches(1, RUNS / 2, RUNS_TOGETHER),
   secondHalf: inStretches(1 + RUNS / 2, RUNS / 2, RUNS_TOGETHER),
 };
 

@@ -2,6 +2,7 @@ import { strengthOf, type Thing } from './emphasis.ts';
 import type { Inks, Manner } from './inks.ts';
 import { AXIS } from './lanes.ts';
 import { HOLLOW, lookOfSign, SIGN_PATHS, type SignLook } from './looks.ts';
+import { addRoundedRect } from './rounded-rect.ts';
 import type { DrawnBar, Scene } from './scene.ts';
 
 /** Labels need lines this far apart. Pixels. */
@@ -80,7 +81,7 @@ function paintBar(
   context.lineWidth = bar === chosen ? 3 : 1.5;
   context.setLineDash(outcome === 'info' || outcome === 'open' ? [4, 3] : []);
   context.beginPath();
-  context.roundRect(x, y, width, height, outcome === 'ok' ? height / 2 : outcome === 'fail' ? 0 : 3);
+  addRoundedRect(context, x, y, width, height, outcome === 'ok' ? height / 2 : outcome === 'fail' ? 0 : 3);
   context.fill();
   context.stroke();
   context.setLineDash([]);

@@ -3,6 +3,7 @@ import type { Inks, Manner } from './inks.ts';
 import { paintTiles } from './paint-tiles.ts';
 import { paintBars, paintInstants, paintSigns } from './paint-things.ts';
 import { AXIS, FAULT_HEIGHT, faultLanes } from './lanes.ts';
+import { addRoundedRect } from './rounded-rect.ts';
 import { TOP } from './rows.ts';
 import type { Scene } from './scene.ts';
 import type { Merged } from './spans.ts';
@@ -140,7 +141,7 @@ function paintFaults(context: CanvasRenderingContext2D, scene: Scene, inks: Inks
     context.strokeStyle = isCut ? inks.outcome.fail : inks.outcome.info;
     context.lineWidth = 1.25;
     context.beginPath();
-    context.roundRect(x, y, Math.max(3, right - x), FAULT_HEIGHT, 4);
+    addRoundedRect(context, x, y, Math.max(3, right - x), FAULT_HEIGHT, 4);
     context.fill();
     context.stroke();
     label(context, span.text, x + 6, y + FAULT_HEIGHT / 2 + 0.5, right - x - 10, inks, context.strokeStyle);

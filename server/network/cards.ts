@@ -8,6 +8,8 @@ export interface Surroundings {
   readonly routes: Routes;
   /** Whether this is a container, whose own network nobody but its host can reach. */
   readonly isContainer: boolean;
+  /** Whether this is the Windows Subsystem for Linux. */
+  readonly isWsl: boolean;
 }
 
 type Card = readonly [name: string, infos: readonly NetworkInterfaceInfo[]];
@@ -26,19 +28,25 @@ const INNER = {
   macs: /^(0a:00:27|00:50:56:c0:00|02:42):/,
 };
 
-/** The same of cards that lead through a VPN. */
+/** The same of cards that lead through a VPN. On Windows only the MAC tells: TAP, AnyConnect, GlobalProtect, FortiClient. */
 const TUNNEL = {
-  names: /^(tun|tap|utun|wg|ppp|ipsec|zt|feth|nordlynx|proton)\d*|vpn|wireguard|tailscale|zerotier|mullvad/i,
-  macs: /^(00:00:00:00:00:00|00:ff:|00:05:9a:3c:7a)/,
+  names:
+    /^(tun|tap|utun|wg|ppp|ipsec|zt|feth|gpd|cscotun|nordlynx|proton)\d*|vpn|wireguard|tailscale|zerotier|mullvad/i,
+  macs: /^(00:00:00:00:00:00|00:ff:|00:05:9a:3c:7a|02:50:41:00:00:|00:09:0f:(aa|fe):00:)/,
 };
+
+/** WSL 2 is behind NAT on a Hyper-V adapter by default. In mirrored mode it has the adapters of Windows instead. */
+const WSL_NAT_MAC = '00:15:5d:';
 
 /**
  * The addresses at which others reach this machine, the best first. That is the one of the card that the default route
  * goes through, because it leads to the network that everybody in the room is in.
  */
-export function reachable({ cards, routes, isContainer }: Surroundings): Reachable[] {
+export function reachable({ cards, routes, isContainer, isWsl }: Surroundings): Reachable[] {
+  const isHidden = ({ internal, mac }: NetworkInterfaceInfo) =>
+    internal || (isWsl && mac.startsWith(WSL_NAT_MAC));
   const outer = Object.entries(cards)
-    .map(([name, infos]): Card => [name, (infos ?? []).filter(({ internal }) => !internal)])
+    .map(([name, infos]): Card => [name, (infos ?? []).filter((info) => !isHidden(info))])
     .filter(([, infos]) => infos.length > 0);
   if (isContainer && isWalledIn(outer)) return [];
   return outer

@@ -42,6 +42,7 @@ export type Look = () => Promise<Surroundings>;
 /** Looks at this machine. */
 function lookAround(): Look {
   const isContainer = ['/.dockerenv', '/run/.containerenv'].some((file) => existsSync(file));
+  const isWsl = process.platform === 'linux' && /microsoft/i.test(os.release());
   let known = '';
   let routes: Routes = [];
   return async () => {
@@ -50,7 +51,7 @@ function lookAround(): Look {
     // Other systems than Linux need a process for it, and a new route comes with a new address.
     if (text !== known || process.platform === 'linux') routes = await readRoutes();
     known = text;
-    return { cards, routes, isContainer };
+    return { cards, routes, isContainer, isWsl };
   };
 }
 

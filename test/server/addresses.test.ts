@@ -61,6 +61,29 @@ describe('the address that the class can reach comes first', () => {
       },
       '10.0.0.8 192.168.200.7 localhost',
     ],
+    ...['02:50:41:00:00:01', '00:09:0f:aa:00:01', '00:09:0f:fe:00:01'].map((mac) => [
+      `Windows with a full-tunnel VPN that only its MAC ${mac} gives away`,
+      {
+        cards: { 'Ethernet 2': card('10.200.0.7', mac), 'Wi-Fi': card('10.20.3.4') },
+        routes: ['10.200.0.7', '10.20.3.4'],
+      },
+      '10.20.3.4 10.200.0.7 localhost',
+    ]),
+    [
+      'WSL 2 behind NAT: only Windows reaches it',
+      { cards: { eth0: card('172.27.1.9', '00:15:5d:01:02:03'), lo }, routes: ['eth0'], isWsl: true },
+      'localhost',
+    ],
+    [
+      'WSL 2 with mirrored networking',
+      { cards: { eth1: card('192.168.1.5'), lo }, routes: ['eth1'], isWsl: true },
+      '192.168.1.5 localhost',
+    ],
+    [
+      'a Hyper-V server, which has the same kind of adapter as WSL',
+      { cards: { eth0: card('10.1.1.5', '00:15:5d:01:02:03'), lo }, routes: ['eth0'] },
+      '10.1.1.5 localhost',
+    ],
     [
       'a cable and a radio: the system prefers the cable',
       { cards: { wlan0: card('192.168.1.5'), eth0: card('10.1.1.5') }, routes: ['eth0', 'wlan0'] },

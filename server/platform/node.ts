@@ -21,5 +21,9 @@ export const platform: Platform = {
     if (file === undefined) throw new Error(`the file of engine ${number} is missing: ${files.join(', ')}`);
     await import(/* @vite-ignore */ pathToFileURL(file).href);
   },
-  crash: () => void process.kill(process.pid, 'SIGKILL'),
+  crash() {
+    process.kill(process.pid, 'SIGKILL');
+    // PID 1, as in a container without an init process, is immune to its own signal.
+    process.exit(137);
+  },
 };

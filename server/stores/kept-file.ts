@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { Disk } from './disk.ts';
 import type { LogFile } from './file-log.ts';
+import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 /** An open file as the disk gives it. */
@@ -66,7 +67,8 @@ export class KeptFile implements LogFile {
     if (ours === null) throw lost('the recording was deleted');
     if (ours.nlink > 0) throw lost('the recording was moved away, or its disk was taken out: put it back');
     try {
-      await this.renew();
+      // Our handle is all that is left of the file: it stays open until the copy has the name.
+      await this.#replaceWithCopy(() => Promise.resolve());
       await this.#told.returned();
     } catch (error) {
       throw lost(`the recording was deleted, and cannot be written again: ${reasonOf(error)}`);
@@ -74,7 +76,12 @@ export class KeptFile implements LogFile {
   }
 
   /** Puts a copy into the file's place and goes on with that. Whoever still has the old one open writes to nobody. */
-  async renew(): Promise<void> {
+  renew(): Promise<void> {
+    // Windows cannot rename over a file that is open.
+    return this.#replaceWithCopy(() => this.#handle.close());
+  }
+
+  async #replaceWithCopy(beforeRename: () => Promise<void>): Promise<void> {
     const old = this.#handle;
     const copy = `${this.#file}.tmp`;
     const handle = await this.#disk.open(copy, 'w+');
@@ -87,7 +94,8 @@ export class KeptFile implements LogFile {
         at += bytesRead;
       }
       await handle.datasync();
-      await this.#disk.rename(copy, this.#file);
+      await beforeRename();
+      await renamePatiently(this.#disk, copy, this.#file);
       this.#inode = (await this.#disk.stat(this.#file)).ino;
     } catch (error) {
       await handle.close().catch(() => undefined);

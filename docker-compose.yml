@@ -1,17 +1,43 @@
-# One process, recordings in a volume. A container does not know the address at which students reach its machine:
+# One server, with recordings in a volume. A container cannot find out its host's address, so PUBLIC_URL is required:
 #   PUBLIC_URL=http://192.168.1.5:3000 docker compose up
-# Several processes, recordings in Redis, and a class that goes on when one of them is gone:
+# Three servers, Redis and a load balancer. Ctrl-C stops only the balancer; "down" stops everything:
 #   PUBLIC_URL=http://192.168.1.5:3000 docker compose --profile several up balancer
+#   docker compose --profile several down
+
+# Settings come from your shell or from a .env file in this folder; an empty one has its default. PORT is the published
+# port. HOST and DATA_DIR are fixed inside the container.
+x-settings: &settings
+  REDIS_URL: ${REDIS_URL:-}
+  REDIS_UNCHECKED: ${REDIS_UNCHECKED:-}
+  PEER_ADDRESS: ${PEER_ADDRESS:-}
+  KILLABLE: ${KILLABLE:-}
+  LOG_LEVEL: ${LOG_LEVEL:-}
+  PUBLIC_URL: ${PUBLIC_URL:-}
+  ALLOWED_ORIGINS: ${ALLOWED_ORIGINS:-}
+  TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
+  MAX_NODES: ${MAX_NODES:-}
+  MAX_CLASSROOMS: ${MAX_CLASSROOMS:-}
+  CREATE_PER_HOUR: ${CREATE_PER_HOUR:-}
+  FAILED_CODES_PER_MINUTE: ${FAILED_CODES_PER_MINUTE:-}
+  LAG_MAX_MS: ${LAG_MAX_MS:-}
+  RETENTION_DAYS: ${RETENTION_DAYS:-}
+  PING_INTERVAL_MS: ${PING_INTERVAL_MS:-}
+  PING_TIMEOUT_MS: ${PING_TIMEOUT_MS:-}
+  AWAY_AFTER_MS: ${AWAY_AFTER_MS:-}
+  UNCONFIRMED_AFTER_MS: ${UNCONFIRMED_AFTER_MS:-}
+  LOSS_AFTER_MS: ${LOSS_AFTER_MS:-}
+  IDLE_AFTER_MS: ${IDLE_AFTER_MS:-}
+  UNLOAD_AFTER_MS: ${UNLOAD_AFTER_MS:-}
+
 services:
   app:
     build: .
-    # Also when there is an image of an earlier version.
+    # Rebuild even if an image of an earlier version exists.
     pull_policy: build
     init: true
-    environment:
-      PUBLIC_URL: ${PUBLIC_URL:-}
+    environment: *settings
     ports:
-      - '3000:3000'
+      - '${PORT:-3000}:3000'
     volumes:
       - data:/data
     restart: unless-stopped
@@ -21,7 +47,7 @@ services:
     image: haproxy:3.0
     depends_on: [server]
     ports:
-      - '3000:3000'
+      - '${PORT:-3000}:3000'
     volumes:
       - ./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
     restart: unless-stopped
@@ -36,17 +62,18 @@ services:
       redis:
         condition: service_healthy
     environment:
-      PUBLIC_URL: ${PUBLIC_URL:-}
-      REDIS_URL: redis://redis:6379
-      # The balancer tells the addresses of browsers.
-      TRUSTED_PROXIES: 1
-      KILLABLE: ${KILLABLE:-no}
+      <<: *settings
+      REDIS_URL: ${REDIS_URL:-redis://redis:6379}
+      # The balancer adds to X-Forwarded-For.
+      TRUSTED_PROXIES: ${TRUSTED_PROXIES:-1}
+      # Each container finds its own address; one value cannot fit all three.
+      PEER_ADDRESS: ''
     restart: unless-stopped
 
   redis:
     profiles: [several]
     image: redis:7.4
-    # Without these, what a class was told could be lost, and the servers refuse to start.
+    # Without these settings Redis can lose acknowledged writes, and the servers refuse to start.
     command: redis-server --appendonly yes --appendfsync always --maxmemory-policy noeviction
     healthcheck:
       test: redis-cli ping

@@ -2,5 +2,6 @@
 type Tool = { readonly title: string; readonly variable: string };
 
 export const BROWSER: Tool;
+export const HAPROXY: Tool;
 export const REDIS: Tool;
 export function find(tool: Tool, machine: Pick<NodeJS.Process, 'platform' | 'env'>): string | undefined;

@@ -38,6 +38,14 @@ export const REDIS = {
   packages: { apt: 'redis-server', brew: 'redis' },
 };
 
+export const HAPROXY = {
+  title: 'HAProxy 2.6 or newer',
+  variable: 'HAPROXY',
+  commands: ['haproxy'],
+  applications: { linux: ['haproxy'] },
+  packages: { apt: 'haproxy', brew: 'haproxy' },
+};
+
 /** The path of a tool. If there is none, says what is missing and how to get it, and returns undefined. */
 export function locate(tool, install) {
   const named = process.env[tool.variable];
@@ -66,6 +74,8 @@ export function locate(tool, install) {
 /** Looks for a tool on the PATH, and in the folders where the platform installs applications. */
 export function find(tool, { platform, env }) {
   const folders = {
+    // Not on the PATH of ordinary users.
+    linux: ['/usr/sbin'],
     darwin: ['/Applications', env.HOME && path.join(env.HOME, 'Applications')],
     win32: [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA],
   };

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
-import { BROWSER, locate, REDIS } from './test-tools.mjs';
+import { BROWSER, HAPROXY, locate, REDIS } from './test-tools.mjs';
 
 /** The projects of vitest.config.ts that make up each suite. */
 const SUITES = {
@@ -14,8 +14,8 @@ const SUITES = {
   integration: ['integration', 'ui-integration', 'superseded', 'browser'],
   fuzz: ['fuzz'],
 };
-/** The program that a project needs besides Node. These projects also need a build. */
-const TOOLS = { integration: REDIS, browser: BROWSER, fuzz: REDIS };
+/** The programs that a project needs besides Node. These projects also need a build. */
+const TOOLS = { integration: [REDIS, HAPROXY], browser: BROWSER, fuzz: REDIS };
 
 const couldNotRun = '0 passed, 1 failed, 0 skipped\n';
 

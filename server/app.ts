@@ -119,7 +119,10 @@ export async function createApp(parts: AppParts): Promise<App> {
     );
   const base = config.PUBLIC_URL === undefined ? '' : new URL(config.PUBLIC_URL).pathname.replace(/\/$/, '');
   if (base !== '') answerBelow(http, base);
-  const pages = parts.dev === true ? await sourcePages(parts.root, http) : builtPages(parts.root, base);
+  const pages =
+    parts.dev === true
+      ? await sourcePages(parts.root, http)
+      : await builtPages(parts.root, base, sharing?.assets);
   const monitor = {
     health() {
       const { trouble } = service;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { redisUrlFault } from './stores/redis-url.ts';
 
 /** A setting that is wrong; the message names its key and what would be right. */
 export class ConfigError extends Error {
@@ -18,14 +19,17 @@ function Whole(fallback: number, min: number, max: number) {
 
 const Address = v.pipe(
   v.string(),
-  v.check((text) => originOf(text) !== null, 'must be addresses such as https://class.example'),
+  v.check(
+    (text) => originOf(text) !== null,
+    'must be a comma-separated list of origins such as https://class.example',
+  ),
   v.transform((text) => originOf(text) ?? text),
 );
 
 /** An address with a path, if need be, but without a slash at its end. */
 const Place = v.pipe(
   v.string(),
-  v.check((text) => placeOf(text) !== null, 'must be an address such as https://class.example'),
+  v.check((text) => placeOf(text) !== null, 'must be a URL such as https://class.example'),
   v.transform((text) => placeOf(text) ?? text),
 );
 
@@ -33,10 +37,21 @@ const Environment = v.object({
   /** 0 takes a free port and prints it. */
   PORT: Whole(3000, 0, 65_535),
   /** Where to listen. Without it everywhere, by IPv4 and IPv6: students come over the LAN. */
-  HOST: v.optional(v.pipe(v.string(), v.regex(/^[A-Za-z0-9.:_-]+$/, 'must be a host name or an address'))),
-  DATA_DIR: v.pipe(v.optional(v.string(), './data'), v.minLength(1, 'must name a folder')),
+  HOST: v.optional(v.pipe(v.string(), v.regex(/^[A-Za-z0-9.:_-]+$/, 'must be a host name or an IP address'))),
+  DATA_DIR: v.pipe(
+    v.optional(v.string(), './data'),
+    v.check((path) => !path.includes('://'), 'must be a folder; use REDIS_URL for Redis'),
+  ),
   /** Where recordings and people are kept in the place of a folder, and shared with other processes. */
-  REDIS_URL: v.optional(v.pipe(v.string(), v.regex(/^rediss?:\/\/./, 'must be like redis://HOST:6379'))),
+  REDIS_URL: v.optional(
+    v.pipe(
+      v.string(),
+      v.check(
+        (url) => redisUrlFault(url) === null,
+        ({ input }) => redisUrlFault(input) ?? '',
+      ),
+    ),
+  ),
   /** Goes on with a Redis whose settings do not keep what classes are promised. */
   REDIS_UNCHECKED: v.optional(v.picklist(['yes', 'no'], 'must be yes or no'), 'no'),
   /** Where other processes reach this one; without it the address that Redis sees, with PORT. */

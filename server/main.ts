@@ -9,6 +9,7 @@ import { openShared } from './owners/open-shared.ts';
 import { projectRoot } from './project.ts';
 import { openFileStore } from './stores/file.ts';
 import { checkRedis } from './stores/redis-settings.ts';
+import { describeRedis } from './stores/redis-url.ts';
 import { StoreError } from './stores/store.ts';
 
 /** Later than this, what is still open is left to the operating system. */
@@ -32,12 +33,12 @@ async function start(): Promise<void> {
   const { REDIS_URL, REDIS_UNCHECKED } = config;
   if (REDIS_URL !== undefined) {
     for (const fault of await checkRedis(REDIS_URL, REDIS_UNCHECKED === 'yes'))
-      log.warn({ fault }, 'this Redis may lose what classes were promised');
+      log.warn({ fault }, 'this Redis may lose acknowledged writes');
   }
   const kept =
     REDIS_URL === undefined
       ? { store: await openFileStore(folder) }
-      : await openShared(REDIS_URL, config, realClock);
+      : await openShared(REDIS_URL, config, realClock, log);
   const dev = process.argv.includes('--dev');
   const app = await createApp({ config, clock: realClock, log, ...kept, root: projectRoot(), dev });
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => stop(app));
@@ -49,8 +50,7 @@ async function start(): Promise<void> {
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const port = await app.listen();
   const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';
-  // The address may hold a password.
-  const where = REDIS_URL === undefined ? folder : `Redis at ${new URL(REDIS_URL).host}`;
+  const where = REDIS_URL === undefined ? folder : describeRedis(REDIS_URL);
   console.log(banner({ addresses: app.addresses(), port, where, isTerminal }));
 }
 
@@ -71,7 +71,7 @@ function stop(app: App): void {
 }
 
 function die(write: (fields: object, message: string) => void, error: unknown): void {
-  write(describeError(error), 'the process cannot go on');
+  write(describeError(error), 'uncaught exception; exiting');
   process.exit(1);
 }
 
@@ -79,10 +79,10 @@ function messageOf(error: unknown): string {
   if (error instanceof ConfigError || error instanceof StoreError) return error.message;
   const code = (error as { code?: unknown }).code;
   if (code === 'EADDRINUSE')
-    return 'PORT: another program listens there already. Set PORT to a free one, or to 0.';
+    return 'PORT: the port is already in use (EADDRINUSE). Choose another port, or set PORT=0 for any free one.';
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') {
     const host = process.env['HOST'] ?? '';
-    return `HOST: this machine has no address ${host} now. Leave HOST out to serve every network that it is in.`;
+    return `HOST: ${host} is not an address of this machine (${code}). Unset HOST to listen on all interfaces.`;
   }
   if (code === 'EACCES' || code === 'EROFS' || code === 'EPERM') {
     return `DATA_DIR or PORT: ${(error as Error).message}`;

@@ -35,10 +35,11 @@ test('on macOS a browser is found among the applications', async () => {
 test('the integration suite names everything that is missing, and runs nothing', async () => {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test.mjs', 'integration'], {
     cwd: path.dirname(import.meta.dirname),
-    env: { PATH: await temporaryFolder(), CHROMIUM: 'no-such-browser' },
+    env: { PATH: await temporaryFolder(), CHROMIUM: 'no-such-browser', HAPROXY: 'no-such-proxy' },
     encoding: 'utf8',
   });
   expect(stderr).toContain('Missing: redis-server 7.0 or newer.');
   expect(stderr).toContain('CHROMIUM=no-such-browser: there is no such program.');
+  expect(stderr).toContain('HAPROXY=no-such-proxy: there is no such program.');
   expect({ status, stdout }).toEqual({ status: 1, stdout: '0 passed, 1 failed, 0 skipped\n' });
 });

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import type { RequestHandler, Response } from 'express';
 
 type BuiltFile = { readonly bytes: Buffer; readonly etag: string };
@@ -29,6 +30,16 @@ export class BuiltFiles {
       const etag = `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 22)}"`;
       this.#files.set(`/${file.split(path.sep).join('/')}`, { bytes, etag });
     }
+  }
+
+  /** The files below `/assets/`, gzipped, by URL path. */
+  compressedAssets(): Map<string, Buffer> {
+    const assets = [...this.#files].filter(
+      ([file]) => file.startsWith('/assets/') && !/\.(br|gz|map)$/.test(file),
+    );
+    return new Map(
+      assets.map(([file, { bytes }]) => [file, this.#files.get(`${file}.gz`)?.bytes ?? gzipSync(bytes)]),
+    );
   }
 
   /** Answers with the file at the request's address, and leaves every other request to the next handler. */

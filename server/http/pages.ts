@@ -2,7 +2,9 @@ import type { Server } from 'node:http';
 import path from 'node:path';
 import { Router, type RequestHandler } from 'express';
 import helmet from 'helmet';
+import type { SharedAssets } from '../owners/owners.ts';
 import { BuiltFiles } from './built-files.ts';
+import { serveOtherBuilds } from './other-builds.ts';
 
 /** Where the pages come from. */
 export interface Pages {
@@ -46,9 +48,9 @@ export function securityHeaders(dev: boolean): RequestHandler {
 
 /**
  * The built pages: the student's, and for every other address the one that has all routes. `base`: the path that
- * browsers see them below, such as `/quorum`; else nothing.
+ * browsers see them below, such as `/quorum`; else nothing. `shared`: where servers exchange their assets.
  */
-export function builtPages(root: string, base = ''): Pages {
+export async function builtPages(root: string, base = '', shared?: SharedAssets): Promise<Pages> {
   const files = new BuiltFiles(path.join(root, 'dist/client'), (html) => movedBelow(base, html));
   const earlier = new BuiltFiles(path.join(root, 'dist/earlier'));
   const router = Router();
@@ -61,6 +63,10 @@ export function builtPages(root: string, base = ''): Pages {
     (request.path.startsWith('/assets/') ? assets : others)(request, response, next);
   });
   router.use(earlier.serve(FOR_EVER));
+  if (shared !== undefined) {
+    await shared.publish(files.compressedAssets());
+    router.use(serveOtherBuilds(shared, FOR_EVER));
+  }
   router.use('/assets', (_request, _response, next) => next('router'));
   router.get(['/j', '/j/{*code}'], page('/join.html'));
   router.get('/{*route}', page('/index.html'));

@@ -6,6 +6,7 @@ import { addressOf, believe } from '../guard.ts';
 import type { Owner, SharedOwners } from './owners.ts';
 import { nameIn, type Named } from './named.ts';
 import { MISDIRECTED, PASSED_ON, Pipes, type Outcome, type Passed } from './pass-on.ts';
+import { peekBody } from './peek-body.ts';
 
 /** Longest body that a request about a class can have: a lesson of one's own. */
 const BODY_MAX = 131_072;
@@ -168,7 +169,7 @@ export class Front {
       here,
       isGone: () => response.destroyed,
       pass: async (target) => {
-        const read = await (body ??= readBody(request));
+        const read = await (body ??= peekBody(request, BODY_MAX));
         if (read === null) {
           response.writeHead(413, { connection: 'close' }).end();
           return 'passed';
@@ -176,7 +177,7 @@ export class Front {
         return this.#pipes.request({ request, ...target }, read, response);
       },
       refuse(status) {
-        const message = 'another server has this class, and does not answer: try again in a moment';
+        const message = 'the server that owns this class is not responding; try again in a moment';
         response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
         response.end(JSON.stringify({ error: { code: 'draining', message } }));
       },
@@ -193,16 +194,4 @@ export class Front {
       refuse: (status) => line.end(`HTTP/1.1 ${status} Try again\r\nConnection: close\r\n\r\n`),
     };
   }
-}
-
-/** Null when it is too long. Rejects when the browser has gone. */
-async function readBody(request: IncomingMessage): Promise<Buffer | null> {
-  const parts: Buffer[] = [];
-  let length = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    length += part.length;
-    if (length > BODY_MAX) return null;
-    parts.push(part);
-  }
-  return Buffer.concat(parts);
 }

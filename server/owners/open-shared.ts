@@ -1,37 +1,41 @@
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import os from 'node:os';
 import type { Clock } from '../clock.ts';
-import type { Config } from '../config.ts';
+import type { Log } from '../log.ts';
+import { storeErrorOf } from '../stores/insist.ts';
 import { RedisKept } from '../stores/kept.ts';
 import { RedisOwned } from '../stores/owned.ts';
+import { PROBE } from '../stores/redis-keys.ts';
 import { RedisStore } from '../stores/redis-store.ts';
 import { connectRedis, type Redis } from '../stores/redis.ts';
 import { StoreError, type Store } from '../stores/store.ts';
 import type { Sharing } from './owners.ts';
-import { checkPeerAddress, findPeerAddress } from './peer-address.ts';
+import { choosePeerAddress, isLocalAddress, peerCandidates, type PeerSettings } from './peer-address.ts';
 import { RedisCodes } from './redis-codes.ts';
-import { RedisOwners } from './redis-owners.ts';
+import { RedisOwners, type Machine } from './redis-owners.ts';
+import { RedisAssets } from './shared-assets.ts';
 
 /** Joins the processes that share the classes in a Redis. Throws StoreError and ConfigError. */
 export async function openShared(
   url: string,
-  { PEER_ADDRESS }: Pick<Config, 'PEER_ADDRESS'>,
+  settings: PeerSettings,
   clock: Clock,
+  log: Log,
 ): Promise<{ store: Store; sharing: Sharing }> {
   // Leases have a line of their own: a long recording on the other must not hold them up.
   const [line, leases] = await Promise.all([connect(url), connect(url)]);
-  const owners = new RedisOwners(new RedisOwned(leases), clock);
+  const owners = new RedisOwners(new RedisOwned(leases), clock, thisMachine(log));
+  const assets = new RedisAssets(line, clock);
   const parts = { owned: new RedisOwned(line), kept: new RedisKept(line), clock };
   const store = new RedisStore(
     { ...parts, holdingOf: (id) => owners.holdingOf(id) },
     {
       async assure() {
-        await line.send(['PING']).catch((error: unknown) => {
-          throw new StoreError('unwritable', `Redis cannot be written to: ${(error as Error).message}`);
-        });
+        await Promise.all([probe(line), probe(leases)]);
       },
       close() {
         owners.close();
+        assets.close();
         line.close();
         leases.close();
       },
@@ -43,23 +47,48 @@ export async function openShared(
   const sharing: Sharing = {
     owners,
     codes: new RedisCodes(line, store),
+    assets,
     get name() {
       return name;
     },
     async begin(port) {
       name = `${os.hostname()}:${port} ${run}`;
-      const address = await findPeerAddress(leases, port, PEER_ADDRESS);
-      await checkPeerAddress(address, name);
-      owners.standAt(address);
+      owners.standAt(await choosePeerAddress(await peerCandidates(leases, url, port, settings), name));
     },
   };
   return { store, sharing };
+}
+
+/**
+ * A demoted primary still answers PING, so the probe is a write. Deleting a key that does not exist adds nothing to the
+ * append-only file, and succeeds when memory is full: the server stays reachable for deleting recordings.
+ */
+async function probe(redis: Redis): Promise<void> {
+  await redis.send(['DEL', PROBE]).catch((error: unknown) => {
+    throw storeErrorOf('unwritable', 'cannot write to Redis', error);
+  });
+}
+
+function thisMachine(log: Log): Machine {
+  let reported: string | null = null;
+  return {
+    id: createHash('sha256').update(os.hostname()).digest('hex').slice(0, 8),
+    isLocal: isLocalAddress,
+    onMisadvertised(address) {
+      if (address === reported) return;
+      reported = address;
+      log.error(
+        { address },
+        'a server on another machine advertises an address that leads to this machine; set PEER_ADDRESS on that server',
+      );
+    },
+  };
 }
 
 async function connect(url: string): Promise<Redis> {
   try {
     return await connectRedis(url);
   } catch (error) {
-    throw new StoreError('unreadable', `REDIS_URL: Redis cannot be used: ${(error as Error).message}`);
+    throw new StoreError('unreadable', `REDIS_URL: cannot connect to Redis: ${(error as Error).message}`);
   }
 }

@@ -47,10 +47,18 @@ export interface SharedOwners extends Owners {
   readonly ageMs: number;
 }
 
+/** The scripts and styles of every build that is running, so that any server can complete a page that another one served. */
+export interface SharedAssets {
+  /** Offers this server's files, gzipped and by URL path, for as long as it runs. */
+  publish(files: ReadonlyMap<string, Buffer>): Promise<void>;
+  find(path: string): Promise<Buffer | null>;
+}
+
 /** What processes have in common that serve the same classes. */
 export type Sharing = {
   readonly owners: SharedOwners;
   readonly codes: Codes;
+  readonly assets: SharedAssets;
   /** Names this process among them, for people who look after it. */
   readonly name: string;
   /** The server listens at this port: from now on it can have classes. Throws when others could not reach it. */

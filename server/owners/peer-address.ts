@@ -1,47 +1,102 @@
+import { createSocket } from 'node:dgram';
+import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
 import { get } from 'node:http';
-import { ConfigError } from '../config.ts';
-import type { Redis } from '../stores/redis.ts';
+import { isIPv6 } from 'node:net';
+import os from 'node:os';
+import { ConfigError, type Config } from '../config.ts';
+import { isLoopback } from '../network/urls.ts';
+import { hostIn } from '../stores/redis-url.ts';
+import { RedisRefusal, type Redis } from '../stores/redis.ts';
 
 const ANSWER_WITHIN_MS = 3000;
-/** A busy machine may need more than one attempt. */
-const ATTEMPTS = 5;
+/** A busy machine may need more than one round. */
+const ROUNDS = 5;
+/** Any port does for asking the routing table. */
+const ANY_PORT = 9;
 
-/** Where other processes reach one that listens at a port: as it was set, or as Redis sees where we are. Throws ConfigError. */
-export async function findPeerAddress(
+export type PeerSettings = Partial<Pick<Config, 'PEER_ADDRESS' | 'HOST'>>;
+
+/** The addresses at which other servers might reach this one, the most likely first. */
+export async function peerCandidates(
   redis: Redis,
+  redisUrl: string,
   port: number,
-  setting: string | undefined,
-): Promise<string> {
-  if (setting !== undefined) return /:\d+$/.test(setting) ? setting : `${setting}:${port}`;
-  const info = String(await redis.send(['CLIENT', 'INFO']));
-  const host = /(?:^| )addr=(\S+):\d+/.exec(info)?.[1];
-  if (host === undefined || host.includes('/'))
-    throw new ConfigError('PEER_ADDRESS: Redis does not see where this server is: set it to HOST:PORT');
-  return `${host}:${port}`;
+  { PEER_ADDRESS, HOST }: PeerSettings,
+): Promise<string[]> {
+  if (PEER_ADDRESS !== undefined)
+    return [/:\d+$/.test(PEER_ADDRESS) ? PEER_ADDRESS : `${PEER_ADDRESS}:${port}`];
+  const bound = HOST === '0.0.0.0' || HOST === '::' ? undefined : HOST;
+  // Behind NAT, Redis sees the address of the gateway.
+  const hosts = [await hostSeenBy(redis), await localHostTowards(hostIn(redisUrl)), bound];
+  const addresses = hosts.flatMap((host) =>
+    host === undefined ? [] : [`${isIPv6(host) ? `[${host}]` : host}:${port}`],
+  );
+  return [...new Set(addresses)];
 }
 
-/** Calls this very server at the address that others will use. Throws ConfigError unless it answers under its name. */
-export async function checkPeerAddress(address: string, name: string): Promise<void> {
-  let answer = '';
-  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
-    let isLate = false;
-    answer = await ask(address).catch((error: unknown) => {
-      isLate = (error as Error).name === 'AbortError';
-      return (error as Error).message;
-    });
-    if (answer.includes(JSON.stringify(name))) return;
-    if (!isLate) break;
+/** The first candidate at which this very server answers, recognised by its name. Throws ConfigError if there is none. */
+export async function choosePeerAddress(candidates: readonly string[], name: string): Promise<string> {
+  const failures = new Map<string, string>();
+  let pending = candidates;
+  for (let round = 1; round <= ROUNDS && pending.length > 0; round++) {
+    const timedOut: string[] = [];
+    for (const address of pending) {
+      try {
+        if ((await askReadiness(address)).includes(JSON.stringify(name))) return address;
+        failures.set(address, 'another program answers');
+      } catch (error) {
+        const isTimeout = (error as Error).name === 'AbortError';
+        if (isTimeout) timedOut.push(address);
+        failures.set(address, isTimeout ? 'timed out' : (error as Error).message);
+      }
+    }
+    pending = timedOut;
   }
-  const found = answer === '' ? 'nothing' : JSON.stringify(answer.slice(0, 80));
+  const tried = [...failures].map(([address, failure]) => ` at ${address} (${failure})`).join(' or');
   throw new ConfigError(
-    `PEER_ADDRESS: other servers would look for this one at ${address}, where ${found} answers: set it to HOST:PORT`,
+    `PEER_ADDRESS: this server cannot reach itself${tried}. Set PEER_ADDRESS to the HOST:PORT at which other servers can reach it.`,
   );
 }
 
-function ask(address: string): Promise<string> {
+/** Whether a connection to HOST:PORT would stay on this machine. */
+export function isLocalAddress(address: string): boolean {
+  const url = `http://${address}`;
+  const own = Object.values(os.networkInterfaces()).flatMap((infos) => infos ?? []);
+  return isLoopback(url) || own.some((info) => info.address === hostIn(url));
+}
+
+async function hostSeenBy(redis: Redis): Promise<string | undefined> {
+  try {
+    const info = String(await redis.send(['CLIENT', 'INFO']));
+    return /(?:^| )addr=\[?([^\s/[\]]+)\]?:\d+/.exec(info)?.[1];
+  } catch (error) {
+    // Some hosted services block CLIENT.
+    if (error instanceof RedisRefusal) return undefined;
+    throw error;
+  }
+}
+
+/** The source address of traffic to a host. Connecting a UDP socket sends nothing. */
+async function localHostTowards(host: string): Promise<string | undefined> {
+  const found = await lookup(host).catch(() => null);
+  if (found === null) return undefined;
+  const socket = createSocket(found.family === 6 ? 'udp6' : 'udp4');
+  try {
+    socket.connect(ANY_PORT, found.address);
+    await once(socket, 'connect');
+    return socket.address().address;
+  } catch {
+    return undefined;
+  } finally {
+    socket.close();
+  }
+}
+
+function askReadiness(address: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
-    // Other servers pass on what browsers call this one; the name in the address is theirs alone.
+    // Forwarded requests keep the browser's Host header, so the peer address need not be an allowed host name.
     const headers = { host: 'localhost' };
     get(`http://${address}/readyz`, { headers, signal, agent: false }, (response) => {
       let text = '';

@@ -12,6 +12,16 @@ const RENEW_EVERY_MS = 1000;
 const TAKES_MAX = 3;
 const AGAIN_AFTER_MS = 100;
 
+/** The machine that this process runs on. */
+export type Machine = {
+  /** Without spaces or dots. */
+  readonly id: string;
+  /** Whether HOST:PORT leads to this machine. */
+  isLocal(address: string): boolean;
+  /** An owner on another machine cannot be reached, because its address leads here. */
+  onMisadvertised(address: string): void;
+};
+
 type Lease = {
   readonly holding: Holding;
   readonly nonce: string;
@@ -27,6 +37,7 @@ type Lease = {
 export class RedisOwners implements SharedOwners {
   readonly #owned: Owned;
   readonly #clock: Clock;
+  readonly #machine: Machine;
   readonly #leases = new Map<string, Lease>();
   /** When this process last dismissed the owner of a class. */
   readonly #dismissed = new Map<string, number>();
@@ -34,7 +45,8 @@ export class RedisOwners implements SharedOwners {
   #listeners: readonly OwnersListener[] = [];
   #address: string | null = null;
 
-  constructor(owned: Owned, clock: Clock) {
+  constructor(owned: Owned, clock: Clock, machine: Machine) {
+    this.#machine = machine;
     this.#owned = owned;
     this.#clock = clock;
     this.#cancel = clock.every(RENEW_EVERY_MS, () => this.#renew());
@@ -76,7 +88,8 @@ export class RedisOwners implements SharedOwners {
     // One that was lost is taken anew when all that was going on here has ended.
     if (this.#leases.has(id)) return this.holds(id);
     if (this.#address === null) throw new StoreUnavailable('unwritable', 'the server is still starting');
-    const nonce = randomBytes(16).toString('hex');
+    // Inside the nonce, which earlier versions treat as opaque.
+    const nonce = `${randomBytes(16).toString('hex')}.${this.#machine.id}`;
     const holding = { classroom: id, token: `${this.#address} ${nonce}` };
     // Known before Redis knows: others may read it there and ask us before the answer is back.
     const lease: Lease = { holding, nonce, keptAt: null, loss: null };
@@ -124,6 +137,10 @@ export class RedisOwners implements SharedOwners {
   }
 
   async dismiss(id: string, { address, nonce }: Owner): Promise<void> {
+    const [, machine = this.#machine.id] = nonce.split('.');
+    // The request never left this machine, so its failure says nothing about the owner.
+    if (machine !== this.#machine.id && this.#machine.isLocal(address))
+      return this.#machine.onMisadvertised(address);
     const now = this.#clock.now();
     for (const [other, at] of this.#dismissed) if (now - at >= LEASE_MS) this.#dismissed.delete(other);
     // Two processes that reach Redis, and not each other, would take the class from each other for ever.

@@ -23,6 +23,9 @@ export class CodeIndex implements Codes {
   #isRead = false;
   /** Recordings whose people are missing or could not be read: somebody may put them back, or give the right to. */
   readonly #codeless = new Set<StoredRecording>();
+  /** Classes that need no second look when the store is scanned for restored ones. */
+  readonly #seen = new Set<string>();
+  #rescan: Promise<void> | null = null;
   /** Those who wait for one more to be read. */
   #waiting: (() => void)[] = [];
 
@@ -34,18 +37,22 @@ export class CodeIndex implements Codes {
 
   add(code: RoomCode, id: string): void {
     this.#known.set(code, { id, lastUsed: Infinity });
+    this.#seen.add(id);
   }
 
   remove(id: string): void {
+    this.#seen.delete(id);
     for (const [code, known] of this.#known) if (known.id === id) this.#known.delete(code);
   }
 
   async find(code: RoomCode): Promise<Known | undefined> {
+    const wasRead = this.#isRead;
     while (!this.#known.has(code) && !this.#isRead) {
       const more = new Promise<void>((resolve) => this.#waiting.push(resolve));
       await Promise.race([more, this.read()]);
     }
     if (!this.#known.has(code)) for (const one of [...this.#codeless]) await this.#readOne(one);
+    if (!this.#known.has(code) && wasRead) await (this.#rescan ??= this.#readNew());
     return this.#known.get(code);
   }
 
@@ -67,10 +74,24 @@ export class CodeIndex implements Codes {
   }
 
   async #read(): Promise<void> {
+    const withoutCode = await this.#readUnseen();
+    for (const id of withoutCode) this.#seen.add(id);
+    for (const id of withoutCode.slice(0, CODELESS_MAX)) await this.#onWithoutCode(id);
+    this.#isRead = true;
+  }
+
+  /** Finds classes that were restored while the server ran. A store that cannot be listed has none to offer. */
+  async #readNew(): Promise<void> {
+    await this.#readUnseen().catch(() => undefined);
+    this.#rescan = null;
+  }
+
+  /** Returns the classes that have no code. */
+  async #readUnseen(): Promise<string[]> {
     const newest = new Map<string, StoredRecording>();
     for (const recording of (await this.#store.list()).sort((a, b) => b.touched - a.touched)) {
       const id = classroomOf(recording.id);
-      if (!newest.has(id)) newest.set(id, { ...recording, id });
+      if (!newest.has(id) && !this.#seen.has(id)) newest.set(id, { ...recording, id });
     }
     const queue = [...newest.values()].slice(0, READ_MAX).values();
     const withoutCode: string[] = [];
@@ -79,8 +100,7 @@ export class CodeIndex implements Codes {
       for (const recording of queue) if (!(await this.#readOne(recording))) withoutCode.push(recording.id);
     };
     await Promise.all(Array.from({ length: READ_AT_ONCE }, readSome));
-    for (const id of withoutCode.slice(0, CODELESS_MAX)) await this.#onWithoutCode(id);
-    this.#isRead = true;
+    return withoutCode;
   }
 
   /** Whether there is a code that leads to the recording. */
@@ -92,6 +112,7 @@ export class CodeIndex implements Codes {
       return false;
     }
     this.#codeless.delete(recording);
+    this.#seen.add(id);
     // Of two with the same code, as of a copy made by hand, the one counts that was used last.
     if ((this.#known.get(code)?.lastUsed ?? -Infinity) < touched)
       this.#known.set(code, { id, lastUsed: touched });

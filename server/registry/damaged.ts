@@ -1,7 +1,13 @@
 import { readHeader } from '../../shared/recording/read.ts';
 import type { Obstacle } from '../../shared/wire/obstacle.ts';
 import type { Log } from '../log.ts';
-import { StoreError, type HowToOpen, type OpenedRecording, type Store } from '../stores/store.ts';
+import {
+  StoreError,
+  StoreUnavailable,
+  type HowToOpen,
+  type OpenedRecording,
+  type Store,
+} from '../stores/store.ts';
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 
@@ -107,7 +113,7 @@ export class DamagedRecordings {
 
   /** The disk failed, or its rights are wrong. Either may be mended at any time. */
   async addFailure(id: string, error: unknown): Promise<void> {
-    if (!(error instanceof StoreError)) throw error;
+    if (!(error instanceof StoreError) || error instanceof StoreUnavailable) throw error;
     await this.add(id, { bytes: null, message: error.message, obstacle: { kind: 'unwritable' } });
   }
 }

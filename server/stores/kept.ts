@@ -1,5 +1,5 @@
 import { ASIDE, keysOf, SIZES, TOUCHED } from './redis-keys.ts';
-import type { Redis, Reply } from './redis.ts';
+import { RedisRefusal, type Redis, type Reply } from './redis.ts';
 import { RedisScript } from './redis-script.ts';
 import type { StoredRecording } from './store.ts';
 
@@ -23,7 +23,7 @@ export interface Kept {
   /** Packed bytes from one place to before another. They only ever grow. */
   packed(log: string, from: number, to: number): Promise<Buffer>;
   beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null>;
-  /** How much of the memory that Redis may take is taken, from 0 to 1; 0 where it has no limit. */
+  /** How much of the memory that Redis may take is taken, from 0 to 1; 0 where it has no limit or denies INFO. */
   fullness(): Promise<number>;
   /** Another text whenever the recording or its people have changed. */
   stamp(log: string): Promise<string>;
@@ -59,14 +59,17 @@ return table.concat(parts)
 
 export class RedisKept implements Kept {
   readonly #redis: Redis;
+  readonly #isAside: boolean;
 
-  constructor(redis: Redis) {
+  /** `view`: with `aside`, the recordings and people that are set aside are read in place of the others. */
+  constructor(redis: Redis, view: 'here' | 'aside' = 'here') {
+    this.#isAside = view === 'aside';
     this.#redis = redis;
   }
 
   async list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]> {
     if (max === 0) return [];
-    const keys = [where === 'here' ? TOUCHED : ASIDE, SIZES];
+    const keys = [where === 'aside' || this.#isAside ? ASIDE : TOUCHED, SIZES];
     const last = max === null ? -1 : max - 1;
     const found = await LIST.run(this.#redis, keys, [String(last), keysOf('').text]);
     return listOf(found).map((entry) => {
@@ -78,7 +81,11 @@ export class RedisKept implements Kept {
   async find(log: string, bytesMax: number | null): Promise<KeptRecording | null> {
     const { text, packed } = keysOf(log);
     const wanted = String(bytesMax ?? Number.MAX_SAFE_INTEGER);
-    const found = await FIND.run(this.#redis, [text, packed, SIZES, TOUCHED], [log, wanted]);
+    const found = await FIND.run(
+      this.#redis,
+      [text, packed, SIZES, this.#isAside ? ASIDE : TOUCHED],
+      [log, wanted],
+    );
     if (found === null) return null;
     const [packedSize, packedLength, textLength, rest] = listOf(found);
     return {
@@ -95,12 +102,16 @@ export class RedisKept implements Kept {
   }
 
   async beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    const text = await BESIDE.run(this.#redis, [keysOf(log)[what]], []);
+    const key = keysOf(log)[what === 'people' && this.#isAside ? 'peopleAside' : what];
+    const text = await BESIDE.run(this.#redis, [key], []);
     return text === null ? null : bytesOf(text);
   }
 
   async fullness(): Promise<number> {
-    const memory = String(await this.#redis.send(['INFO', 'memory']));
+    const memory = await this.#redis.send(['INFO', 'memory']).then(String, (error: unknown) => {
+      if (error instanceof RedisRefusal && /^NOPERM|unknown command/.test(error.message)) return '';
+      throw error;
+    });
     const [used, most] = ['used_memory', 'maxmemory'].map((name) =>
       Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(memory)?.[1] ?? 0),
     );

@@ -11,6 +11,14 @@ export const ASIDE = key('set-aside');
 /** Hash: the classroom of each room code. */
 export const CODES = key('codes');
 
+/** Never exists: health checks delete it to see whether Redis accepts writes. */
+export const PROBE = key('probe');
+
+/** String that expires: a built file, gzipped. `path`: its URL path. */
+export function assetKey(path: string): string {
+  return key(`asset:${path}`);
+}
+
 /** String that expires: the token of the process that has a classroom. */
 export function ownerKey(classroom: string): string {
   return key(`owner:${classroom}`);

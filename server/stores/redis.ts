@@ -1,4 +1,6 @@
+import { isIP } from 'node:net';
 import type * as Package from 'redis';
+import { hostIn } from './redis-url.ts';
 
 /** What Redis answers; texts come as bytes. */
 export type Reply = number | string | Buffer | null | readonly Reply[];
@@ -23,21 +25,26 @@ export class RedisSilence extends Error {
   override readonly name = 'RedisSilence';
 }
 
-export const ANSWER_WITHIN_MS = 1000;
+const ANSWER_WITHIN_MS = 1000;
 /** A line without an answer for so long is given up for a new one: its other end may be gone without a word. */
 const SILENT_MAX_MS = 5000;
 /** Commands that wait for an answer, together. A Redis that stands still must not fill our memory. */
 const WAITING_MAX = 20_000;
 const CONNECT_WITHIN_MS = 2000;
 const RECONNECT_MAX_MS = 500;
+const DEMOTED = /^(READONLY|MASTERDOWN)\b/;
 
 /**
  * Connects to redis://… or rediss://…. Throws RedisRefusal when it does not let us in, and RedisSilence when nothing
- * has answered for `patienceMs`.
+ * has answered for `patienceMs`. `answerWithinMs`: the default timeout of a command.
  */
-export async function connectRedis(url: string, patienceMs = 10_000): Promise<Redis> {
+export async function connectRedis(
+  url: string,
+  patienceMs = 10_000,
+  answerWithinMs = ANSWER_WITHIN_MS,
+): Promise<Redis> {
   // Here and not above: it takes half a second and 25 MB, and most servers keep their recordings in a folder.
-  const line = new Line(await import('redis'), url);
+  const line = new Line(await import('redis'), url, answerWithinMs);
   try {
     await line.open(patienceMs);
     return line;
@@ -57,9 +64,11 @@ function clientOf(
   url: string,
   mayRetry: (cause: Error) => boolean,
 ) {
+  const host = hostIn(url);
+  // Node.js sends no SNI unless told to, and some hosted services route by it.
+  const tls = url.startsWith('rediss:') && isIP(host) === 0 ? { tls: true as const, servername: host } : {};
   const client = createClient({
     url,
-    name: 'quorum-call',
     RESP: 2,
     // What is sent later than its sender believes would follow what others have written meanwhile.
     disableOfflineQueue: true,
@@ -67,6 +76,7 @@ function clientOf(
     maintNotifications: 'disabled',
     commandOptions: { typeMapping: { [RESP_TYPES.BLOB_STRING]: Buffer } },
     socket: {
+      ...tls,
       connectTimeout: CONNECT_WITHIN_MS,
       reconnectStrategy: (retries, cause) =>
         mayRetry(cause) ? Math.min(50 * 2 ** Math.min(retries, 10), RECONNECT_MAX_MS) : cause,
@@ -74,21 +84,29 @@ function clientOf(
   });
   // Each command that fails says so itself. Without a listener the process would end.
   client.on('error', () => undefined);
+  // Not the `name` option, which fails the connection where CLIENT is blocked.
+  client.on(
+    'ready',
+    () => void client.sendCommand(['CLIENT', 'SETNAME', 'quorum-call']).catch(() => undefined),
+  );
   return client;
 }
 
 class Line implements Redis {
   readonly #package: typeof Package;
   readonly #url: string;
+  readonly #answerWithinMs: number;
   #client: Client;
   #isClosed = false;
   /** When something was heard of Redis, or a new line begun. */
   #heardAt = performance.now();
+  #renewedAt = -Infinity;
   /** Until when a first line is tried for; a refusal ends that at once. */
   #patientUntil = Infinity;
-  #failure = new Error('it does not answer');
+  #failure = new Error('no reply');
 
-  constructor(redis: typeof Package, url: string) {
+  constructor(redis: typeof Package, url: string, answerWithinMs: number) {
+    this.#answerWithinMs = answerWithinMs;
     this.#package = redis;
     this.#url = url;
     this.#client = clientOf(redis, url, (cause) => {
@@ -111,15 +129,17 @@ class Line implements Redis {
     this.#patientUntil = Infinity;
   }
 
-  async send(command: readonly (string | Buffer)[], withinMs = ANSWER_WITHIN_MS): Promise<Reply> {
+  async send(command: readonly (string | Buffer)[], withinMs = this.#answerWithinMs): Promise<Reply> {
     try {
       const answer = this.#client.sendCommand<Reply>(command);
-      const reply = await within(answer, withinMs, () => new Error(`no answer for ${withinMs} ms`));
+      const reply = await within(answer, withinMs, () => new Error(`no reply within ${withinMs} ms`));
       this.#heardAt = performance.now();
       return reply;
     } catch (error) {
       if (this.isRefusal(error)) {
         this.#heardAt = performance.now();
+        // A planned failover leaves connections to the old primary open. A new one reaches its successor.
+        if (DEMOTED.test(error.message) && this.#heardAt - this.#renewedAt > RECONNECT_MAX_MS) this.#renew();
         throw new RedisRefusal(error.message);
       }
       if (performance.now() - this.#heardAt > SILENT_MAX_MS) this.#renew();
@@ -134,7 +154,7 @@ class Line implements Redis {
 
   #renew(): void {
     if (this.#isClosed) return;
-    this.#heardAt = performance.now();
+    this.#heardAt = this.#renewedAt = performance.now();
     const old = this.#client;
     this.#client = clientOf(this.#package, this.#url, () => true);
     this.#client.connect().catch(() => undefined);

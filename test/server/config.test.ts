@@ -20,6 +20,9 @@ const wrong: readonly (readonly [key: string, value: string])[] = [
   ),
   ['HOST', 'http://0.0.0.0'],
   ['HOST', 'a b'],
+  ['DATA_DIR', 'redis://host:6379'],
+  ['REDIS_URL', 'valkey://host:6379'],
+  ['REDIS_URL', 'host:6379'],
   ['LOG_LEVEL', 'verbose'],
   ['LOG_LEVEL', 'WARN'],
   ['PUBLIC_URL', 'class.example'],
@@ -47,3 +50,12 @@ test.each(wrong)('[K6] %s=%s is refused by name', (key, value) => {
   expect(() => readConfig({ [key]: value })).toThrow(ConfigError);
   expect(() => readConfig({ [key]: value })).toThrow(new RegExp(`^${key}: must be `));
 });
+
+test.each(['e:ab/secret=', 'e:12/secret', ':secret%', 'e:1#secret', 'e:1?secret'])(
+  'a password that is not percent-encoded (%s) is explained and not repeated',
+  (credentials) => {
+    const read = () => readConfig({ REDIS_URL: `redis://${credentials}@host:6379` });
+    expect(read).toThrow(/^REDIS_URL: .*Percent-encode/);
+    expect(read).not.toThrow(/secret/);
+  },
+);

@@ -18,7 +18,7 @@ async function serve(root?: string): Promise<string> {
   await writeFile(path.join(assets, 'page-1.js'), SCRIPT);
   await writeFile(path.join(assets, 'page-1.js.gz'), gzipSync(SCRIPT));
   await writeFile(path.join(root, 'dist/client/index.html'), '<title>Quorum Call</title>');
-  const server = createServer(express().use(builtPages(root).router)).listen(0, '127.0.0.1');
+  const server = createServer(express().use((await builtPages(root)).router)).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const address = server.address();

@@ -1,6 +1,7 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { LESSONS } from '../../shared/lessons/index.ts';
 import type { SeatMirror } from '../../shared/sim/seat.ts';
 import type { Store } from '../../server/stores/store.ts';
 import { openFileStore } from '../../server/stores/file.ts';
@@ -145,6 +146,23 @@ test('an owner at whose address nobody listens is dismissed', async () => {
   expect(ana.node).toBe('n1');
   expect(second.app.registry.classroomOf(room.id)?.studentsConnected).toBe(1);
 });
+
+test.each([0, 60_000])(
+  'a POST whose owner has just died is handled here, with its body (%i spaces)',
+  async (padding) => {
+    const { apps, table } = await startTogether(2);
+    const [first, second] = apps as [TestApp, TestApp];
+    const room = await openClassAt(first.url);
+    await first.stop();
+    table.owners.set(room.id, { address: new URL(first.url).host, nonce: 'of a killed server' });
+    const response = await fetch(`${second.url}/api/classrooms/${room.code}/lesson`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${room.secret}` },
+      body: ' '.repeat(padding) + JSON.stringify({ lesson: LESSONS[0].id, ref: newRef() }),
+    });
+    expect([response.status, await response.json()]).toMatchObject([201, { ok: true }]);
+  },
+);
 
 test('a frozen owner keeps nobody once another may have the class', async () => {
   const { apps, table } = await startTogether(2);

@@ -47,7 +47,9 @@ test('pages find their files below the path, and are told of it', async () => {
   const html = '<head><script src="/assets/a.js"></script><link href="/icon.svg"></head>';
   await writeFile(path.join(root, 'dist/client/index.html'), html);
   const served = async (base?: string) => {
-    const server = express().use(builtPages(root, base).router).listen(0, '127.0.0.1');
+    const server = express()
+      .use((await builtPages(root, base)).router)
+      .listen(0, '127.0.0.1');
     try {
       await new Promise((resolve) => server.once('listening', resolve));
       const address = server.address();

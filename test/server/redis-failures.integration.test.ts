@@ -1,10 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { realClock } from '../../server/clock.ts';
-import { openShared } from '../../server/owners/open-shared.ts';
 import { connectRedis, type Redis } from '../../server/stores/redis.ts';
 import { readRecording } from '../../shared/recording/read.ts';
-import { openClass, startApp, until, type OpenedClass } from '../support/app.ts';
+import { openClass, until, type OpenedClass } from '../support/app.ts';
 import { BrowserLine, join, newRef, studentHello } from '../support/browser-line.ts';
+import { startAppOnRedis } from '../support/redis-app.ts';
 import { SAFE, startRedis, type RedisServer } from '../support/redis-server.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -14,7 +13,7 @@ async function begin() {
   const server = await startRedis();
   const redis = await connectRedis(server.url);
   onTestFinished(() => redis.close());
-  const app = await startApp(await openShared(server.url, { PEER_ADDRESS: undefined }, realClock));
+  const app = await startAppOnRedis(server.url);
   const room = await openClass(app.url);
   const ana = await join(app.url, room.code);
   const written: string[] = [];

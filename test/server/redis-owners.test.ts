@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isLocalAddress } from '../../server/owners/peer-address.ts';
 import { RedisOwners } from '../../server/owners/redis-owners.ts';
 import type { Owned } from '../../server/stores/owned.ts';
 import { RedisSilence } from '../../server/stores/redis.ts';
@@ -8,7 +9,7 @@ import { RedisModel } from '../support/redis-model.ts';
 const CLASS = '2026-09-01-abcdefgh';
 
 /** Processes at one Redis, each of which can be cut off from it. */
-function startTwo() {
+function startTwo(machines = { 1: 'same', 2: 'same' }) {
   const clock = new FakeClock();
   const model = new RedisModel(clock);
   const start = (port: number) => {
@@ -20,7 +21,11 @@ function startTwo() {
       order: (holding, order) => whenThere(() => model.order(holding, order)),
       ownerOf: (id) => whenThere(() => model.ownerOf(id)),
     };
-    const owners = new RedisOwners(owned, clock);
+    const owners = new RedisOwners(owned, clock, {
+      id: machines[port],
+      isLocal: isLocalAddress,
+      onMisadvertised: (address) => told.push(`misadvertised ${address}`),
+    });
     owners.standAt(`127.0.0.1:${port}`);
     owners.listen({
       taken: () => told.push('taken'),
@@ -98,4 +103,20 @@ test('a taking whose answer is lost is one all the same', async () => {
   const failed = expect(first.owners.take('another')).rejects.toThrow('cannot acquire the lease');
   await clock.pass(3000);
   await failed;
+});
+
+test('an owner on another machine that advertises a loopback address keeps its class, and is reported', async () => {
+  const { first, second } = startTwo({ 1: 'beside-redis', 2: 'elsewhere' });
+  await first.owners.take(CLASS);
+  await second.owners.dismiss(CLASS, await second.owners.find(CLASS));
+  expect(await second.owners.take(CLASS)).toBe(false);
+  expect(second.told).toEqual(['misadvertised 127.0.0.1:1']);
+});
+
+test('an owner on another machine with an address of its own can be dismissed', async () => {
+  const { first, second } = startTwo({ 1: 'one', 2: 'another' });
+  first.owners.standAt('peer.test:3000');
+  await first.owners.take(CLASS);
+  await second.owners.dismiss(CLASS, await second.owners.find(CLASS));
+  expect(await second.owners.take(CLASS)).toBe(true);
 });

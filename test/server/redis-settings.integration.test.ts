@@ -26,7 +26,9 @@ test.each([
   const failed = checkSettings(redis, false);
   await expect(failed).rejects.toBeInstanceOf(ConfigError);
   await expect(failed).rejects.toThrow(message);
-  await expect(failed).rejects.toThrow(/^REDIS_URL: .+REDIS_UNCHECKED=yes goes on all the same\.$/s);
+  await expect(failed).rejects.toThrow(
+    /^this Redis may lose data:.+Set REDIS_UNCHECKED=yes to use it anyway\.$/s,
+  );
   expect(await checkSettings(redis, true)).toEqual([expect.stringMatching(message)]);
 });
 
@@ -39,7 +41,7 @@ test('what cannot work at all is refused in any case', async () => {
   const master = await startRedis();
   const replica = await started('--replicaof', '127.0.0.1', String(master.port));
   await expect(checkSettings(replica, true)).rejects.toThrow(
-    new RegExp(`it is a replica.+name its master, 127\\.0\\.0\\.1:${master.port}`),
+    new RegExp(`it is a read-only replica: use its primary, 127\\.0\\.0\\.1:${master.port}`),
   );
   await expect(checkSettings(await started('--cluster-enabled', 'yes'), true)).rejects.toThrow(
     /cluster-enabled is yes/,

@@ -33,6 +33,8 @@ export type TestAppOptions = {
   /** What it keeps recordings in, in the place of a folder. */
   readonly store?: Store;
   readonly sharing?: Sharing;
+  /** The folder that has the built pages below it. */
+  readonly root?: string;
 };
 
 /** A folder that is gone when the test is over. */
@@ -60,7 +62,7 @@ export async function startApp(options: TestAppOptions = {}): Promise<TestApp> {
     log: createLog(config.LOG_LEVEL, { write: (line) => void journal.push(line) }),
     store: options.wrapStore?.(store) ?? store,
     sharing: options.sharing ?? null,
-    root: path.resolve(import.meta.dirname, '../..'),
+    root: options.root ?? path.resolve(import.meta.dirname, '../..'),
     ...(options.handlers === undefined ? {} : { handlers: options.handlers }),
     ...(options.look === undefined ? {} : { look: options.look }),
   });

@@ -28,7 +28,7 @@ export async function startRedisIn(folder: string, args: readonly string[] = SAF
   const run = async (port: number): Promise<boolean> => {
     text = '';
     const own = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder];
-    child = spawn(process.env['REDIS_SERVER'] ?? 'redis-server', [...own, ...latest], { cwd: folder });
+    child = spawn(process.env['REDIS_SERVER'] ?? 'redis-server', [...latest, ...own], { cwd: folder });
     const started = child;
     started.stdout?.on('data', (bytes: Buffer) => (text += bytes.toString()));
     started.stderr?.on('data', (bytes: Buffer) => (text += bytes.toString()));
@@ -38,7 +38,7 @@ export async function startRedisIn(folder: string, args: readonly string[] = SAF
       });
       started.on('exit', () => resolve(false));
       started.stdout?.on('data', () => {
-        if (text.includes('Ready to accept connections')) resolve(true);
+        if (/Ready to accept connections|Sentinel ID is/.test(text)) resolve(true);
       });
     });
   };
@@ -66,7 +66,7 @@ export async function startRedisIn(folder: string, args: readonly string[] = SAF
   };
 }
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();

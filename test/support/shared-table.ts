@@ -18,6 +18,7 @@ export class SharedTable {
     const isMine = (id: string) => own.has(id) && own.get(id) === owners.get(id);
     return {
       codes: this.#shared(),
+      assets: { publish: () => Promise.resolve(), find: () => Promise.resolve(null) },
       name: `server ${++this.#size}`,
       begin(port) {
         address = `127.0.0.1:${port}`;

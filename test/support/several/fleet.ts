@@ -4,7 +4,7 @@ import { startServerProcess, type ServerProcess } from '../server-process.ts';
 import { Relay } from './relay.ts';
 
 const CHECK_EVERY_MS = 1000;
-/** Checks in a row without an answer, after which people are sent elsewhere: as `haproxy.cfg` has it. */
+/** Checks in a row without an answer, after which people are sent elsewhere. */
 const FALL = 3;
 
 /** One server of a fleet, with a line of its own to Redis. */

@@ -60,7 +60,11 @@ export class Rival {
       ownerOf: (id) => this.#ask(() => model.ownerOf(id)),
     };
     this.address = `127.0.0.1:${port}`;
-    this.owners = new RedisOwners(owned, this.#clock);
+    this.owners = new RedisOwners(owned, this.#clock, {
+      id: 'same',
+      isLocal: () => true,
+      onMisadvertised: () => undefined,
+    });
     this.owners.standAt(this.address);
     this.owners.listen({
       taken: () => undefined,

@@ -1,0 +1,39 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { onTestFinished } from 'vitest';
+import { find, HAPROXY } from '../../scripts/test-tools.mjs';
+import { temporaryFolder, until } from './app.ts';
+import { freePort } from './redis-process.ts';
+
+/** A real HAProxy with the shipped configuration, in which loopback ports replace Docker's DNS. It ends with its test. */
+export async function startHaproxy(serverPorts: readonly number[]): Promise<string> {
+  const port = await freePort();
+  const servers = serverPorts.map((one) => `  server s${one} 127.0.0.1:${one}\n`).join('');
+  const shipped = await readFile(path.join(import.meta.dirname, '../../haproxy.cfg'), 'utf8');
+  const config = shipped
+    .replace(/^resolvers docker\n(?: .*\n)+/m, '')
+    .replace('bind :3000', `bind 127.0.0.1:${port}`)
+    .replace(/^ {2}server-template .*\n/m, servers);
+  if (/docker|:3000/.test(config))
+    throw new Error('haproxy.cfg has addresses that this helper does not replace');
+  const file = path.join(await temporaryFolder(), 'haproxy.cfg');
+  await writeFile(file, config);
+
+  const program = process.env['HAPROXY'] ?? find(HAPROXY, process) ?? 'haproxy';
+  const child = spawn(program, ['-db', '-n', '200', '-f', file]);
+  let output = '';
+  child.stderr.on('data', (bytes: Buffer) => (output += bytes.toString()));
+  await once(child, 'spawn');
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const url = `http://127.0.0.1:${port}`;
+  await until('HAProxy listens', () => {
+    if (child.exitCode !== null) throw new Error(`haproxy: ${output}`);
+    return fetch(url).then(
+      () => true,
+      () => false,
+    );
+  });
+  return url;
+}

@@ -4,17 +4,33 @@ import type { NodeId, Stored, Value } from '../sim/operation.ts';
 /** A sale as a node knows it. `at` is by the seller's clock. */
 export type SaleFacts = { readonly customer: Stored; readonly at: number; readonly by: NodeId };
 
+/** An account's balance, and how much a transaction would add to it. */
+export type AccountFacts = { readonly key: string; readonly balance: number; readonly by: number };
+
+/** The last entry of a Raft log: the length of the log, and the term in which that entry was written. */
+export type LogFacts = { readonly index: number; readonly term: number };
+
+/** The votes that have come in. Together they are all who were asked. */
+type Votes = {
+  readonly yes: readonly NodeId[];
+  readonly no: readonly NodeId[];
+  readonly silent: readonly NodeId[];
+};
+
+type BranchFacts = {
+  readonly transaction: string;
+  readonly coordinator: NodeId;
+  readonly accounts: readonly AccountFacts[];
+};
+
 /** Every kind of decision that a system leaves to people: its options, and the facts that the node has. */
 type Decisions = {
-  /** Box office: a customer wants a seat. `yes`, `no` and `silent` together are all nodes, this one included. */
+  /** Box office: a customer wants a seat. The node's own answer is among the votes. */
   serve: {
     option: 'sell' | 'refuse' | 'wait';
-    facts: {
+    facts: Votes & {
       readonly seat: string;
       readonly customer: Value;
-      readonly yes: readonly NodeId[];
-      readonly no: readonly NodeId[];
-      readonly silent: readonly NodeId[];
       /** The seat's owner, if this node or one that answered knows of one. */
       readonly soldTo: Stored;
       /** How often this customer has been asked to wait. */
@@ -26,6 +42,26 @@ type Decisions = {
     option: 'mine' | 'theirs';
     facts: { readonly seat: string; readonly mine: SaleFacts; readonly theirs: SaleFacts };
   };
+  /** Two-phase commit: a participant votes. */
+  prepare: { option: 'yes' | 'no'; facts: BranchFacts };
+  /** Two-phase commit: the coordinator has all votes, a no, or a timeout. */
+  outcome: { option: 'commit' | 'abort'; facts: Votes & { readonly transaction: string } };
+  /** Two-phase commit: a participant voted yes and has heard no outcome. `blocked`: requests that wait for locks. */
+  doubt: { option: 'wait' | 'commit' | 'abort'; facts: BranchFacts & { readonly blocked: number } };
+  /** Raft: a candidate asks for this node's vote. */
+  vote: {
+    option: 'grant' | 'deny';
+    facts: {
+      readonly candidate: NodeId;
+      readonly term: number;
+      readonly votedFor: NodeId | null;
+      readonly leader: NodeId | null;
+      readonly mine: LogFacts;
+      readonly theirs: LogFacts;
+    };
+  };
+  /** Raft: a candidate has a majority, or its election has timed out. */
+  claim: { option: 'lead' | 'decline'; facts: Votes & { readonly term: number } };
 };
 
 export type DecisionKind = keyof Decisions;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { isUpToDate, lastIndex, termAt } from './log.ts';
 import { updatePeers } from './peer.ts';
 import { broadcastAppend } from './replication.ts';
-import { save, send } from '../common/turn.ts';
+import { choose, save, send } from '../common/turn.ts';
 import { mark, type Turn } from './turn.ts';
 import type { RaftState, Role } from './types.ts';
 import { countVoters, isMember, isVoter } from './voters.ts';
@@ -18,7 +18,8 @@ export function tickElection(turn: Turn): void {
   const { state } = turn;
   if (++state.elapsed < state.timeout || !isVoter(state, state.self) || !isMember(state)) return;
   state.elapsed = 0;
-  campaign(turn, state.preVote ? 'pre-candidate' : 'candidate');
+  if (state.role === 'candidate' && claims(turn, 'timeout')) becomeLeader(turn);
+  else campaign(turn, state.preVote ? 'pre-candidate' : 'candidate');
 }
 
 /**
@@ -54,7 +55,8 @@ export function onVoteRequest(turn: Turn, from: NodeId, message: VoteMessage): v
     state.vote === from ||
     (state.vote === null && state.leader === null) ||
     (isPreVote && message.term > state.term);
-  const granted = isFree && isUpToDate(state, message.lastIndex, message.lastTerm);
+  const isAllowed = isFree && isUpToDate(state, message.lastIndex, message.lastTerm);
+  const granted = isPreVote ? isAllowed : grants(turn, from, message, isAllowed);
   if (granted && !isPreVote) {
     state.elapsed = 0;
     if (state.vote !== from) {
@@ -75,6 +77,32 @@ export function onVoteReply(turn: Turn, from: NodeId, message: VoteReply): void 
   if (message.kind !== asked || (state.role !== 'pre-candidate' && state.role !== 'candidate')) return;
   state.votes[from] ??= message.granted;
   tally(turn);
+}
+
+function grants(turn: Turn, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
+  const option = choose(turn, isAllowed ? 'grant' : 'deny', () => {
+    const { state } = turn;
+    const { term } = message;
+    const mine = { index: lastIndex(state), term: termAt(state, lastIndex(state)) };
+    const theirs = { index: message.lastIndex, term: message.lastTerm };
+    const facts = { candidate, term, votedFor: state.vote, leader: state.leader, mine, theirs };
+    return { kind: 'vote', about: `${term}/${candidate}`, options: ['grant', 'deny'], facts };
+  });
+  return option === 'grant';
+}
+
+/** By the rule a candidate leads as soon as it has a majority, and never when its election times out. */
+function claims(turn: Turn, occasion: 'majority' | 'timeout'): boolean {
+  const option = choose(turn, occasion === 'majority' ? 'lead' : 'decline', () => {
+    const { state } = turn;
+    const voters = state.nodes.filter((node) => isVoter(state, node));
+    const voted = (vote: boolean | undefined): NodeId[] =>
+      voters.filter((node) => state.votes[node] === vote);
+    const facts = { term: state.term, yes: voted(true), no: voted(false), silent: voted(undefined) };
+    const about = `${state.term}/${occasion === 'timeout' ? occasion : facts.silent.length}`;
+    return { kind: 'claim', about, options: ['lead', 'decline'], facts };
+  });
+  return option === 'lead';
 }
 
 /** A pre-candidate raises no term and records no vote: it only asks. */
@@ -121,7 +149,8 @@ function tally(turn: Turn): boolean {
   }
   if (granted >= state.quorum) {
     if (state.role === 'pre-candidate') campaign(turn, 'candidate');
-    else becomeLeader(turn);
+    // The only voter has nobody's votes to weigh.
+    else if (state.quorum === 1 || claims(turn, 'majority')) becomeLeader(turn);
     return true;
   }
   // Lost only when no majority of grants is possible any more.

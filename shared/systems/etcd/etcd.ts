@@ -110,6 +110,10 @@ export const etcd: RunnableSystem = {
       default: true,
     },
   ],
+  decisions: [
+    { kind: 'vote', text: 'Grant or deny a vote.' },
+    { kind: 'claim', text: 'As a candidate, claim leadership or not.' },
+  ],
   kinds: [
     'read',
     'write',

@@ -1,5 +1,5 @@
 /**
- * The disk contradicts what the others know. Only a lost disk brings that about, and etcd then exits
+ * The disk contradicts what the others know. Only a lost disk or a wrong move by hand brings that about, and etcd then exits
  * with these words: a member without its log has to be replaced, not restarted.
  */
 export class Panic extends Error {

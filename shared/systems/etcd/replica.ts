@@ -44,6 +44,7 @@ export const raft: Protocol<Raft> = {
   },
   init,
   step,
+  mayDecide,
   durable: ({ term, vote, commit, log, isBootstrapping }) => ({
     term,
     vote,
@@ -135,8 +136,13 @@ const handlers: Handlers<Raft, Turn> = {
   closed: (turn, from) => loseConnection(turn.state, from),
 };
 
-function step(state: RaftState, input: Input<Raft>, ambient: Ambient): Effects<Raft> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
+function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): boolean {
+  if (input.kind === 'timer') return role === 'candidate' && elapsed + 1 >= timeout;
+  return input.kind === 'message' && (input.message.kind === 'vote' || input.message.kind === 'vote-reply');
+}
+
+function step(state: RaftState, input: Input<Raft>, { now, random, choose }: Ambient): Effects<Raft> {
+  const turn: Turn = { now, random, choose, state, outputs: [], saves: false };
   try {
     take(turn, input, handlers);
     advanceServer(turn);

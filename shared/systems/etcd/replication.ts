@@ -2,6 +2,7 @@ import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { commitTo, lastIndex, lastPossibleMatch, takeEntries, termAt } from './log.ts';
 import { onReadAck, releaseEarlyReads } from './read-index.ts';
+import { panic } from './panic.ts';
 import { ownPeer, peerOf } from './peer.ts';
 import { save, send } from '../common/turn.ts';
 import { mark, type Turn } from './turn.ts';
@@ -44,6 +45,10 @@ export function onAppend(turn: Turn, from: NodeId, message: AppendMessage): void
     return;
   }
   if (termAt(state, prevIndex) !== prevTerm) {
+    // After a wrong move by hand, committed logs can differ. Rejections and retries would then multiply without end.
+    if (turn.choose !== undefined && prevIndex === state.commit) {
+      panic(`entry ${prevIndex} conflict with committed entry [committed(${state.commit})]`);
+    }
     const hint = lastPossibleMatch(state, prevIndex, prevTerm);
     const hintTerm = termAt(state, hint);
     send(turn, from, { kind: 'append-reject', term: state.term, index: prevIndex, hint, hintTerm });

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { cancelTimer, mark, reply, save, setTimer } from '../../common/turn.ts';
+import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/turn.ts';
 import { ERRORS, notAnAmount } from './errors.ts';
 import { ownerOf, participantsOf } from './shards.ts';
 import { tell, type Turn } from './turn.ts';
@@ -46,13 +46,19 @@ export function onVoteYes(turn: Turn, participant: NodeId, transaction: Transact
   if (open === undefined) return;
   open.votes[participant] = true;
   if (crashesAt(turn, open.crash, 'after-one-vote')) return;
-  if (open.participants.every((each) => lookUp(open.votes, each))) commit(turn, transaction, open);
+  if (!open.participants.every((each) => lookUp(open.votes, each))) return;
+  if (!crashesAt(turn, open.crash, 'before-deciding')) conclude(turn, transaction, open, null);
 }
 
-/** One no is enough. */
-export function onVoteNo(turn: Turn, transaction: TransactionId, reason: string): void {
+/** One no is enough. `voter`: null where silence counts as a no. */
+export function onVoteNo(
+  turn: Turn,
+  transaction: TransactionId,
+  reason: string,
+  voter: NodeId | null = null,
+): void {
   const open = lookUp(turn.state.open, transaction);
-  if (open !== undefined) abort(turn, transaction, open, reason);
+  if (open !== undefined) conclude(turn, transaction, open, { reason, voter });
 }
 
 /** No vote is a no. */
@@ -99,11 +105,28 @@ export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: Trans
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';
 }
 
+/** By the rule a transaction commits unless something speaks against it. */
+function conclude(
+  turn: Turn,
+  transaction: TransactionId,
+  open: OpenTransaction,
+  against: { readonly reason: string; readonly voter: NodeId | null } | null,
+): void {
+  const option = choose(turn, against === null ? 'commit' : 'abort', () => {
+    const yes = open.participants.filter((each) => lookUp(open.votes, each));
+    const no = open.participants.filter((each) => each === against?.voter && !yes.includes(each));
+    const silent = open.participants.filter((each) => !yes.includes(each) && !no.includes(each));
+    const facts = { transaction, yes, no, silent };
+    return { kind: 'outcome', about: transaction, options: ['commit', 'abort'], facts };
+  });
+  if (option === 'commit') commit(turn, transaction, open);
+  else abort(turn, transaction, open, against?.reason ?? ERRORS.rolledBack);
+}
+
 /** The commit point: with this record on disk the transaction is committed, whoever crashes now. */
 function commit(turn: Turn, transaction: TransactionId, open: OpenTransaction): void {
   const { state } = turn;
   const { participants, crash } = open;
-  if (crashesAt(turn, crash, 'before-deciding')) return;
   close(turn, transaction);
   state.durable.decided[transaction] = participants;
   save(turn);

@@ -2,11 +2,12 @@ import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, integerOf } from '../../common/store.ts';
-import { cancelTimer, mark, reply, save, setTimer } from '../../common/turn.ts';
+import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/turn.ts';
+import type { AccountFacts } from '../../decisions.ts';
 import { ERRORS, insufficientFunds } from './errors.ts';
 import { isFree, stopWaiting, takeFree, waitForLocks, waitOf } from './locks.ts';
 import { tell, type Turn } from './turn.ts';
-import type { Branch, Message, Move, TransactionId, TwoPhaseState, Work } from './types.ts';
+import type { Branch, Message, TransactionId, TwoPhaseState, Work } from './types.ts';
 
 /** A coordinator asks for this node's vote. */
 export function onPrepare(turn: Turn, coordinator: NodeId, message: Message & { kind: 'prepare' }): void {
@@ -36,9 +37,13 @@ export function onLockTimeout(turn: Turn, id: number): void {
 /** The coordinator has decided to commit. A transaction that is not prepared here was committed here before. */
 export function onCommit(turn: Turn, coordinator: NodeId, transaction: TransactionId): void {
   const { prepared, outcomes } = turn.state.durable;
-  assert(lookUp(outcomes, transaction) !== 'aborted', `${transaction} is committed and was aborted`);
+  const outcome = lookUp(outcomes, transaction);
   const branch = lookUp(prepared, transaction);
   if (branch !== undefined) commitBranch(turn, transaction, branch);
+  else if (turn.choose === undefined)
+    assert(outcome !== 'aborted', `${transaction} is committed and was aborted`);
+  // A person can commit without this node's yes.
+  else if (outcome !== 'committed') tellBreach(turn, transaction, 'aborted', 'committed');
   tell(turn, coordinator, { kind: 'ack', transaction });
 }
 
@@ -70,21 +75,38 @@ export function abortBranch(turn: Turn, transaction: TransactionId, branch: Bran
 
 /** In doubt for too long: the node decides for itself, and may be wrong (XA's heuristic decision). */
 export function onHeuristic(turn: Turn, transaction: TransactionId): void {
-  const { durable, knobs, self } = turn.state;
+  const { durable, knobs, self, waiting } = turn.state;
   const branch = lookUp(durable.prepared, transaction);
-  if (branch?.heuristic !== null || knobs.heuristic === 'never') return;
-  if (knobs.heuristic === 'commit') apply(turn.state, branch);
-  durable.prepared[transaction] = { ...branch, heuristic: knobs.heuristic };
+  if (branch?.heuristic !== null) return;
+  const guess = choose(turn, knobs.heuristic === 'never' ? 'wait' : knobs.heuristic, () => {
+    const accounts = keysOf(branch.balances).map((key) => {
+      const balance = Number(balanceOf(turn.state, key));
+      return { key, balance, by: (lookUp(branch.balances, key) ?? balance) - balance };
+    });
+    return {
+      kind: 'doubt',
+      about: `${transaction}/${turn.now}`,
+      options: ['wait', 'commit', 'abort'],
+      facts: { transaction, coordinator: branch.coordinator, accounts, blocked: waiting.length },
+    };
+  });
+  if (guess === 'wait') {
+    setHeuristicTimer(turn, transaction);
+    return;
+  }
+  if (guess === 'commit') apply(turn.state, branch);
+  durable.prepared[transaction] = { ...branch, heuristic: guess };
   save(turn);
-  const deed = knobs.heuristic === 'commit' ? 'commits' : 'aborts';
-  mark(turn, knobs.heuristic, `${self} ${deed} ${transaction} without knowing what was decided`);
+  const deed = guess === 'commit' ? 'commits' : 'aborts';
+  mark(turn, guess, `${self} ${deed} ${transaction} without knowing what was decided`);
   letOthersIn(turn);
 }
 
 /** How long the node bears not to know. */
 export function setHeuristicTimer(turn: Turn, transaction: TransactionId): void {
   const { heuristic, heuristicAfter } = turn.state.knobs;
-  if (heuristic !== 'never') setTimer(turn, `heuristic-${transaction}`, heuristicAfter);
+  const mayGuess = heuristic !== 'never' || turn.choose !== undefined;
+  if (mayGuess) setTimer(turn, `heuristic-${transaction}`, heuristicAfter);
 }
 
 function carryOut(turn: Turn, work: Work): void {
@@ -108,15 +130,30 @@ function carryOut(turn: Turn, work: Work): void {
 /** Yes is a promise on disk, kept through crashes: from here on only the coordinator's decision frees the accounts. */
 function vote(turn: Turn, coordinator: NodeId, message: Message & { kind: 'prepare' }): void {
   const { transaction, participants, moves } = message;
-  const balances: Table<number> = {};
-  for (const move of moves) {
-    const after = balanceAfter(turn.state, move);
-    if (typeof after === 'string') {
-      voteNo(turn, coordinator, transaction, after);
+  const accounts: AccountFacts[] = [];
+  let shortfall: string | null = null;
+  for (const { key, by } of moves) {
+    const balance = balanceOf(turn.state, key);
+    if (typeof balance === 'string' || !Number.isSafeInteger(balance + by)) {
+      const error = typeof balance === 'string' ? balance : ERRORS['not an integer'];
+      voteNo(turn, coordinator, transaction, shortfall ?? error);
       return;
     }
-    balances[move.key] = after;
+    if (balance + by < 0) shortfall ??= insufficientFunds(key, balance);
+    accounts.push({ key, balance, by });
   }
+  const option = choose(turn, shortfall === null ? 'yes' : 'no', () => ({
+    kind: 'prepare',
+    about: transaction,
+    options: ['yes', 'no'],
+    facts: { transaction, coordinator, accounts },
+  }));
+  if (option === 'no') {
+    voteNo(turn, coordinator, transaction, shortfall ?? ERRORS.rolledBack);
+    return;
+  }
+  const balances: Table<number> = {};
+  for (const { key, balance, by } of accounts) balances[key] = balance + by;
   turn.state.durable.prepared[transaction] = { coordinator, participants, balances, heuristic: null };
   save(turn);
   mark(turn, 'prepare', `${turn.state.self} is prepared for ${transaction}`);
@@ -129,13 +166,12 @@ function voteNo(turn: Turn, coordinator: NodeId, transaction: TransactionId, rea
   tell(turn, coordinator, { kind: 'vote-no', transaction, reason });
 }
 
-/** The balance that the account will hold, or why it cannot. */
-function balanceAfter({ durable, knobs }: TwoPhaseState, { key, by }: Move): number | string {
+/** The balance of an account, or why it has none. */
+function balanceOf({ durable, knobs }: TwoPhaseState, key: string): number | string {
   const entry = lookUp(durable.data, key);
-  if (entry !== undefined && entry.type !== 'string') return ERRORS['wrong type'];
-  const before = entry === undefined ? knobs.openingBalance : integerOf(entry.value);
-  if (before === null || !Number.isSafeInteger(before + by)) return ERRORS['not an integer'];
-  return before + by < 0 ? insufficientFunds(key, before) : before + by;
+  if (entry === undefined) return knobs.openingBalance;
+  if (entry.type !== 'string') return ERRORS['wrong type'];
+  return integerOf(entry.value) ?? ERRORS['not an integer'];
 }
 
 function refuse(turn: Turn, work: Work, error: string): void {

@@ -47,6 +47,8 @@ export const twoPhaseCommit: Protocol<TwoPhaseShape> = {
   streams: { lanes: 1, lane: () => 0, repeats },
   init,
   step,
+  // Whatever frees a lock may let a waiting vote in.
+  mayDecide: () => true,
   durable: (state) => state.durable,
   view,
   describeMessage,
@@ -87,6 +89,7 @@ function step(state: TwoPhaseState, input: Input<TwoPhaseShape>, ambient: Ambien
   const turn: Turn = {
     now: ambient.now,
     random: ambient.random,
+    choose: ambient.choose,
     state,
     outputs: [],
     saves: false,
@@ -134,7 +137,7 @@ function onMessage(turn: Turn, from: NodeId, message: Message): void {
       onVoteYes(turn, from, transaction);
       return;
     case 'vote-no':
-      onVoteNo(turn, transaction, message.reason);
+      onVoteNo(turn, transaction, message.reason, from);
       return;
     case 'commit':
       onCommit(turn, from, transaction);

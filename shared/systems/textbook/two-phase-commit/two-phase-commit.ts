@@ -115,6 +115,11 @@ export const twoPhaseCommitSystem: RunnableSystem = {
       unit: 'units of money',
     },
   ],
+  decisions: [
+    { kind: 'prepare', text: 'Vote yes or no on a transfer.' },
+    { kind: 'outcome', text: 'As the coordinator, commit or abort.' },
+    { kind: 'doubt', text: 'After heuristicAfter without an outcome, keep waiting or guess.' },
+  ],
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'cas', 'increment', 'append', 'transfer'],
   options: [
     {

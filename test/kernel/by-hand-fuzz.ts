@@ -1,0 +1,105 @@
+import { expect } from 'vitest';
+import { atOnce } from '../../shared/base/pieces.ts';
+import { damageOf } from '../../shared/analysis/damage.ts';
+import { currentEngine, foldOf } from '../../shared/engine/engines.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { drawRequest } from '../../shared/workloads/load.ts';
+import { flatten, unflatten } from '../../shared/wire/frame.ts';
+import { COMMON_FAULTS, nextFault } from '../support/fuzz-faults.ts';
+import { createChance } from '../support/runs.ts';
+
+export const BY_HAND = {
+  'box-office': {
+    workload: 'seats',
+    knobs: (chance) => ({ prefers: ['consistency', 'availability'][chance(2)] }),
+  },
+  'two-phase-commit': {
+    workload: 'bank',
+    knobs: (chance) => ({ heuristicAfter: 400, coordinator: ['asked', 'first'][chance(2)] }),
+  },
+  etcd: {
+    workload: 'key-value',
+    knobs: (chance) => ({ electionMs: 500, preVote: chance(4) === 0, checkQuorum: chance(4) === 0 }),
+  },
+};
+
+const LENGTH = 12_000;
+
+const copy = (value) => JSON.parse(JSON.stringify(value));
+
+/**
+ * A class that presses buttons under random faults, many of them at a node that is deciding. `students`: `wild` ones press
+ * anything, `obedient` ones the rule's option, `absent` ones nothing. Checks phones and a resumed checkpoint on the way.
+ */
+export function playByHand(system, seed, students, seen = new Set()) {
+  const chance = createChance(seed);
+  const press = createChance(seed + 1_000_000);
+  const { workload, knobs } = BY_HAND[system];
+  const cluster = { system, workload, seed, nodes: 3 + chance(3), knobs: { byHand: true, ...knobs(chance) } };
+  const { header } = compileScript({ ...cluster, steps: [], until: 0 });
+  const fold = foldOf(header);
+  const { world } = fold;
+  const phones = new Map(
+    world.nodes.map((node) => [node, currentEngine.mirror(header, world.seat(node, {}))]),
+  );
+  const frames = new Map(world.nodes.map((node) => [node, []]));
+  world.onInput = (node, input) => flatten(input, frames.get(node));
+  const entries = [];
+  let resumed = null;
+  const give = (command) => {
+    if (fold.refuse(command) !== null) return;
+    const entry = { seq: fold.seq + 1, at: fold.now, command, ref: null };
+    entries.push(entry);
+    for (const each of [fold, resumed]) each?.apply(entry);
+  };
+
+  while (fold.now < LENGTH) {
+    fold.advance(fold.now + 10 + chance(70));
+    const anybody = world.nodes[chance(world.nodes.length)];
+    if (chance(5) === 0) {
+      give({
+        kind: 'operate',
+        node: anybody,
+        operation: drawRequest(fold.plan.workload, chance(0x7fffffff)),
+      });
+    }
+    if (chance(25) === 0) give(nextFault(world, COMMON_FAULTS, chance));
+    if (chance(30) === 0) give({ kind: 'isolate', node: world.leader ?? anybody });
+    if (chance(20) === 0) give({ kind: 'heal', between: null });
+    if (chance(4) === 0) give({ kind: chance(2) === 0 ? 'restart' : 'resume', node: anybody });
+    for (const node of world.nodes) {
+      const open = world.decision(node);
+      if (open === null) continue;
+      expect(open.due).toBeGreaterThan(fold.now);
+      expect(open.options).toContain(open.rule);
+      if (students !== 'absent' && press(4) > 0) {
+        const option = students === 'wild' ? open.options[press(open.options.length)] : open.rule;
+        give({ kind: 'decide', node, decision: open.id, option });
+      }
+      if (resumed === null && fold.now > LENGTH / 3) resumed = foldOf(header, copy(fold.save()));
+      const mishap = [
+        { kind: 'crash', node, disk: 'kept' },
+        { kind: 'crash', node, disk: 'kept', only: 'server' },
+        { kind: 'pause', node },
+        { kind: 'skew', node, offset: chance(9000) - 4500, drift: chance(600_000) - 300_000 },
+      ][chance(60)];
+      if (mishap === undefined) continue;
+      seen.add(`${mishap.kind} while deciding`);
+      give(mishap);
+    }
+  }
+
+  for (const move of world.moves) if (move.by === 'hand') seen.add(`${move.kind} ${move.option}`);
+  for (const [node, phone] of phones) {
+    for (const input of unflatten(copy(frames.get(node)))) phone.take(input);
+    expect(phone.digest(), `the phone at ${node}, seed ${seed}`).toBe(world.nodeDigest(node));
+  }
+  if (resumed !== null) {
+    resumed.advance(fold.now);
+    expect(resumed.digest(), `the resumed run, seed ${seed}`).toBe(fold.digest());
+    seen.add('resumed');
+  }
+  // A storm of messages would stall a classroom as surely as an exception.
+  expect(world.counts.events, `events, seed ${seed}`).toBeLessThan(20_000);
+  return { fold, entries, damage: atOnce(damageOf(fold)) };
+}

@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest';
+import { traceDamage } from '../../shared/analysis/trace-damage.ts';
+import { atOnce } from '../../shared/base/pieces.ts';
+import { playByHand } from './by-hand-fuzz.ts';
+
+const OPTIONS = {
+  'box-office': ['serve sell', 'serve refuse', 'serve wait', 'merge mine', 'merge theirs'],
+  'two-phase-commit': [
+    'prepare yes',
+    'prepare no',
+    'outcome commit',
+    'outcome abort',
+    'doubt wait',
+    'doubt commit',
+    'doubt abort',
+  ],
+  etcd: ['vote grant', 'vote deny', 'claim lead', 'claim decline'],
+};
+const FAULTS = ['crash while deciding', 'pause while deciding', 'skew while deciding', 'resumed'];
+const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
+
+describe.each(Object.keys(OPTIONS))('%s by hand', { timeout: 120_000 }, (system) => {
+  test('survives every option under faults', () => {
+    const seen = new Set();
+    for (const seed of seeds(12)) playByHand(system, seed, 'wild', seen);
+    expect([...seen].sort()).toEqual([...OPTIONS[system], ...FAULTS].sort());
+  });
+
+  test('runs the same whether students agree with the rule or are absent', () => {
+    for (const seed of seeds(3)) {
+      const [obedient, absent] = ['obedient', 'absent'].map((students) => playByHand(system, seed, students));
+      expect(obedient.fold.world.moves.some(({ by }) => by === 'hand')).toBe(true);
+      expect(obedient.fold.world.operations).toEqual(absent.fold.world.operations);
+      expect(obedient.fold.world.counts).toEqual(absent.fold.world.counts);
+      if (absent.fold.plan.knobs.prefers !== 'availability') expect(absent.damage).toEqual([]);
+    }
+  });
+
+  test('traces damage to choices against the rule', () => {
+    const traced = [];
+    for (let seed = 1; seed <= 40 && traced.length === 0; seed++) {
+      const { fold, entries, damage } = playByHand(system, seed, 'wild');
+      if (damage.length === 0 || fold.plan.knobs.prefers === 'availability') continue;
+      traced.push(...atOnce(traceDamage({ header: fold.header, entries }, fold.now)).damage);
+    }
+    expect(traced).not.toEqual([]);
+    for (const { move } of traced) expect(move.option).not.toBe(move.rule);
+  });
+});

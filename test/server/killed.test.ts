@@ -37,7 +37,8 @@ async function classOfOne() {
     await deed();
     keep();
     faulty.onCall = null;
-    expect(folders.length).toBeGreaterThan(8);
+    // At least a write and a sync of both the people and the recording, and the end.
+    expect(folders.length).toBeGreaterThanOrEqual(5);
     return folders;
   };
   return { url, room, killedDuring };

@@ -1,13 +1,18 @@
 import fs from 'node:fs/promises';
 import type { Disk } from '../../server/stores/disk.ts';
 
-/** The real disk. `before` is called with each call that changes something, before it does. */
+/**
+ * The real disk. `before` is called with each call that changes something, before it does. Those calls take
+ * turns, so the folder stays as it is while `before` copies it.
+ */
 export function watchedDisk(before: () => Promise<void>): Disk {
+  let turn: Promise<unknown> = Promise.resolve();
   const watched =
     <A extends unknown[], T>(call: (...args: A) => Promise<T>) =>
-    async (...args: A) => {
-      await before();
-      return call(...args);
+    (...args: A) => {
+      const done = turn.then(before).then(() => call(...args));
+      turn = done.catch(() => undefined);
+      return done;
     };
   return {
     readFile: fs.readFile,
@@ -25,6 +30,8 @@ export function watchedDisk(before: () => Promise<void>): Disk {
         datasync: () => Promise.resolve(),
         sync: () => Promise.resolve(),
         truncate: watched((length: number) => handle.truncate(length)),
+        stat: () => handle.stat(),
+        read: handle.read.bind(handle),
         close: () => handle.close(),
       };
     }),

@@ -12,7 +12,7 @@ import type { Bench, Row } from './report.ts';
 /** How long a class waits for a verdict. */
 export const checker: Bench = {
   name: 'checker',
-  text: 'Judging histories: slowest of several of each kind, median of several times, in processor time',
+  text: 'Checking histories: the slowest of five of each kind, median of five runs; CPU time',
   run: () => [...CASES.flatMap(measure), ...measureLive(), ...measureLiveJudge()],
 };
 
@@ -55,7 +55,15 @@ const CASES: readonly Case[] = [
     values: 'unique',
     most: 10,
   },
-  { name: 'school', operations: 20_000, clients: 30, keys: 10, unknown: 2, values: 'unique', most: 100 },
+  {
+    name: 'long history',
+    operations: 20_000,
+    clients: 30,
+    keys: 10,
+    unknown: 2,
+    values: 'unique',
+    most: 100,
+  },
 ];
 
 const SEEDS = [1, 2, 3, 4, 5];
@@ -73,8 +81,8 @@ function measure({ name, most, ...shape }: Case): Row[] {
     if (shape.operations !== 1200) continue;
     const weaker = CONSISTENCIES.filter((each) => each !== 'linearizable');
     const others = weaker.filter((each) => each !== 'sequential');
-    rows.push(rowOf(`${label}: all weaker but sequential`, histories, others, 100));
-    rows.push(rowOf(`${label}: all weaker`, histories, weaker, null));
+    rows.push(rowOf(`${label}: weaker models except sequential`, histories, others, 100));
+    rows.push(rowOf(`${label}: all weaker models`, histories, weaker, null));
   }
   return rows;
 }
@@ -105,7 +113,7 @@ function rowOf(
     figure,
     value: Math.round(100 * Math.max(...times)) / 100,
     unit: 'ms',
-    note: `${most === null ? 'the search for one order takes most' : `at most ${most}`}${seen}`,
+    note: `${most === null ? 'dominated by the search for a sequential order' : `target ${most}`}${seen}`,
   };
 }
 
@@ -126,11 +134,11 @@ function measureLive(): Row[] {
   follow(operations);
   const costs = follow(operations);
   const micros = (share: number) => Math.round(1_000_000 * percentile(costs, share)) / 1000;
-  const figure = `live, ${LIVE.clients} seats, ${LIVE.operations} operations`;
-  const note = 'an operation; at most 1000';
+  const figure = `live check, ${LIVE.clients} clients, ${LIVE.operations} operations`;
+  const note = 'per operation; target 1,000';
   return [
     { figure: `${figure}: median`, value: micros(0.5), unit: 'µs', note },
-    { figure: `${figure}: 99th percentile`, value: micros(0.99), unit: 'µs', note },
+    { figure: `${figure}: p99`, value: micros(0.99), unit: 'µs', note },
   ];
 }
 
@@ -155,8 +163,8 @@ function measureLiveJudge(): Row[] {
       }
     });
     const value = Math.round((1000 * processor) / operations.length);
-    const figure = `live judge, ${LIVE.clients} seats, ${objects}, ${operations.length} operations`;
-    return { figure, value, unit: 'µs', note: 'an operation, in processor time; at most 1000' };
+    const figure = `live verdicts, ${LIVE.clients} clients, ${objects}, ${operations.length} operations`;
+    return { figure, value, unit: 'µs', note: 'per operation; target 1,000' };
   });
 }
 

@@ -16,7 +16,7 @@ const TAKEN = 6;
 /** How long a class and its server notice a checkpoint, in processor time: how busy the machine is changes little. */
 export const checkpoints: Bench = {
   name: 'checkpoints',
-  text: `A checkpoint of etcd after a minute with ${OPERATIONS_PER_SECOND} operations a second, processor time`,
+  text: `A checkpoint of etcd after a minute with ${OPERATIONS_PER_SECOND} requests per second; CPU time`,
   run: () => Promise.all(SIZES.map(measure)).then((rows) => rows.flat()),
 };
 
@@ -37,9 +37,9 @@ function measure(nodes: number): Row[] {
     return { figure: `${nodes} nodes: ${figure}`, value: Math.round(10 * value) / 10, unit: 'ms', note };
   };
   return [
-    row('the class stands still', copied),
-    row('the server is busy at a time', longest, `${Math.round(first)} ms at the first one`),
-    row('in all', whole),
+    row('the class is paused', copied),
+    row('longest block of the event loop', longest, `${Math.round(first)} ms at the first checkpoint`),
+    row('total', whole),
   ];
 
   function live(until: number): void {

@@ -21,7 +21,7 @@ const MEASURED = 1000;
  */
 export const kernel: Bench = {
   name: 'kernel',
-  text: 'Protocol messages delivered in a second of processor time, recording on',
+  text: 'Protocol messages delivered per second of CPU time, including recording',
   run: () => SYSTEMS.flatMap(({ id }) => SIZES.map((nodes) => measure(id, nodes))),
 };
 
@@ -35,7 +35,7 @@ function measure(system: string, nodes: number): Row {
     figure: `${system}, ${nodes} nodes`,
     value: Math.round((1000 * delivered) / spent),
     unit: 'messages/s',
-    note: `${delivered} in ${Math.round(spent)} ms: ${Math.round((run.now - before.now) / spent)} times as fast as a class`,
+    note: `${Math.round((run.now - before.now) / spent)} × real time`,
   };
 }
 

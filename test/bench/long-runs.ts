@@ -1,22 +1,22 @@
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
-import { timed } from './measure.ts';
-import type { Bench, Row } from './report.ts';
+import { row, timed } from './measure.ts';
+import type { Bench } from './report.ts';
 
 const HOUR = 3_600_000;
 
 /** What each further hour of a run costs: its state grows with all that has happened. */
 export const longRuns: Bench = {
   name: 'long-runs',
-  text: 'etcd with five nodes and nearly three operations a second, recorded, processor time',
+  text: 'Simulating and recording five etcd nodes with 2.8 requests per second; CPU time',
   run: () => {
     simulate(HOUR / 4);
     const one = simulate(HOUR);
     const ten = simulate(10 * HOUR);
     return [
-      row('one hour', one / 1000, 's', ''),
-      row('ten hours', ten / 1000, 's', ''),
-      row('ten hours, as a multiple of one', ten / one, 'times', 'at most 12'),
+      row('one hour', one / 1000, 's'),
+      row('ten hours', ten / 1000, 's'),
+      row('ten hours, as a multiple of one', ten / one, '×', 'target 12'),
     ];
   },
 };
@@ -35,8 +35,4 @@ function simulate(until: number): number {
     }),
   );
   return timed(() => runScript(script, () => undefined)).processor;
-}
-
-function row(figure: string, value: number, unit: string, note: string): Row {
-  return { figure, value: Math.round(10 * value) / 10, unit, note };
 }

@@ -5,6 +5,7 @@ import { checkpoints } from './checkpoints.ts';
 import { classes } from './classes.ts';
 import { classroom } from './classroom.ts';
 import { kernel } from './kernel.ts';
+import { lecture } from './lecture.ts';
 import { longRuns } from './long-runs.ts';
 import { onRedis } from './on-redis.ts';
 import { picture } from './picture.ts';
@@ -15,6 +16,7 @@ import { spacetime } from './spacetime.ts';
 
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
 const BENCHES: readonly Bench[] = [
+  lecture,
   kernel,
   longRuns,
   recording,
@@ -36,7 +38,7 @@ const known = BENCHES.map(({ name }) => name);
 const unknown = names.find((name) => !known.includes(name));
 if (unknown === undefined) await measure();
 else {
-  process.stderr.write(`there is no benchmark ${unknown}; there are ${known.join(', ')}\n`);
+  process.stderr.write(`Unknown benchmark ${unknown}. Choose from: ${known.join(', ')}\n`);
   process.exitCode = 2;
 }
 
@@ -45,8 +47,13 @@ async function measure(): Promise<void> {
   for (const bench of BENCHES) {
     const { name, text } = bench;
     if (names.length > 0 && !names.includes(name)) continue;
-    process.stderr.write(`measuring ${name} …\n`);
-    measured.push({ name, text, rows: await bench.run() });
+    process.stderr.write(`Measuring ${name}…\n`);
+    try {
+      measured.push({ name, text, rows: await bench.run() });
+    } catch (error) {
+      process.stderr.write(`${name} failed: ${error instanceof Error ? error.message : String(error)}\n`);
+      process.exitCode = 1;
+    }
   }
   const on = machine();
   const json = process.argv.includes('--json');

@@ -1,3 +1,5 @@
+import type { Row } from './report.ts';
+
 /** The value below which a share of the sorted samples lies: 0.99 for the 99th percentile. */
 export function percentile(samples: readonly number[], share: number): number {
   const sorted = [...samples].sort((a, b) => a - b);
@@ -15,4 +17,14 @@ export function timed(work: () => void): { readonly wall: number; readonly proce
   work();
   const { user, system } = process.cpuUsage(before);
   return { wall: performance.now() - start, processor: (user + system) / 1000 };
+}
+
+/** The machine's monotonic clock, which all its processes share. */
+export function monotonicMs(): number {
+  return Number(process.hrtime.bigint()) / 1e6;
+}
+
+/** Values below ten keep one decimal. */
+export function row(figure: string, value: number, unit: string, note = ''): Row {
+  return { figure, value: value < 10 ? Math.round(10 * value) / 10 : Math.round(value), unit, note };
 }

@@ -10,15 +10,15 @@ const ROUNDS = 3;
 const SEATS = 300;
 
 const FIGURES = [
-  ['join', 'joinMs'],
-  ['hold reaches every seat, p99', 'holdMs'],
-  ['cut reaches every screen, p99', 'cutMs'],
+  ['everybody has joined', 'joinMs'],
+  ['a pause on every phone, p99', 'pauseMs'],
+  ['a partition on every screen, p99', 'cutMs'],
 ] as const;
 
 /** The same class with its recording in Redis and in a folder, in turns: a machine is not equally fast all the time. */
 export const onRedis: Bench = {
   name: 'redis',
-  text: `A classroom of ${SEATS} seats (etcd) whose recording is in Redis, against one in a folder: medians of ${ROUNDS}`,
+  text: `An etcd class of ${SEATS} stored in Redis, compared with a folder; median of ${ROUNDS}`,
   async run() {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-call-bench-redis-'));
     const redis = await startRedisIn(folder);
@@ -35,7 +35,7 @@ export const onRedis: Bench = {
     return FIGURES.map(([figure, key]): Row => {
       const inRedis = median(measured.map((one) => one.inRedis[key]));
       const inFolder = median(measured.map((one) => one.inFolder[key]));
-      const note = `${(inRedis / inFolder).toFixed(2)} × folder, ${Math.round(inFolder)} ms`;
+      const note = `${(inRedis / inFolder).toFixed(2)} × the folder's ${Math.round(inFolder)} ms`;
       return { figure, value: Math.round(inRedis), unit: 'ms', note };
     });
   },

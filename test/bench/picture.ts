@@ -15,7 +15,7 @@ const SIZES = [40, 300];
 /** The cluster picture as a class of 300 sees it, with the run folded on the same page. */
 export const picture: Bench = {
   name: 'picture',
-  text: 'The moving picture in Chromium without a graphics card',
+  text: 'The cluster animation in Chromium without a GPU',
   async run() {
     const figures = await onMeasuredPage<Figures>(async (measure) => {
       const measured: Figures[] = [];

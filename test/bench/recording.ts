@@ -19,12 +19,12 @@ const SEEKS = 200;
 /** How long a person waits who opens the recording of a whole lesson, and who drags the slider through it. */
 export const recording: Bench = {
   name: 'recording',
-  text: 'Opening a recording of one hour with 30 nodes, and seeking in it',
+  text: 'Opening a recording of one hour with 30 nodes, and seeking in it; CPU time',
   run: () => ['etcd', 'dynamo'].flatMap(measure),
 };
 
 function measure(system: string): Row[] {
-  const text = readFileSync(lesson(system), 'utf8');
+  const text = readFileSync(recordedHour(system), 'utf8');
   const replays: Replay[] = [];
   const opening = timed(() => {
     const { recording: read } = readRecording(text);
@@ -44,11 +44,11 @@ function measure(system: string): Row[] {
   };
   return [
     size,
-    row('open', opening.processor, `${Math.round(opening.wall)} ms by the clock; at most 1000`),
+    row('open', opening.processor, `${Math.round(opening.wall)} ms elapsed; target 1,000`),
     row(
-      'prepare every place',
+      'index all checkpoints',
       preparing.processor,
-      `${Math.round(preparing.wall)} ms by the clock; in the background`,
+      `${Math.round(preparing.wall)} ms elapsed, in the background`,
     ),
     row(
       'seek, median',
@@ -59,7 +59,7 @@ function measure(system: string): Row[] {
       '',
     ),
     row(
-      'seek, 99th percentile',
+      'seek, p99',
       percentile(
         seeks.map(({ processor }) => processor),
         0.99,
@@ -69,7 +69,7 @@ function measure(system: string): Row[] {
           seeks.map(({ wall }) => wall),
           0.99,
         ),
-      )} ms by the clock; at most 100`,
+      )} ms elapsed; target 100`,
     ),
   ];
 }
@@ -78,7 +78,7 @@ function measure(system: string): Row[] {
  * The file of an hour of a class of 30: some operations a second, and a partition every other minute. Made once a
  * machine.
  */
-export function lesson(system: string): string {
+export function recordedHour(system: string): string {
   const folder = path.join(os.tmpdir(), 'quorum-call-bench');
   const file = path.join(
     folder,

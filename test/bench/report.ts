@@ -39,7 +39,7 @@ export function machine(): Machine {
 
 /** The figures as a table for people. */
 export function table(measured: readonly Measured[], on: Machine): string {
-  const lines = [`${on.processor}, ${on.cores} cores, Node.js ${on.node}, load ${on.load}`];
+  const lines = [`${on.processor}, ${on.cores} cores, Node.js ${on.node}, load average ${on.load}`];
   for (const { name, text, rows } of measured) {
     const width = Math.max(...rows.map(({ figure }) => figure.length));
     const values = rows.map(({ value }) => value.toLocaleString('en'));

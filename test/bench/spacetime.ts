@@ -19,7 +19,7 @@ const WINDOWS = [500, 4000, 20_000, 0];
 /** The space-time diagram of 100,000 events, its window moving in every frame. */
 export const spacetime: Bench = {
   name: 'spacetime',
-  text: 'The space-time diagram in Chromium without a graphics card',
+  text: 'The space-time diagram in Chromium without a GPU',
   async run() {
     const figures = await onMeasuredPage<Figures>(async (measure) => {
       const measured: Figures[] = [];
@@ -30,7 +30,7 @@ export const spacetime: Bench = {
       figure: WINDOWS[index] === 0 ? 'whole run' : `${(WINDOWS[index] ?? 0) / 1000} s in view`,
       value: Math.round(fps * 10) / 10,
       unit: 'frames/s',
-      note: `${Math.round(inWindow)} of ${events} events in view, ${Math.round(arrows)} arrows drawn, a frame costs ${median.toFixed(1)} ms, 99th percentile ${high.toFixed(1)} ms`,
+      note: `${Math.round(inWindow)} of ${events} events in view, ${Math.round(arrows)} arrows drawn, per frame: median ${median.toFixed(1)} ms, p99 ${high.toFixed(1)} ms`,
     }));
   },
 };

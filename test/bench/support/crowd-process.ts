@@ -1,0 +1,207 @@
+import { randomUUID } from 'node:crypto';
+import { io, type Socket } from 'socket.io-client';
+import type { Activity } from '../../../shared/teaching/slide.ts';
+import { WIRE_VERSION } from '../../../shared/wire/event.ts';
+import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';
+import { monotonicMs } from '../measure.ts';
+import { comeAndGo } from './visits.ts';
+
+// The browsers of a class, in a process of their own so that their cost is not counted as the server's. `Crowd` calls ORDERS.
+
+/**
+ * What a client can be seen to receive. `seat`: its node. `class`: a pause, or the bare server's broadcast. `step`: another
+ * part of a lesson. `grade`: its result. `cut`: a partition, on a screen.
+ */
+export type Sighting = 'seat' | 'class' | 'step' | 'grade' | 'cut';
+export type Orders = typeof ORDERS;
+
+type Client = Socket<ServerToClient, ClientToServer>;
+type Phone = { readonly client: Client; question: ServerPayload<'question'>['question'] };
+
+const phones: Phone[] = [];
+const screens: { readonly client: Client; clusters: readonly string[] }[] = [];
+/** When each client first saw something since the last `watch`. */
+const sightings = new Map<Sighting, Map<object, number>>();
+let onSighting = (): void => undefined;
+const counts = { inputs: 0, frames: 0 };
+
+const ORDERS = {
+  /** Milliseconds until all of them have their node. They connect at the same moment. */
+  async join(url: string, code: string, students: number): Promise<number> {
+    const begin = monotonicMs();
+    await Promise.all(Array.from({ length: students }, () => joinStudent(url, code)));
+    return monotonicMs() - begin;
+  },
+
+  async joinBare(url: string, clients: number): Promise<number> {
+    const begin = monotonicMs();
+    await Promise.all(Array.from({ length: clients }, () => joinBare(url)));
+    return monotonicMs() - begin;
+  },
+
+  async openScreens(url: string, code: string, count: number): Promise<void> {
+    await Promise.all(Array.from({ length: count }, () => openScreen(url, code)));
+  },
+
+  /** Each screen looks at a different cluster. */
+  async spreadScreens(): Promise<void> {
+    await Promise.all(
+      screens.map(({ client, clusters }, i) =>
+        client.emitWithAck('look', { cluster: clusters[i % clusters.length] ?? null }),
+      ),
+    );
+  },
+
+  watch(): void {
+    sightings.clear();
+  },
+
+  /** The times of the sightings, once there are `count` of them or the time is up. */
+  async sightings(kind: Sighting, count: number, withinMs: number): Promise<number[]> {
+    await new Promise<void>((resolve) => {
+      setTimeout(resolve, withinMs);
+      onSighting = () => {
+        if ((sightings.get(kind)?.size ?? 0) >= count) resolve();
+      };
+      onSighting();
+    });
+    return [...(sightings.get(kind)?.values() ?? [])];
+  },
+
+  /** Everybody votes at the same moment. Milliseconds until the last vote is acknowledged, and so stored. */
+  async vote(): Promise<number> {
+    const begin = monotonicMs();
+    await Promise.all(
+      phones.map(async ({ client, question }, i) => {
+        if (question === null) throw new Error('a phone has no question');
+        const vote = { question: question.number, choice: i % question.choices.length };
+        const answer = await client.emitWithAck('answer', vote);
+        if (!answer.ok) throw new Error(`a vote was refused: ${answer.message}`);
+      }),
+    );
+    return monotonicMs() - begin;
+  },
+
+  /** Each student sends a write every `everyMs`. Returns the time that each acknowledgement took. */
+  async work(forMs: number, everyMs: number): Promise<number[]> {
+    const roundTrips: number[] = [];
+    let value = 0;
+    const timers = phones.map(({ client }, i) => {
+      const send = () => {
+        if (!client.connected) return;
+        const request = { kind: 'write', key: `key ${i % 8}`, value: value++ } as const;
+        const sent = monotonicMs();
+        client.emit('operate', { ref: randomUUID(), request }, () => roundTrips.push(monotonicMs() - sent));
+      };
+      const start = () => {
+        send();
+        timers.push(setInterval(send, everyMs));
+      };
+      return setTimeout(start, (everyMs * i) / phones.length);
+    });
+    await new Promise((resolve) => setTimeout(resolve, forMs));
+    timers.forEach(clearTimeout);
+    return roundTrips;
+  },
+
+  /** Node inputs and frames that reach the phones, per second. */
+  async count(forMs: number): Promise<typeof counts> {
+    counts.inputs = counts.frames = 0;
+    const begin = monotonicMs();
+    await new Promise((resolve) => setTimeout(resolve, forMs));
+    const seconds = (monotonicMs() - begin) / 1000;
+    return { inputs: counts.inputs / seconds, frames: counts.frames / seconds };
+  },
+
+  comeAndGo,
+};
+
+process.on('message', ([order, ...args]: [keyof Orders, ...unknown[]]) => {
+  const carryOut = ORDERS[order] as (...given: unknown[]) => unknown;
+  void Promise.resolve(carryOut(...args)).then((result) => process.send?.({ result }));
+});
+process.on('disconnect', () => process.exit());
+
+function see(kind: Sighting, client: object): void {
+  const times = sightings.get(kind) ?? new Map<object, number>();
+  if (!times.has(client)) sightings.set(kind, times.set(client, monotonicMs()));
+  onSighting();
+}
+
+async function joinStudent(url: string, code: string): Promise<void> {
+  let token: string | null = null;
+  const client: Client = io(url, {
+    transports: ['websocket'],
+    forceNew: true,
+    query: { room: code },
+    auth: (give) => give({ wire: WIRE_VERSION, role: 'student', token, resume: null }),
+    // The page's settings.
+    reconnectionDelay: 400,
+    reconnectionDelayMax: 1000,
+    timeout: 6000,
+  });
+  const phone: Phone = { client, question: null };
+  phones.push(phone);
+  client.on('question', ({ question }) => (phone.question = question));
+  client.on('frame', (frame) => {
+    counts.frames++;
+    counts.inputs += countInputs(frame.inputs);
+  });
+  followLesson(client);
+  await new Promise<void>((resolve, reject) => {
+    client.once('seat', () => resolve());
+    client.on('connect_error', (error) => !client.active && reject(error));
+    client.once('disconnect', (reason) => reject(new Error(reason)));
+    client.once('connect', () => {
+      client.emit('join', { ref: randomUUID(), name: null }, (answer) => {
+        if (!answer.ok) return reject(new Error(`a student was refused: ${answer.message}`));
+        token = answer.token;
+        client.emit('confirm', {}, () => undefined);
+      });
+    });
+  });
+  client.on('seat', () => see('seat', client));
+  client.on('class', () => see('class', client));
+}
+
+/** Taps each card as soon as it is dealt. */
+function followLesson(client: Client): void {
+  let last: Activity | null = null;
+  client.on('activity', ({ activity }) => {
+    if (activity?.task !== last?.task || activity?.caption !== last?.caption) see('step', client);
+    if (typeof activity?.result?.isRight === 'boolean') see('grade', client);
+    const card = activity?.card ?? null;
+    if (card !== null && card.ref !== last?.card?.ref)
+      client.emit('operate', { ref: card.ref, request: card.request }, () => undefined);
+    last = activity;
+  });
+}
+
+/** A frame is a flat list of inputs, each with a length that its code decides. */
+function countInputs(flat: readonly unknown[]): number {
+  const lengths = [0, 3, 4, 4, 2, 1, 1, 1, 1, 0, 0, 1];
+  let inputs = 0;
+  for (let i = 2; i < flat.length; i += 3 + (lengths[flat[i] as number] ?? 0)) inputs++;
+  return inputs;
+}
+
+async function openScreen(url: string, code: string): Promise<void> {
+  const auth = { wire: WIRE_VERSION, role: 'screen' };
+  const client: Client = io(url, { transports: ['websocket'], forceNew: true, query: { room: code }, auth });
+  const screen: (typeof screens)[number] = { client, clusters: [] };
+  screens.push(screen);
+  client.on('classroom', ({ clusters }) => (screen.clusters = clusters.map(({ id }) => id)));
+  client.on('entries', ({ entries }) => {
+    if (entries.some(({ command }) => command.kind === 'cut')) see('cut', client);
+  });
+  await new Promise<void>((resolve, reject) => {
+    client.once('recording', () => resolve());
+    client.once('connect_error', reject);
+  });
+}
+
+async function joinBare(url: string): Promise<void> {
+  const client = io(url, { transports: ['websocket'], forceNew: true });
+  await new Promise<void>((resolve) => client.once('state', () => resolve()));
+  client.on('news', () => see('class', client));
+}

@@ -21,15 +21,17 @@ import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 export const Overflow = v.picklist(['refuse', 'share', 'grow']);
 export type Overflow = v.InferOutput<typeof Overflow>;
 
-/** Clusters that are played at a time. */
-export const CLUSTERS_MAX = 64;
+/** Clusters that are played at a time: enough for a lecture at three nodes each. */
+export const CLUSTERS_MAX = 400;
+/** Forms that one cue may list. Further clusters repeat them. */
+const FORMS_MAX = 64;
 
 /** What an instructor calls that a whole classroom follows. */
 export const Cue = v.variant('kind', [
   /** Ends the clusters that are played, and begins others with the same people: one for each form. */
   v.strictObject({
     kind: v.literal('act'),
-    forms: v.pipe(v.array(OpeningForm), v.minLength(1), v.maxLength(CLUSTERS_MAX)),
+    forms: v.pipe(v.array(OpeningForm), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),

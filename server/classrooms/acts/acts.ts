@@ -99,9 +99,9 @@ export class Acts {
     });
   }
 
-  /** Adds a cluster like those that are there. False where that is not possible. Throws StoreError. */
-  async grow(): Promise<boolean> {
-    const { ok } = await this.#only(null, () => this.#grow());
+  /** Adds clusters like those that are there, for up to so many students. False if none can be added. Throws StoreError. */
+  async grow(students: number): Promise<boolean> {
+    const { ok } = await this.#only(null, () => this.#grow(students));
     return ok;
   }
 
@@ -158,34 +158,46 @@ export class Acts {
     return { ok: true };
   }
 
-  async #grow(): Promise<Answer<object>> {
-    const { history, lesson, clock, seated } = this.#deps;
-    const parts = seated();
-    const folds = parts.map(({ cluster }) => cluster.sequencer.fold);
-    const header = nextAlike(folds.map((fold) => fold.header));
+  async #grow(students: number): Promise<Answer<object>> {
+    const { history, lesson, seated } = this.#deps;
+    const folds = seated().map(({ cluster }) => cluster.sequencer.fold);
     const full = refusal('full', 'no further cluster can begin');
     // One that begins after a cut would have lived through something else than the others.
-    if (header === null || folds.some(hasHadFault) || history.current.overflow !== 'grow') return full;
+    if (folds.some(hasHadFault) || history.current.overflow !== 'grow') return full;
     const { position } = lesson;
     // It catches up with a lesson's set-up, but the class should not have to wait for more than that.
     if (position !== null && position.reached > planOf(position.lesson).questionSlide) return full;
-    const { classroom, act } = belongingOf(header.id);
-    const id = laterRecording({ classroom, act, cluster: parts.length + 1 });
-    const next = { ...header, id, opened: isoTime(clock.wall()) };
-    if (this.#refuse([...folds.map((fold) => fold.header), next]) !== null) return full;
+    const added = this.#furtherHeaders(
+      folds.map(({ header }) => header),
+      students,
+    );
+    if (added.length === 0) return full;
     const links =
       position === null ? folds.slice(0, 1).flatMap(qualitiesOf) : clusterOfLesson(position.lesson).commands;
     const hold = folds[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
-    const opened = await this.#create([next], () => [
-      ...this.#settings(position !== null),
-      ...hold,
-      ...links,
-    ]);
+    const opened = await this.#create(added, () => [...this.#settings(position !== null), ...hold, ...links]);
     await this.#orRemove(opened, () =>
-      history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, next.id] })),
+      history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, ...added.map(({ id }) => id)] })),
     );
     for (const one of opened) this.#deps.onGrow(one);
     return { ok: true };
+  }
+
+  /** Clusters with a node for each of `students`, as far as the limits allow. An act's kinds of cluster take turns. */
+  #furtherHeaders(existing: readonly Header[], students: number): Header[] {
+    const kinds = kindsOf(existing);
+    const opened = isoTime(this.#deps.clock.wall());
+    const headers = [...existing];
+    for (let nodes = 0; nodes < students;) {
+      const kind = kinds[headers.length % kinds.length];
+      if (kind === undefined) break;
+      const id = laterRecording({ ...belongingOf(kind.id), cluster: headers.length + 1 });
+      const header = { ...kind, id, opened };
+      if (this.#refuse([...headers, header]) !== null) break;
+      headers.push(header);
+      nodes += header.nodes.length;
+    }
+    return headers.slice(existing.length);
   }
 
   /** Why an act may not have these clusters; null when it may. */
@@ -289,15 +301,15 @@ function takenBy(places: ReadonlyMap<PersonId, Place>, cluster: string): Command
     .map(({ node }) => ({ kind: 'seat', node, by: 'student' }));
 }
 
-/** The kind of cluster whose turn it is, where an act has several; null for an act without any. */
-function nextAlike(headers: readonly Header[]): Header | null {
+/** The first cluster of each kind. */
+function kindsOf(headers: readonly Header[]): Header[] {
   const kinds = new Map<string, Header>();
   for (const header of headers) {
     const { system, knobs, workload, stores } = header;
     const kind = JSON.stringify([system, knobs, workload, stores]);
     if (!kinds.has(kind)) kinds.set(kind, header);
   }
-  return [...kinds.values()][headers.length % Math.max(1, kinds.size)] ?? null;
+  return [...kinds.values()];
 }
 
 /** Slow or lossy links, as of continents far from each other. */

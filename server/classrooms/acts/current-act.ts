@@ -21,7 +21,9 @@ export class CurrentAct {
   readonly #deps: SeatedClusterDeps;
   readonly #listener: ClusterListener;
   readonly #background: Background;
-  #seated: readonly SeatedCluster[];
+  #seated: readonly SeatedCluster[] = [];
+  #clusters: readonly Cluster[] = [];
+  #byId: ReadonlyMap<string, SeatedCluster> = new Map();
   readonly #leaving = new Set<Promise<void>>();
 
   /** `opened`: in the order of the act. */
@@ -36,7 +38,7 @@ export class CurrentAct {
     this.#deps = deps;
     this.#listener = listener;
     this.#background = new Background(deps.clock);
-    this.#seated = opened.map((one) => this.#open(one));
+    this.#play(opened.map((one) => this.#open(one)));
     // A cluster that cannot be opened does not stop the others: its people join again.
     for (const person of roster.all) {
       if (this.find(roster.placeOf(person)?.cluster) === null) roster.remove(person).catch(() => undefined);
@@ -53,7 +55,7 @@ export class CurrentAct {
   }
 
   get clusters(): readonly Cluster[] {
-    return this.#seated.map(({ cluster }) => cluster);
+    return this.#clusters;
   }
 
   get first(): SeatedCluster {
@@ -65,7 +67,7 @@ export class CurrentAct {
   }
 
   find(cluster: string | null | undefined): SeatedCluster | null {
-    return this.#seated.find((part) => part.cluster.id === cluster) ?? null;
+    return this.#byId.get(cluster ?? '') ?? null;
   }
 
   /** Where somebody sits by the list of people and by the recording; null when they have no seat. */
@@ -82,7 +84,7 @@ export class CurrentAct {
 
   add(opened: Opened): Cluster {
     const added = this.#open(opened);
-    this.#seated = [...this.#seated, added];
+    this.#play([...this.#seated, added]);
     this.wake();
     return added.cluster;
   }
@@ -90,7 +92,7 @@ export class CurrentAct {
   /** Goes over to the clusters of the next act, with every student. */
   replace(opened: readonly Opened[]): void {
     const before = this.#seated;
-    this.#seated = opened.map((one) => this.#open(one));
+    this.#play(opened.map((one) => this.#open(one)));
     this.wake();
     for (const part of before) {
       part.roll.close();
@@ -112,6 +114,12 @@ export class CurrentAct {
   async close(): Promise<void> {
     this.#background.cancel();
     await Promise.all([...this.#leaving, ...this.#seated.map((part) => part.close())]);
+  }
+
+  #play(seated: readonly SeatedCluster[]): void {
+    this.#seated = seated;
+    this.#clusters = seated.map(({ cluster }) => cluster);
+    this.#byId = new Map(seated.map((part) => [part.cluster.id, part]));
   }
 
   #open(opened: Opened): SeatedCluster {

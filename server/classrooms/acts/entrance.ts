@@ -28,6 +28,8 @@ export class Entrance {
   readonly #underWay = new Map<string, Promise<unknown>>();
   readonly #giving = new Set<Seat>();
   readonly #waiting = new Set<Connection>();
+  /** Students who wait for clusters that are being added. The next ones are added for all of them at once. */
+  #queued = 0;
 
   /** `seated`: the clusters that are played now. */
   constructor(roster: Roster, history: ActHistory, acts: Acts, seated: () => readonly SeatedCluster[]) {
@@ -60,7 +62,9 @@ export class Entrance {
 
   async #seat(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
     for (;;) {
+      this.#queued++;
       while (this.#acts.isChanging) await this.#acts.settled();
+      this.#queued--;
       const going = this.#seated().filter(({ cluster }) => !cluster.ended);
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
       const open = going.filter(({ cluster }) => !cluster.sequencer.fold.class.locked);
@@ -68,7 +72,12 @@ export class Entrance {
       const wanted = asked === null ? '' : cleanName(asked);
       if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
       const free = findFree(open);
-      if (free === null && this.#history.current.overflow === 'grow' && (await this.#acts.grow())) continue;
+      if (
+        free === null &&
+        this.#history.current.overflow === 'grow' &&
+        (await this.#acts.grow(this.#queued + 1))
+      )
+        continue;
       if (free === null && this.#history.current.overflow === 'refuse') {
         this.#waiting.add(connection);
         return refusal('full', 'every node has its student');
@@ -152,7 +161,9 @@ export class Entrance {
 
 /** A bot's node in the cluster that has most of them. */
 function findFree(open: readonly SeatedCluster[]): Seat | null {
-  const emptiest = [...open].sort((a, b) => b.seating.free - a.seating.free);
+  const emptiest = open
+    .filter(({ seating }) => seating.free > 0)
+    .sort((a, b) => b.seating.free - a.seating.free);
   for (const part of emptiest) {
     const node = part.seating.reserve();
     if (node !== null) return { part, node, shares: false };

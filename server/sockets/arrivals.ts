@@ -8,8 +8,8 @@ import type { Role } from '../../shared/wire/event.ts';
  */
 export const HELD_MS = 1000;
 
-/** Connections from one address, whichever room they name: a school of five classes that all come back at once. */
-const PER_ADDRESS = { perSecond: 100, burst: 1500 };
+/** Connections from one address, whichever room they name: a lecture of 1,000 that joins, and loses its Wi-Fi twice. */
+const PER_ADDRESS = { perSecond: 100, burst: 3000 };
 
 type Rate = { readonly perSecond: number; readonly burst: number };
 

@@ -27,8 +27,11 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
   const teacher = new Teacher();
   await server.openConsole(room, (instructor) => teacher.use(instructor));
   await crowd.do('openScreens', server.url, room.code, 1);
+  await teacher.nextSlide();
   const emptyKb = server.memoryKb();
+  const emptyCpuMs = server.cpuMs;
   const joinMs = await crowd.do('join', server.url, room.code, STUDENTS);
+  const joinCpuMs = server.cpuMs - emptyCpuMs;
   const joinedKb = server.memoryKb() - emptyKb;
 
   const began = { at: monotonicMs(), cpuMs: server.cpuMs };
@@ -44,9 +47,15 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
 
   await server.kill();
   const returns = await crowd.delays('seat', STUDENTS, () => server.start());
+  const restartCpuMs = server.cpuMs;
   const stepMs = percentile(steps, 0.99);
   return [
-    row('everybody has joined', joinMs, 'ms', `${timesBare(joinMs, bare.joinMs)}; target 2 ×`),
+    row(
+      'everybody has joined',
+      joinMs,
+      'ms',
+      `${timesBare(joinMs, bare.joinMs)}; target 2 ×; server CPU ${joinCpuMs} ms`,
+    ),
     row(
       'a question or step on every phone, p99',
       stepMs,
@@ -62,7 +71,7 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
       '99% are back after a restart',
       percentile(returns, 0.99),
       'ms',
-      'from the start of the process; target 5,000',
+      `from the start of the process; target 5,000; server CPU ${restartCpuMs} ms`,
     ),
   ];
 }
@@ -77,6 +86,11 @@ class Teacher {
     return this.#slide?.content.kind === 'question';
   }
 
+  /** The lobby has no picture until bots have played the lesson. */
+  get #isRehearsing(): boolean {
+    return this.#slide?.content.kind === 'lobby' && this.#slide.content.scene === null;
+  }
+
   use(instructor: Instructor): void {
     this.#instructor = instructor;
     instructor.on('slide', ({ slide, notes }) => ([this.#slide, this.#notes] = [slide, notes]));
@@ -86,7 +100,7 @@ class Teacher {
   async nextSlide(): Promise<Slide['content']['kind']> {
     for (const until = monotonicMs() + SCENE_MAX_MS; monotonicMs() < until; await sleep(50)) {
       const next = this.#notes?.next;
-      if (next?.does !== 'slide') continue;
+      if (next?.does !== 'slide' || this.#isRehearsing) continue;
       await sleep(TALK_MS);
       return next.to;
     }

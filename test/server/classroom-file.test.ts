@@ -109,3 +109,17 @@ test('a name is erased from the file when its student leaves or is renamed', asy
   await stored.roster.rename('p2', 'Ana');
   expect(medium.sides.get(ID)).not.toContain('Student 1');
 });
+
+test('votes and joins that share a failed write leave no trace, and an invalid vote among them is refused', async () => {
+  const { medium, store, stored, ask, vote } = await openClass(4);
+  await ask();
+  await vote('p1');
+  medium.isFull = true;
+  const sit = (node: string) => stored.roster.sit({ cluster: ID, node }, node, node);
+  await Promise.allSettled([vote('p2'), vote('p3'), vote('p4'), sit('x'), sit('y')]);
+  expect([stored.questions.shown.asked.votes, stored.roster.size]).toEqual([[{ p1: 1 }], 4]);
+  medium.isFull = false;
+  const answers = await Promise.all([vote('p1', 0), vote('p2'), vote('p3', 7), vote('p4')]);
+  expect(answers.map(({ ok }) => ok)).toEqual([true, true, false, true]);
+  expect(await votesIn(store)).toEqual([{ p1: 0, p2: 1, p4: 1 }]);
+});

@@ -43,8 +43,9 @@ export class Tallies {
 
   /** Forgets the clusters of acts that are over. */
   keep(parts: readonly SeatedCluster[]): void {
+    const current = new Set(parts);
     for (const found of [this.#known, this.#lost]) {
-      for (const part of found.keys()) if (!parts.includes(part)) found.delete(part);
+      for (const part of found.keys()) if (!current.has(part)) found.delete(part);
     }
   }
 
@@ -56,10 +57,13 @@ export class Tallies {
   ): void {
     if (!sparingly.rested) return;
     const now = this.#clock.now();
-    const ages = parts.map((part) => ({ part, at: found.get(part)?.at ?? -Infinity }));
-    const oldest = ages.reduce((old, one) => (one.at < old.at ? one : old));
-    if (now - oldest.at < FRESH_MS) return;
-    found.set(oldest.part, { at: now, what: sparingly.do(() => find(oldest.part)) });
+    // The map is in the order of age: every cluster's tick comes here, so it must not be searched.
+    const [oldest] = found.keys();
+    const part = found.size < parts.length ? parts.find((one) => !found.has(one)) : oldest;
+    if (part === undefined || now - (found.get(part)?.at ?? -Infinity) < FRESH_MS) return;
+    const what = sparingly.do(() => find(part));
+    found.delete(part);
+    found.set(part, { at: now, what });
   }
 
   newsOf(part: SeatedCluster): ClusterNews {

@@ -98,12 +98,11 @@ export class Roster {
     const token = newSecret(16);
     const hashes = { token: hashSecret(token), ref: hashSecret(ref) };
     await this.#file.append((state) => {
+      const students = this.#draftOf(state);
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
-      const students = new Map(
-        [...state.students].filter(
-          ([, other]) => other.ref !== hashes.ref && (shares || !isAt(other, place)),
-        ),
-      );
+      students.forEach((other, id) => {
+        if (other.ref === hashes.ref || (!shares && isAt(other, place))) students.delete(id);
+      });
       students.set(person, { ...freeName(wanted, students), ...hashes, places: [place] });
       return { ...state, students };
     });
@@ -121,7 +120,7 @@ export class Roster {
     await this.#file.append((state) => {
       const student = state.students.get(person);
       if (student === undefined || student.ref === null) return state;
-      return { ...state, students: new Map(state.students).set(person, { ...student, ref: null }) };
+      return { ...state, students: this.#draftOf(state).set(person, { ...student, ref: null }) };
     });
   }
 
@@ -164,6 +163,11 @@ export class Roster {
 
   get #students(): Students {
     return this.#file.state.students;
+  }
+
+  /** The students, to be modified. Changes that share a write share one copy, which nobody sees before it is stored. */
+  #draftOf({ students }: ClassroomState): Map<PersonId, Student> {
+    return students === this.#students ? new Map(students) : (students as Map<PersonId, Student>);
   }
 
   #findWhere(matches: (student: Student) => boolean): PersonId | null {
@@ -210,6 +214,8 @@ function isAt({ places }: Student, { cluster, node }: Place): boolean {
 
 /** The wanted name, or a similar one that neither is nor looks like anyone else's. */
 function freeName(wanted: string, others: Students): Pick<Student, 'name' | 'skeleton'> {
+  const skeleton = skeletonOf(wanted);
+  if (![...others.values()].some((other) => other.skeleton === skeleton)) return { name: wanted, skeleton };
   const name = uniqueName(wanted, new Set([...others.values()].map(({ skeleton }) => skeleton)));
   return { name, skeleton: skeletonOf(name) };
 }

@@ -17,6 +17,9 @@ import type { Roster } from '../state/roster.ts';
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 type Shown = { readonly index: number; readonly asked: Asked };
 
+/** Students with the same grade and answer share one view, until the question changes. */
+const studentViews = new WeakMap<Asked, Map<ClusterGrade | undefined, Map<number | null, QuestionView>>>();
+
 /** The votes of a question that count, and how many have answered in this round, of how many. */
 export function turnout(asked: Asked, roster: Roster): { votes: Asked['votes']; count: number; of: number } {
   const votes = countedVotes(asked, (person) => roster.has(person));
@@ -37,13 +40,20 @@ export function studentQuestion(
   const mine = answerOf(asked, person);
   // A cluster that has reached the goal need not wait for the others to hear it.
   const is = asked.question.goal !== undefined && (own?.right ?? null) !== null ? 'graded' : asked.is;
-  return {
+  const byGrade =
+    studentViews.get(asked) ?? new Map<ClusterGrade | undefined, Map<number | null, QuestionView>>();
+  const byAnswer = byGrade.get(own) ?? new Map<number | null, QuestionView>();
+  const known = byAnswer.get(mine);
+  if (known !== undefined) return known;
+  const view = {
     ...commonPart({ ...shown, asked: { ...asked, is } }, [own]),
     mine,
     isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
     answered: null,
     counts: isRevealed(asked) ? counts() : null,
   };
+  studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
+  return view;
 }
 
 /** The instructor sees the counts before they are revealed. */

@@ -8,6 +8,8 @@ import { Snapshot, type ViewSources } from './snapshot.ts';
 
 /** Everybody's view is compared with what they have this often, in real milliseconds. */
 const EVERY_MS = 250;
+/** Students whose views are compared each time. The clusters of a larger class take turns. */
+const STUDENTS_PER_ROUND = 100;
 
 /** Keeps every connected screen up to date. Nobody has to report a change; the other methods only make it arrive sooner. */
 export class Screens {
@@ -18,6 +20,8 @@ export class Screens {
   /** Consoles that follow a lesson by its slides alone. */
   readonly #withoutPoints = new WeakSet<Connection>();
   #publishedAt = -Infinity;
+  /** Counts the clusters whose students have had their turn. */
+  #turn = 0;
 
   constructor(sources: () => ViewSources, onlookers: Onlookers, clock: Clock) {
     this.#sources = sources;
@@ -31,23 +35,25 @@ export class Screens {
 
   /** `now`: real milliseconds. */
   tick(now: number): void {
-    const { tallies, act } = this.#sources();
-    if (this.#onlookers.size > 0) tallies.refresh(act.seated);
-    if (now - this.#publishedAt >= EVERY_MS) this.publishAll();
+    const sources = this.#sources();
+    const { seated } = sources.act;
+    if (this.#onlookers.size > 0) sources.tallies.refresh(seated);
+    if (now - this.#publishedAt < EVERY_MS) return;
+    const snapshot = this.#publishOnlookers(sources);
+    for (
+      let clusters = 0, students = 0;
+      clusters < seated.length && students < STUDENTS_PER_ROUND;
+      clusters++
+    ) {
+      const next = seated[this.#turn++ % seated.length] ?? sources.act.first;
+      this.publishCluster(next, snapshot);
+      students += next.cluster.seats.connected;
+    }
   }
 
   publishAll(): void {
     const sources = this.#sources();
-    const snapshot = new Snapshot(sources);
-    this.#publishedAt = this.#clock.now();
-    sources.tallies.keep(sources.act.seated);
-    this.#onlookers.tell((connection, role, seated) => {
-      const wantsPoints = !this.#withoutPoints.has(connection);
-      this.#publisher.publish(
-        connection,
-        role === 'screen' ? snapshot.wallView(seated) : snapshot.consoleView(seated, wantsPoints),
-      );
-    });
+    const snapshot = this.#publishOnlookers(sources);
     for (const seated of sources.act.seated) this.publishCluster(seated, snapshot);
   }
 
@@ -65,5 +71,19 @@ export class Screens {
     snapshot = new Snapshot(this.#sources()),
   ): void {
     this.#publisher.publish(connection, snapshot.studentView(seated, person, node));
+  }
+
+  #publishOnlookers(sources: ViewSources): Snapshot {
+    const snapshot = new Snapshot(sources);
+    this.#publishedAt = this.#clock.now();
+    sources.tallies.keep(sources.act.seated);
+    this.#onlookers.tell((connection, role, seated) => {
+      const wantsPoints = !this.#withoutPoints.has(connection);
+      this.#publisher.publish(
+        connection,
+        role === 'screen' ? snapshot.wallView(seated) : snapshot.consoleView(seated, wantsPoints),
+      );
+    });
+    return snapshot;
   }
 }

@@ -14,9 +14,9 @@ import { Slices } from './slices.ts';
 
 /**
  * A bookmark is due after so much work that a reopening would have to do again: computing, milliseconds, or a multiple
- * of what the last bookmark cost, and bytes written.
+ * of what the last bookmark cost, and bytes written. The computing is little because a lecture reopens 200 clusters.
  */
-const COMPUTED_MS = 50;
+const COMPUTED_MS = 10;
 /** So much computing is worth a checkpoint of its own: a large class takes that within seconds. */
 const WANTED_MS = 500;
 const COST_FACTOR = 10;

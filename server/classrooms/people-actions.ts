@@ -25,7 +25,7 @@ export async function actOnPeople(
       if (!joinUrls.includes(action.url)) {
         return refusal(
           'refused',
-          `url: students do not reach this server at ${action.url}, but at ${joinUrls.join(', ')}`,
+          `url: ${action.url} is not an address of this server; choose from ${joinUrls.join(', ')}`,
         );
       }
       await wall.set({ joinUrl: action.url });
@@ -42,7 +42,7 @@ async function actOnStudent(
 ): Promise<Answer<object>> {
   const { node, person = roster.at(cluster.id, node)[0] } = action;
   if (person === undefined || roster.placeOf(person)?.node !== node) {
-    return refusal('refused', `node: no student sits at ${node}`);
+    return refusal('refused', `node: there is no student at ${node}`);
   }
   switch (action.kind) {
     case 'rename': {

@@ -108,7 +108,7 @@ export async function continueRecording(
   if (id !== name) {
     throw new CannotOpen(
       { kind: 'swapped' },
-      `the file holds the recording ${id}: put each under its own name`,
+      `the file contains the recording ${id}: restore the original file names`,
     );
   }
   const references = new References(bookmark?.references);
@@ -154,7 +154,7 @@ async function refold(
     if (error instanceof BookmarkError) throw error;
     const obstacle = error instanceof HeaderError ? VERSION : ({ kind: 'unplayable' } as const);
     const reason = error instanceof Error ? error.message : 'unknown';
-    throw new CannotOpen(obstacle, `it cannot be folded: ${reason}`);
+    throw new CannotOpen(obstacle, `it cannot be replayed: ${reason}`);
   }
 }
 
@@ -163,7 +163,7 @@ function replayFrom(recording: Recording, { state }: Bookmark): Replay {
   const replay = new Replay(recording, state);
   const { now, seq } = replay.fold;
   const [marked] = recording.checkpoints;
-  if (marked?.seq !== seq || marked.at !== now) throw new BookmarkError('its checkpoint is not there');
+  if (marked?.seq !== seq || marked.at !== now) throw new BookmarkError('its checkpoint is missing');
   replay.play(now);
   if (replay.disagreement !== null) throw new BookmarkError(replay.disagreement.message);
   return replay;

@@ -60,12 +60,12 @@ export class Showing {
       this.end();
       return { ok: true };
     }
-    if (!this.#isStill) return refusal('refused', 'hold everybody first');
+    if (!this.#isStill) return refusal('refused', 'pause time first');
     if (at > this.#fold.now) return refusal('refused', 'at: this has not happened yet');
     const past = await this.#workOut(at);
-    if (past === null) return refusal('refused', 'the recording cannot be played back so far');
+    if (past === null) return refusal('refused', 'the recording cannot be replayed to that point');
     // Meanwhile everybody may have been let go, or sent elsewhere.
-    if (asked !== this.#asked || !this.#isStill) return refusal('refused', 'something else came meanwhile');
+    if (asked !== this.#asked || !this.#isStill) return refusal('refused', 'superseded by a later action');
     this.#past = past;
     this.#seats.tell(({ node, connection }) => this.greet(node, connection));
     this.#watchers.tellAll((connection) => this.greetWatcher(connection));

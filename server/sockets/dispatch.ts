@@ -62,15 +62,15 @@ export class Dispatcher {
   /** Undefined: it cannot be said what became of it. */
   async #answer(event: unknown, args: readonly unknown[]): Promise<{ readonly ok: boolean } | undefined> {
     const { gauge, clock, log } = this.#parts;
-    if (!isClientEvent(event)) return this.#refuse(refusal('malformed', 'there is no such event'));
+    if (!isClientEvent(event)) return this.#refuse(refusal('malformed', 'unknown event'));
     const { roles, schema } = CLIENT_EVENTS[event];
     if (!(roles as readonly string[]).includes(this.#visitor.role)) {
-      return this.#refuse(refusal('not-allowed', `${event} is not for the ${this.#visitor.role}`));
+      return this.#refuse(refusal('not-allowed', `${event} is not allowed for the ${this.#visitor.role}`));
     }
     if (!this.#standing.limits().take(event, clock.now())) {
-      return this.#refuse(refusal('too-fast', `too many of ${event}: wait a moment`));
+      return this.#refuse(refusal('too-fast', `too many ${event} events: try again in a moment`));
     }
-    if (args.length > 1) return this.#refuse(refusal('malformed', 'there is more than one payload'));
+    if (args.length > 1) return this.#refuse(refusal('malformed', 'expected a single payload'));
     const began = clock.now();
     try {
       const parsed = v.safeParse(schema, args[0]);
@@ -84,7 +84,7 @@ export class Dispatcher {
       if (error instanceof StoreError) return this.#refuse(refusal('cannot-record', error.message));
       gauge.failed(event);
       log.error({ event, ...describeError(error) }, 'a handler failed');
-      return this.#refuse(refusal('internal', 'the server failed; it is in its log'));
+      return this.#refuse(refusal('internal', 'internal server error; see the server log'));
     }
   }
 

@@ -84,7 +84,10 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
         next();
       })
       .catch((error: unknown) => {
-        parts.log.error({ error: String(error).slice(0, 200) }, 'a connection could not be judged');
+        parts.log.error(
+          { error: String(error).slice(0, 200) },
+          'failed to decide whether to admit a connection',
+        );
         next(new Error('crowded'));
       });
   });

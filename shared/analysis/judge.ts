@@ -159,7 +159,7 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
       return { kind, at: knownAt(shown), story, operations: shown.map(idOf).filter((id) => id !== '') };
     }),
     ...(losses ?? []).map((write): Mishap => {
-      const story = `${deed(write)} and was told so; at the end no replica has it, nor anything newer.`;
+      const story = `${deed(write)} and it was acknowledged, but by the end no replica had it or a newer value.`;
       return { kind: 'lost acknowledged write', at: write.ret, story, operations: [idOf(write)] };
     }),
     ...concurrentValues(operations),
@@ -212,7 +212,7 @@ function concurrentValues(operations: readonly OperationRecord[]): Mishap[] {
     const { id, node, kind, key, returned, result } = operation;
     const values = result?.values ?? [];
     if (kind !== 'read' || returned === null || values.length < 2) return [];
-    const story = `${node} read ${values.length} values of ${key} at once at ${(returned / 1000).toFixed(2)} s: ${values.map((value) => JSON.stringify(value)).join(' and ')}.`;
+    const story = `${node} read ${values.length} conflicting values of ${key} at ${(returned / 1000).toFixed(2)} s: ${values.map((value) => JSON.stringify(value)).join(' and ')}.`;
     return [{ kind: 'concurrent values', at: returned, story, operations: [id] }];
   });
 }

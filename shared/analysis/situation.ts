@@ -165,11 +165,11 @@ function describe(
 ): string {
   switch (headline) {
     case 'split-brain':
-      return `${rivals} sides accept writes and cannot hear each other.`;
+      return `${rivals} sides accept writes and cannot reach each other.`;
     case 'healing':
-      return `The links are up; replicas still differ in ${countKeys(diverged)}.`;
+      return `The links are up, but replicas still differ on ${countKeys(diverged)}.`;
     case 'conflicts':
-      return `${countKeys(conflicts)} ${conflicts === 1 ? 'holds' : 'hold'} values that were written at the same time.`;
+      return `${countKeys(conflicts)} ${conflicts === 1 ? 'holds' : 'hold'} conflicting values from concurrent writes.`;
     default:
       return sides.find((side) => side.state === headline)?.text ?? 'No node is running.';
   }

@@ -38,21 +38,21 @@ export function textOfFile(bytes: Uint8Array): string {
   const { text, isClean } = decodeFile(bytes);
   if (isClean) return text;
   const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length;
-  throw new FileTextError(`is not written in UTF-8: save it as such (line ${line} has other bytes)`);
+  throw new FileTextError(`is not valid UTF-8 (see line ${line}): save it as UTF-8`);
 }
 
 /** Throws FileTextError for a file that is too large to be read, before anybody reads it. */
 export function demandSize(bytes: number): void {
   if (bytes <= FILE_BYTES_MAX) return;
   const [size, most] = [bytes, FILE_BYTES_MAX].map((each) => `${Math.ceil(each / 1024 / 1024)} MiB`);
-  throw new FileTextError(`is too large: it has ${size}, and at most ${most} are read`);
+  throw new FileTextError(`is too large: ${size}, and the limit is ${most}`);
 }
 
 function otherThanText([first, second, third, fourth]: Uint8Array): string | null {
   const isMarked = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
   // Without a mark: every letter of our formats' beginnings has a zero beside it.
   const isWide = second !== undefined && (first === 0) !== (second === 0) && (third === 0) !== (fourth === 0);
-  if (isMarked || isWide) return 'is written in UTF-16: save it as UTF-8';
+  if (isMarked || isWide) return 'is encoded as UTF-16: save it as UTF-8';
   const isPacked = (first === 0x1f && second === 0x8b) || (first === 0x50 && second === 0x4b && third === 3);
-  return isPacked ? 'is packed: unpack it first' : null;
+  return isPacked ? 'is compressed: extract it first' : null;
 }

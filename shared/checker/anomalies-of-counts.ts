@@ -20,7 +20,7 @@ function soldTooMuch(part: readonly Operation[]): Anomaly[] {
     sales.push(sale);
     sold += sale.value as number;
     if (sold > had && !part.some(({ kind }) => kind === 'increment')) {
-      const story = `${deed(sale)}: ${sold} were sold, and there were never more than ${had}.`;
+      const story = `${deed(sale)}: ${sold} were sold, but the stock never exceeded ${had}.`;
       return [{ kind: 'oversold stock', operations: [...stocked, ...sales], story }];
     }
   }
@@ -34,7 +34,7 @@ function belowZero(part: readonly Operation[]): Anomaly[] {
   const sales = part.filter(
     ({ kind, value, call }) => kind === 'increment' && (value as number) < 0 && call <= below.ret,
   );
-  const story = `${deed(below)}: ${-(below.out as number)} more were sold than there were.`;
+  const story = `${deed(below)}: ${-(below.out as number)} more were sold than were in stock.`;
   return [{ kind: 'oversold stock', operations: [...new Set([...sales, below])], story }];
 }
 
@@ -47,7 +47,7 @@ function lostChanges(part: readonly Operation[], ending: Ending): Anomaly[] {
   return sameCounts(part).flatMap(([first, other]): Anomaly[] => {
     if (missing <= 0) return [];
     missing -= Math.abs(other.value as number);
-    const story = `${deed(first)}, and ${deed(other)}: both made it the same, and one of the two is lost.`;
+    const story = `${deed(first)}, and ${deed(other)}: both got the same result, so one update was lost.`;
     return [{ kind: 'lost update', operations: byCall([first, other]), story }];
   });
 }
@@ -89,12 +89,12 @@ function wrongCounts(part: readonly Operation[]): Anomaly[] {
     const before = returned.upTo(read.call, false);
     const last = acknowledged.latestBefore(read.call);
     if (last !== undefined && shown < before.sum) {
-      const story = `${deed(read)}, though changes by ${before.sum} had been acknowledged, the last ${nameOf(last)}’s at ${seconds(last.ret)}.`;
+      const story = `${deed(read)}, although changes totalling ${before.sum} had been acknowledged, the last being ${nameOf(last)}’s at ${seconds(last.ret)}.`;
       return [{ kind: 'stale read', operations: byCall([last, read]), story }];
     }
     const possible = called.upTo(read.ret, true);
     if (shown <= possible.sum) return [];
-    const story = `${deed(read)}, though there had been changes by ${possible.sum} only.`;
+    const story = `${deed(read)}, although the changes totalled only ${possible.sum}.`;
     return [{ kind: 'done twice', operations: byCall([...possible.last, read]), story }];
   });
 }

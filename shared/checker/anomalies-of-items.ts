@@ -49,7 +49,7 @@ function missing(
     if (count <= (shown.get(item) ?? 0)) continue;
     const isGone = changes.get(item)?.some(({ kind, call }) => kind === 'remove' && call <= read.ret);
     if (isGone === true) continue;
-    const story = `${nameOf(read)} read at ${seconds(read.ret)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had put there by ${seconds(put.ret)}.`;
+    const story = `${nameOf(read)} read at ${seconds(read.ret)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had added by ${seconds(put.ret)}.`;
     return [{ kind: 'stale read', operations: byCall([put, read]), story }];
   }
   return [];
@@ -93,7 +93,7 @@ export function twiceTaken(part: readonly Operation[]): Anomaly[] {
     const takers = [...(taken.get(item) ?? []), remove];
     taken.set(item, takers);
     if (takers.length <= (added.get(item) ?? 0)) return [];
-    const story = `${takers.map(deed).join(', and ')}: the same one was taken ${takers.length} times.`;
+    const story = `${takers.map(deed).join(', and ')}: the same item was taken ${takers.length} times.`;
     return [{ kind: 'oversold stock', operations: takers, story }];
   });
 }

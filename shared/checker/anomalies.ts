@@ -111,7 +111,7 @@ function lostWrites(
       (sources.length === 0 && value !== 'null')
     )
       return [];
-    const story = `${deed(write)} and was told so, but nobody ever read it: ${deed(last)}.`;
+    const story = `${deed(write)} and it was acknowledged, but nobody ever read it: ${deed(last)}.`;
     return [{ kind: 'lost acknowledged write', operations: byCall([...sources, write, last]), story }];
   });
 }
@@ -131,7 +131,7 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
     replaced.set(value, cas);
     const times = (makers.get(value) ?? 0) + (value === 'null' ? 1 : 0);
     if (other === undefined || times > 1) return [];
-    const story = `${deed(other)}, and ${deed(cas)}: both replaced the same value, and one update is lost.`;
+    const story = `${deed(other)}, and ${deed(cas)}: both replaced the same value, so one update was lost.`;
     return [{ kind: 'lost update', operations: [other, cas], story }];
   });
 }
@@ -150,7 +150,7 @@ function doubleClaims(part: readonly Operation[]): Anomaly[] {
       .find((hold) => hold.until > claim.ret && textOf(hold.claim.line.value) !== textOf(claim.line.value));
     if (other === undefined) return [];
     const isLock = claim.line.op === 'hold';
-    const story = `${deed(claim)}, while ${nameOf(other.claim)} had it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
+    const story = `${deed(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
     return [
       { kind: isLock ? 'two lock holders' : 'double booking', operations: [other.claim, claim], story },
     ];
@@ -173,7 +173,7 @@ function dirtyRead(
     (each) => (each.kind === 'write' || each.kind === 'cas') && textOf(valueWritten(each)) === value,
   );
   if (source === undefined) return [];
-  const story = `${deed(read)}, though the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;
+  const story = `${deed(read)}, although the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;
   return [{ kind: 'dirty read', operations: byCall([source, read]), story }];
 }
 
@@ -190,7 +190,7 @@ function divergedReplicas(part: readonly Operation[]): Anomaly[] {
   if (first === undefined || writes.some((write) => !isCertain(write))) return [];
   const other = late.find((read) => textOf(inOrder(read, part)) !== textOf(inOrder(first, part)));
   if (other === undefined) return [];
-  const story = `Nobody wrote after ${seconds(last)}, and yet ${deed(first)} and ${deed(other)}.`;
+  const story = `Nobody wrote after ${seconds(last)}, yet ${deed(first)} and ${deed(other)}.`;
   return [{ kind: 'diverged replicas', operations: [first, other], story }];
 }
 

@@ -99,7 +99,7 @@ function checkPart({ history, plural }: Part, consistency: Consistency, options:
     reason: 'a read returned several values',
     witness: [read],
     brokenAt: read.ret,
-    story: `${deed(read)}: several values at once, where one object has one.`,
+    story: `${deed(read)}: several values were returned, but a single copy can hold only one.`,
   };
 }
 
@@ -122,4 +122,4 @@ function judgeLinearizable(history: History, { steps, cuts }: Options): Judged {
   return { verdict, reason, witness, brokenAt, isMinimal, story: tell(history.model, witness, cuts) };
 }
 
-const NOTHING: Judged = { verdict: 'vacuous', reason: 'no operation falls under a rule' };
+const NOTHING: Judged = { verdict: 'vacuous', reason: 'none of the operations can be checked' };

@@ -26,15 +26,15 @@ export function impliedBy(
   if (areLinearizable(histories, steps)) return IMPLIED;
   if (!OF_ONE_ORDER.includes(model)) return null;
   const order = orderOf(histories, Math.floor(steps / STEP_COST));
-  if (order === true) return { verdict: 'ok', reason: 'one order of everything explains all answers' };
+  if (order === true) return { verdict: 'ok', reason: 'one total order explains all results' };
   if (order === null || model !== 'sequential') return null;
   const witness = witnessOf(histories);
   const [first] = histories;
   const story = tell(first?.model ?? 'kv', witness, cuts);
-  return { verdict: 'violated', reason: 'no order explains these', witness, story };
+  return { verdict: 'violated', reason: 'no valid order exists for these operations', witness, story };
 }
 
-const IMPLIED: Judged = { verdict: 'ok', reason: 'it is linearizable, which implies it' };
+const IMPLIED: Judged = { verdict: 'ok', reason: 'implied by linearizability' };
 
 /** Sequential consistency takes a search: what is known to be linearizable is spared it. */
 export function spared(history: History, model: Weaker, { steps = DEFAULT_STEPS }: Options): Judged | null {

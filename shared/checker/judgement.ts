@@ -37,5 +37,5 @@ export function timeOf({ brokenAt, witness = [] }: Judged): number {
   return brokenAt ?? witness.reduce(known, 0);
 }
 
-export const OK: Judged = { verdict: 'ok', reason: 'nothing contradicts it' };
-export const UNTESTED: Judged = { verdict: 'vacuous', reason: 'no operation could have broken it' };
+export const OK: Judged = { verdict: 'ok', reason: 'no violation was found' };
+export const UNTESTED: Judged = { verdict: 'vacuous', reason: 'no operation could have violated it' };

@@ -53,7 +53,7 @@ const PART_STEPS = 200_000;
  */
 export function checkLinearizable({ model, operations }: History, steps: number = DEFAULT_STEPS): Finding {
   if (!isTested(operations)) {
-    return { verdict: 'vacuous', reason: 'no operation says anything about the state' };
+    return { verdict: 'vacuous', reason: 'no operation observed the state' };
   }
   const open: KeyCheck[] = [];
   for (const part of partition(model, operations)) {
@@ -122,13 +122,13 @@ function dovetail(checks: readonly KeyCheck[], steps: number): Finding {
     if (left <= 0 && open.length > 0) break;
   }
   const undecided = checks.filter(({ isDone }) => !isDone);
-  if (undecided.length === 0) return { verdict: 'ok', reason: 'an order was found for every key' };
+  if (undecided.length === 0) return { verdict: 'ok', reason: 'a valid order was found for every key' };
   const keys = undecided.map(({ key }) => key).join(', ');
   return { verdict: 'unknown', reason: `undecided within ${steps} steps: key ${keys}` };
 }
 
 function violated(violation: Violation): Finding {
-  return { verdict: 'violated', reason: `no order explains key ${violation.key}`, violation };
+  return { verdict: 'violated', reason: `no valid order exists for key ${violation.key}`, violation };
 }
 
 /** The check of one object: by the polynomial algorithm where it applies, by search otherwise. */

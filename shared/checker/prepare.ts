@@ -88,7 +88,7 @@ function kindOf({ at, line }: Numbered): Kind {
   const kind = lookUp(KINDS, line.op);
   if (kind === undefined) {
     const known = keysOf(KINDS).join(', ');
-    throw new HistoryError(at, `there is no operation ${JSON.stringify(line.op)}; there are ${known}`);
+    throw new HistoryError(at, `unknown operation ${JSON.stringify(line.op)}; the operations are ${known}`);
   }
   return kind;
 }
@@ -125,7 +125,7 @@ export function operationOf(numbered: Numbered, model: Model): Operation {
 function toOperation({ at, line }: Numbered, kind: Kind, model: Model): Operation {
   const named = model === 'counter' && kind === 'add' ? 'increment' : kind;
   if (!OFFERED[model].includes(named)) {
-    throw new HistoryError(at, `${JSON.stringify(line.op)} is no operation of the model ${model}`);
+    throw new HistoryError(at, `${JSON.stringify(line.op)} is not an operation of the model ${model}`);
   }
   return {
     line,
@@ -156,28 +156,31 @@ function checkValue({ kind, value, out, at, line }: Operation, model: Model): vo
   const wrong = (message: string) => new HistoryError(at, message);
   if (kind === 'transact' && !(isTransaction(value) && (out === null || isTransaction(out)))) {
     throw wrong(
-      'the value and the out of a txn are lists such as [["r", "x", null], ["w", "y", 1], ["append", "z", 2]]',
+      'the value and out of a txn must be lists such as [["r", "x", null], ["w", "y", 1], ["append", "z", 2]]',
     );
   }
   if (kind === 'cas' && !(Array.isArray(value) && value.length === 2)) {
-    throw wrong('the value of a cas is [from, to]');
+    throw wrong('the value of a cas must be [from, to]');
   }
   if (kind === 'cas' && line.status === 'ok' && typeof out !== 'boolean' && out !== null) {
-    throw wrong('the out of a cas is true or false');
+    throw wrong('the out of a cas must be true or false');
   }
-  if (kind === 'increment' && !Number.isFinite(value)) throw wrong('the value of an increment is a number');
+  if (kind === 'increment' && !Number.isFinite(value))
+    throw wrong('the value of an increment must be a number');
   if (kind === 'take' && !(Number.isFinite(value) && (value as number) >= 0)) {
-    throw wrong('the value of a take is a number from 0 on');
+    throw wrong('the value of a take must be a number, 0 or greater');
   }
   if (model === 'counter' && kind === 'write' && !Number.isFinite(value)) {
-    throw wrong('a counter is set to a number');
+    throw wrong('a counter must be set to a number');
   }
   if (kind === 'transfer' && !isTransfer(value)) {
-    throw wrong('the value of a transfer is {"from": account, "to": account, "amount": number}');
+    throw wrong('the value of a transfer must be {"from": account, "to": account, "amount": number}');
   }
   if (line.status !== 'ok') return;
   if (kind === 'transact' && !hasSameSteps(value, out)) {
-    throw wrong('the out of a txn has other steps than its value: only the values of reads may differ');
+    throw wrong(
+      'the out of a txn must have the same steps as its value: only the values of reads may differ',
+    );
   }
   if (
     model === 'counter' &&
@@ -186,13 +189,13 @@ function checkValue({ kind, value, out, at, line }: Operation, model: Model): vo
     !Number.isFinite(out) &&
     !Array.isArray(out)
   ) {
-    throw wrong('a read of a counter returns a number');
+    throw wrong('a read of a counter must return a number');
   }
   if (model === 'set' && kind === 'read' && out !== null && !Array.isArray(out)) {
-    throw wrong('a read of a set returns a list');
+    throw wrong('a read of a set must return a list');
   }
   const balances = kind === 'open' ? value : model === 'bank' && kind === 'read' ? out : {};
-  if (!isBalances(balances)) throw wrong('balances are {"account": number, …}');
+  if (!isBalances(balances)) throw wrong('balances must be {"account": number, …}');
 }
 
 function isTransfer(value: Json): boolean {

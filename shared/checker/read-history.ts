@@ -53,7 +53,7 @@ function linesOfItems(items: readonly { readonly at: number; readonly value: Jso
   const all = items.map(({ at, value }) => {
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return { at, fields: value as Fields };
-    throw new HistoryError(at, 'is not an operation: a map with type, process, f and value');
+    throw new HistoryError(at, 'is not an operation: expected a map with type, process, f and value');
   });
   const [first] = all;
   const help = first === undefined ? null : otherThanHistory(first.fields);
@@ -74,22 +74,20 @@ function linesOfItems(items: readonly { readonly at: number; readonly value: Jso
 /** Other files that people have beside a history, and where the history is; null for one. */
 function otherThanHistory(fields: Fields): string | null {
   const has = (...names: string[]) => names.every((name) => fields[name] !== undefined);
-  if (has('chain', 'line')) return 'is a recording: `replay --history FILE` writes its history';
-  if (has('steps')) return 'is a script: `simulate --history FILE` writes the history of its run';
-  if (has('operations', 'hash'))
-    return 'is the outcome of a run: its history is written with `--history FILE`';
-  return has('valid?') ? 'is a result of Jepsen: its history is in history.edn, beside it' : null;
+  if (has('chain', 'line')) return 'is a recording: export its history with `replay --history FILE`';
+  if (has('steps')) return 'is a script: export the history of its run with `simulate --history FILE`';
+  if (has('operations', 'hash')) return 'is the outcome of a run: export its history with `--history FILE`';
+  return has('valid?') ? 'is a Jepsen result: use history.edn from the same folder' : null;
 }
 
 function otherFile(text: string): string {
   const [first = '', second = ''] = text.trimStart().split('\n', 2);
   if (/^\S+ \{".*\}\s*$/.test(first) && second !== '') {
-    return 'is a log for ShiViz, which has messages and no answers: write the history without `--format shiviz`';
+    return 'is a ShiViz log, which has messages but no results: export the history without `--format shiviz`';
   }
   if (/^["\w ]+[,;\t]["\w ,;\t]*$/.test(first)) {
-    return 'is a table: a history has one JSON object a line, such as {"client":1,"op":"write","key":"x","value":1,"call":10,"ret":20}';
+    return 'is a table: a history has one JSON object per line, such as {"client":1,"op":"write","key":"x","value":1,"call":10,"ret":20}';
   }
-  if (first.startsWith('JEPSEN'))
-    return "is Jepsen's store of a test: its history is in history.edn, beside it";
-  return 'is no history that can be read: there are JSON objects, EDN as of Jepsen, and the logs of Jepsen and Porcupine';
+  if (first.startsWith('JEPSEN')) return 'is a Jepsen test store: use history.edn from the same folder';
+  return 'is not in a supported history format: use JSON objects, Jepsen EDN, or a Jepsen or Porcupine log';
 }

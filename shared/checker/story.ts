@@ -24,14 +24,14 @@ export function seconds(time: number): string {
 /** A value in a sentence about an operation. A text has quotes where it would read like something else. */
 export function show(value: Json, { alike }: Pick<Operation, 'alike'>): string {
   if (value === null) return 'nothing';
-  if (value === '') return '"" (an empty text)';
+  if (value === '') return '"" (an empty string)';
   return typeof value === 'string' && alike?.values !== true ? value : textOf(value);
 }
 
 /** An operation in the past tense, as in "n4 read 3 at 10.42 s". */
 export function deed(operation: Operation): string {
   if (operation.ret < 0 && operation.line.client === null)
-    return `it began with ${show(operation.line.value, operation)}`;
+    return `the initial value was ${show(operation.line.value, operation)}`;
   const { key } = operation.line;
   const where = operation.alike?.keys === true && key !== null ? ` under the key ${textOf(key)}` : '';
   const name = nameOf(operation);

@@ -28,7 +28,9 @@ export function tell(model: Model, operations: readonly Operation[], cuts: reado
   const rest = others.length === 0 ? '' : `; also, ${others.map(deed).join('; ')}`;
   const between = cutBetween(witness, cuts);
   const tail =
-    between === null ? '' : `; they were on opposite sides of the cut made at ${seconds(between.from)}`;
+    between === null
+      ? ''
+      : `; they were on opposite sides of the partition that began at ${seconds(between.from)}`;
   return `${account?.sentence ?? conflict(witness)}${rest}${tail}.`;
 }
 
@@ -68,7 +70,7 @@ function thinAir(model: Model, witness: readonly Operation[]): Account | null {
   if (read?.kind !== 'read' || more.length > 0) return null;
   const hasSiblings = read.line.siblings === true || (model === 'counter' && Array.isArray(read.out));
   const ending = hasSiblings
-    ? ': several values at once, where there can be one'
+    ? ': several values were returned, but a single copy can hold only one'
     : model === 'register' || model === 'kv'
       ? ', which nobody had written'
       : ', which no combination of the changes made by then produces';
@@ -89,7 +91,7 @@ function named(model: Model, witness: readonly Operation[]): Account | null {
 function sameCount(model: Model, witness: readonly Operation[]): Account | null {
   const [pair] = model === 'counter' ? sameCounts(witness) : [];
   if (pair === undefined) return null;
-  return { sentence: `${deed(pair[0])}, and ${deed(pair[1])}: both made it the same`, operations: pair };
+  return { sentence: `${deed(pair[0])}, and ${deed(pair[1])}: both got the same result`, operations: pair };
 }
 
 /** A list that somebody had seen longer, or two that went different ways; a count that somebody had seen further on. */
@@ -102,15 +104,15 @@ function backwards(model: Model, witness: readonly Operation[]): Account | null 
   if (textOf(first.out) === textOf(second.out)) return null;
   const [early, late] = second.ret < first.call ? [second, first] : [first, second];
   if (Array.isArray(early.out) && Array.isArray(late.out) && model !== 'register' && witness.length === 2)
-    return { sentence: `${deed(early)} and ${deed(late)}: neither goes on where the other ends`, operations };
+    return { sentence: `${deed(early)} and ${deed(late)}: neither is a prefix of the other`, operations };
   return early.ret < late.call ? { sentence: `${deed(late)}, after ${deed(early)}`, operations } : null;
 }
 
 function conflict(witness: readonly Operation[]): string {
   const [first, ...others] = [...witness].sort((a, b) => (a.ret < b.ret ? -1 : 1)).map(deed);
-  if (first === undefined) return 'No order explains the answers';
-  if (others.length === 0) return `${first}, which cannot be`;
-  return `No order of these explains what they returned: ${[first, ...others].join('; ')}`;
+  if (first === undefined) return 'No valid order explains the results';
+  if (others.length === 0) return `${first}, which is impossible`;
+  return `No order of these operations explains their results: ${[first, ...others].join('; ')}`;
 }
 
 function possessive(operation: Operation): string {

@@ -28,7 +28,7 @@ export function engineOf(header: Named): Engine {
   if (found !== undefined) return found;
   const known = [...new Set([...RELEASED, currentEngine.number])].join(', ');
   throw new HeaderError(
-    `engine: there is no engine ${header.engine} here, only ${known}: update the program`,
+    `engine: this version has no engine ${header.engine}, only ${known}: update Quorum Call`,
   );
 }
 

@@ -7,7 +7,7 @@ const Nodes = v.pipe(
   v.array(Name),
   v.minLength(1),
   v.maxLength(1000),
-  v.check((nodes) => new Set(nodes).size === nodes.length, 'every node must have a name of its own'),
+  v.check((nodes) => new Set(nodes).size === nodes.length, 'every node must have a unique name'),
   v.check((nodes) => !nodes.includes(LEADER), `no node may be called ${LEADER}`),
 );
 const Milliseconds = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(60_000));

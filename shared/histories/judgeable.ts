@@ -65,7 +65,7 @@ function faultOf(part: readonly RunLine[], model: Model, key: string): string | 
     return null;
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
-    return `The reads of ${key} do not fit its rule: ${error.message}.`;
+    return `The reads of ${key} do not fit its data type: ${error.message}.`;
   }
 }
 

@@ -111,12 +111,12 @@ export class Roles {
   why(key: string): string {
     const words = [...(this.#words.get(key) ?? [])];
     if (words.includes('create for a session')) {
-      return `${key} goes when its creator’s session ends, and that is not an operation.`;
+      return `${key} is deleted when its creator’s session ends, which is not an operation in the history.`;
     }
     if (words.includes('transfer') && isOffered('account', new Set(words))) {
-      return `Money came to ${key} from a key that is more than an account.`;
+      return `${key} received money from a key that is not used only as an account.`;
     }
-    return `${key} was used for ${words.join(', ')}: no single rule covers all of that.`;
+    return `${key} was used for ${words.join(', ')}: no single data type covers all of these.`;
   }
 
   #note(key: string, word: Word): void {

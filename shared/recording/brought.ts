@@ -19,12 +19,12 @@ export function readBrought({ text, isClean }: FileText): Brought {
   let plain = text;
   if (plain.includes('\r')) {
     plain = plain.replace(/\r\n?/g, '\n');
-    mended.push('other line ends');
+    mended.push('different line endings');
   }
   const numbers: number[] | null = EMPTY_LINE.test(plain) ? [] : null;
   if (numbers !== null) {
     plain = withoutEmptyLines(plain, numbers);
-    mended.push('empty lines');
+    mended.push('blank lines');
   }
   const reading = readRecording(plain);
   const { damage } = reading;
@@ -36,7 +36,7 @@ export function readBrought({ text, isClean }: FileText): Brought {
   const respaced = lines.map(respace);
   if (respaced[damage.line - 1] !== lines[damage.line - 1]) {
     const again = readRecording(respaced.join('\n'));
-    if (again.damage === null) return { ...again, mended: [...mended, 'other spaces'] };
+    if (again.damage === null) return { ...again, mended: [...mended, 'different whitespace'] };
   }
   const message = isClean ? causeOf(damage, reading, lines) : ENCODING;
   return {
@@ -48,7 +48,7 @@ export function readBrought({ text, isClean }: FileText): Brought {
 
 const EMPTY_LINE = /(?:^|\n)[ \t]*\n|\n[ \t]+$/;
 
-const ENCODING = 'has letters that are no UTF-8: the file was saved again in another encoding';
+const ENCODING = 'is not valid UTF-8: the file was re-saved in another encoding';
 
 /** `numbers` gets, for each line that is left, the place that it had, from 1. */
 function withoutEmptyLines(text: string, numbers: number[]): string {
@@ -66,8 +66,8 @@ function withoutEmptyLines(text: string, numbers: number[]): string {
 function otherThanRecording(text: string): string | null {
   if (!text.trimStart().startsWith('{')) return null;
   const head = text.slice(0, 10_000);
-  if (/"steps"\s*:/.test(head)) return 'is no recording but a script: `simulate` runs it';
-  return /"op"\s*:/.test(head) ? 'is no recording but a history: `check` judges it' : null;
+  if (/"steps"\s*:/.test(head)) return 'is a script, not a recording: run it with `simulate`';
+  return /"op"\s*:/.test(head) ? 'is a history, not a recording: check it with `check`' : null;
 }
 
 /** A line as this program writes it, when it is JSON at all. */
@@ -93,8 +93,8 @@ function causeOf({ line, code, message }: Damage, { recording }: Reading, lines:
   const said = 'does not follow from the line before it';
   if (seq === before + 2) return `${said}: entry ${before + 1} is missing`;
   if (seq > before + 2) return `${said}: entries ${before + 1} to ${seq - 1} are missing`;
-  if (seq < before) return `${said}: it stood further up`;
-  return `${said}: it was changed, or a line before it was taken out`;
+  if (seq < before) return `${said}: it belongs earlier in the file`;
+  return `${said}: it was changed, or an earlier line was removed`;
 }
 
 function seqIn(text: string): number | null {

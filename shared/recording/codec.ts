@@ -110,7 +110,7 @@ export function decodeLine(text: string, previous: string): { readonly line: Lin
   const line = parseLine(parsed);
   // A forger can chain what this program would not write: a number -0, a member twice.
   if (line.line !== 'checkpoint' && canonical(parsed) !== content) {
-    throw new LineError('not-canonical', 'is not written as this program writes it');
+    throw new LineError('not-canonical', 'is not in the form that Quorum Call writes');
   }
   return { line, chain };
 }
@@ -147,7 +147,7 @@ function demandReadableVersion(header: unknown): void {
   const found = v.safeParse(AnyHeader, typeof header === 'string' ? tryJson(header) : header);
   if (!found.success || found.output.version <= FORMAT_VERSION) return;
   const { version } = found.output;
-  throw new LineError('newer', `is of format ${version}; this program reads up to format ${FORMAT_VERSION}`);
+  throw new LineError('newer', `uses format ${version}; this version reads formats up to ${FORMAT_VERSION}`);
 }
 
 const AnyHeader = v.looseObject({ line: v.literal('header'), version: v.number() });

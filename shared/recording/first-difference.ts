@@ -35,7 +35,7 @@ function describeEvent(event: TimelineEvent, plan: Plan): string {
     case 'invoked':
       return `${event.node} asks: ${event.operation.kind} ${event.operation.key}`;
     case 'finished':
-      return `${event.node} is answered: ${event.outcome.class === 'ok' ? 'ok' : event.outcome.error}`;
+      return `${event.node} gets the response: ${event.outcome.class === 'ok' ? 'ok' : event.outcome.error}`;
     case 'sent':
     case 'waits':
     case 'resent':

@@ -155,7 +155,7 @@ function extend(recording: Recording | null, line: Line, start: Start): Recordin
     throw new OrderError(`at: jumps by more than 24 hours, from ${at} to ${line.at}`);
   if (line.line === 'entry') {
     const expected = last.seq + 1;
-    if (line.seq !== expected) throw new OrderError(`seq: is ${line.seq} where ${expected} follows`);
+    if (line.seq !== expected) throw new OrderError(`seq: is ${line.seq}, expected ${expected}`);
     const { command } = line;
     if (command.kind === 'horizon' && command.until > line.at + SILENCE_MAX) {
       throw new OrderError(`command.until: is more than 24 hours after ${line.at}`);
@@ -166,7 +166,7 @@ function extend(recording: Recording | null, line: Line, start: Start): Recordin
     if (line.seq !== last.seq) throw new OrderError(`seq: is ${line.seq} after entry ${last.seq}`);
     const next = late === 0 ? undefined : entries.at(-late);
     if (next !== undefined && line.at > next.at) {
-      throw new OrderError(`at: is ${line.at}, and entry ${next.seq} after it is of ${next.at}`);
+      throw new OrderError(`at: is ${line.at}, but the following entry ${next.seq} is at ${next.at}`);
     }
     const { line: _, ...checkpoint } = line;
     checkpoints.push(checkpoint);

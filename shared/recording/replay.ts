@@ -113,7 +113,7 @@ export class Replay {
     } catch (error) {
       if (error instanceof ReplayError) throw error;
       const message = error instanceof Error ? error.message : 'unknown';
-      throw new ReplayError(this.#fold.now, this.#fold.seq, `the run cannot go on: ${message}`, error);
+      throw new ReplayError(this.#fold.now, this.#fold.seq, `the run cannot continue: ${message}`, error);
     }
     return this.#fold;
   }
@@ -165,7 +165,7 @@ export class Replay {
     while (this.#fold.now < until) {
       this.#fold.advance(Math.min(until, this.#fold.now + SLICE));
       if (this.#fold.world.counts.events <= limit) continue;
-      const message = 'too many events lie between here and the last checkpoint';
+      const message = 'too many events since the last checkpoint';
       throw new ReplayError(this.#fold.now, this.#fold.seq, message);
     }
   }
@@ -173,13 +173,13 @@ export class Replay {
   #compare(checkpoint: Checkpoint): void {
     const digest = this.#fold.digest();
     if (digest === checkpoint.digest) return;
-    const message = `the fold's digest is ${digest}, the recording says ${checkpoint.digest}`;
+    const message = `the replay's digest is ${digest}, but the recording has ${checkpoint.digest}`;
     this.#disagreement ??= { at: checkpoint.at, seq: checkpoint.seq, message };
   }
 
   #apply(entry: Entry): void {
     const refusal = this.#fold.refuse(entry.command);
-    if (refusal !== null) throw new ReplayError(entry.at, entry.seq, `the command is refused: ${refusal}`);
+    if (refusal !== null) throw new ReplayError(entry.at, entry.seq, `the command was rejected: ${refusal}`);
     this.#fold.apply(entry);
   }
 

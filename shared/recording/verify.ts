@@ -21,7 +21,7 @@ export function verifyRecording(recording: Recording): Finding | null {
       if (played.disagreement !== null) return { line, at, message: played.disagreement.message };
       const found = sought.seek(at).digest();
       if (found !== expected || !sought.states.isSound(index)) {
-        return { line, at, message: 'the state that the checkpoint keeps is not that of the run' };
+        return { line, at, message: "the checkpoint's state does not match the run" };
       }
     }
     played.play(played.end);

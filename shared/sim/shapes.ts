@@ -27,7 +27,7 @@ export function refuseShape(shape: ShapeName, count: number, sides: number): str
   const least = shape === 'sides' ? sides : { halves: 2, minority: 3, bridge: 3, star: 3, ring: 4 }[shape];
   if (count >= least) return null;
   const what = shape === 'sides' ? `${sides} sides need` : `a ${shape} needs`;
-  return `${what} at least ${least} nodes, and there are ${count}`;
+  return `${what} at least ${least} nodes, but there are ${count}`;
 }
 
 function hearing(shape: ShapeName, count: number, sides: number): (a: number, b: number) => boolean {

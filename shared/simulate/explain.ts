@@ -24,8 +24,8 @@ function innermost(issue: BaseIssue<unknown>): { readonly path: string; readonly
 /** Why a text is no JSON, with the line where that was noticed if the parser tells the place. */
 export function explainSyntax(error: unknown, text: string): string {
   // A decoder puts this character where bytes are no UTF-8: PowerShell's `>` writes UTF-16.
-  if (text.startsWith('\uFFFD')) return 'it is not written in UTF-8: save it as such';
-  if (text.startsWith('{"chain":')) return 'it is a recording: `replay` plays it';
+  if (text.startsWith('\uFFFD')) return 'it is not valid UTF-8: save it as UTF-8';
+  if (text.startsWith('{"chain":')) return 'it is a recording: play it with `replay`';
   const message = error instanceof Error ? error.message : 'unreadable';
   const place = /at position (\d+)/.exec(message)?.[1];
   const line = place === undefined ? '' : ` in line ${text.slice(0, Number(place)).split('\n').length}`;
@@ -89,7 +89,7 @@ function words(expected: string | null, separator: string): string {
 const NAMES: Readonly<Record<string, string>> = {
   Object: 'an object',
   Array: 'a list',
-  string: 'a text',
+  string: 'a string',
   number: 'a number',
   boolean: 'true or false',
 };

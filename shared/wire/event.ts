@@ -47,5 +47,5 @@ export const GONE = {
     reason: v.picklist(['superseded', 'removed', 'blocked', 'ended', 'draining', 'rotated', 'flooding']),
     retryAfterMs: v.nullable(Count),
   }),
-  text: 'The last event of a socket, with the reason. After `draining` alone a page comes back by itself.',
+  text: 'The last event on a socket, with the reason. A page reconnects automatically only after `draining`.',
 } as const satisfies ServerEvent;

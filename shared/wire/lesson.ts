@@ -40,5 +40,5 @@ export const LESSON_EVENT = {
       }),
     ),
   }),
-  text: 'The lesson by its points, whole whenever it changes; null without one. A script’s `load` is not among the happenings. Not sent to a connection whose query has `lessons=slides`.',
+  text: 'The lesson as a list of points, sent in full on every change; null without a lesson. A script’s `load` is not among the happenings. Not sent to a connection whose query has `lessons=slides`.',
 } as const satisfies ServerEvent;

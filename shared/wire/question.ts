@@ -48,5 +48,5 @@ export const QUESTION_EVENT = {
       }),
     ),
   }),
-  text: 'The question that the class is asked, whole whenever it changes; null when there is none.',
+  text: 'The current question, sent in full on every change; null when there is none.',
 } as const satisfies ServerEvent;

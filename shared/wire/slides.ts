@@ -19,11 +19,11 @@ export const SLIDE_EVENT = {
     /** Null for a wall. */
     notes: v.nullable(Deep<PresenterNotes>()),
   }),
-  text: 'The slide of the lesson that the wall shows, whole whenever it changes; null without a lesson. The types are in `shared/teaching/slide.ts`.',
+  text: 'The slide that the wall shows, sent in full on every change; null without a lesson. The types are in `shared/teaching/slide.ts`.',
 } as const satisfies ServerEvent;
 
 export const ACTIVITY_EVENT = {
   roles: ['student'],
   schema: v.strictObject({ activity: v.nullable(Deep<Activity>()) }),
-  text: 'What the lesson asks of this student now, whole whenever it changes; null without a lesson.',
+  text: 'What the lesson currently asks of this student, sent in full on every change; null without a lesson.',
 } as const satisfies ServerEvent;

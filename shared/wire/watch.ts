@@ -73,14 +73,14 @@ export const WATCH_EVENTS = {
       schema: v.strictObject({ ref: Reference, command: InstructorCommand }),
       reply: Recorded,
       limit: INSTRUCTOR,
-      text: 'Gives a command to the cluster or the class.',
+      text: 'Sends a command to the cluster or the class.',
     },
     step: {
       roles: ['instructor'],
       schema: v.strictObject({ by: v.picklist(['event', 'frame']) }),
       reply: Reply({ now: Count }),
       limit: INSTRUCTOR,
-      text: 'While time is held: lets the next event happen, or the next 100 virtual milliseconds.',
+      text: 'While time is paused, advances to the next event, or by 100 virtual milliseconds.',
     },
     people: {
       roles: ['instructor'],
@@ -94,28 +94,28 @@ export const WATCH_EVENTS = {
       schema: v.strictObject({ load: BotLoad }),
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Sets how much the bots read and write by themselves. Each operation is recorded as `operate`; the load is in no recording.',
+      text: 'Sets how often the bots read and write. Each operation is recorded as `operate`; the setting itself is not recorded.',
     },
     show: {
       roles: ['instructor'],
       schema: v.strictObject({ at: v.nullable(Count) }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 6 },
-      text: 'While time is held, or when the class is over: shows everybody a moment of the past, or with null the present again. It ends with the hold, and is in no recording.',
+      text: 'While time is paused or after the class has ended, shows everybody a past moment; null returns to the present. It ends when time resumes, and is not recorded.',
     },
     rotate: {
       roles: ['instructor'],
       schema: v.strictObject({}),
       reply: Reply({ secret: Token }),
       limit: { perSecond: 1, burst: 3 },
-      text: 'Makes a new instructor secret. The old one stays good until somebody has connected with the new one; then consoles without it can no longer control the class.',
+      text: 'Creates a new instructor secret. The old one stays valid until somebody connects with the new one; consoles without the new one then lose control of the class.',
     },
     kill: {
       roles: ['instructor'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 1 },
-      text: 'Kills the server that has the class, as a crash would. Refused unless `owner` said `killable`. There is no other answer: the connection breaks, and another server goes on with the class.',
+      text: 'Kills the server that owns the class, as a crash would. Refused unless `owner` reported `killable`. There is no reply on success: the connection drops and another server takes over the class.',
     },
   },
   server: {
@@ -130,22 +130,22 @@ export const WATCH_EVENTS = {
         entries: v.array(Entry),
         now: Count,
       }),
-      text: 'The recording so far: a state, as its difference from the state at the start, and the entries after it. Fold them to `now`.',
+      text: 'The recording so far: a state, as a delta from the initial state, and the entries after it. Replay them up to `now`.',
     },
     entries: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ entries: v.array(Entry) }),
-      text: 'Entries recorded since the last ones.',
+      text: 'Newly recorded entries.',
     },
     clock: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ now: Count, digest: v.nullable(v.string()) }),
-      text: 'Virtual time up to which the fold may go; from time to time with the digest it should have then.',
+      text: 'The virtual time up to which the client may replay, periodically with the expected digest at that time.',
     },
     scene: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ at: v.nullable(Count), state: v.nullable(Deep<Delta>()) }),
-      text: 'The moment of the past that the instructor shows: the whole class as it was then, as its difference from the start. Null: the present.',
+      text: 'The past moment that the instructor is showing: the whole class as it was then, as a delta from the initial state. Null returns to the present.',
     },
     people: {
       roles: ['instructor'],
@@ -158,7 +158,7 @@ export const WATCH_EVENTS = {
         /** Why nothing can be recorded at present; null when all is well. */
         trouble: v.nullable(v.string()),
       }),
-      text: 'The people and their seats, all of them whenever one changes.',
+      text: 'The full list of students and their seats, sent on every change.',
     },
     readiness: {
       roles: ['instructor'],
@@ -172,7 +172,7 @@ export const WATCH_EVENTS = {
         /** How many browsers are blocked. */
         blocked: Count,
       }),
-      text: 'How well students’ browsers take part, after every `people`.',
+      text: 'The readiness of students’ browsers, sent after every `people`.',
     },
     names: {
       roles: ['screen'],
@@ -181,7 +181,7 @@ export const WATCH_EVENTS = {
         joinUrls: v.array(v.string()),
         instructorHere: v.boolean(),
       }),
-      text: 'Names by node, empty unless the instructor shows them, and how to join.',
+      text: 'Names by node (empty unless the instructor shows them), and how to join.',
     },
   },
 } as const satisfies Contract;

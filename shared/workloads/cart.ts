@@ -7,8 +7,8 @@ export const cart: Workload = {
   id: 'cart',
   title: 'Shopping cart',
   summary: 'One cart for the whole class: everybody adds and removes items.',
-  invariant: 'Everything that was put into the cart and not taken out is there.',
-  anomaly: 'A side’s items vanish, or removed ones come back, when two carts are merged.',
+  invariant: 'Every item that was added and not removed is in the cart.',
+  anomaly: 'When two carts are merged, one side’s items vanish or removed items come back.',
   offers: [
     { kind: 'add', keys, values: items, share: 5 },
     { kind: 'remove', keys, values: items, share: 2 },

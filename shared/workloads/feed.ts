@@ -3,9 +3,9 @@ import type { Workload } from './workload.ts';
 export const feed: Workload = {
   id: 'feed',
   title: 'Social feed',
-  summary: 'Post to the feed and like it: how many likes does it have in the end?',
-  invariant: 'Every like counts once, and every post stays.',
-  anomaly: 'Likes given at the same time are lost, or one that was tried again counts twice.',
+  summary: 'Post to the feed and like it. How many likes does it end up with?',
+  invariant: 'Every like counts once, and no post is lost.',
+  anomaly: 'Concurrent likes are lost, or a retried like counts twice.',
   offers: [
     { kind: 'like', keys: ['likes'], values: [], share: 6 },
     { kind: 'post', keys: ['wall'], values: ['hello', 'anyone here?', 'nice', 'see you'], share: 2 },

@@ -6,10 +6,10 @@ const names = ['Ada', 'Grace', 'Leslie', 'Barbara'];
 export const lock: Workload = {
   id: 'lock',
   title: 'Distributed lock',
-  summary: 'One printer, one lock: take it, print a page, give it back.',
-  invariant: 'One holder at a time; the printer takes growing tokens only.',
+  summary: 'One printer, one lock: acquire it, print a page, release it.',
+  invariant: 'The lock has one holder at a time, and the printer accepts only increasing fencing tokens.',
   anomaly:
-    'A holder that slept too long and its successor both believe they hold the lock, and print on one page.',
+    'A holder that paused too long and its successor both believe they hold the lock, and print on the same page.',
   offers: [
     { kind: 'lock', keys, values: names, share: 4 },
     { kind: 'unlock', keys, values: [], share: 3 },

@@ -11,14 +11,14 @@ export function refuseRequest(whole: System, workload: Workload, request: Operat
   const own = system.kinds.filter((known) => !isAboutNode(known) || whole.kinds.includes(known));
   if (!own.includes(kind) && offerOf(workload, kind) === undefined) {
     const kinds = [...new Set([...kindsOf(workload), ...own])];
-    return `kind: ${system.id} with ${workload.id} has no ${kind}; there is ${kinds.join(', ')}`;
+    return `kind: ${system.id} with ${workload.id} does not support ${kind}; choose from ${kinds.join(', ')}`;
   }
   const { must, may } = OPERATION_FIELDS[kind];
   for (const field of ['value', 'expected', 'to'] as const) {
     const isGiven = request[field] !== undefined;
     if (must.includes(field) && !isGiven) return `${field}: is missing`;
     if (isGiven && !must.includes(field) && !may.includes(field))
-      return `${field}: there is no such field of a ${kind}`;
+      return `${field}: is not a field of a ${kind}`;
   }
   return refuseOptions(system, request);
 }

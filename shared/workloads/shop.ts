@@ -8,9 +8,9 @@ import type { Workload } from './workload.ts';
 export const shop: Workload = {
   id: 'shop',
   title: 'Hybrid shop',
-  summary: `A cart and reviews that always answer, and a stock of ${OPENING_STOCK} that is never oversold: one shop, two stores.`,
-  invariant: 'No more is sold than there was, and no cart loses an item.',
-  anomaly: 'Everything in one store: the shop closes during a split, or sells what it does not have.',
+  summary: `One shop, two data stores: a cart and reviews that are always available, and a stock of ${OPENING_STOCK} that is never oversold.`,
+  invariant: 'Stock is never oversold, and no cart loses an item.',
+  anomaly: 'With a single data store, the shop either closes during a partition or oversells.',
   offers: [
     { kind: 'add', keys: ['cart/basket'], values: ['lamp', 'chair', 'rug', 'clock'], share: 4 },
     { kind: 'checkout', keys: ['stock/lamp', 'stock/chair'], values: [1], share: 2 },

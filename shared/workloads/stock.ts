@@ -6,9 +6,9 @@ const keys = ['tickets', 'consoles'];
 export const stock: Workload = {
   id: 'stock',
   title: 'Stock',
-  summary: `${OPENING_STOCK} of each thing: buy while there are some.`,
-  invariant: 'No more is sold than there was.',
-  anomaly: 'Both sides of a split sell the last one.',
+  summary: `Each product starts with a stock of ${OPENING_STOCK}. Buy while stocks last.`,
+  invariant: 'Stock is never oversold.',
+  anomaly: 'Both sides of a partition sell the last item.',
   offers: [
     { kind: 'checkout', keys, values: [1, 2], share: 6 },
     { kind: 'read', keys, values: [], share: 4 },

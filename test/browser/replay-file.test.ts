@@ -33,11 +33,11 @@ describe('a recording file in a browser', () => {
   test('one that an editor saved again is played, and says so; another encoding is named', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
-    await saved.getByText('saved again with other line ends and empty lines').waitFor();
+    await saved.getByText('re-saved with different line endings and blank lines').waitFor();
     await saved.getByText('All recorded digests match.').waitFor();
     await saved.close();
     const wide = await open('wide.jsonl', Buffer.from(`\uFEFF${whole}`, 'utf16le'));
-    await wide.getByText('wide.jsonl is written in UTF-16: save it as UTF-8.').waitFor();
+    await wide.getByText('wide.jsonl is encoded as UTF-16: save it as UTF-8.').waitFor();
     await wide.close();
   });
 

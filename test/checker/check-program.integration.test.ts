@@ -50,7 +50,7 @@ test(
     expect(judge(Buffer.from(names, 'latin1'))).toMatchObject({
       status: 2,
       stdout: '',
-      stderr: 'standard input: is not written in UTF-8: save it as such (line 1 has other bytes)\n',
+      stderr: 'standard input: is not valid UTF-8 (see line 1): save it as UTF-8\n',
     });
     const event = (type: string, value: string) =>
       `{:type :${type}, :process 0, :f :txn, :value [[:r 1 ${value}]]}`;

@@ -86,7 +86,8 @@ describe('a damaged history gets a verdict, or a refusal with its line', () => {
       } catch (error) {
         expect(error, JSON.stringify(text)).toBeInstanceOf(HistoryError);
         // Only a file that is no history at all has no line to blame.
-        if (error.at === null) expect(error.message).toMatch(/^is (?:no history|a table|a log for ShiViz)/);
+        if (error.at === null)
+          expect(error.message).toMatch(/^is (?:not in a supported history format|a table|a ShiViz log)/);
         else expect(error.at).toBeLessThanOrEqual(text.split(/[\r\n{]/).length);
       }
     }

@@ -29,12 +29,12 @@ describe('no value is taken for another', () => {
   });
 
   test.each([
-    ['"Key":"x"', 'line 2: there is no field Key; there are client, op, key, '],
-    ['"return":4', 'line 2: there is no field return'],
-    ['"__proto__":4', 'line 2: there is no field __proto__'],
+    ['"Key":"x"', 'line 2: unknown field Key; the fields are client, op, key, '],
+    ['"return":4', 'line 2: unknown field return'],
+    ['"__proto__":4', 'line 2: unknown field __proto__'],
     [
       '"call":1766520000123456789',
-      'line 2: call: 1766520000123456789 has more digits than can be told apart',
+      'line 2: call: 1766520000123456789 has too many digits to compare exactly',
     ],
     [`"value":${'['.repeat(101)}${']'.repeat(101)}`, 'line 2: is nested more than 100 deep'],
     [`"value":${'['.repeat(100_000)}${']'.repeat(100_000)}`, 'line 2: is nested more than 100 deep'],
@@ -165,7 +165,7 @@ describe('the forms of the trade', () => {
     expect(judged(skew('nil'))).toMatchObject({
       verdict: 'violated',
       story:
-        'No order of these explains what they returned: client 0 read nothing under :x, appended 1 under :y in one ' +
+        'No order of these operations explains their results: client 0 read nothing under :x, appended 1 under :y in one ' +
         'transaction at 0.00 s; client 1 read nothing under :y, appended 2 under :x in one transaction at 0.00 s.',
     });
     expect(CONSISTENCIES.map((each) => judged(skew('[1]'), each).verdict)).toEqual(
@@ -180,7 +180,7 @@ describe('the forms of the trade', () => {
       );
     expect(['1', 'nil'].map((seen) => judged(registers(seen)).verdict)).toEqual(['ok', 'violated']);
     expect(() => judged(registers('1').replace('[:w 1 1]', '[:inc 1 1]'))).toThrow(
-      'line 1: the value and the out of a txn',
+      'line 1: the value and out of a txn',
     );
   });
 
@@ -203,27 +203,33 @@ describe('the forms of the trade', () => {
   });
 
   test.each([
-    ['client,op,key,value\nn1,write,x,1', 'is a table: a history has one JSON object a line'],
-    ['n1 {"n1":1}\nwrite x\n', 'is a log for ShiViz'],
-    ['{"system":"etcd","seed":7,"nodes":3,"steps":[],"until":1}', 'is a script: `simulate --history FILE`'],
-    ['{"chain":"dae1","line":"header"}', 'is a recording: `replay --history FILE`'],
-    ['{:valid? true}', 'is a result of Jepsen: its history is in history.edn'],
+    ['client,op,key,value\nn1,write,x,1', 'is a table: a history has one JSON object per line'],
+    ['n1 {"n1":1}\nwrite x\n', 'is a ShiViz log'],
+    [
+      '{"system":"etcd","seed":7,"nodes":3,"steps":[],"until":1}',
+      'is a script: export the history of its run with `simulate --history FILE`',
+    ],
+    ['{"chain":"dae1","line":"header"}', 'is a recording: export its history with `replay --history FILE`'],
+    ['{:valid? true}', 'is a Jepsen result: use history.edn'],
     [`My run\n\n${write('1')}`, 'line 1: is not JSON or EDN: remove the text before line 3'],
-    ['hello', 'is no history that can be read'],
+    ['hello', 'is not in a supported history format'],
     ['[{"op":"read","out":1,"call":1,"ret":2}, 7]', 'line 1: is not JSON'],
     [
       '[{"op":"read","out":1,"call":1,"ret":2},{"op":"jump","call":1}]',
       'item 2: there is no operation "jump"',
     ],
-    ['{:type :ok, :process 1, :f :read, :value 1}', 'line 1: process 1 returns and had called nothing'],
-    [`${tabs[0] ?? ''}\n0\t:OK\t:write\t1`, 'line 2: is no event'],
+    ['{:type :ok, :process 1, :f :read, :value 1}', 'line 1: process 1 returns without a matching call'],
+    [`${tabs[0] ?? ''}\n0\t:OK\t:write\t1`, 'line 2: is not an event'],
     [
       '{"type":"Invoke","process":0,"f":"read"}',
-      'line 1: type is none of invoke, ok, fail, info, but "Invoke"',
+      'line 1: type must be invoke, ok, fail or info, not "Invoke"',
     ],
-    [`${maps[0] ?? ''}\n${maps[0] ?? ''}`, 'line 2: process 0 calls again before its call at 1 returned'],
+    [
+      `${maps[0] ?? ''}\n${maps[0] ?? ''}`,
+      'line 2: process 0 invokes again before its call at 1 has returned',
+    ],
     [`${maps[0] ?? ''}\n{:type :ok, :f "`, 'line 2: is not EDN: a string has no closing quote'],
-    ['{"op":"read"}\n'.repeat(1_000_001), 'has more than 1000000 operations: judge a part of it'],
+    ['{"op":"read"}\n'.repeat(1_000_001), 'has more than 1000000 operations: split it and check each part'],
     [`${maps[0] ?? ''}\n{:type ${'['.repeat(1e5)}`, 'line 2: is not EDN: is nested more than 100 deep'],
   ])('what is not read is named (%#)', (text, message) => {
     expect(() => judged(text)).toThrow(message);

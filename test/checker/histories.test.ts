@@ -28,7 +28,7 @@ test('a story names clients and times, and the cut between them', () => {
   const text = readFileSync(path.join(folder, 'stale-read-bad.jsonl'), 'utf8');
   const cuts = [{ from: 10, until: null, sides: [['n2'], ['n1', 'n4']] }];
   expect(check(parseHistory(text), 'linearizable', { cuts }).story).toBe(
-    "n4 read 3 at 0.05 s, after n2's write of 4 was acknowledged at 0.03 s; they were on opposite sides of the cut made at 0.01 s.",
+    "n4 read 3 at 0.05 s, after n2's write of 4 was acknowledged at 0.03 s; they were on opposite sides of the partition that began at 0.01 s.",
   );
 });
 
@@ -36,7 +36,7 @@ test.each([
   ['1', '"1"', 'client 2 read "1" at 0.00 s, which nobody had written.'],
   ['"1"', '1', 'client 2 read 1 at 0.00 s, which nobody had written.'],
   ['"a"', '"nothing"', 'client 2 read "nothing" at 0.00 s, which nobody had written.'],
-  ['"a"', '""', 'client 2 read "" (an empty text) at 0.00 s, which nobody had written.'],
+  ['"a"', '""', 'client 2 read "" (an empty string) at 0.00 s, which nobody had written.'],
   ['"1"', '"2"', 'client 2 read 2 at 0.00 s, which nobody had written.'],
 ])('a story tells values apart that read alike: %s was written, %s read', (written, seen, story) => {
   const write = `{"client":1,"op":"write","key":"x","value":${written},"call":1,"ret":2}`;

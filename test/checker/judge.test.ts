@@ -80,7 +80,7 @@ describe('the judge of a run', () => {
     const stale = operations.find(({ kind, node }) => kind === 'read' && node === 'n2');
     expect(linearizable).toMatchObject({ verdict: 'violated', at: stale?.returned });
     expect(linearizable?.story).toMatch(
-      /n2 read b at 16\.\d+ s, after n4's write of c .* the cut made at 5\.00 s/,
+      /n2 read b at 16\.\d+ s, after n4's write of c .* the partition that began at 5\.00 s/,
     );
     expect(linearizable?.witness).toContain(stale?.id);
     expect(judgement.stale).toEqual([stale?.id]);

@@ -31,7 +31,7 @@ describe('the sample files', () => {
   test.each([
     ['ends-in-a-string.edn', 'line 2: is not EDN: a string has no closing quote'],
     ['ends-in-a-string.json', 'line 2: is not JSON: a string has no closing quote'],
-    ['txn-answer-differs.edn', 'line 6: the answer has other steps than its call at 5'],
+    ['txn-answer-differs.edn', 'line 6: the response has different steps from its call at 5'],
   ])('%s is refused', (name, message) => {
     expect(() => judged(fixture(name))).toThrow(message);
   });
@@ -82,7 +82,7 @@ describe('a value is read whole', () => {
   });
 
   test.each([
-    [exchange('write', '1', '1, :value 2'), 'line 2: is not EDN: a map has the key value twice'],
+    [exchange('write', '1', '1, :value 2'), 'line 2: is not EDN: a map has the duplicate key value'],
     [log('0|:invoke|:write|[1 2', '0|:ok|:write|[1 2'), 'line 1: is not EDN'],
     [
       exchange('write', '[1 dark red]') + exchange('read', '[1 nil]'),
@@ -96,23 +96,23 @@ describe('a value is read whole', () => {
 
 describe('a return must belong to its call', () => {
   test.each([
-    [exchange('txn', '[[:r 1 nil]]', '[[:r 2 nil]]'), 'other steps'],
-    [exchange('txn', '[[:r 1 nil] [:w 1 2]]', '[[:w 1 2]]'), 'other steps'],
-    [exchange('txn', '[[:r 1 nil] [:w 1 2]]', '[[:w 1 2] [:r 1 2]]'), 'other steps'],
-    [exchange('txn', '[[:append 1 2]]', '[[:append 1 3]]'), 'other steps'],
-    [exchange('txn', '[[:r 1 nil]]', 'nil'), 'other steps'],
-    [exchange('read', '[1 nil]', '[2 nil]'), 'another key'],
-    [exchange('read', 'nil, :key "a"', 'nil, :key "b"'), 'another key'],
-    [exchange('write', '1', '2'), 'another value'],
-    [exchange('cas', '[1 2]', '[1 3]'), 'another value'],
-    [log('0|:invoke|:write|1', '0|:ok|:read|1'), 'another f'],
+    [exchange('txn', '[[:r 1 nil]]', '[[:r 2 nil]]'), 'different steps'],
+    [exchange('txn', '[[:r 1 nil] [:w 1 2]]', '[[:w 1 2]]'), 'different steps'],
+    [exchange('txn', '[[:r 1 nil] [:w 1 2]]', '[[:w 1 2] [:r 1 2]]'), 'different steps'],
+    [exchange('txn', '[[:append 1 2]]', '[[:append 1 3]]'), 'different steps'],
+    [exchange('txn', '[[:r 1 nil]]', 'nil'), 'different steps'],
+    [exchange('read', '[1 nil]', '[2 nil]'), 'a different key'],
+    [exchange('read', 'nil, :key "a"', 'nil, :key "b"'), 'a different key'],
+    [exchange('write', '1', '2'), 'a different value'],
+    [exchange('cas', '[1 2]', '[1 3]'), 'a different value'],
+    [log('0|:invoke|:write|1', '0|:ok|:read|1'), 'a different f'],
   ])('%j has %s', (text, what) => {
-    expect(() => judged(text)).toThrow(`line 2: the answer has ${what} than its call at 1`);
+    expect(() => judged(text)).toThrow(`line 2: the response has ${what} from its call at 1`);
   });
 
   test('in our own format too', () => {
     const line = { op: 'txn', value: [['r', 'x', null]], out: [['w', 'x', 1]], call: 1, ret: 2 };
-    expect(() => judged(JSON.stringify(line))).toThrow('line 1: the out of a txn has other steps');
+    expect(() => judged(JSON.stringify(line))).toThrow('line 1: the out of a txn must have the same steps');
   });
 
   test('a return may acknowledge, report a total, or name the value that was chosen', () => {
@@ -185,10 +185,10 @@ describe('logs', () => {
       ' {:type "done"}',
       '1|:Invoke|:read|nil',
     );
-    expect(() => judged(inError)).toThrow('line 4: is no event');
+    expect(() => judged(inError)).toThrow('line 4: is not an event');
     const truncated = [events[0], '0\t:o'].map((event) => `INFO jepsen.print ${event}`).join('\n');
-    expect(() => judged(truncated)).toThrow('line 2: is no event');
-    expect(() => judged(log('0|:invoke|:write|dark', 'red'))).toThrow('line 2: is no event');
+    expect(() => judged(truncated)).toThrow('line 2: is not an event');
+    expect(() => judged(log('0|:invoke|:write|dark', 'red'))).toThrow('line 2: is not an event');
   });
 });
 

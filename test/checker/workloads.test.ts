@@ -81,7 +81,7 @@ const CASES: readonly Case[] = [
     ],
     kind: 'stale read',
     story:
-      /n5 read blue at 12\.\d\d s, after n2's write of red .*; they were on opposite sides of the cut made at 5\.00 s/,
+      /n5 read blue at 12\.\d\d s, after n2's write of red .*; they were on opposite sides of the partition that began at 5\.00 s/,
   },
   {
     workload: 'cart',
@@ -119,7 +119,7 @@ const CASES: readonly Case[] = [
     ],
     kind: 'double booking',
     story:
-      /n4 took 1A for Grace at 9\.\d\d s, while n1 had it for Ada since 8\.\d\d s; .* cut made at 5\.00 s/,
+      /n4 took 1A for Grace at 9\.\d\d s, while n1 had held it for Ada since 8\.\d\d s; .* partition that began at 5\.00 s/,
   },
   {
     workload: 'stock',
@@ -181,7 +181,7 @@ const CASES: readonly Case[] = [
       { at: 60_000, do: 'unlock', node: 'n1', key: 'printer' },
     ],
     kind: 'two lock holders',
-    story: /n4 took the lock printer for Grace .*, while n1 had it for Ada since 8\.\d\d s/,
+    story: /n4 took the lock printer for Grace .*, while n1 had held it for Ada since 8\.\d\d s/,
   },
   {
     workload: 'configuration',

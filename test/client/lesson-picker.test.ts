@@ -30,7 +30,7 @@ test.each([
   ['['.repeat(60_000), 'mine.json is not'],
   ['"01-who-may-write"', 'must contain one JSON object'],
   [' \n', 'mine.json is empty'],
-  [new Uint8Array([0xff, 0xfe, 0x7b, 0, 0x7d, 0]), 'mine.json is written in UTF-16: save it as UTF-8'],
+  [new Uint8Array([0xff, 0xfe, 0x7b, 0, 0x7d, 0]), 'mine.json is encoded as UTF-16: save it as UTF-8'],
   [`{"a":"${'x'.repeat(65_536)}"}`, 'it is 65 KiB, and the limit for a lesson file is 64 KiB'],
 ])('bad file %# is refused with its cause', async (content, message) => {
   await expect(readLessonFile(file(content))).rejects.toThrow(message);

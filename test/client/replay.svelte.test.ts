@@ -181,7 +181,7 @@ test('an entry that cannot be carried out is where the replay stops, and it says
   for (let now = 0; run.playing && now < 1e5; now += 100) run.tick(now, () => now);
   expect(run.at).toBe(12_000);
   expect(run.disagreement).toMatchObject({ at: 12_000, seq: 4 });
-  expect(run.disagreement?.message).toContain('the command is refused');
+  expect(run.disagreement?.message).toContain('the command was rejected');
   run.seek(15_000);
   expect(run.at).toBe(12_000);
 });
@@ -201,7 +201,7 @@ test('a folder is refused in words, and a file that was saved again is played wi
     complaint: 'recordings cannot be read: it is a folder or no longer exists.',
   });
   const saved = await openFile(new File([asText(RECORDING).replaceAll('\n', '\r\n')], 'a.jsonl'));
-  expect(saved).toMatchObject({ complaint: null, note: expect.stringContaining('line ends') as string });
+  expect(saved).toMatchObject({ complaint: null, note: expect.stringContaining('line endings') as string });
   expect(saved.run?.recording.entries).toHaveLength(7);
 });
 

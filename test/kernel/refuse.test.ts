@@ -25,7 +25,7 @@ const refused: readonly (readonly [ClusterCommand, string])[] = [
   [{ kind: 'link', from: n1, to: stranger, oneWay: true, delay: 5 }, 'to: there is no node n9'],
   [{ kind: 'heal', between: { from: stranger, to: n1, oneWay: false } }, 'from: there is no node n9'],
   [{ kind: 'heal', between: { from: n1, to: nowhere, oneWay: false } }, 'to: there is no group west'],
-  [{ kind: 'shape', shape: 'ring' }, 'shape: a ring needs at least 4 nodes, and there are 3'],
+  [{ kind: 'shape', shape: 'ring' }, 'shape: a ring needs at least 4 nodes, but there are 3'],
   [{ kind: 'shape', shape: 'halves', nodes: ['n1', 'n9'] }, 'nodes: there is no node n9'],
   [{ kind: 'shape', shape: 'halves', nodes: ['n1', 'n1'] }, 'nodes: n1 is named twice'],
   [{ kind: 'sever', pairs: [['n1', 'n9']] }, 'pairs: there is no node n9'],

@@ -104,9 +104,9 @@ describe('shapes', () => {
   });
 
   test.each([
-    ['halves', 1, 'a halves needs at least 2 nodes, and there are 1'],
-    ['ring', 3, 'a ring needs at least 4 nodes, and there are 3'],
-    ['bridge', 2, 'a bridge needs at least 3 nodes, and there are 2'],
+    ['halves', 1, 'a halves needs at least 2 nodes, but there are 1'],
+    ['ring', 3, 'a ring needs at least 4 nodes, but there are 3'],
+    ['bridge', 2, 'a bridge needs at least 3 nodes, but there are 2'],
   ] as const)('a %s of %i is refused', (shape, count, refusal) => {
     expect(refuseShape(shape, count, 3)).toBe(refusal);
   });

@@ -14,12 +14,12 @@ const spaced = (line: string) => JSON.stringify(JSON.parse(line), null, 1).repla
 describe('a recording that an editor saved again', () => {
   test.each([
     ['with a byte order mark', `\uFEFF${text}`, []],
-    ['with the line ends of Windows', text.replaceAll('\n', '\r\n'), ['other line ends']],
-    ['with an empty last line', `${text}\n`, ['empty lines']],
-    ['with spaces after the last line', `${text}  `, ['empty lines']],
+    ['with the line ends of Windows', text.replaceAll('\n', '\r\n'), ['different line endings']],
+    ['with an empty last line', `${text}\n`, ['blank lines']],
+    ['with spaces after the last line', `${text}  `, ['blank lines']],
     ['without its last line end', text.trimEnd(), []],
-    ['with an empty line between any two', lines.join('\r\n\r\n'), ['other line ends', 'empty lines']],
-    ['with other spaces in its JSON', lines.map(spaced).join('\n'), ['other spaces']],
+    ['with an empty line between any two', lines.join('\r\n\r\n'), ['different line endings', 'blank lines']],
+    ['with other spaces in its JSON', lines.map(spaced).join('\n'), ['different whitespace']],
   ])('%s says what it said', (_, saved, mended) => {
     expect(open(saved)).toMatchObject({ recording: whole, damage: null, mended });
   });
@@ -44,16 +44,21 @@ describe('a recording that an editor saved again', () => {
   test('another encoding is named, and does not hide where the damage is', () => {
     const saved = Buffer.from(text);
     saved[text.indexOf('"key":"') + 7] = 0xfc;
-    expect(open(saved).damage).toMatchObject({ message: expect.stringContaining('no UTF-8') as string });
+    expect(open(saved).damage).toMatchObject({
+      message: expect.stringContaining('not valid UTF-8') as string,
+    });
   });
 
   test.each([
-    ['{\n  "system": "etcd",\n  "steps": []\n}', 'a script: `simulate` runs it'],
-    ['{"client":1,"op":"read","out":1,"call":1,"ret":2}', 'a history: `check` judges it'],
+    ['{\n  "system": "etcd",\n  "steps": []\n}', 'a script, not a recording: run it with `simulate`'],
+    [
+      '{"client":1,"op":"read","out":1,"call":1,"ret":2}',
+      'a history, not a recording: check it with `check`',
+    ],
   ])('another file of this program is named: %s', (other, message) => {
     expect(open(other)).toMatchObject({
       recording: null,
-      damage: { line: 1, message: `is no recording but ${message}` },
+      damage: { line: 1, message: `is ${message}` },
     });
   });
 
@@ -70,17 +75,17 @@ describe('the bytes of a file', () => {
     [
       'UTF-16 with its mark',
       Buffer.from('\uFEFF{"a":1}', 'utf16le'),
-      'is written in UTF-16: save it as UTF-8',
+      'is encoded as UTF-16: save it as UTF-8',
     ],
-    ['UTF-16 without', Buffer.from('{"a":1}', 'utf16le'), 'is written in UTF-16: save it as UTF-8'],
-    ['Windows-1252', Buffer.from('{\n"ë"}', 'latin1'), 'is not written in UTF-8: save it as such (line 2'],
-    ['a packed file', Buffer.from([0x1f, 0x8b, 8, 0]), 'is packed: unpack it first'],
+    ['UTF-16 without', Buffer.from('{"a":1}', 'utf16le'), 'is encoded as UTF-16: save it as UTF-8'],
+    ['Windows-1252', Buffer.from('{\n"ë"}', 'latin1'), 'is not valid UTF-8 (see line 2)'],
+    ['a packed file', Buffer.from([0x1f, 0x8b, 8, 0]), 'is compressed: extract it first'],
   ])('%s is named', (_, bytes, message) => {
     expect(() => textOfFile(bytes)).toThrow(message);
   });
 
   test('what is too large is refused before it is decoded', () => {
     const bytes = { length: FILE_BYTES_MAX + 1 } as Uint8Array;
-    expect(() => decodeFile(bytes)).toThrow('is too large: it has 257 MiB, and at most 256 MiB are read');
+    expect(() => decodeFile(bytes)).toThrow('is too large: 257 MiB, and the limit is 256 MiB');
   });
 });

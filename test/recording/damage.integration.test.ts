@@ -152,7 +152,7 @@ test('[D11] a file of a newer format is refused with its version named', () => {
     damage: {
       line: 1,
       code: 'newer',
-      message: 'is of format 7; this program reads up to format 3',
+      message: 'uses format 7; this version reads formats up to 3',
       torn: false,
     },
   });

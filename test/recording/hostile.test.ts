@@ -147,7 +147,7 @@ describe('well-formed recordings that make no sense', () => {
     expect(() => new Replay(recording).seek(10)).toThrow(ReplayError);
     expect(verifyRecording(recording)).toMatchObject({
       line: entryAt + 1,
-      message: 'entry 1: the command is refused: node: n1 is up already',
+      message: 'entry 1: the command was rejected: node: n1 is up already',
     });
   });
 

@@ -92,7 +92,7 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
     writeFileSync(file('saved.jsonl'), `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`);
     expect(run('replay', file('saved.jsonl'), '--verify')).toMatchObject({
       status: 0,
-      stderr: `${file('saved.jsonl')}: was saved again with other line ends and empty lines; what it says is unchanged\n`,
+      stderr: `${file('saved.jsonl')}: was saved again with different line endings and blank lines; what it says is unchanged\n`,
     });
     expect(run('replay', file('none.jsonl'))).toMatchObject({ status: 2, stdout: '' });
     expect(run('replay', file('whole.jsonl'), '--at', 'noon')).toMatchObject({ status: 2, stdout: '' });

@@ -191,7 +191,7 @@ describe('what is wrong is named', () => {
     [{ nodes: 0 }, 'nodes: must be a whole number from 1 to 1000'],
     [{ nodes: [] }, 'nodes: must name a node'],
     [{ nodes: ['n1', 2] }, 'nodes[1]: must be a text, not 2'],
-    [{ nodes: ['a', 'a'] }, 'nodes: every node must have a name of its own'],
+    [{ nodes: ['a', 'a'] }, 'nodes: every node must have a unique name'],
     [{ nodes: ['leader'] }, 'nodes: no node may be called leader'],
     [{ groups: { left: ['n9'] } }, 'groups.left: there is no node n9'],
     [{ groups: { n1: ['n1'] } }, 'groups.n1: is the name of a node as well'],
@@ -244,7 +244,7 @@ describe('what is wrong is named', () => {
     ],
     [
       { at: 1, do: 'shape', shape: 'ring' },
-      'steps[1].shape: a ring needs at least 4 nodes, and there are 3, at 1',
+      'steps[1].shape: a ring needs at least 4 nodes, but there are 3, at 1',
     ],
     [
       { at: 1, do: 'shape', shape: 'halves', sides: 3 },
@@ -252,7 +252,7 @@ describe('what is wrong is named', () => {
     ],
     [
       { at: 1, do: 'shape', shape: 'sides', sides: 4 },
-      'steps[1].shape: 4 sides need at least 4 nodes, and there are 3, at 1',
+      'steps[1].shape: 4 sides need at least 4 nodes, but there are 3, at 1',
     ],
     [
       { at: 1, do: 'cut', between: ['left', 'right'], flap: { down: 0, up: 5 } },
@@ -304,7 +304,7 @@ describe('what is wrong is named', () => {
 
   test('what is no JSON is told with its line', () => {
     expect(() => parseScript('{\r\n  "seed": 1,\r\n}')).toThrow('it is not JSON in line 3: ');
-    expect(() => parseScript('\uFFFD\uFFFD{')).toThrow('it is not written in UTF-8');
+    expect(() => parseScript('\uFFFD\uFFFD{')).toThrow('it is not valid UTF-8');
   });
 
   test('a byte order mark and the line ends of other machines do no harm', () => {

@@ -97,7 +97,7 @@ test('an act that cannot be written down does not begin, and the class goes on w
   faulty.failing.clear();
   expect(await teacher.ask('cue', act([{ system: 'dynamo', nodes: 2, groups: 3 }]))).toMatchObject({
     code: 'refused',
-    message: 'groups: 3 groups need as many nodes, and there are 2',
+    message: 'groups: 3 groups need at least as many nodes, but there are 2',
   });
   await until(
     'it goes on',

@@ -240,7 +240,7 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     ],
     [
       'newer than the recording',
-      'its checkpoint is not there',
+      'its checkpoint is missing',
       async (folder, id) => {
         const file = path.join(folder, `${id}.jsonl`);
         const text = await readFile(file, 'utf8');

@@ -123,7 +123,7 @@ describe('a late checkpoint that cannot be where it says', () => {
     ['after more entries than there are', late(0, 50, 3), 'late: is 3 after 2 entries'],
     ['of another entry', late(2, 200, 1), 'seq: is 2 after entry 1'],
     ['before its entry', late(1, 50, 1), 'at: goes back from 100 to 50'],
-    ['after the next entry', late(1, 250, 1), 'at: is 250, and entry 2 after it is of 200'],
+    ['after the next entry', late(1, 250, 1), 'at: is 250, but the following entry 2 is at 200'],
   ])('%s', (_, line, message) => {
     expect(readRecording(textOf([...before, line])).damage?.message ?? null).toBe(message);
   });

@@ -90,7 +90,7 @@ test('swapped recordings are gone on with by neither class', async () => {
   const app = await startApp({ folder });
   for (const room of rooms) expect(await ask(app, room)).toMatchObject({ obstacle: { kind: 'swapped' } });
   expect((await readFile(a)).equals(before)).toBe(true);
-  expect(app.journal.filter((line) => line.includes('put each under its own name'))).toHaveLength(2);
+  expect(app.journal.filter((line) => line.includes('restore the original file names'))).toHaveLength(2);
   await rename(a, `${a}.other`);
   await rename(b, a);
   await rename(`${a}.other`, b);

@@ -82,17 +82,18 @@ export class Roll {
 
   async rename(person: PersonId, asked: string): Promise<Answer<{ name: string }>> {
     const wanted = cleanName(asked);
-    if (wanted === '') return refusal('refused', 'name: nothing is left of it');
-    if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
+    if (wanted === '') return refusal('refused', 'name: enter a name with at least one visible character');
+    if (isReserved(wanted))
+      return refusal('refused', "name: this name could be mistaken for the instructor's; choose another");
     const name = await this.#roster.rename(person, wanted);
-    if (name === null) return refusal('refused', 'node: no student sits there any more');
+    if (name === null) return refusal('refused', 'node: that student is no longer at this node');
     return { ok: true, name };
   }
 
   /** Takes somebody's seat. `reason`: told to their browser; null when it knows. */
   async vacate(person: PersonId, blocked: boolean, reason: GoneReason | null): Promise<Answer<object>> {
     const node = this.#roster.placeOf(person)?.node;
-    if (node === undefined) return refusal('refused', 'node: no student sits there any more');
+    if (node === undefined) return refusal('refused', 'node: that student is no longer at this node');
     const taken = await this.#grants.take(person, blocked);
     if (!taken.ok) return taken;
     this.#clear(person, node, reason);

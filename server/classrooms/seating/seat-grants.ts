@@ -46,7 +46,7 @@ export class SeatGrants {
     const { refused } = this.#sequencer;
     if (refused !== null) return refused;
     const stood = await this.#roster.remove(person, blocked);
-    return stood ? { ok: true } : refusal('refused', 'node: no student sits there any more');
+    return stood ? { ok: true } : refusal('refused', 'node: that student is no longer at this node');
   }
 
   /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is done by `freeUnclaimed`. */

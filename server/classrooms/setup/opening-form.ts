@@ -49,15 +49,14 @@ export function drawSeed(): number {
 export function headerOf(form: OpeningForm, nodesMax: number, wall: number, drawn: Drawn): Header {
   const { system, workload, nodes: count, spares, groups, knobs, stores } = form;
   const { seed = drawn.seed, network = DEFAULT_NETWORK } = form;
-  if (count > nodesMax)
-    throw new OpeningError(`nodes: ${count} is more than the ${nodesMax} that are allowed here`);
+  if (count > nodesMax) throw new OpeningError(`nodes: ${count} exceeds this server's limit of ${nodesMax}`);
   if (count + spares > nodesMax) {
     throw new OpeningError(
-      `spares: with ${count} nodes ${count + spares} are more than the ${nodesMax} that are allowed here`,
+      `spares: ${count} nodes plus the spares make ${count + spares}, which exceeds this server's limit of ${nodesMax}`,
     );
   }
   if (typeof groups === 'number' && groups > count)
-    throw new OpeningError(`groups: ${groups} groups need as many nodes, and there are ${count}`);
+    throw new OpeningError(`groups: ${groups} groups need at least as many nodes, but there are ${count}`);
   const nodes = Array.from({ length: count + spares }, (_, i) => `n${i + 1}`);
   try {
     // Kept whole, with the defaults: a later version of this program may have others.

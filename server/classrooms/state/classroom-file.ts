@@ -86,11 +86,9 @@ export class ClassroomFile {
   }
 
   #accept(change: Change, mode: Waiting['mode']): Promise<void> {
-    if (this.#closed) return Promise.reject(new StoreError('unwritable', 'the list of people is closed'));
+    if (this.#closed) return Promise.reject(new StoreError('unwritable', 'the people file is closed'));
     if (this.#waiting.length >= WAITING_MAX) {
-      return Promise.reject(
-        new StoreError('unwritable', 'too much waits to be written to the list of people'),
-      );
+      return Promise.reject(new StoreError('unwritable', 'too many pending writes to the people file'));
     }
     return this.#enqueue(change, mode);
   }

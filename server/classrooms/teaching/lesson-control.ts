@@ -92,7 +92,7 @@ export class LessonControl {
   /** The `point` cue. Throws StoreError and Cancelled. */
   goToPoint(point: number): Promise<Answer<object>> {
     return this.#inTurn(async () => {
-      if (this.#driver === null) return refusal('refused', 'no lesson is given');
+      if (this.#driver === null) return refusal('refused', 'no lesson is in progress');
       return (await this.#leaveLobby(this.#driver)).goToPoint(point);
     });
   }
@@ -124,7 +124,7 @@ export class LessonControl {
 
   async #inTurn(task: () => Promise<Answer<object>>): Promise<Answer<object>> {
     if (this.#queued >= QUEUE_MAX)
-      return refusal('too-fast', 'earlier presses are still being stored: wait a moment');
+      return refusal('too-fast', 'earlier actions are still being saved: try again in a moment');
     this.#queued++;
     const done = this.#queue.then(task);
     this.#queue = done.catch(() => undefined);

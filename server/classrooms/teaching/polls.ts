@@ -20,7 +20,7 @@ export interface PollDeps {
 }
 
 const OK = { ok: true } as const;
-const NONE = refusal('refused', 'no question is asked');
+const NONE = refusal('refused', 'there is no current question');
 
 /** Votes, and the instructor's cues about the question on the screens. Every method throws StoreError. */
 export class Polls {
@@ -83,7 +83,7 @@ export class Polls {
     if (asked.role !== null && lesson !== null) {
       return questions.apply({ kind: 'grade', index, ...(await lesson.gradesFor(asked.role.kind)) });
     }
-    if (!isGradable(asked.question)) return refusal('refused', 'question: nothing in it says what is right');
+    if (!isGradable(asked.question)) return refusal('refused', 'question: it has no correct answer to grade');
     const others = (await lesson?.rehearsed())?.runs ?? {};
     const grades: Table<ClusterGrade> = {};
     for (const cluster of clusters()) {

@@ -138,11 +138,11 @@ export async function loadBookmark(store: Store, id: string, pause: Pause): Prom
 export function* unpackBookmark(text: string, program: string): Generator<void, Bookmark | null> {
   const lines = text.split('\n');
   // A file ends with a line break.
-  if (lines.pop() !== '') throw new BookmarkError('it is not whole');
+  if (lines.pop() !== '') throw new BookmarkError('it is incomplete');
   const foot = v.safeParse(Foot, parse(lines.pop()));
   const head = parse(lines.shift());
   const known = v.safeParse(Head, head);
-  if (!known.success || !foot.success) throw new BookmarkError('it is not whole');
+  if (!known.success || !foot.success) throw new BookmarkError('it is incomplete');
   if (known.output.program !== program) return null;
   yield* checkSum([text.slice(0, text.indexOf('\n')), ...lines], foot.output.sha256);
   // This very program wrote these lines, and they are as it wrote them.

@@ -42,7 +42,7 @@ export class CommandQueue {
     // What students do together must leave room for a hold, a cut, and for time itself.
     const spent = command.kind === 'operate' && !this.#budget.take(this.#clock.now());
     if (spent || this.#waiting.length >= QUEUE_MAX) {
-      return Promise.resolve(refusal('too-fast', 'the classroom has more commands than it can take'));
+      return Promise.resolve(refusal('too-fast', "the classroom's command queue is full"));
     }
     return new Promise((resolve, reject) => {
       this.#waiting.push({ command, ...options, resolve, reject });

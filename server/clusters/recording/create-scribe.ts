@@ -19,13 +19,13 @@ export function createScribe(
   const { id } = opened.fold.header;
   const recorder = new Recorder(opened.log, opened.chain, clock, gauge, hooks.onBroken);
   const onFailure = (error: unknown) =>
-    log.warn({ recording: id, ...describeError(error) }, 'a bookmark was not written');
+    log.warn({ recording: id, ...describeError(error) }, 'failed to write a restart snapshot');
   const { computedMs } = hooks;
   const bookmarker = new Bookmarker({ id, store, recorder, clock, computedMs, onFailure }, opened);
   const { checkpointer, fold, bookmarked } = opened;
   const soonest = bookmarked === null ? 0 : fold.now - CHECKPOINT_EVERY + SETTLING_MS;
   const lastCheckpoint = Math.max(opened.lastCheckpoint, soonest);
   return new Scribe(recorder, { checkpointer, lastCheckpoint }, clock, bookmarker, (error) =>
-    log.error({ recording: id, ...describeError(error) }, 'a checkpoint was left out'),
+    log.error({ recording: id, ...describeError(error) }, 'a checkpoint was skipped'),
   );
 }

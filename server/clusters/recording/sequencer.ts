@@ -19,7 +19,7 @@ export interface SequencerListener {
 }
 
 const PROBE_EVERY_MS = 1000;
-const CLOSED = 'the server is about to stop';
+const CLOSED = 'the server is shutting down';
 
 /**
  * The one way into a recording: commands queue here, are checked, appended, and only then take effect and
@@ -87,7 +87,7 @@ export class Sequencer {
     try {
       await this.#scribe.durable();
     } catch {
-      throw new OutcomeUnknown('recorded, but perhaps not on the disk');
+      throw new OutcomeUnknown('recorded, but possibly not flushed to disk');
     }
     return answer;
   }
@@ -166,10 +166,10 @@ export class Sequencer {
       return;
     }
     if (written === 'perhaps') {
-      for (const waiting of batch) waiting.reject(new OutcomeUnknown('perhaps recorded'));
+      for (const waiting of batch) waiting.reject(new OutcomeUnknown('may or may not have been recorded'));
       return;
     }
-    const health = this.refused ?? refusal('cannot-record', 'nothing can be recorded');
+    const health = this.refused ?? refusal('cannot-record', 'cannot write to the recording');
     for (const waiting of batch) waiting.resolve(health);
     this.#queue.refuseAll(health);
   }
@@ -189,7 +189,7 @@ export class Sequencer {
 
   #apply(entries: readonly Entry[], batch: readonly Waiting[]): void {
     if (this.#health.kind === 'stopped') {
-      for (const waiting of batch) waiting.reject(new OutcomeUnknown('the classroom stopped meanwhile'));
+      for (const waiting of batch) waiting.reject(new OutcomeUnknown('the classroom has stopped'));
       return;
     }
     let applied = 0;
@@ -202,13 +202,13 @@ export class Sequencer {
     } catch (error) {
       const seq = entries[applied]?.seq ?? 0;
       const name = error instanceof Error ? error.message : 'unknown';
-      this.stop(`entry ${seq} cannot be carried out (${name}): the classroom is stopped`);
+      this.stop(`entry ${seq} cannot be applied (${name}): the classroom has been stopped`);
     }
     this.#listener.applied(entries.slice(0, applied));
     batch.forEach((waiting, i) => {
       const seq = entries[i]?.seq ?? 0;
       if (i < applied) waiting.resolve({ ok: true, seq });
-      else waiting.reject(new OutcomeUnknown('recorded, but not carried out'));
+      else waiting.reject(new OutcomeUnknown('recorded, but not applied'));
     });
   }
 

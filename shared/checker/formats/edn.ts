@@ -49,7 +49,7 @@ export class EdnReader {
       else found.push({ line, value: this.#value(token) });
       demandItems(found.length);
     }
-    if (isOpen) throw this.#error('the file ends before its list does');
+    if (isOpen) throw this.#error('the file ends before its list is closed');
     return found;
   }
 
@@ -107,7 +107,7 @@ export class EdnReader {
       case ']':
       case ')':
       case '}':
-        throw this.#error(`there is a ${token} too many`);
+        throw this.#error(`unexpected ${token}`);
     }
     // ##Inf, ##NaN and #'a/var are values. Any other # is a tag, or starts a regular expression.
     if (/^#(?![#'])/.test(token)) return this.#nested();
@@ -139,14 +139,14 @@ export class EdnReader {
     const members = new Map<string, Json>();
     for (let i = 0; i < items.length; i += 2) {
       const name = nameOf(items[i] ?? null);
-      if (members.has(name)) throw this.#error(`a map has the key ${name.slice(0, 40)} twice`);
+      if (members.has(name)) throw this.#error(`a map has the duplicate key ${name.slice(0, 40)}`);
       members.set(name, items[i + 1] ?? null);
     }
     return Object.fromEntries(members);
   }
 
   #enter(): void {
-    if (++this.#depth > DEPTH_MAX) throw this.#error(`is nested more than ${DEPTH_MAX} deep`);
+    if (++this.#depth > DEPTH_MAX) throw this.#error(`is nested more than ${DEPTH_MAX} levels deep`);
   }
 
   #lineHere(): number {

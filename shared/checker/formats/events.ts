@@ -30,7 +30,7 @@ export function eventOf(fields: Fields, at: number): HistoryEvent | null {
   const { type, process, value = null } = fields;
   const told = TYPES.find((each) => each === word(type));
   if (told === undefined)
-    throw new HistoryError(at, `type is none of invoke, ok, fail, info, but ${JSON.stringify(type ?? null)}`);
+    throw new HistoryError(at, `type must be invoke, ok, fail or info, not ${JSON.stringify(type ?? null)}`);
   if (process === undefined || process === null) throw new HistoryError(at, 'process is missing');
   if (word(process) === 'nemesis') return null;
   // Elle's histories may leave out f, since all their operations are transactions.
@@ -109,7 +109,10 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
     const call = open.get(process);
     if (type === 'invoke') {
       if (call !== undefined) {
-        throw new HistoryError(at, `process ${process} calls again before its call at ${call.at} returned`);
+        throw new HistoryError(
+          at,
+          `process ${process} invokes again before its call at ${call.at} has returned`,
+        );
       }
       open.set(process, event);
       continue;
@@ -117,7 +120,8 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
     open.delete(process);
     if (call !== undefined) ends.set(call, event);
     // Somebody may note something that is no answer.
-    else if (type !== 'info') throw new HistoryError(at, `process ${process} returns and had called nothing`);
+    else if (type !== 'info')
+      throw new HistoryError(at, `process ${process} returns without a matching call`);
   }
   return events.flatMap((call) => (call.type === 'invoke' ? [{ call, end: ends.get(call) ?? null }] : []));
 }
@@ -209,10 +213,10 @@ function lineOf({ call, end }: Pair, times: ReadonlyMap<HistoryEvent, number>, v
 function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (end === null || end.type === 'info') return;
   const mismatch = (what: string) =>
-    new HistoryError(end.at, `the answer has ${what} than its call at ${call.at}`);
-  if ((NAMES.get(end.f) ?? end.f) !== (NAMES.get(call.f) ?? call.f)) throw mismatch('another f');
+    new HistoryError(end.at, `the response has ${what} from its call at ${call.at}`);
+  if ((NAMES.get(end.f) ?? end.f) !== (NAMES.get(call.f) ?? call.f)) throw mismatch('a different f');
   const { key, value } = contentOf(end.f, end.fields, view);
-  if (key !== null && key !== line.key) throw mismatch('another key');
+  if (key !== null && key !== line.key) throw mismatch('a different key');
   if (end.type === 'fail') return;
   const { value: whole } = end.fields;
   if (view.isKeyed && end.f !== 'txn' && Array.isArray(whole) && !isPair(whole))
@@ -220,10 +224,10 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   // `prepare` refuses a malformed transaction.
   const isWellFormed =
     line.op === 'txn' && isTransaction(line.value) && (line.out === null || isTransaction(line.out));
-  if (isWellFormed && !hasSameSteps(line.value, line.out)) throw mismatch('other steps');
+  if (isWellFormed && !hasSameSteps(line.value, line.out)) throw mismatch('different steps');
   // A value of another type is an acknowledgement, such as `true`.
   const isEcho = ECHOED_OPS.includes(line.op) && value !== null && typeof value === typeof line.value;
-  if (isEcho && textOf(value) !== textOf(line.value)) throw mismatch('another value');
+  if (isEcho && textOf(value) !== textOf(line.value)) throw mismatch('a different value');
 }
 
 /** Other names for the same things. */

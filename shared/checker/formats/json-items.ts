@@ -41,7 +41,8 @@ function itemOf(json: string, line: number): Item {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new HistoryError(line, 'is not a JSON object');
   }
-  if (isDeeper(value, DEPTH_MAX)) throw new HistoryError(line, `is nested more than ${DEPTH_MAX} deep`);
+  if (isDeeper(value, DEPTH_MAX))
+    throw new HistoryError(line, `is nested more than ${DEPTH_MAX} levels deep`);
   return { line, value: value as Fields };
 }
 

@@ -9,5 +9,5 @@ const ITEMS_MAX = 1_000_000;
 /** Throws HistoryError for more items than are judged. */
 export function demandItems(count: number): void {
   if (count > ITEMS_MAX)
-    throw new HistoryError(null, `has more than ${ITEMS_MAX} operations: judge a part of it`);
+    throw new HistoryError(null, `has more than ${ITEMS_MAX} operations: split it and check each part`);
 }

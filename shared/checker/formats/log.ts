@@ -38,7 +38,10 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
     const [start = '', process, type, f] = EVENT.exec(text) ?? [];
     if (process === undefined || type === undefined) {
       if (text.trim() === '' || ((hasOtherOutput || isInError) && !EVENT_START.test(text))) continue;
-      throw new HistoryError(at, 'is no event, such as `0 :invoke :write 1` with tabs in it');
+      throw new HistoryError(
+        at,
+        'is not an event: expected tab-separated fields such as `0 :invoke :write 1`',
+      );
     }
     isInError = true;
     if (process === 'nemesis') continue;

@@ -13,7 +13,7 @@ const FIELDS: readonly string[] = [
 export function ownLine(fields: Fields, at: number): HistoryLine {
   const stranger = keysOf(fields).find((name) => !FIELDS.includes(name));
   if (stranger !== undefined) {
-    throw new HistoryError(at, `there is no field ${stranger}; there are ${FIELDS.join(', ')}`);
+    throw new HistoryError(at, `unknown field ${stranger}; the fields are ${FIELDS.join(', ')}`);
   }
   const { op, order, version, siblings, judged } = fields;
   if (typeof op !== 'string') throw new HistoryError(at, 'op is missing: read, write, cas …');
@@ -31,7 +31,7 @@ export function ownLine(fields: Fields, at: number): HistoryLine {
     throw new HistoryError(at, 'order is not a number');
   }
   if (version !== undefined && version !== null && typeof version !== 'string') {
-    throw new HistoryError(at, 'version is not a text');
+    throw new HistoryError(at, 'version is not a string');
   }
   return {
     client: labelOf(fields, 'client', at),
@@ -54,17 +54,17 @@ const ANSWERED: readonly string[] = ['read', 'get', 'contains', 'txn'];
 function labelOf(fields: Fields, name: string, at: number): Label {
   const label = fields[name] ?? null;
   if (label === null || typeof label === 'string' || typeof label === 'number') return label;
-  throw new HistoryError(at, `${name} is neither a text nor a number`);
+  throw new HistoryError(at, `${name} must be a string or a number`);
 }
 
 function timeOf(fields: Fields, name: 'call' | 'ret', at: number): number | null {
   const time = fields[name] ?? null;
   if (time === null || typeof time === 'number') return time;
-  if (!isLongNumber(time)) throw new HistoryError(at, `${name} is neither a number nor null`);
+  if (!isLongNumber(time)) throw new HistoryError(at, `${name} must be a number or null`);
   const digits = (time as string).slice(0, -1);
   throw new HistoryError(
     at,
-    `${name}: ${digits} has more digits than can be told apart: count from the start`,
+    `${name}: ${digits} has too many digits to compare exactly: use times relative to the start`,
   );
 }
 
@@ -74,7 +74,7 @@ function statusOf(status: Json | undefined, ret: number | null, at: number): His
   if (status === undefined || status === null) return ret === null ? 'info' : 'ok';
   const known = typeof status === 'string' ? lookUp<HistoryLine['status']>(STATUSES, status) : undefined;
   if (known === undefined)
-    throw new HistoryError(at, `status is none of ok, fail, info, unknown, but ${JSON.stringify(status)}`);
-  if (known === 'ok' && ret === null) throw new HistoryError(at, 'status is ok, and ret is missing');
+    throw new HistoryError(at, `status must be ok, fail, info or unknown, not ${JSON.stringify(status)}`);
+  if (known === 'ok' && ret === null) throw new HistoryError(at, 'status is ok, but ret is missing');
   return known;
 }

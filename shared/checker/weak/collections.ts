@@ -68,7 +68,7 @@ function findCollections({ model, operations }: History): CollectionsFound {
     puts.push(...items.puts.values());
     for (const look of part.filter(isLook)) {
       if (look.kind === 'read' && look.out !== null && !Array.isArray(look.out)) {
-        return { kind: 'undecided', reason: `a text under key ${key} does not tell what was appended` };
+        return { kind: 'undecided', reason: `the string under key ${key} does not show what was appended` };
       }
       const shown = items.shownTo(look);
       if (shown === null) return { kind: 'thin-air', witness: items.evidence(look) };
@@ -157,9 +157,9 @@ class Items {
 
   doubt(key: string): string | null {
     const [item] = this.#loose.keys();
-    if (this.#hasAnswers) return `a removal under key ${key} told whether the item was there`;
+    if (this.#hasAnswers) return `a removal under key ${key} reported whether the item was present`;
     if (item === undefined) return null;
-    return `${item} was put under key ${key} more than once, or removed: that does not tell who saw whom`;
+    return `${item} was removed from key ${key} or added more than once, so reads cannot be matched to writes`;
   }
 
   /** The puts of the items that a look showed; null when it showed what nobody can have put there. */

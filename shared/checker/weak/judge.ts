@@ -39,7 +39,7 @@ function judgeTransactions(history: History, model: Weaker, options: Options): J
   if (linearizability(history, options.steps).verdict === 'vacuous') return UNTESTED;
   return (
     impliedBy([history], model, options) ??
-    undecided(`no one order explains all transactions, and ${model} may hold without`)
+    undecided(`no single order explains all transactions, but ${model} may hold without one`)
   );
 }
 
@@ -49,7 +49,7 @@ export function leftOpen(judged: readonly Judged[], model: Weaker): Judged | nul
   if (!isOfAllKeys || judged.length < 2) return null;
   return {
     verdict: 'unknown',
-    reason: 'objects of several kinds were judged one by one, not together',
+    reason: 'objects of different kinds were checked separately, not together',
   };
 }
 
@@ -61,7 +61,7 @@ function judgeRegisters(history: History, model: Weaker, options: Options): Judg
   if (relations.kind === 'undecided') return undecided(relations.reason);
   const { operations, sources } = relations;
   const hasFailed = model === 'sequential' && history.operations.some(isFailedCompare);
-  const why = hasFailed ? 'a compare-and-set that failed is not part of this check' : null;
+  const why = hasFailed ? 'this check does not cover a failed compare-and-set' : null;
   const doubt = relations.doubt ?? why;
   if (sources.size === 0 && doubt === null) return operations.length === 0 ? null : UNTESTED;
   const answer = contradictionOf(relations, model, bound, steps);
@@ -125,7 +125,7 @@ function judgedBy(
   options: Options,
   shrink: (contradiction: readonly Operation[]) => Operation[],
 ): Judged {
-  if (contradiction === 'undecided') return undecided('its answers do not tell whose changes are in them');
+  if (contradiction === 'undecided') return undecided('the results do not show whose changes they include');
   if (contradiction !== null) return contradicted(shrink(contradiction), history, options);
   if (doubt !== null) return undecided(doubt);
   return isTested ? OK : UNTESTED;
@@ -147,5 +147,5 @@ function undecided(reason: string): Judged {
 
 function contradicted(witness: readonly Operation[], { model }: History, { cuts }: Options): Judged {
   const story = tell(model, witness, cuts);
-  return { verdict: 'violated', reason: 'these contradict each other', witness, story };
+  return { verdict: 'violated', reason: 'these operations contradict each other', witness, story };
 }

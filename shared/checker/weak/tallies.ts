@@ -46,7 +46,7 @@ function findTallies({ model, operations }: History): TalliesFound {
   for (const [key, part] of byKey(operations)) {
     const tally = model === 'counter' ? counter(part) : bank(part);
     if (tally !== null && !isWhole(tally))
-      return { kind: 'undecided', reason: 'amounts are no whole numbers' };
+      return { kind: 'undecided', reason: 'amounts are not whole numbers' };
     if (tally === null) {
       const what = model === 'counter' ? `the counter ${key} was also set` : 'accounts were also opened';
       return { kind: 'undecided', reason: `${what} while it was in use` };

@@ -26,7 +26,7 @@ export function tokensOf({ model, operations }: History): TokensFound {
       ? operations.filter((each) => each.kind === 'acquire' && each.out !== false && isCertain(each))
       : [];
   if (holders.some(({ out }) => typeof out !== 'number')) {
-    return { kind: 'undecided', reason: 'a lock without a fencing token does not tell who had it before' };
+    return { kind: 'undecided', reason: 'a lock without a fencing token does not show who held it before' };
   }
   return { kind: 'known', holders, sessions: [...byClient(holders).values()] };
 }

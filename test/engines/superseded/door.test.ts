@@ -76,6 +76,6 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
 
   test('its errors are today’s', () => {
     expect(() => foldOf({ ...recording.header, system: 'none' })).toThrow(HeaderError);
-    expect(() => foldOf({ ...recording.header, engine: 999 })).toThrow('there is no engine 999 here');
+    expect(() => foldOf({ ...recording.header, engine: 999 })).toThrow('this version has no engine 999');
   });
 });

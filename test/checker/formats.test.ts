@@ -36,8 +36,8 @@ describe('no value is taken for another', () => {
       '"call":1766520000123456789',
       'line 2: call: 1766520000123456789 has too many digits to compare exactly',
     ],
-    [`"value":${'['.repeat(101)}${']'.repeat(101)}`, 'line 2: is nested more than 100 deep'],
-    [`"value":${'['.repeat(100_000)}${']'.repeat(100_000)}`, 'line 2: is nested more than 100 deep'],
+    [`"value":${'['.repeat(101)}${']'.repeat(101)}`, 'line 2: is nested more than 100 levels deep'],
+    [`"value":${'['.repeat(100_000)}${']'.repeat(100_000)}`, 'line 2: is nested more than 100 levels deep'],
   ])('a line that is wrong is refused by its number (%#)', (field, message) => {
     expect(() => judged(`${write('1')}\n{"op":"read","out":1,"call":3,${field}}`)).toThrow(message);
   });
@@ -214,10 +214,7 @@ describe('the forms of the trade', () => {
     [`My run\n\n${write('1')}`, 'line 1: is not JSON or EDN: remove the text before line 3'],
     ['hello', 'is not in a supported history format'],
     ['[{"op":"read","out":1,"call":1,"ret":2}, 7]', 'line 1: is not JSON'],
-    [
-      '[{"op":"read","out":1,"call":1,"ret":2},{"op":"jump","call":1}]',
-      'item 2: there is no operation "jump"',
-    ],
+    ['[{"op":"read","out":1,"call":1,"ret":2},{"op":"jump","call":1}]', 'item 2: unknown operation "jump"'],
     ['{:type :ok, :process 1, :f :read, :value 1}', 'line 1: process 1 returns without a matching call'],
     [`${tabs[0] ?? ''}\n0\t:OK\t:write\t1`, 'line 2: is not an event'],
     [
@@ -230,7 +227,10 @@ describe('the forms of the trade', () => {
     ],
     [`${maps[0] ?? ''}\n{:type :ok, :f "`, 'line 2: is not EDN: a string has no closing quote'],
     ['{"op":"read"}\n'.repeat(1_000_001), 'has more than 1000000 operations: split it and check each part'],
-    [`${maps[0] ?? ''}\n{:type ${'['.repeat(1e5)}`, 'line 2: is not EDN: is nested more than 100 deep'],
+    [
+      `${maps[0] ?? ''}\n{:type ${'['.repeat(1e5)}`,
+      'line 2: is not EDN: is nested more than 100 levels deep',
+    ],
   ])('what is not read is named (%#)', (text, message) => {
     expect(() => judged(text)).toThrow(message);
   });

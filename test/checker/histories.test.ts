@@ -51,7 +51,7 @@ test.each([
 
 test.each([
   ['{"op":"read"', 'line 2: is not JSON'],
-  ['{"client":1,"op":"jump","key":"x","call":1,"ret":2}', 'line 2: there is no operation "jump"'],
+  ['{"client":1,"op":"jump","key":"x","call":1,"ret":2}', 'line 2: unknown operation "jump"'],
   [
     '{"client":1,"op":"read","key":"x","out":1,"call":3,"ret":2}',
     'line 2: returned at 2, before its call at 3',

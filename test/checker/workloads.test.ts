@@ -195,7 +195,7 @@ const CASES: readonly Case[] = [
       { at: 60_000, do: 'read', node: 'n5', key: 'feature' },
     ],
     kind: 'stale read',
-    story: /n5 read on at 12\.\d\d s, after n1's write of off was acknowledged at 8\.\d\d s; .* cut/,
+    story: /n5 read on at 12\.\d\d s, after n1's write of off was acknowledged at 8\.\d\d s; .* partition/,
   },
   {
     workload: 'shop',

@@ -141,7 +141,7 @@ describe('what steps become', () => {
       { kind: 'operate', node: 'n2', operation: { kind: 'lead', key: 'n1' } },
     ]);
     expect(complaintOf({ system: 'zookeeper', steps: [{ at: 1, do: 'lead', node: 'n1' }] })).toContain(
-      'steps[0].do: zookeeper with key-value has no lead',
+      'steps[0].do: zookeeper with key-value does not support lead',
     );
   });
 
@@ -190,7 +190,7 @@ describe('what is wrong is named', () => {
     [{ until: 1e12 }, 'until: must be a whole number from 0 to 86400000'],
     [{ nodes: 0 }, 'nodes: must be a whole number from 1 to 1000'],
     [{ nodes: [] }, 'nodes: must name a node'],
-    [{ nodes: ['n1', 2] }, 'nodes[1]: must be a text, not 2'],
+    [{ nodes: ['n1', 2] }, 'nodes[1]: must be a string, not 2'],
     [{ nodes: ['a', 'a'] }, 'nodes: every node must have a unique name'],
     [{ nodes: ['leader'] }, 'nodes: no node may be called leader'],
     [{ groups: { left: ['n9'] } }, 'groups.left: there is no node n9'],
@@ -208,7 +208,7 @@ describe('what is wrong is named', () => {
     [{ ...read, nod: 'n1' }, 'steps[1].nod: there is no such field'],
     [{ ...read, key: undefined }, 'steps[1].key: is missing'],
     [{ ...read, key: 'toString' }, 'steps[1].key: must be a name'],
-    [{ ...read, value: 1 }, 'steps[1].value: there is no such field'],
+    [{ ...read, value: 1 }, 'steps[1].value: is not a field of a read'],
     [{ ...read, at: 6000 }, 'steps[1].at: 6000 is after the end of the script, 5000'],
     [{ ...read, at: 'soon' }, 'steps[1].at: must be a number, not "soon"'],
     [{ ...read, do: 'reed' }, 'steps[1].do: "reed" is not one of read, write, delete'],
@@ -233,7 +233,7 @@ describe('what is wrong is named', () => {
     ],
     [
       { at: 1, do: 'transfer', node: 'n1', key: 'a', to: 'b', value: 5 },
-      'steps[1].do: etcd with key-value has no transfer; there is write, read,',
+      'steps[1].do: etcd with key-value does not support transfer; choose from write, read,',
     ],
     [{ at: 1, do: 'transfer', node: 'n1', key: 'a', to: 'b', value: 5 }, '; the workload bank has it'],
     [{ at: 1, do: 'cut' }, 'steps[1].between: is missing'],
@@ -283,7 +283,7 @@ describe('what is wrong is named', () => {
     );
     const steps = [{ at: 1, do: 'leave', node: 'n3' }];
     expect(complaintOf({ stores: { stock: { system: 'dynamo' } }, steps })).toContain(
-      'steps[0].do: etcd with key-value has no leave; there is write, read,',
+      'steps[0].do: etcd with key-value does not support leave; choose from write, read,',
     );
   });
 

@@ -3,45 +3,28 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { COMMANDS, HELP, USAGE } from './help.mjs';
 import { requireNode } from './node-version.mjs';
 import { stopWithNpm } from './stop-with-npm.mjs';
 
-const PROGRAMS = ['simulate', 'replay', 'check', 'move'];
-
 /** Options of the server, and the settings that they stand for. */
 const SETTINGS = { port: 'PORT', host: 'HOST', data: 'DATA_DIR', 'public-url': 'PUBLIC_URL' };
-
-const HELP = `Usage: quorum-call [--port N] [--host ADDRESS] [--data FOLDER] [--public-url URL]
-       quorum-call simulate | replay | check | move … [--help]
-
-Without a command it serves classes, and prints where. Students join with their browsers.
-
-  --port N          the port (3000)
-  --host ADDRESS    the address to listen at (all)
-  --data FOLDER     where recordings are kept (./quorum-call-data)
-  --public-url URL  the address that students are sent to, where it is another one
-  --help, --version
-
-All settings can be given as environment variables as well: PORT, HOST, DATA_DIR, PUBLIC_URL and others.
-
-  simulate          runs a script on bots
-  replay            plays a recording
-  check             judges whether a history is linearizable, causal, …
-  move              copies classes between a folder and Redis`;
 
 requireNode();
 const built = (file) => new URL(`../dist/server/${file}`, import.meta.url);
 if (!existsSync(built('main.js'))) {
   fail(
-    `Nothing is built here. In a checkout, npm start builds and serves. From a git address, npm builds the package where
-its script "prepare" is allowed to run: npm install-scripts approve quorum-call`,
+    `Quorum Call has not been built. In a checkout, run npm start. After installing from a git URL, allow the
+package's "prepare" script: npm install-scripts approve quorum-call`,
     1,
   );
 }
 process.env.NODE_ENV ??= 'production';
+// A folder of its own: where people start it, there may be a folder called data already.
+process.env.DATA_DIR ||= 'quorum-call-data';
 
 const [command, ...others] = process.argv.slice(2);
-if (PROGRAMS.includes(command)) {
+if (Object.hasOwn(COMMANDS, command)) {
   // The program finds its arguments where it expects them.
   process.argv.splice(2, 1);
   await import(built(`cli/${command}.js`).href);
@@ -59,8 +42,6 @@ async function serve(args) {
   for (const [option, setting] of Object.entries(SETTINGS)) {
     if (given[option] !== undefined) process.env[setting] = given[option];
   }
-  // A folder of its own: where people start it, there may be a folder called data already.
-  process.env.DATA_DIR ||= 'quorum-call-data';
   process.argv.splice(2);
   await import(built('main.js').href);
   // By a script of theirs, or by npx.
@@ -77,7 +58,7 @@ function readOptions(args) {
   try {
     return parseArgs({ args, options }).values;
   } catch (error) {
-    return fail(`${error.message}\n${HELP.slice(0, HELP.indexOf('\n\n'))}`, 2);
+    return fail(`${error.message}\n${USAGE}`, 2);
   }
 }
 

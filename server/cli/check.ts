@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { anomaliesOf } from '../../shared/checker/anomalies.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
 import {
@@ -12,22 +11,23 @@ import type { Judgement } from '../../shared/checker/judgement.ts';
 import { partOf, partsOf, type Part } from '../../shared/checker/parts.ts';
 import { countedBy, readHistory } from '../../shared/checker/read-history.ts';
 import { readInput } from './support/input.ts';
-import { ProgramError, reasonOf, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
 
 const MANUAL: Manual = {
   name: 'check',
   usage: ['HISTORY [--model MODEL] [--consistency CONSISTENCY] [--bound MS] [--steps N]'],
-  text: `Judges a history and prints the verdict, as one JSON object. HISTORY may be - for standard input.
+  text: `Checks a history against a consistency model and prints the verdict as JSON. Use - as HISTORY to read
+standard input.
 
-  --model MODEL              what the operations are about, if the history does not tell:
+  --model MODEL              the data type, if it cannot be inferred from the history:
                              ${MODELS.join(', ')}
   --consistency CONSISTENCY  linearizable (default), or one of
                              ${lines(CONSISTENCIES.slice(1))}
-  --bound MS                 how old a value may be, for bounded-staleness
-  --steps N                  how much is tried before the verdict is unknown
+  --bound MS                 maximum staleness in milliseconds, for bounded-staleness
+  --steps N                  search limit, after which the verdict is unknown
   --help, --version
 
-Exit status: 0 ok, 1 violated, 2 the history or an option is wrong, 3 unknown, 4 nothing to judge.`,
+Exit status: 0 ok, 1 violated, 2 invalid history or option, 3 unknown, 4 nothing to check.`,
 };
 const USAGE = usageOf(MANUAL);
 
@@ -95,15 +95,9 @@ type Arguments = {
 };
 
 function readArguments(args: string[]): Arguments {
-  let parsed;
-  try {
-    const text = { type: 'string' } as const;
-    const options = { model: text, consistency: text, bound: text, steps: text };
-    parsed = parseArgs({ args, options, allowPositionals: true });
-  } catch (error) {
-    throw new ProgramError(2, `${reasonOf(error)}\n${USAGE}`);
-  }
-  const { values, positionals } = parsed;
+  const text = { type: 'string' } as const;
+  const options = { model: text, consistency: text, bound: text, steps: text };
+  const { values, positionals } = parseArguments(MANUAL, args, options);
   const [file, ...more] = positionals;
   if (file === undefined || more.length > 0) throw new ProgramError(2, USAGE);
   return {
@@ -118,7 +112,7 @@ function readArguments(args: string[]): Arguments {
 function oneOf<Name extends string>(names: readonly Name[], text: string, option: string): Name {
   const found = names.find((name) => name === text);
   if (found === undefined)
-    throw new ProgramError(2, `--${option}: there is no ${text}; there are ${names.join(', ')}`);
+    throw new ProgramError(2, `--${option}: unknown value ${text}; choose from ${names.join(', ')}`);
   return found;
 }
 

@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { HeaderError } from '../../shared/engine/header.ts';
 import { playedBy } from '../../shared/engine/released.ts';
 import { readBrought } from '../../shared/recording/brought.ts';
@@ -9,21 +8,21 @@ import { outcomeOf } from '../../shared/simulate/outcome.ts';
 import { bringEngine } from '../engines.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
-import { ProgramError, reasonOf, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
 import type { Tell } from './support/progress.ts';
 
 const MANUAL: Manual = {
   name: 'replay',
   usage: ['RECORDING [--at MS | --verify] [--history FILE [--format jsonl|edn|porcupine|shiviz]]'],
-  text: `Plays a recording and prints how the run went, as one JSON object. RECORDING may be - for standard input.
+  text: `Replays a recording and prints the outcome as JSON. Use - as RECORDING to read standard input.
 
-  --at MS           stops at this virtual time, in milliseconds
-  --verify          checks the recording line by line, and prints what it is
-  --history FILE    writes who asked what and what was answered, for check
-  --format FORMAT   of the history: jsonl (default), edn for Jepsen, porcupine, or shiviz with all messages
+  --at MS           stop at this virtual time, in milliseconds
+  --verify          verify every line of the recording and print a summary
+  --history FILE    write the history of operations, which check can read
+  --format FORMAT   history format: jsonl (default), edn (Jepsen), porcupine, or shiviz (with messages)
   --help, --version
 
-Exit status: 0; 1 when the recording is damaged or disagrees with itself; 2 when an option is wrong.`,
+Exit status: 0 success, 1 damaged or inconsistent recording, 2 invalid option.`,
 };
 const USAGE = usageOf(MANUAL);
 
@@ -46,18 +45,15 @@ type Arguments = HistoryArguments & {
 };
 
 function readArguments(args: string[]): Arguments {
-  let parsed;
-  try {
-    const options = { at: { type: 'string' }, verify: { type: 'boolean' }, ...HISTORY_OPTIONS } as const;
-    parsed = parseArgs({ args, options, allowPositionals: true });
-  } catch (error) {
-    throw new ProgramError(2, `${reasonOf(error)}\n${USAGE}`);
-  }
-  const { values, positionals } = parsed;
+  const options = { at: { type: 'string' }, verify: { type: 'boolean' }, ...HISTORY_OPTIONS } as const;
+  const { values, positionals } = parseArguments(MANUAL, args, options);
   const [file, ...more] = positionals;
   if (file === undefined || more.length > 0) throw new ProgramError(2, USAGE);
   if (values.at !== undefined && values.verify === true) {
-    throw new ProgramError(2, `--verify looks at the whole recording, --at at a part\n${USAGE}`);
+    throw new ProgramError(
+      2,
+      `--verify checks the whole recording and cannot be combined with --at\n${USAGE}`,
+    );
   }
   if (values.at !== undefined && !/^\d{1,12}$/.test(values.at)) {
     throw new ProgramError(2, `--at: ${values.at} is not a number of milliseconds\n${USAGE}`);
@@ -77,7 +73,7 @@ function read(file: string): Recording {
   if (recording === null) throw new ProgramError(1, `${file}: is not a recording`);
   if (mended.length > 0) {
     const what = mended.join(' and ');
-    process.stderr.write(`${file}: was saved again with ${what}; what it says is unchanged\n`);
+    process.stderr.write(`${file}: was saved again with ${what}; its content is unchanged\n`);
   }
   const { engine } = recording.header;
   const player = playedBy(engine);

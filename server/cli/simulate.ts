@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import { membersOf } from '../../shared/sim/members.ts';
 import { currentEngine, planOf } from '../../shared/engine/engines.ts';
@@ -10,7 +9,7 @@ import { systemFor } from '../../shared/systems/system.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readInput } from './support/input.ts';
 import { writeOutput } from './support/output.ts';
-import { ProgramError, reasonOf, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
 import type { Tell } from './support/progress.ts';
 
 const MANUAL: Manual = {
@@ -19,15 +18,15 @@ const MANUAL: Manual = {
     'SCRIPT.json [--record FILE] [--history FILE [--format jsonl|edn|porcupine|shiviz]]',
     '--placement KEY SCRIPT.json',
   ],
-  text: `Runs a script on bots and prints how it went, as one JSON object. SCRIPT.json may be - for standard input.
+  text: `Runs a script with bots and prints the outcome as JSON. Use - as SCRIPT.json to read standard input.
 
-  --record FILE     writes the run as a recording, for replay and for the page /replay
-  --history FILE    writes who asked what and what was answered, for check
-  --format FORMAT   of the history: jsonl (default), edn for Jepsen, porcupine, or shiviz with all messages
-  --placement KEY   prints the nodes that keep a key, and runs nothing
+  --record FILE     save the run as a recording, for replay and the /replay page
+  --history FILE    write the history of operations, which check can read
+  --format FORMAT   history format: jsonl (default), edn (Jepsen), porcupine, or shiviz (with messages)
+  --placement KEY   print the nodes that store KEY, without running the script
   --help, --version
 
-Exit status: 0, or 2 when the script or an option is wrong.`,
+Exit status: 0 success, 2 invalid script or option.`,
 };
 const USAGE = usageOf(MANUAL);
 
@@ -49,22 +48,16 @@ type Outputs = HistoryArguments & { readonly record: string | undefined };
 type Arguments = Outputs & { readonly file: string; readonly placement: string | undefined };
 
 function readArguments(args: string[]): Arguments {
-  let parsed;
-  try {
-    const options = {
-      record: { type: 'string' },
-      placement: { type: 'string' },
-      ...HISTORY_OPTIONS,
-    } as const;
-    parsed = parseArgs({ args, options, allowPositionals: true });
-  } catch (error) {
-    throw new ProgramError(2, `${reasonOf(error)}\n${USAGE}`);
-  }
+  const options = { record: { type: 'string' }, placement: { type: 'string' }, ...HISTORY_OPTIONS } as const;
+  const parsed = parseArguments(MANUAL, args, options);
   const [file, ...more] = parsed.positionals;
   if (file === undefined || more.length > 0) throw new ProgramError(2, USAGE);
   const { record, placement, history, format } = parsed.values;
   if (placement !== undefined && (record !== undefined || history !== undefined)) {
-    throw new ProgramError(2, `--placement runs nothing: there is nothing to write down\n${USAGE}`);
+    throw new ProgramError(
+      2,
+      `--placement does not run the script, so it cannot be combined with --record or --history\n${USAGE}`,
+    );
   }
   return { file, record, placement, history, format };
 }
@@ -99,7 +92,7 @@ function placementIn(script: Script, key: string) {
   if (nodes !== null) return { key, system: id, nodes };
   throw new ProgramError(
     2,
-    `--placement: ${id} keeps no key at nodes of its own; systems that do: ${placing()}`,
+    `--placement: ${id} does not assign keys to particular nodes; systems that do: ${placing()}`,
   );
 }
 

@@ -85,7 +85,7 @@ export class FileLog implements RecordingLog {
       this.#synced = Math.max(this.#synced, end);
     } catch (error) {
       // The kernel may have dropped the pages it could not write, and would call the next attempt a success.
-      throw this.#break(`the disk did not keep what was written: ${reasonOf(error)}`);
+      throw this.#break(`fsync failed, so recent writes may be lost: ${reasonOf(error)}`);
     }
   }
 
@@ -110,7 +110,7 @@ export class FileLog implements RecordingLog {
       this.#hasRest = false;
       this.#synced = Math.min(this.#synced, this.#length);
     } catch (error) {
-      throw this.#break(`half a line could not be taken back: ${reasonOf(error)}`);
+      throw this.#break(`a partial write could not be rolled back: ${reasonOf(error)}`);
     }
   }
 

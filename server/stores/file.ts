@@ -40,8 +40,8 @@ export async function openFileStore(
     if (error instanceof StoreError) throw error;
     const reason = reasonOf(error);
     const why = NO_FOLDER.has(reason)
-      ? 'is a file, or lies below one. Name a folder.'
-      : `cannot be written to: ${reason}. Give this user the right to, or name another folder.`;
+      ? 'is not a folder, or its path contains a file.'
+      : `is not writable: ${reason}. Fix its permissions or choose another folder.`;
     throw new StoreError('unwritable', `DATA_DIR: ${folder} ${why}`);
   }
 }
@@ -107,7 +107,7 @@ class FileStore implements Store {
       if (opened !== undefined) await this.#disk.rm(file, { force: true }).catch(() => undefined);
       throw error instanceof StoreError
         ? error
-        : new StoreError('unwritable', `no recording can be made: ${reasonOf(error)}`);
+        : new StoreError('unwritable', `cannot create a recording: ${reasonOf(error)}`);
     }
   }
 
@@ -163,7 +163,7 @@ class FileStore implements Store {
   }
 
   async writeSide(id: string, text: string): Promise<void> {
-    await this.#replace(this.#side(id), [text], 'the list of people');
+    await this.#replace(this.#side(id), [text], 'the people file');
     const side = this.#sides.get(classroomOf(id));
     if (side !== undefined) side.text = text;
   }
@@ -171,7 +171,7 @@ class FileStore implements Store {
   async appendSide(id: string, line: string, at: number): Promise<boolean> {
     const isAppended = await appendLine(this.#disk, this.#side(id), line, at, this.#assure).catch(
       (error: unknown) => {
-        throw new StoreError('unwritable', `the list of people cannot be written: ${reasonOf(error)}`);
+        throw new StoreError('unwritable', `the people file cannot be written: ${reasonOf(error)}`);
       },
     );
     const side = this.#sides.get(classroomOf(id));

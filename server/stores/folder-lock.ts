@@ -96,14 +96,14 @@ class Held implements FolderLock {
   async #whyGone(): Promise<string | null> {
     const { buffer } = await this.#open.read(Buffer.alloc(1), 0, 1, 0);
     if (buffer.toString() === TAKEN) {
-      return 'was taken over by another server, so this one writes nothing more: stop one of the two';
+      return 'was taken over by another server, so this one has stopped writing: stop one of the two';
     }
-    if ((await this.#open.stat()).nlink > 0) return 'was moved away, or its disk was taken out: put it back';
+    if ((await this.#open.stat()).nlink > 0) return 'was moved, or its disk was unmounted: put it back';
     const missing = await fs.stat(this.#folder).then(() => null, reasonOf);
     if (missing === null) return null;
     return missing === 'ENOENT'
-      ? 'was deleted: make it again, and the classes go on'
-      : `cannot be reached: ${missing}`;
+      ? 'was deleted: create it again and the classes will resume'
+      : `is not accessible: ${missing}`;
   }
 
   async #takeAgain(): Promise<void> {
@@ -155,7 +155,7 @@ export async function takeFolder(folder: string, place: Place): Promise<Taken> {
   } catch (error) {
     await fs.rm(file, { force: true });
     if (error instanceof StoreError || reasonOf(error) !== 'ENOENT') throw error;
-    throw new StoreError('broken', `DATA_DIR: another server took ${folder} while this one started.`);
+    throw new StoreError('broken', `DATA_DIR: another server locked ${folder} while this one was starting.`);
   }
 }
 
@@ -221,6 +221,6 @@ function inUse(folder: string, holder: Holder, place: Place): StoreError {
   const { pid, host, machine, processes, since } = holder;
   const isNear = host === '' || (machine === place.machine && processes === place.processes);
   const where = isNear ? '' : ` on ${host}, another container or machine${since && `, since ${since}`}`;
-  const message = `DATA_DIR: process ${pid} already uses ${folder}${where}. Stop it, or name another folder.`;
+  const message = `DATA_DIR: ${folder} is locked by process ${pid}${where}. Stop that server or choose another folder.`;
   return new StoreError('broken', message);
 }

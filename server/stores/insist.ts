@@ -85,7 +85,7 @@ export async function asPassingOwner<T>(
   const holding = { classroom, token: `- ${randomBytes(16).toString('hex')}` };
   await insist(parts, holding, { verb: 'take', forMs: 2 * GIVE_UP_AFTER_MS }).catch((error: unknown) => {
     if (error instanceof StoreError && error.kind !== 'broken') throw error;
-    throw new StoreError('unwritable', 'another process has this class at present');
+    throw new StoreError('unwritable', 'the class is in use by another process');
   });
   const cancel = parts.clock.every(KEEP_EVERY_MS, () => {
     parts.owned.order(holding, { verb: 'keep', forMs: 2 * GIVE_UP_AFTER_MS }).catch(() => undefined);
@@ -103,5 +103,7 @@ function isOfRedis(error: unknown): error is RedisRefusal | RedisSilence {
   return error instanceof RedisRefusal || error instanceof RedisSilence;
 }
 
-const NOT_OWNER = 'another process has this class, or Redis was out of reach for too long';
-const DIFFERS = 'Redis has another recording than this process wrote: it came back with older data, say';
+const NOT_OWNER =
+  'lost the lease for this class: another server took it, or Redis was unreachable for too long';
+const DIFFERS =
+  'the recording in Redis differs from what this server wrote; Redis may have restarted or failed over with older data';

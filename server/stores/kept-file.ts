@@ -61,17 +61,17 @@ export class KeptFile implements LogFile {
     if (there !== null) {
       const name = path.basename(this.#file);
       throw lost(
-        `another file has taken the place of ${name}: move it away, and the class writes its own again`,
+        `${name} was replaced by another file: move that file away and the class will write its own again`,
       );
     }
     if (ours === null) throw lost('the recording was deleted');
-    if (ours.nlink > 0) throw lost('the recording was moved away, or its disk was taken out: put it back');
+    if (ours.nlink > 0) throw lost('the recording was moved, or its disk was unmounted: put it back');
     try {
       // Our handle is all that is left of the file: it stays open until the copy has the name.
       await this.#replaceWithCopy(() => Promise.resolve());
       await this.#told.returned();
     } catch (error) {
-      throw lost(`the recording was deleted, and cannot be written again: ${reasonOf(error)}`);
+      throw lost(`the recording was deleted, and cannot be recreated: ${reasonOf(error)}`);
     }
   }
 
@@ -113,7 +113,7 @@ async function inodeAt(disk: Disk, file: string): Promise<number | null> {
     return (await disk.stat(file)).ino;
   } catch (error) {
     if (reasonOf(error) === 'ENOENT') return null;
-    throw lost(`the recording cannot be reached: ${reasonOf(error)}`);
+    throw lost(`the recording is not accessible: ${reasonOf(error)}`);
   }
 }
 

@@ -129,10 +129,10 @@ export class RedisKept implements Kept {
 
 function listOf(reply: Reply | undefined): readonly Reply[] {
   if (Array.isArray(reply)) return reply as readonly Reply[];
-  throw new TypeError('Redis answered something else than a list');
+  throw new TypeError('unexpected reply from Redis: expected an array');
 }
 
 function bytesOf(reply: Reply | undefined): Buffer {
   if (Buffer.isBuffer(reply)) return reply;
-  throw new TypeError('Redis answered something else than a text');
+  throw new TypeError('unexpected reply from Redis: expected a string');
 }

@@ -5,6 +5,6 @@ export function isId(id: string): boolean {
 
 /** An id comes from an address that anybody can type: it must not be able to name another place. */
 export function checkedId(id: string): string {
-  if (!isId(id)) throw new RangeError('not the id of a recording');
+  if (!isId(id)) throw new RangeError('invalid recording ID');
   return id;
 }

@@ -64,7 +64,7 @@ export class RedisStore implements Store {
     } catch (error) {
       if (!(error instanceof StoreError)) throw error;
       if (error.kind === 'unknown') await this.remove(id, false).catch(() => undefined);
-      throw new StoreError('unwritable', `no recording can be made: ${error.message}`);
+      throw new StoreError('unwritable', `cannot create a recording: ${error.message}`);
     }
     return new RedisLog(this.#parts, holding, id, { length: bytes.length, packed: 0 });
   }
@@ -148,10 +148,13 @@ export class RedisStore implements Store {
 
   /** New classes must leave those that go on the room that they need. */
   async #demandRoom(): Promise<void> {
-    const fullness = await this.#read('the memory of Redis', () => this.#parts.kept.fullness());
+    const fullness = await this.#read('the memory usage of Redis', () => this.#parts.kept.fullness());
     if (fullness < FULL_FROM) return;
     const percent = Math.floor(100 * fullness);
-    throw new StoreError('unwritable', `no recording can be made: the memory of Redis is ${percent} % full`);
+    throw new StoreError(
+      'unwritable',
+      `cannot create a recording: Redis has used ${percent} % of its maxmemory`,
+    );
   }
 
   #put(id: string, what: 'people' | 'bookmark', bytes: Buffer): Promise<void> {
@@ -168,7 +171,7 @@ export class RedisStore implements Store {
   #holdingOf(id: string): Holding {
     const holding = this.#parts.holdingOf(classroomOf(id));
     if (holding !== null) return holding;
-    throw new StoreError('unwritable', 'this process does not have the class');
+    throw new StoreError('unwritable', 'this server does not own the class');
   }
 
   #beside(id: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
@@ -201,7 +204,8 @@ export class RedisStore implements Store {
     for (let from = 0; from < length; from += piece, piece = Math.min(4 * piece, PIECE.most)) {
       const to = Math.min(from + piece, length);
       const bytes = await this.#read(id, () => this.#parts.kept.packed(id, from, to));
-      if (bytes.length < to - from) throw new StoreError('unreadable', `${id} was deleted meanwhile`);
+      if (bytes.length < to - from)
+        throw new StoreError('unreadable', `${id} was deleted while it was being read`);
       yield bytes;
     }
   }

@@ -6,7 +6,7 @@ import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, type Aside } from './store.ts';
 
 /** Its name is what a person reads who looks for a class that is gone. */
-const FOLDER = 'set-aside';
+export const SET_ASIDE_FOLDER = 'set-aside';
 const ENDING = '.jsonl';
 
 /** Recordings set aside in a folder below the others. The time of such a file is when it was set aside. */
@@ -19,7 +19,7 @@ export class SetAside implements Aside {
   /** `assure` throws when this process may not write any more. */
   constructor(folder: string, disk: Disk, assure: () => Promise<void>) {
     this.#above = folder;
-    this.#folder = path.join(folder, FOLDER);
+    this.#folder = path.join(folder, SET_ASIDE_FOLDER);
     this.#disk = disk;
     this.#assure = assure;
   }

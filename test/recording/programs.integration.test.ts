@@ -71,7 +71,7 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
     expect(place('config/x')).toMatchObject({
       status: 2,
       stdout: '',
-      stderr: expect.stringContaining('etcd keeps no key at nodes of its own') as string,
+      stderr: expect.stringContaining('etcd does not assign keys to particular nodes') as string,
     });
     // CLUSTER KEYSLOT bar is 5061: in the first third of the slots, which the first master has.
     writeFileSync(file('slots.json'), JSON.stringify({ ...placing, system: 'redis-cluster', knobs: {} }));
@@ -92,7 +92,7 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
     writeFileSync(file('saved.jsonl'), `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`);
     expect(run('replay', file('saved.jsonl'), '--verify')).toMatchObject({
       status: 0,
-      stderr: `${file('saved.jsonl')}: was saved again with different line endings and blank lines; what it says is unchanged\n`,
+      stderr: `${file('saved.jsonl')}: was saved again with different line endings and blank lines; its content is unchanged\n`,
     });
     expect(run('replay', file('none.jsonl'))).toMatchObject({ status: 2, stdout: '' });
     expect(run('replay', file('whole.jsonl'), '--at', 'noon')).toMatchObject({ status: 2, stdout: '' });

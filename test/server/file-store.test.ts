@@ -231,7 +231,7 @@ describe('a recording on the disk', () => {
   test('[A11, S5] a second store on the same folder is refused; a dead holder is not waited for', async () => {
     const folder = await temporaryFolder();
     const first = await openFileStore(folder);
-    await expect(openFileStore(folder)).rejects.toThrow(/DATA_DIR: process \d+ already uses/);
+    await expect(openFileStore(folder)).rejects.toThrow(/DATA_DIR: .+ is locked by process \d+/);
     await first.close();
     await writeFile(path.join(folder, 'lock'), JSON.stringify({ pid: 4_000_000, started: '1' }));
     const second = await openFileStore(folder);

@@ -52,7 +52,7 @@ describe('one server at a folder', () => {
     const folder = await temporaryFolder();
     const lock = await lockFolder(folder);
     await expect(takeFolder(folder, place)).rejects.toThrow(
-      /^DATA_DIR: process \d+ already uses .+ on .+, another container or machine, since .+\. Stop it/,
+      /^DATA_DIR: .+ is locked by process \d+ on .+, another container or machine, since .+\. Stop that server/,
     );
     await lock.assure();
     await lock.release();
@@ -72,7 +72,7 @@ describe('one server at a folder', () => {
     const lock = await lockFolder(folder);
     for (const name of await locksIn(folder)) await rm(path.join(folder, name));
     await expect.poll(() => lock.assure().then(() => locksIn(folder)), { timeout: 10_000 }).toHaveLength(1);
-    await expect(takeFolder(folder, here)).rejects.toThrow('already uses');
+    await expect(takeFolder(folder, here)).rejects.toThrow('is locked by');
     await lock.release();
   });
 
@@ -89,7 +89,7 @@ describe('one server at a folder', () => {
     await handle.close();
     await expect
       .poll(() => lock.assure().catch(String), { timeout: 10_000 })
-      .toMatch(/was taken over by another server.+ writes nothing more/);
+      .toMatch(/was taken over by another server.+ has stopped writing/);
     await lock.release();
   });
 
@@ -123,7 +123,7 @@ describe('one server at a folder', () => {
     const folder = await temporaryFolder();
     const holder = await describeThis(here);
     await writeFile(path.join(folder, 'lock'), JSON.stringify({ pid: holder.pid, started: holder.started }));
-    await expect(lockFolder(folder)).rejects.toThrow(`process ${process.pid} already uses`);
+    await expect(lockFolder(folder)).rejects.toThrow(`is locked by process ${process.pid}`);
     expect(await locksIn(folder)).toEqual(['lock']);
   });
 });

@@ -79,7 +79,7 @@ test('a class waits while another server has its new folder, and goes on afterwa
   const { file } = await takeFolder(other, await placeOfThis());
   await rm(folder, { recursive: true });
   await rename(other, folder);
-  const isUsed = ({ trouble }: { trouble: string | null }) => trouble?.includes('already uses') === true;
+  const isUsed = ({ trouble }: { trouble: string | null }) => trouble?.includes('is locked by') === true;
   await teacher.next('people', isUsed);
   expect(await write()).toMatchObject({ ok: false, code: 'cannot-record' });
   await unlink(path.join(folder, path.basename(file)));
@@ -95,7 +95,7 @@ test('a recording whose place another file has taken is written again when that 
   await rename(`${file}.copy`, file);
   expect(await write()).toMatchObject({ ok: false, code: 'cannot-record' });
   const { trouble } = await teacher.next('people', (people) => people.trouble !== null);
-  expect(trouble).toMatch(/another file has taken the place of .+: move it away/);
+  expect(trouble).toMatch(/was replaced by another file: move that file away/);
   await unlink(file);
   await until('it goes on', async () => (await write()).ok);
   const present = await recorded();

@@ -102,12 +102,12 @@ test('a class that is in use is left out, and a place that cannot be used is nam
   expect(await redis.send(['EXISTS', keysOf(OLD).text])).toBe(0);
 
   const missing = await move('./nowhere', server.url);
-  expect([missing.status, missing.stderr]).toEqual([2, './nowhere: there is no such folder\n']);
+  expect([missing.status, missing.stderr]).toEqual([2, './nowhere: no such folder\n']);
   const unsafe = await startRedis([...SAFE, '--appendonly', 'no', '--requirepass', 'secret']);
   const refused = await move(folder, unsafe.url.replace('//', '//:secret@'));
   expect(refused.status).toBe(2);
   expect(refused.stderr).toMatch(/appendonly is no/);
   expect(refused.stderr).not.toContain('secret');
   const app = await startApp();
-  expect((await move(app.folder, server.url)).stderr).toMatch(/process \d+ already uses/);
+  expect((await move(app.folder, server.url)).stderr).toMatch(/is locked by process \d+/);
 });

@@ -66,5 +66,5 @@ test('a start refuses a Redis that forgets, by the names of its settings, and go
   expect(refused.status).toBe(2);
   expect(refused.output).toMatch(/^REDIS_URL: .+\n- appendonly is no.+REDIS_UNCHECKED=yes/s);
   const { output } = await startServerProcess({ REDIS_URL: redis.url, REDIS_UNCHECKED: 'yes' });
-  expect(output()).toMatch(/appendonly is no.+may lose what classes were promised/);
+  expect(output()).toMatch(/appendonly is no.+may lose acknowledged writes/);
 });

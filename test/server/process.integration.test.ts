@@ -165,9 +165,9 @@ test('[A11, K6] what cannot start says why, and changes nothing', async () => {
     temporaryFolder().then((other) => runServer({ DATA_DIR: other, PORT: String(server.port) })),
   ]);
   expect(second.status).toBe(1);
-  expect(second.output).toMatch(/^DATA_DIR: process \d+ already uses/m);
+  expect(second.output).toMatch(/^DATA_DIR: .+ is locked by process \d+/m);
   expect(wrong).toEqual({ status: 2, output: 'PORT: must be a whole number from 0 to 65535\n' });
-  expect(sameport.output).toMatch(/^PORT: another program listens there already/m);
+  expect(sameport.output).toMatch(/^PORT: the port is already in use/m);
   const file = path.join(folder, 'a-folder');
   await mkdir(path.join(file, 'x.jsonl'), { recursive: true });
   expect((await fetch(`${server.url}/healthz`)).status).toBe(200);

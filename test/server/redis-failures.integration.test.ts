@@ -150,7 +150,7 @@ test('a Redis that is nearly full takes no new class, and has room for those tha
   const { redis, app, write, kept } = await begin();
   const used = Number(/^used_memory:(\d+)/m.exec(String(await redis.send(['INFO', 'memory'])))?.[1]);
   await redis.send(['CONFIG', 'SET', 'maxmemory', String(Math.floor(used * 1.2))]);
-  await expect(openClass(app.url)).rejects.toThrow(/the memory of Redis is \d\d % full/);
+  await expect(openClass(app.url)).rejects.toThrow(/Redis has used \d\d % of its maxmemory/);
   await write(5);
   await redis.send(['CONFIG', 'SET', 'maxmemory', String(used * 2)]);
   await openClass(app.url);

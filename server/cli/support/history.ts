@@ -21,7 +21,7 @@ const SHIVIZ = 'shiviz';
 /** How much of a run is kept for it, in names and counts: some 800 MB of memory. */
 const SHIVIZ_MAX = 50_000_000;
 const TOO_LONG_FOR_SHIVIZ =
-  '--format shiviz: the run has more events than can be written down; end it earlier, or take fewer nodes';
+  '--format shiviz: the run has too many events to export; shorten it or use fewer nodes';
 
 /** The options with which a program writes a history. */
 export const HISTORY_OPTIONS = { history: { type: 'string' }, format: { type: 'string' } } as const;
@@ -35,7 +35,7 @@ export type HistoryArguments = {
 export function checkFormat({ format = 'jsonl' }: HistoryArguments): void {
   const formats = [...FORMATS.keys(), SHIVIZ];
   if (formats.includes(format)) return;
-  throw new ProgramError(2, `--format: there is no ${format}; there are ${formats.join(', ')}`);
+  throw new ProgramError(2, `--format: unknown value ${format}; choose from ${formats.join(', ')}`);
 }
 
 /**
@@ -62,7 +62,7 @@ function forPorcupine(lines: readonly HistoryLine[]): string {
   const { text, left } = toPorcupine(lines);
   if (left.length > 0) {
     const keys = left.map((key) => key ?? 'accounts').join(', ');
-    process.stderr.write(`left out, as Porcupine's tests have get, put and append alone: ${keys}\n`);
+    process.stderr.write(`skipped keys, because Porcupine's model has only get, put and append: ${keys}\n`);
   }
   return text;
 }

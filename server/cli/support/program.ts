@@ -1,3 +1,4 @@
+import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { productVersion } from '../../project.ts';
 import { showProgress, type Tell } from './progress.ts';
 
@@ -26,6 +27,22 @@ export function usageOf({ name, usage }: Manual): string {
   const isScript = process.env['npm_lifecycle_event'] === name;
   const command = isScript ? `npm run --silent ${name} --` : `quorum-call ${name}`;
   return usage.map((line, i) => `${i === 0 ? 'Usage:' : '      '} ${command} ${line}`).join('\n');
+}
+
+type Options = NonNullable<ParseArgsConfig['options']>;
+type Parsed<T extends Options> = ReturnType<typeof parseArgs<{ options: T; allowPositionals: true }>>;
+
+/** Parses a command line. Throws ProgramError with the usage if an option is unknown or lacks its value. */
+export function parseArguments<const T extends Options>(
+  manual: Manual,
+  args: string[],
+  options: T,
+): Parsed<T> {
+  try {
+    return parseArgs({ args, options, allowPositionals: true });
+  } catch (error) {
+    throw new ProgramError(2, `${reasonOf(error)}\n${usageOf(manual)}`);
+  }
 }
 
 /**
@@ -62,10 +79,10 @@ export async function runProgram(
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   const words: Readonly<Record<string, string>> = {
-    ENOENT: 'there is no such file',
+    ENOENT: 'no such file',
     EISDIR: 'is a folder',
-    EACCES: 'may not be opened',
-    ENOSPC: 'there is no space left',
+    EACCES: 'permission denied',
+    ENOSPC: 'no space left on device',
   };
   return words[code] ?? (error instanceof Error ? error.message : String(error));
 }

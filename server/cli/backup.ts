@@ -1,0 +1,43 @@
+import path from 'node:path';
+import { BackupFolder } from '../stores/transfer/backup-folder.ts';
+import { backUp } from '../stores/transfer/backup.ts';
+import {
+  describeLocation,
+  parseFolder,
+  PEOPLE,
+  reportingStoreErrors,
+  STORE_OPTIONS,
+  storeLocation,
+  withPlace,
+} from './support/location.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+
+const MANUAL: Manual = {
+  name: 'backup',
+  usage: ['BACKUP [--data FOLDER | --redis URL]'],
+  text: `Copies all classes into the new folder BACKUP, including running and set-aside ones. The server can keep
+running. Prints a summary as JSON. The backup contains students' names, so keep it private.
+
+  --data FOLDER      the server's data folder
+  --redis URL        the server's Redis
+  --help, --version
+
+Without --data or --redis it finds the store as the server does: REDIS_URL, or else DATA_DIR.
+
+Exit status: 0 success, 1 some classes were not copied, 2 no backup was made.`,
+};
+
+await runProgram(MANUAL, (args, tell) => {
+  const { values, positionals } = parseArguments(MANUAL, args, STORE_OPTIONS);
+  const [name, ...more] = positionals;
+  if (name === undefined || more.length > 0) throw new ProgramError(2, usageOf(MANUAL));
+  const folder = parseFolder(name, 'BACKUP');
+  return reportingStoreErrors(async () => {
+    const from = storeLocation(values);
+    const result = await withPlace(from, { role: 'source', folderAccess: 'unlocked' }, (source) =>
+      backUp(source, new BackupFolder(folder), PEOPLE, tell),
+    );
+    if (result.failed.length > 0) process.exitCode = 1;
+    return { from: describeLocation(from), to: path.resolve(folder), ...result };
+  });
+});

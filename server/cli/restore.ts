@@ -1,0 +1,83 @@
+import { parseRoomCode } from '../../shared/classroom/room-code.ts';
+import { BackupFolder } from '../stores/transfer/backup-folder.ts';
+import { classesInBackup, classesSetAside, restoreAll, type Restorable } from '../stores/transfer/restore.ts';
+import {
+  describeLocation,
+  parseFolder,
+  PEOPLE,
+  reportingStoreErrors,
+  STORE_OPTIONS,
+  storeLocation,
+  withPlace,
+} from './support/location.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+
+const MANUAL: Manual = {
+  name: 'restore',
+  usage: [
+    'BACKUP [--class CLASS] [--dry-run] [--data FOLDER | --redis URL]',
+    '--set-aside [--class CLASS] [--dry-run] [--data FOLDER | --redis URL]',
+  ],
+  text: `Restores classes from a folder made by backup, or brings back those that retention has set aside. It only
+adds what is missing, so the server can keep running. Restored classes start a new retention period.
+Prints a summary as JSON.
+
+  --set-aside        bring back set-aside classes instead of reading a backup
+  --class CLASS      restore one class, named by its room code or ID
+  --dry-run          verify and list what would be restored, without restoring it
+  --data FOLDER      the server's data folder
+  --redis URL        the server's Redis
+  --unchecked        accept a Redis that may lose data, as REDIS_UNCHECKED=yes does
+  --help, --version
+
+Without --data or --redis it finds the store as the server does: REDIS_URL, or else DATA_DIR.
+
+Exit status: 0 success, 1 some classes were not restored, 2 unusable backup or store, or invalid option.`,
+};
+
+await runProgram(MANUAL, (args, tell) => {
+  const flag = { type: 'boolean' } as const;
+  const options = {
+    ...STORE_OPTIONS,
+    class: { type: 'string' },
+    'set-aside': flag,
+    'dry-run': flag,
+    unchecked: flag,
+  } as const;
+  const { values, positionals } = parseArguments(MANUAL, args, options);
+  if (positionals.length !== (values['set-aside'] === true ? 0 : 1))
+    throw new ProgramError(2, usageOf(MANUAL));
+  const [name] = positionals;
+  const backup = name === undefined ? null : new BackupFolder(parseFolder(name, 'BACKUP'));
+  const dryRun = values['dry-run'] === true;
+  return reportingStoreErrors(async () => {
+    const to = storeLocation(values);
+    // Before the store is opened, which creates its folder.
+    const entries = await backup?.classes();
+    const use = {
+      role: backup === null ? 'source' : 'target',
+      folderAccess: 'unlocked',
+      isUnchecked: values.unchecked,
+    } as const;
+    const result = await withPlace(to, use, async (target) => {
+      const classes =
+        backup === null
+          ? await classesSetAside(target, PEOPLE)
+          : classesInBackup(backup, entries ?? [], target);
+      return restoreAll(select(classes, values.class), target, dryRun, tell);
+    });
+    if (result.failed.length > 0) process.exitCode = 1;
+    return { to: describeLocation(to), ...(dryRun ? { dryRun } : {}), ...result };
+  });
+});
+
+function select(classes: readonly Restorable[], wanted: string | undefined): readonly Restorable[] {
+  if (wanted === undefined) return classes;
+  const wantedCode = parseRoomCode(wanted);
+  const found = classes.filter(({ id, code }) => id === wanted || (code !== null && code === wantedCode));
+  if (found.length > 0) return found;
+  throw new ProgramError(
+    2,
+    `--class: ${wanted} not found. Use --dry-run without --class to list the classes.`,
+  );
+}

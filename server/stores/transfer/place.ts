@@ -1,0 +1,66 @@
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { reasonOf, StoreError, type Store, type StoredRecording } from '../store.ts';
+
+export type Listed = Pick<StoredRecording, 'id' | 'touched'>;
+
+/** Read access to one part of a store: its active recordings, or those that retention has set aside. */
+export interface Shelf extends Pick<Store, 'read' | 'readSide'> {
+  list(): Promise<readonly Listed[]>;
+  /** The length of a recording in bytes; null if it is not here. */
+  sizeOf(id: string): Promise<number | null>;
+}
+
+/** A folder or a Redis that classes are copied from or to. What it cannot do throws StoreError. */
+export interface Place {
+  readonly store: Store;
+  readonly active: Shelf;
+  readonly setAside: Shelf;
+  /** Runs a task while no server that shares this place has the class. */
+  hold<T>(classroom: string, task: () => Promise<T>): Promise<T>;
+  /** Adds a recording atomically. Its first `valid` bytes are undamaged lines. */
+  put(id: string, bytes: Buffer, valid: number, touched: number): Promise<void>;
+  /** Registers a room code for a class; false if another class has it here. */
+  takeCode(code: string, classroom: string): Promise<boolean>;
+}
+
+/** What copying needs to know from a people file. Both tolerate a damaged one. */
+export interface PeopleReader {
+  codeIn(people: string): string | null;
+  recordingsIn(people: string, classroom: string): readonly string[];
+}
+
+export type Failure = { readonly id: string; readonly reason: string };
+
+/** Groups recordings by class. Each class's first recording comes last. */
+export function byClass<T extends { readonly id: string }>(recordings: readonly T[]): Map<string, T[]> {
+  const classes = new Map<string, T[]>();
+  for (const recording of [...recordings].sort((a, b) => (a.id < b.id ? 1 : -1))) {
+    const classroom = classroomOf(recording.id);
+    classes.set(classroom, [...(classes.get(classroom) ?? []), recording]);
+  }
+  return classes;
+}
+
+/** The first `bytesMax` bytes of a recording, or all of it; undefined if there is none. */
+export async function readBytes(
+  store: Pick<Store, 'read'>,
+  id: string,
+  bytesMax: number | null = null,
+): Promise<Buffer | undefined> {
+  const found = await store.read(id, bytesMax);
+  if (found === undefined) return undefined;
+  const pieces: Uint8Array[] = [];
+  try {
+    for await (const piece of found.bytes) pieces.push(piece);
+  } catch (error) {
+    throw error instanceof StoreError
+      ? error
+      : new StoreError('unreadable', `cannot read ${id}: ${reasonOf(error)}`);
+  }
+  return Buffer.concat(pieces);
+}
+
+/** Stores add a line break to each text that they write. */
+export function withoutBreak(text: string): string {
+  return text.endsWith('\n') ? text.slice(0, -1) : text;
+}

@@ -1,0 +1,106 @@
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { realClock } from '../../clock.ts';
+import { asPassingOwner, insist, readPatiently, storeErrorOf } from '../insist.ts';
+import { RedisKept } from '../kept.ts';
+import { RedisOwned, type Holding, type Owned } from '../owned.ts';
+import { CODES } from '../redis-keys.ts';
+import type { RedisParts } from '../redis-log.ts';
+import { checkSettings } from '../redis-settings.ts';
+import { RedisStore } from '../redis-store.ts';
+import { connectRedis, type Redis } from '../redis.ts';
+import { StoreError } from '../store.ts';
+import type { Place, Shelf } from './place.ts';
+
+const CONNECT_WITHIN_MS = 10_000;
+/** A whole recording travels in one command, perhaps over a slow link. */
+const TRANSFER_WITHIN_MS = 120_000;
+
+const pack = promisify(gzip);
+
+/** `source`: only read, so its settings do not matter. `unchecked`: a target that may lose data. */
+export type RedisRole = 'source' | 'target' | 'unchecked';
+
+/** A Redis that servers may be using. Throws StoreError, ConfigError. */
+export async function placeInRedis(url: string, role: RedisRole): Promise<Place> {
+  const redis = await connect(url);
+  // Lease renewals must not queue behind an upload.
+  const leases = await connect(url);
+  const close = () => [redis, leases].forEach((line) => line.close());
+  try {
+    if (role !== 'source') await checkSettings(redis, role === 'unchecked');
+  } catch (error) {
+    close();
+    throw error;
+  }
+  const held = new Map<string, Holding>();
+  const parts: RedisParts = {
+    owned: splitOrders(new RedisOwned(redis), new RedisOwned(leases)),
+    kept: new RedisKept(redis),
+    clock: realClock,
+    holdingOf: (classroom) => held.get(classroom) ?? null,
+  };
+  return {
+    store: new RedisStore(parts, { assure: () => Promise.resolve(), close }),
+    active: await shelfOf(parts),
+    setAside: await shelfOf({ ...parts, kept: new RedisKept(redis, 'aside') }),
+    hold: (classroom, task) =>
+      asPassingOwner(parts, classroom, async (holding) => {
+        held.set(classroom, holding);
+        try {
+          return await task();
+        } finally {
+          held.delete(classroom);
+        }
+      }),
+    async put(id, bytes, valid, touched) {
+      const holding = parts.holdingOf(classroomOf(id));
+      if (holding === null) throw new StoreError('broken', `no lease is held for ${id}`);
+      await insist(parts, holding, {
+        verb: 'load',
+        log: id,
+        at: Math.round(touched),
+        size: valid,
+        bytes: valid === 0 ? Buffer.alloc(0) : await pack(bytes.subarray(0, valid)),
+        rest: bytes.subarray(valid),
+      });
+    },
+    async takeCode(code, classroom) {
+      try {
+        await redis.send(['HSETNX', CODES, code, classroom]);
+        return String(await redis.send(['HGET', CODES, code])) === classroom;
+      } catch (error) {
+        throw storeErrorOf('unwritable', 'cannot register the room code', error);
+      }
+    },
+  };
+}
+
+function connect(url: string): Promise<Redis> {
+  return connectRedis(url, CONNECT_WITHIN_MS, TRANSFER_WITHIN_MS).catch((error: unknown) => {
+    throw storeErrorOf('unreadable', 'cannot connect', error);
+  });
+}
+
+function splitOrders(data: Owned, leases: Owned): Owned {
+  return {
+    order: (holding, order) => ('log' in order ? data : leases).order(holding, order),
+    ownerOf: (classroom) => leases.ownerOf(classroom),
+  };
+}
+
+async function shelfOf(parts: RedisParts): Promise<Shelf> {
+  const store = new RedisStore(parts, { assure: () => Promise.resolve(), close: () => undefined });
+  // Stops its health check; the connection belongs to the place.
+  await store.close();
+  return {
+    list: () => store.list(),
+    read: (id, bytesMax) => store.read(id, bytesMax),
+    readSide: (id) => store.readSide(id),
+    async sizeOf(id) {
+      const found = await readPatiently(parts.clock, id, () => parts.kept.find(id, 0));
+      return found === null ? null : found.packedSize + found.textLength;
+    },
+  };
+}

@@ -86,7 +86,7 @@ export class SchemaText {
     else if (lowest !== undefined) words.push(`≥ ${lowest}`);
     else if (highest !== undefined) words.push(`≤ ${highest}`);
     if (rules.has('regex')) words.push(rules.get('regex') ?? '');
-    if (rules.has('max_length')) words.push(`(at most ${rules.get('max_length')} long)`);
+    if (rules.has('max_length')) words.push(`(max length ${rules.get('max_length')})`);
     for (const { type, message } of checks) {
       if (type === 'check' && typeof message === 'string') words.push(`(${message})`);
     }

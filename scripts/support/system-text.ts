@@ -20,7 +20,7 @@ export function systemText(
   return [
     `# ${title}`,
     `${summary} Usually called ${label}. PACELC: ${sentence(pacelc)}`,
-    'People write the part of this page above “Settings”, and `npm run docs` the rest. [All systems](../systems.md)',
+    '[All systems](../systems.md) · `npm run docs` generates this page from “Settings” on.',
     isMeasured
       ? 'Its answers are [compared with those of real servers](../measured.md).'
       : 'This model has [never been compared with a real server](../measured.md#never-compared).',
@@ -31,8 +31,8 @@ export function systemText(
     ...operationsText(system),
     '## Errors',
     errorsText(system),
-    '## When the network breaks',
-    '[scenarios.md](../scenarios.md) explains the twelve scenarios, S1 to S9, and the words in the cells.',
+    '## Behaviour under faults',
+    'See [Fault scenarios](../scenarios.md) for S1 to S9 and how to read the tables.',
     ...played.flatMap(({ subject, told }) => [`### ${capitalised(subject.title)}`, scenarioTable(told)]),
     '',
   ]
@@ -52,14 +52,14 @@ function settingsText({ id, knobs }: System): string {
   if (knobs.length === 0) return `\`${id}\` has no settings.`;
   const nameOf = ({ name, forScripts }: Knob): string => `\`${name}\`${forScripts === true ? ' \\*' : ''}`;
   const table = markdownTable(
-    ['setting', 'default', 'range', 'unit', 'what it changes', 'source'],
+    ['setting', 'default', 'range', 'unit', 'effect', 'source'],
     knobs.map((knob) => [nameOf(knob), ...domainOf(knob), knob.text, knob.source]),
   );
   const isMarked = knobs.some(({ forScripts }) => forScripts === true);
   return [
-    `A script names the system \`${id}\` and sets these under \`knobs\`.`,
+    `In a script, use the system \`${id}\` and set these under \`knobs\`.`,
     table,
-    ...(isMarked ? ['\\* Only scripts and programs set it; forms leave it out.'] : []),
+    ...(isMarked ? ['\\* Available only to scripts and programs, not in forms.'] : []),
   ].join('\n\n');
 }
 
@@ -73,12 +73,12 @@ function operationsText({ kinds, options }: System): string[] {
     rangeOf(option),
     option.text,
   ];
-  return [names, markdownTable(['option', 'of', 'default', 'range', 'what it changes'], options.map(rowOf))];
+  return [names, markdownTable(['option', 'operations', 'default', 'range', 'effect'], options.map(rowOf))];
 }
 
 function errorsText({ errors }: System): string {
   return markdownTable(
-    ['error', 'class', 'when'],
+    ['error', 'outcome', 'cause'],
     errors.map((entry) => [`\`${entry.error}\``, entry.class, entry.when]),
   );
 }

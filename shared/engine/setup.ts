@@ -70,7 +70,7 @@ function systemOf(choice: Choice): RunnableSystem {
     if (store === undefined) continue;
     const field = `stores.${name}`;
     // Its keys are those that begin with its name and a slash: the first one ends the name.
-    if (name.includes('/')) throw new HeaderError(`${field}: the name of a store has no slash`);
+    if (name.includes('/')) throw new HeaderError(`${field}: a store name must not contain a slash`);
     if (lookUp(store.knobs, 'byHand') !== undefined) {
       throw new HeaderError(
         `${field}.knobs.byHand: decisions are made by hand in clusters of one store only`,
@@ -97,7 +97,7 @@ function named(field: string, id: string): RunnableSystem {
 }
 
 function listOf(choices: readonly { readonly id: string }[]): string {
-  return `there is ${choices.map(({ id }) => id).join(', ')}`;
+  return `choose from ${choices.map(({ id }) => id).join(', ')}`;
 }
 
 function settings(system: System, knobs: unknown, choice: Choice, place: string): Knobs {
@@ -113,8 +113,9 @@ function refuseSpares(header: Header, system: System): string | null {
   const { nodes, spares = [] } = header;
   const stranger = spares.find((node) => !nodes.includes(node));
   if (stranger !== undefined) return `there is no node ${stranger}`;
-  if (spares.length > 0 && !hasMembership(system)) return `${system.id} has no change of members here`;
-  return membersOf(header).length > 0 ? null : 'every node is a spare, and somebody must be a member';
+  if (spares.length > 0 && !hasMembership(system))
+    return `${system.id} does not support membership changes here`;
+  return membersOf(header).length > 0 ? null : 'every node is a spare; at least one must be a member';
 }
 
 function groupsOf(header: Header): [string, string[]][] {

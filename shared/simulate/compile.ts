@@ -60,8 +60,7 @@ export function compileScript(script: Script): Compiled {
 function distancesOf({ distances }: Script, { groups }: Header): Placed[] {
   if (distances === undefined) return [];
   const names = keysOf(groups);
-  if (names.length === 0)
-    throw new ScriptError('distances: there are no groups to be distant from each other');
+  if (names.length === 0) throw new ScriptError('distances: requires groups');
   return commandsOfDistances(distances, names).map((command) => ({ place: 'distances', at: 0, command }));
 }
 
@@ -72,7 +71,7 @@ function loadOf({ load, seed, until }: Script, { workload, nodes }: ScriptedClus
   const asked: Placed[] = [];
   for (let at = load.from, count = 0; at <= Math.min(load.until ?? until, until); at += load.every, count++) {
     if (count === LOAD_MAX)
-      throw new ScriptError(`load.every: ${load.every} makes more than ${LOAD_MAX} operations`);
+      throw new ScriptError(`load.every: ${load.every} would generate more than ${LOAD_MAX} operations`);
     const node = nodes[below(draw(stream, 2 * count), nodes.length)] ?? '';
     const operation = drawRequest(workload, draw(stream, 2 * count + 1));
     asked.push({ place: 'load', at, command: { kind: 'operate', node, operation } });
@@ -115,7 +114,7 @@ function storesOf(stores: NonNullable<Script['stores']>): NonNullable<Header['st
 function checkHeader(header: Header): Plan {
   const plan = planFrom(header);
   const both = keysOf(header.groups).find((name) => header.nodes.includes(name));
-  if (both !== undefined) throw new ScriptError(`groups.${both}: is the name of a node as well`);
+  if (both !== undefined) throw new ScriptError(`groups.${both}: is also the name of a node`);
   return plan;
 }
 

@@ -55,8 +55,8 @@ describe('members that come and go', () => {
 
   test.each([
     [{ spares: ['n9'] }, 'spares: there is no node n9'],
-    [{ spares: ['n1', 'n2', 'n3', 'n4'] }, 'spares: every node is a spare, and somebody must be a member'],
-    [{ system: 'last-write-wins' }, 'spares: last-write-wins has no change of members here'],
+    [{ spares: ['n1', 'n2', 'n3', 'n4'] }, 'spares: every node is a spare; at least one must be a member'],
+    [{ system: 'last-write-wins' }, 'spares: last-write-wins does not support membership changes here'],
     [{ steps: [{ at: 1, do: 'join', node: 'n9' }] }, 'steps[0].node: there is no node n9'],
     [{ steps: [{ at: 1, do: 'join', node: 'n4', via: 'n9' }] }, 'steps[0].via: there is no node n9'],
   ])('%o is refused by name', (changes, message) => {

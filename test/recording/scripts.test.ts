@@ -177,9 +177,9 @@ const read = { at: 1, do: 'read', node: 'n1', key: 'x' };
 describe('what is wrong is named', () => {
   test.each([
     [{ sytem: 'etcd' }, 'sytem: there is no such field'],
-    [{ system: 'mongo' }, 'system: there is no system mongo; there is etcd, zookeeper, mongodb,'],
+    [{ system: 'mongo' }, 'system: there is no system mongo; choose from etcd, zookeeper, mongodb,'],
     [{ system: undefined }, 'system: is missing'],
-    [{ workload: 'warehouse' }, 'workload: there is no workload warehouse; there is key-value, cart,'],
+    [{ workload: 'warehouse' }, 'workload: there is no workload warehouse; choose from key-value, cart,'],
     [{ knobs: { speed: 1 } }, 'knobs.speed: etcd has no such setting; it has heartbeatMs'],
     [{ knobs: { heartbeatMs: 'fast' } }, 'knobs.heartbeatMs: "fast" is not a whole number from'],
     [{ seed: 'x' }, 'seed: must be a number, not "x"'],
@@ -194,10 +194,10 @@ describe('what is wrong is named', () => {
     [{ nodes: ['a', 'a'] }, 'nodes: every node must have a unique name'],
     [{ nodes: ['leader'] }, 'nodes: no node may be called leader'],
     [{ groups: { left: ['n9'] } }, 'groups.left: there is no node n9'],
-    [{ groups: { n1: ['n1'] } }, 'groups.n1: is the name of a node as well'],
+    [{ groups: { n1: ['n1'] } }, 'groups.n1: is also the name of a node'],
     [{ groups: { '<b>': [] } }, 'groups.<b>: must be a name'],
     [{ groups: [['n1'], ['n2', 'n3']] }, 'groups: must be an object, not a list'],
-    [{ stores: { 'a/b': { system: 'etcd' } } }, 'stores.a/b: the name of a store has no slash'],
+    [{ stores: { 'a/b': { system: 'etcd' } } }, 'stores.a/b: a store name must not contain a slash'],
     [{ steps: {} }, 'steps: must be a list, not an object'],
   ])('%j', (change, complaint) => {
     expect(complaintOf(change)).toContain(complaint);

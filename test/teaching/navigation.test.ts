@@ -118,7 +118,7 @@ test('a locked classroom stays locked in the next lesson, and a sleeping phone d
   await command(room, { kind: 'lock', locked: true });
   await command(room, { kind: 'policy', onLoss: 'crash' });
   await room.give(EXAMPLE);
-  await expect(room.join()).rejects.toThrow('lets nobody new in');
+  await expect(room.join()).rejects.toThrow('the classroom is locked');
   expect(room.classroom.cluster.sequencer.fold.class.onLoss).toBe('keep');
 });
 

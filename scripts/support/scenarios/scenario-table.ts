@@ -10,16 +10,7 @@ export type Told = { readonly id: string; readonly played: Played };
 /** A system as it was asked for, and its behaviour in every scenario. */
 export type PlayedSystem = { readonly subject: Subject; readonly told: readonly Told[] };
 
-const HEAD = [
-  '',
-  'client',
-  'read at 1 s',
-  'write at 1 s',
-  'what became of it',
-  'read at 90 s',
-  'write at 90 s',
-  'what became of it',
-];
+const HEAD = ['', 'client', 'read at 1 s', 'write at 1 s', 'fate', 'read at 90 s', 'write at 90 s', 'fate'];
 
 /** The answers to every client of every scenario, and the errors that the table numbers. */
 export function scenarioTable(told: readonly Told[]): string {
@@ -60,7 +51,7 @@ function cellsOf(witness: Witness, played: Played, when: When, errors: string[])
   const isAlike = answerOf(alone.write, errors) === answerOf(shared.write, errors);
   const then = [fateAlone(alone), fateShared(played, asked, when)].map(fateText);
   return [
-    `${outcomeText(read, errors)}${isOld(played, asked, when) ? ' **old**' : ''}`,
+    `${outcomeText(read, errors)}${isOld(played, asked, when) ? ' **stale**' : ''}`,
     isAlike ? (writes[slower] ?? '') : writes.join(' / '),
     [...new Set(then)].join(' / '),
   ];

@@ -26,7 +26,7 @@ export type Scenario = {
 export const SCENARIOS: readonly Scenario[] = [
   {
     id: 'S1',
-    text: 'Three nodes | two nodes. The decider, and in rings two of the three owners, are with the three.',
+    text: 'Partition into three nodes and two. The decider (in rings, two of the three owners) is on the larger side.',
     nodes: 5,
     clients: [client('three', 0), client('two', 2)],
     begin: (cast) => [cutOff(cast, [2, 4])],
@@ -34,7 +34,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S2',
-    text: 'Three nodes | two nodes. The decider, and in rings two of the three owners, are with the two.',
+    text: 'Partition into three nodes and two. The decider (in rings, two of the three owners) is on the smaller side.',
     nodes: 5,
     clients: [client('three', 2), client('two', 0)],
     begin: (cast) => [cutOff(cast, [0, 1])],
@@ -42,7 +42,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S3',
-    text: 'Two nodes | two nodes.',
+    text: 'Partition into two equal halves.',
     nodes: 4,
     clients: [client('first two', 0), client('other two', 2)],
     begin: (cast) => [cutOff(cast, [0, 1])],
@@ -50,7 +50,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S4',
-    text: 'The decider alone | the four others.',
+    text: 'The decider is isolated from the other four nodes.',
     nodes: 5,
     clients: [client('four', 1), client('one', 0)],
     begin: (cast) => [cutOff(cast, [0])],
@@ -58,7 +58,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S5a',
-    text: 'One way: nobody hears the decider, and it hears everybody.',
+    text: 'One-way partition: the decider can receive but not send.',
     nodes: 5,
     clients: [client('others', 1), client('unheard', 0)],
     begin: (cast) => [oneWay(cast, [0], [1, 2, 3, 4, 5])],
@@ -66,7 +66,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S5b',
-    text: 'One way: the decider hears nobody, and everybody hears it.',
+    text: 'One-way partition: the decider can send but not receive.',
     nodes: 5,
     clients: [client('others', 1), client('deaf', 0)],
     begin: (cast) => [oneWay(cast, [1, 2, 3, 4, 5], [0])],
@@ -74,7 +74,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S5c',
-    text: 'One way: a single node does not hear the decider. All other links are up.',
+    text: 'One-way partition: one node receives nothing from the decider. All other links are up.',
     nodes: 5,
     clients: [client('others', 1), client('sender', 0), client('deaf', 2)],
     begin: (cast) => [oneWay(cast, [0], [2])],
@@ -82,7 +82,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S6',
-    text: 'Bridge: A is the decider. B hears A and C, which do not hear each other.',
+    text: 'Bridge: A is the decider. B can reach A and C, which cannot reach each other.',
     nodes: 3,
     clients: [client('B', 1), client('A', 0), client('C', 2)],
     begin: (cast) => [{ kind: 'cut', from: some(cast, [0]), to: some(cast, [2]), oneWay: false }],
@@ -90,7 +90,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S6′',
-    text: 'Star: every node hears only the hub, which is not the decider.',
+    text: 'Star: every node can reach only the hub, which is not the decider.',
     nodes: 5,
     clients: [client('hub', 1), client('decider', 0), client('another', 2)],
     begin: (cast) => [
@@ -100,7 +100,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S7',
-    text: 'The decider crashes, and is started again.',
+    text: 'The decider crashes and is restarted.',
     nodes: 5,
     clients: [client('others', 1), client('crashed', 0)],
     begin: (cast) => [{ kind: 'crash', node: at(cast, 0), disk: 'kept' }],
@@ -108,7 +108,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S8',
-    text: 'Slow: a message from or to the decider takes 200 ms instead of 10.',
+    text: 'Slow links: messages to or from the decider take 200 ms instead of 10.',
     nodes: 5,
     clients: [client('others', 1), client('slow', 0)],
     begin: (cast) => [slow(cast, 200)],
@@ -116,7 +116,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     id: 'S9',
-    text: 'Wrong clock: the decider’s clock is an hour ahead. No link is cut.',
+    text: 'Clock skew: the decider’s clock is an hour ahead. No link is cut.',
     nodes: 5,
     clients: [client('ahead', 0), client('others', 1)],
     begin: (cast) => [{ kind: 'skew', node: at(cast, 0), offset: 3_600_000 }],

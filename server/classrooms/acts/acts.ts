@@ -119,7 +119,7 @@ export class Acts {
     const { forms, overflow, lesson = null, commands = [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
-      return refusal('refused', `a classroom has at most ${ACTS_MAX} acts: open a new one`);
+      return refusal('refused', `a classroom can have at most ${ACTS_MAX} acts: open a new classroom`);
     }
     const act = await this.#nextNumber();
     const seed = drawSeed();
@@ -161,7 +161,7 @@ export class Acts {
   async #grow(students: number): Promise<Answer<object>> {
     const { history, lesson, seated } = this.#deps;
     const folds = seated().map(({ cluster }) => cluster.sequencer.fold);
-    const full = refusal('full', 'no further cluster can begin');
+    const full = refusal('full', 'no more clusters can be started');
     // One that begins after a cut would have lived through something else than the others.
     if (folds.some(hasHadFault) || history.current.overflow !== 'grow') return full;
     const { position } = lesson;
@@ -204,10 +204,8 @@ export class Acts {
   #refuse(headers: readonly Header[]): string | null {
     const { nodesMax } = this.#deps;
     const nodes = headers.reduce((sum, header) => sum + header.nodes.length, 0);
-    if (nodes > nodesMax) return `nodes: ${nodes} in all are more than the ${nodesMax} that are allowed here`;
-    return headers.length > CLUSTERS_MAX
-      ? `forms: at most ${CLUSTERS_MAX} clusters can be played at a time`
-      : null;
+    if (nodes > nodesMax) return `nodes: ${nodes} in total exceeds this server's limit of ${nodesMax}`;
+    return headers.length > CLUSTERS_MAX ? `forms: at most ${CLUSTERS_MAX} clusters can run at a time` : null;
   }
 
   /** An act that was never begun, because the server died on the way, may have left recordings behind. */

@@ -144,7 +144,7 @@ export class CurrentAct {
     for (const part of parts) {
       await part.close().catch((error: unknown) => {
         const facts = { recording: part.cluster.id, ...describeError(error) };
-        this.#deps.log.error(facts, 'a recording could not be closed properly');
+        this.#deps.log.error(facts, 'failed to close a recording');
       });
     }
   }
@@ -163,7 +163,7 @@ export class CurrentAct {
     if (error instanceof Cancelled) return;
     this.#deps.log.warn(
       { recording: this.first.cluster.id, ...describeError(error) },
-      'an act has no results',
+      'failed to compute the results of an act',
     );
   }
 }

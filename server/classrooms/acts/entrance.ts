@@ -15,8 +15,8 @@ export type Joined = Answer<{ person: PersonId; token: string; node: NodeId; nam
 /** A seat that was found for somebody. `shares`: others sit there as well. */
 type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shares: boolean };
 
-const GONE = refusal('no-seat', 'the browser went away meanwhile');
-const TAKEN_AWAY = refusal('no-seat', 'the seat was taken away meanwhile');
+const GONE = refusal('no-seat', 'the browser disconnected while joining');
+const TAKEN_AWAY = refusal('no-seat', 'the seat was released while joining');
 
 /** Where students come in and are given a seat: that of a bot, or what the instructor has chosen where there is none. */
 export class Entrance {
@@ -68,9 +68,10 @@ export class Entrance {
       const going = this.#seated().filter(({ cluster }) => !cluster.ended);
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
       const open = going.filter(({ cluster }) => !cluster.sequencer.fold.class.locked);
-      if (open.length === 0) return refusal('locked', 'the instructor lets nobody new in');
+      if (open.length === 0) return refusal('locked', 'the classroom is locked');
       const wanted = asked === null ? '' : cleanName(asked);
-      if (isReserved(wanted)) return refusal('refused', 'name: this one could be taken for the instructor');
+      if (isReserved(wanted))
+        return refusal('refused', "name: this name could be mistaken for the instructor's; choose another");
       const free = findFree(open);
       if (
         free === null &&
@@ -80,7 +81,7 @@ export class Entrance {
         continue;
       if (free === null && this.#history.current.overflow === 'refuse') {
         this.#waiting.add(connection);
-        return refusal('full', 'every node has its student');
+        return refusal('full', 'all nodes are taken');
       }
       const seat = free ?? this.#leastCrowded(open);
       return this.#acts.seat(() => this.#give(seat, connection, ref, wanted));

@@ -14,16 +14,16 @@ export const cassandra: RunnableSystem = {
   family: 'any',
   title: 'Cassandra',
   summary:
-    'Every statement says how many replicas must answer it; of two writes to one cell the later timestamp wins, silently.',
+    'Each request chooses how many replicas must respond. Of two writes to one cell, the later timestamp silently wins.',
   label: 'AP',
-  pacelc: 'PA/EL; at QUORUM nearly PC/EC, key by key; lightweight transactions PC/EC',
+  pacelc: 'PA/EL; nearly PC/EC per key at QUORUM; PC/EC for lightweight transactions',
   protocol,
   driver: cassandraDriver,
   knobs: [
     {
       name: 'replicationFactor',
-      text: 'How many nodes keep each key.',
-      source: 'CREATE KEYSPACE … WITH replication: has no default, 3 is the common one',
+      text: 'How many nodes store each key.',
+      source: 'CREATE KEYSPACE … WITH replication: no default; 3 is common',
       kind: 'integer',
       default: 3,
       min: 1,
@@ -32,7 +32,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'consistency',
-      text: 'The consistency level of operations that name none. Each side in the picture is judged by it, too.',
+      text: 'The default consistency level. The picture also uses it to show which sides are available.',
       source: 'Java driver, QueryOptions.DEFAULT_CONSISTENCY_LEVEL',
       kind: 'choice',
       default: 'LOCAL_ONE',
@@ -40,7 +40,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'phiConvictThreshold',
-      text: 'How suspicious a silence must be before a node considers another down: 8 is about 18 times the usual gap.',
+      text: 'The failure detector’s threshold for marking a silent node as down: 8 is about 18 heartbeat intervals.',
       source: `${CONFIG}: phi_convict_threshold, 5 to 16`,
       kind: 'integer',
       default: 8,
@@ -50,7 +50,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'maxHintWindow',
-      text: 'How long writes are kept for a node that is down. After that only a repair brings them to it. 0: not at all.',
+      text: 'How long hints are stored for a node that is down. Later writes reach it only by repair. 0 disables hints.',
       source: `${CONFIG}: max_hint_window, 3 hours`,
       kind: 'integer',
       default: 10_800_000,
@@ -60,7 +60,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'readRepair',
-      text: 'BLOCKING: a read that finds different replicas repairs them before it answers. NONE: it leaves them as they are.',
+      text: 'BLOCKING: a read that finds differing replicas repairs them before responding. NONE: no read repair.',
       source: 'apache/cassandra doc operating/read_repair.adoc: BLOCKING since 4.0',
       kind: 'choice',
       default: 'BLOCKING',
@@ -68,7 +68,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'speculativeRetry',
-      text: 'How long a read waits before it asks one replica more than it needs. 0: it never does.',
+      text: 'How long a read waits before querying one extra replica. 0 disables this.',
       source: 'CREATE TABLE … speculative_retry: 99p of recent reads; here a fixed time, as in `50ms`',
       kind: 'integer',
       default: 50,
@@ -78,7 +78,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'gcGrace',
-      text: 'How long a delete is remembered. A replica that has not heard of it by then brings the value back.',
+      text: 'How long tombstones are kept. A replica that misses the delete for longer brings the value back.',
       source: 'CREATE TABLE … gc_grace_seconds: 10 days',
       kind: 'integer',
       default: 864_000,
@@ -89,7 +89,7 @@ export const cassandra: RunnableSystem = {
     {
       name: 'writeTimeout',
       forScripts: true,
-      text: 'How long a coordinator waits for replicas to take a write.',
+      text: 'How long a coordinator waits for replicas to acknowledge a write.',
       source: `${CONFIG}: write_request_timeout`,
       ...timeout(2000),
     },
@@ -109,7 +109,7 @@ export const cassandra: RunnableSystem = {
     {
       name: 'casContentionTimeout',
       forScripts: true,
-      text: 'How long a lightweight transaction is tried again when others get in its way.',
+      text: 'How long a lightweight transaction is retried under contention.',
       source: `${CONFIG}: cas_contention_timeout`,
       ...timeout(1000),
     },
@@ -119,7 +119,7 @@ export const cassandra: RunnableSystem = {
     {
       name: 'command',
       kinds: ['leave'],
-      text: 'decommission: the node hands over its rows and leaves. removenode: it is dead, and the others restore its rows. removenode force: removals that do not end are given up. assassinate: it is taken off the ring, and nobody restores its rows.',
+      text: 'decommission: the node streams its rows to others and leaves. removenode: the node is dead, and the others re-replicate its rows. removenode force: abandons stuck removals. assassinate: drops the node from the ring without re-replicating its rows.',
       kind: 'choice',
       choices: ['decommission', 'removenode', 'removenode force', 'assassinate'],
       default: 'decommission',
@@ -127,7 +127,7 @@ export const cassandra: RunnableSystem = {
     {
       name: 'consistency',
       kinds: ['read', 'write', 'delete', 'add', 'remove', 'cas', 'increment', 'append'],
-      text: 'How many replicas must answer; SERIAL reads take part in the order of lightweight transactions.',
+      text: 'How many replicas must respond. SERIAL reads are ordered with lightweight transactions.',
       kind: 'choice',
       choices: CONSISTENCY_LEVELS,
       default: null,
@@ -135,21 +135,21 @@ export const cassandra: RunnableSystem = {
     {
       name: 'if',
       kinds: ['write', 'delete', 'add', 'remove', 'append'],
-      text: 'A lightweight transaction: only if the value is this; or EXISTS, or NOT EXISTS.',
+      text: 'A lightweight transaction: applies only if the current value matches; or EXISTS, or NOT EXISTS.',
       kind: 'value',
       default: null,
     },
     {
       name: 'column',
       kinds: ['read', 'write', 'cas'],
-      text: 'A column of the row instead of its value: columns have timestamps of their own.',
+      text: 'Use a column of the row instead of its value. Each column has its own timestamp.',
       kind: 'value',
       default: null,
     },
     {
       name: 'timestamp',
       kinds: ['write', 'delete', 'add', 'remove', 'append'],
-      text: 'USING TIMESTAMP: microseconds, in place of the coordinator’s clock.',
+      text: 'USING TIMESTAMP: microseconds, instead of the coordinator’s clock.',
       kind: 'integer',
       min: 1,
       max: Number.MAX_SAFE_INTEGER,

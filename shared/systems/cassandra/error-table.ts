@@ -6,48 +6,48 @@ import type { ErrorEntry } from '../system.ts';
 export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'Not enough replica available for query at consistency QUORUM (2 required but only 1 alive)',
-    when: 'The coordinator considers too many replicas of the key down, and sends nothing.',
+    when: 'The coordinator considers too many of the key’s replicas down, and sends nothing.',
     class: 'fail',
   },
   {
     error:
       'Cassandra timeout during SIMPLE write query at consistency QUORUM (2 replica were required but only 1 acknowledged the write)',
-    when: 'Too few replicas have confirmed a write in 2 s. It stays where it has arrived.',
+    when: 'Too few replicas acknowledged a write within 2 s. Replicas that received it keep it.',
     class: 'info',
   },
   {
     error:
       'Cassandra timeout during COUNTER write query at consistency QUORUM (2 replica were required but only 1 acknowledged the write)',
-    when: 'Too few replicas have confirmed an increment in 5 s. Asked again it may count twice.',
+    when: 'Too few replicas acknowledged an increment within 5 s. A retry may count twice.',
     class: 'info',
   },
   {
     error:
       'Cassandra timeout during CAS write query at consistency SERIAL (2 replica were required but only 1 acknowledged the write)',
-    when: 'The Paxos rounds of a conditional write got too few answers, or others got in the way for too long.',
+    when: 'The Paxos rounds of a conditional write got too few responses, or met contention for too long.',
     class: 'info',
   },
   {
     error: 'CAS operation result is unknown - proposal accepted by 1 but not a quorum.',
-    when: 'A minority has accepted a conditional write: the next transaction on the key may complete it.',
+    when: 'Only a minority accepted a conditional write. The next transaction on the key may complete it.',
     class: 'info',
   },
   {
     error:
       'Cassandra timeout during read query at consistency QUORUM (2 responses were required but only 1 replica responded)',
-    when: 'Too few replicas have answered a read in 5 s.',
+    when: 'Too few replicas answered a read within 5 s.',
     class: 'fail',
   },
   {
     error:
       "Cassandra timeout during read query at consistency QUORUM (the replica queried for data didn't respond)",
-    when: 'Digests have arrived in 5 s, the row itself has not.',
+    when: 'Digests arrived within 5 s, but the row did not.',
     class: 'fail',
   },
   {
     error:
       'Cassandra timeout during read query at consistency QUORUM (timeout while waiting for repair of inconsistent replica)',
-    when: 'Replicas disagreed, and one of them did not take the repair in time.',
+    when: 'Replicas disagreed, and one did not acknowledge the read repair in time.',
     class: 'fail',
   },
   {
@@ -67,7 +67,7 @@ export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: NO_REPLIES,
-    when: 'nodetool repair: a node has not answered in time. Rows exchanged until then stay.',
+    when: 'nodetool repair: a node timed out. Rows already exchanged are kept.',
     class: 'info',
   },
   {
@@ -77,48 +77,48 @@ export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'Connection has been closed',
-    when: 'The node crashed while it worked on the operation.',
+    when: 'The node crashed during the operation.',
     class: 'info',
   },
   {
     error: MOVEMENT_ERRORS.noPeers,
-    when: 'join: no node has answered the new one for half a minute.',
+    when: 'join: no node answered the new node for 30 s.',
     class: 'fail',
   },
   { error: MOVEMENT_ERRORS.others, when: 'join: another node is joining or leaving.', class: 'fail' },
   {
     error: MOVEMENT_ERRORS.exists('n1'),
-    when: 'join: the node is a member already, even if it has lost its disk.',
+    when: 'join: the node is already a member, even if it has lost its disk.',
     class: 'fail',
   },
   {
     error: MOVEMENT_ERRORS.sourceDown('n1'),
-    when: 'join: a node that gives a range to the new one is down. The new node stays JOINING.',
+    when: 'join: a node that must stream a range to the new node is down. The new node stays JOINING.',
     class: 'info',
   },
   {
     error: MOVEMENT_ERRORS.bootstrap,
-    when: 'join: rows did not arrive for five minutes, or their sender has left. The new node stays JOINING and may be asked again.',
+    when: 'join: no rows arrived for five minutes, or their sender left. The new node stays JOINING, and the join can be retried.',
     class: 'info',
   },
   { error: MOVEMENT_ERRORS.pointless, when: 'leave: it is the only node.', class: 'fail' },
   {
     error: MOVEMENT_ERRORS.tooFew(3, 3),
-    when: 'leave: fewer nodes than replicas would be left.',
+    when: 'leave: fewer nodes than replicas would remain.',
     class: 'fail',
   },
-  { error: MOVEMENT_ERRORS.moving, when: 'leave: the node is being given rows itself.', class: 'fail' },
-  { error: MOVEMENT_ERRORS.running, when: 'join: the node is joining or leaving already.', class: 'fail' },
+  { error: MOVEMENT_ERRORS.moving, when: 'leave: the node is still receiving rows.', class: 'fail' },
+  { error: MOVEMENT_ERRORS.running, when: 'join: the node is already joining or leaving.', class: 'fail' },
   { error: MOVEMENT_ERRORS.noMember, when: 'leave: the node is still joining, or has left.', class: 'fail' },
-  { error: MOVEMENT_ERRORS.leaving, when: 'leave: the node is leaving already.', class: 'fail' },
+  { error: MOVEMENT_ERRORS.leaving, when: 'leave: the node is already leaving.', class: 'fail' },
   {
     error: MOVEMENT_ERRORS.stream,
-    when: 'leave: a node that is to get the rows is down, has left or cannot be reached. The leaving node stays LEAVING.',
+    when: 'leave: a node that must receive the rows is down, gone or unreachable. The leaving node stays LEAVING.',
     class: 'info',
   },
   {
     error: REMOVAL_ERRORS.stranger,
-    when: 'leave with removenode: no member has that name, or not any more.',
+    when: 'leave with removenode: no current member has that name.',
     class: 'fail',
   },
   {
@@ -126,45 +126,49 @@ export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
     when: 'leave with removenode: the node is still joining.',
     class: 'fail',
   },
-  { error: REMOVAL_ERRORS.self, when: 'leave with removenode, asked at the node itself.', class: 'fail' },
+  {
+    error: REMOVAL_ERRORS.self,
+    when: 'leave with removenode, run on the node being removed.',
+    class: 'fail',
+  },
   {
     error: REMOVAL_ERRORS.alive('n1'),
-    when: 'leave with removenode: the node that was asked considers it up.',
+    when: 'leave with removenode: the node running the command considers it up.',
     class: 'fail',
   },
   {
     error: REMOVAL_ERRORS.busy,
-    when: 'leave with removenode: another removal that was asked at the same node has not ended.',
+    when: 'leave with removenode: another removal is in progress on the same node.',
     class: 'fail',
   },
   {
     error: REMOVAL_ERRORS.changed('n1'),
-    when: 'leave with removenode: the node has started again within half a minute. It stays.',
+    when: 'leave with removenode: the node restarted within 30 s. It remains a member.',
     class: 'fail',
   },
   {
     error: REMOVAL_ERRORS.changed('n1'),
-    when: 'leave with removenode: the node, which was up all the same, has changed its place in the ring meanwhile.',
+    when: 'leave with removenode: the node was in fact up, and has since moved in the ring.',
     class: 'info',
   },
   {
     error: REMOVAL_ERRORS.changed('n1'),
-    when: 'leave with removenode: within half a minute somebody has used removenode force. The node is off the ring.',
+    when: 'leave with removenode: somebody ran removenode force within 30 s. The node is out of the ring.',
     class: 'info',
   },
   {
     error: REMOVAL_ERRORS.restarted('n1'),
-    when: 'leave with assassinate: the node has started again within half a minute. It stays.',
+    when: 'leave with assassinate: the node restarted within 30 s. It remains a member.',
     class: 'fail',
   },
   {
     error: REMOVAL_ERRORS.beating('n1'),
-    when: 'leave with assassinate: the node was heard of within half a minute. It stays.',
+    when: 'leave with assassinate: the node was heard from within 30 s. It remains a member.',
     class: 'fail',
   },
   {
     error: REMOVAL_ERRORS.noServer,
-    when: 'leave: the command ran on a spare machine, where there is no server.',
+    when: 'leave: the command ran on a spare machine with no server.',
     class: 'fail',
   },
   {
@@ -174,7 +178,7 @@ export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'client_loop: send disconnect: Broken pipe',
-    when: 'join, leave: the connection to the node broke. The node may go on by itself, or has crashed.',
+    when: 'join, leave: the connection to the node broke. The node may continue, or may have crashed.',
     class: 'info',
   },
 ];

@@ -14,7 +14,7 @@ export const couchdb: RunnableSystem = {
   family: 'any',
   title: 'CouchDB',
   summary:
-    'Every node goes on by itself, and edits of both sides stay as branches: one wins everywhere by a fixed rule, the other waits unseen.',
+    'Every node accepts writes on its own. Conflicting edits become branches: a fixed rule picks the same winner everywhere, and the loser is kept but hidden.',
   label: 'AP',
   pacelc: 'PA/EL',
   protocol,
@@ -23,7 +23,7 @@ export const couchdb: RunnableSystem = {
   knobs: [
     {
       name: 'mode',
-      text: 'peers: every node is a server of its own that replicates to others. cluster: all nodes together keep shards and copies.',
+      text: 'peers: every node is a standalone server that replicates to others. cluster: the nodes share shards and their copies.',
       source: 'both are CouchDB: single nodes with replicators, or a cluster since 2.0',
       kind: 'choice',
       default: 'peers',
@@ -41,7 +41,7 @@ export const couchdb: RunnableSystem = {
     },
     {
       name: 'n',
-      text: 'How many copies of each shard a cluster keeps; reads and writes want a majority of them unless r or w say otherwise.',
+      text: 'How many copies of each shard a cluster stores. Reads and writes need a majority of them unless r or w is set.',
       source: `${CLUSTER}: n; in a smaller cluster as many as there are nodes`,
       kind: 'integer',
       default: 3,
@@ -51,8 +51,8 @@ export const couchdb: RunnableSystem = {
     },
     {
       name: 'neighbours',
-      text: 'How many others a peer replicates to: all of them in a small class, some at growing distances in a big one.',
-      source: `${REPLICATOR}: one replication document for each target, as many as one writes`,
+      text: 'How many peers each peer replicates to: all of them in a small class, a subset at increasing distances in a large one.',
+      source: `${REPLICATOR}: one replication document per target, any number`,
       kind: 'integer',
       default: 8,
       min: 1,
@@ -61,16 +61,16 @@ export const couchdb: RunnableSystem = {
     },
     {
       name: 'replication',
-      text: 'continuous: peers replicate every change. one-shot: they replicate only when somebody asks for it (sync).',
-      source: `${REPLICATOR}: continuous, false unless asked for; here it is asked for`,
+      text: 'continuous: peers replicate every change. one-shot: they replicate only on request (sync).',
+      source: `${REPLICATOR}: continuous, false by default; enabled here`,
       kind: 'choice',
       default: 'continuous',
       choices: ['continuous', 'one-shot'],
     },
     {
       name: 'direction',
-      text: 'both-ways: two peers replicate to each other. one-way: a peer replicates only to those after it in the list of nodes, as an office does to its branches. A branch’s writes stay there, and nobody else sees its conflicts.',
-      source: `${REPLICATOR}: a replication goes one way, from source to target; for the other way there is another`,
+      text: 'both-ways: peers replicate to each other. one-way: a peer replicates only to later nodes in the list, like a head office to its branches. A branch’s writes and conflicts stay local.',
+      source: `${REPLICATOR}: a replication runs from source to target; the reverse needs a second one`,
       kind: 'choice',
       default: 'both-ways',
       choices: ['both-ways', 'one-way'],
@@ -81,26 +81,26 @@ export const couchdb: RunnableSystem = {
     {
       name: 'r',
       kinds: ['read', 'write', 'delete', 'add', 'remove', 'cas'],
-      text: 'How many copies must agree on a read; a majority if not given. It has no effect among peers.',
+      text: 'How many copies must agree on a read (default: a majority). No effect among peers.',
       ...copies(),
     },
     {
       name: 'w',
       kinds: ['write', 'delete', 'add', 'remove', 'cas'],
-      text: 'How many copies a write needs to be answered 201 instead of 202; a majority if not given.',
+      text: 'How many copies must store a write for status 201 instead of 202 (default: a majority).',
       ...copies(),
     },
     {
       name: 'rev',
       kinds: ['read', 'write', 'delete'],
-      text: 'The revision to read, to write over or to delete; null: write only if there is none. Without it a write goes over the one it finds.',
+      text: 'The revision to read, overwrite or delete; null writes only if there is none. By default a write overwrites the current revision.',
       kind: 'value',
       default: null,
     },
     {
       name: 'shards',
       kinds: ['join', 'leave'],
-      text: 'moved: a new node gets its share of the shards, and a leaving one hands over its own first. left: no shard is moved, as CouchDB does by itself. The new node keeps nothing, and the leaving one is gone at once with its copies. Among peers: a leaving server first sends what it has, or not.',
+      text: 'moved: a new node gets its share of the shards, and a leaving node hands off its own first. left: no shard moves, as in CouchDB itself, so a new node stores nothing and a leaving node’s copies are gone at once. Among peers, this decides whether a leaving server first sends its data.',
       kind: 'choice',
       choices: ['moved', 'left'],
       default: 'moved',
@@ -108,7 +108,7 @@ export const couchdb: RunnableSystem = {
     {
       name: 'maintenance',
       kinds: ['join', 'leave'],
-      text: 'true: a node that gets a shard answers nothing until it has all of it. false: reads count its empty copy, and find 404 where there is a document. It has no effect among peers.',
+      text: 'true: a node receiving a shard serves nothing until it has all of it. false: reads count its empty copy and return 404 for documents that exist. No effect among peers.',
       kind: 'choice',
       choices: [true, false],
       default: true,
@@ -141,8 +141,8 @@ function copies() {
 }
 
 function judgePeers(members: readonly SideMember[]): SideStatus {
-  if (members.length === 0) return { state: 'down', leader: null, text: 'no server runs here' };
-  return { state: 'serving', leader: null, text: 'every server takes reads and writes by itself' };
+  if (members.length === 0) return { state: 'down', leader: null, text: 'no server is running here' };
+  return { state: 'serving', leader: null, text: 'every server accepts reads and writes on its own' };
 }
 
 /** Counted in shards: a majority of copies here answers 201, fewer 202, none is an error. */

@@ -19,7 +19,7 @@ export const dynamo: RunnableSystem = {
   family: 'any',
   title: 'Dynamo (2007)',
   summary:
-    'It always accepts writes: any W healthy nodes will do, and versions that disagree are kept side by side.',
+    'Always writable: any W healthy nodes can accept a write (sloppy quorum), and conflicting versions are kept as siblings.',
   label: 'AP',
   pacelc: 'PA/EL',
   protocol: quorum,
@@ -27,7 +27,7 @@ export const dynamo: RunnableSystem = {
   knobs: [
     {
       name: 'n',
-      text: 'How many nodes keep each key.',
+      text: 'How many nodes store each key.',
       source: `${PAPER}, section 6: (3,2,2) is the common configuration`,
       kind: 'integer',
       default: 3,
@@ -57,21 +57,21 @@ export const dynamo: RunnableSystem = {
     },
     {
       name: 'sloppy',
-      text: 'Healthy nodes further along the ring stand in for owners of a key that are down.',
+      text: 'Sloppy quorum: healthy nodes further along the ring stand in for owners that are down.',
       source: `${PAPER}, section 4.6`,
       kind: 'boolean',
       default: true,
     },
     {
       name: 'hintedHandoff',
-      text: 'Stand-ins hand a write back as soon as its owner can be reached. Without this, the owner learns of it only from reads and from other owners, and a write that only stand-ins have is lost from sight.',
+      text: 'Stand-ins hand a write back as soon as its owner is reachable. Without this, the owner learns of it only through reads and other owners, and a write held only by stand-ins becomes invisible.',
       source: `${PAPER}, section 4.6`,
       kind: 'boolean',
       default: true,
     },
     {
       name: 'resolver',
-      text: 'siblings: all concurrent versions are returned. last-write-wins: only the one with the latest clock.',
+      text: 'siblings: all concurrent versions are returned. last-write-wins: only the one with the latest timestamp.',
       source: `${PAPER}, section 6: business logic specific, or timestamp based`,
       kind: 'choice',
       default: 'siblings',
@@ -84,38 +84,38 @@ export const dynamo: RunnableSystem = {
   errors: [
     {
       error: 'quorum not reached: W=2, acks=1',
-      when: 'Fewer than W nodes have confirmed the write. Those that have it keep it.',
+      when: 'Fewer than W nodes acknowledged the write. Nodes that received it keep it.',
       class: 'info',
     },
     {
       error: 'quorum not reached: W=2, healthy=1',
-      when: 'The coordinator knows fewer than W healthy nodes for the key and does not begin to write.',
+      when: 'The coordinator knows fewer than W healthy nodes for the key and writes nothing.',
       class: 'fail',
     },
     {
       error: 'quorum not reached: R=2, replies=1',
-      when: 'Fewer than R nodes have answered a read.',
+      when: 'Fewer than R nodes answered a read.',
       class: 'fail',
     },
     {
       error: 'quorum not reached: R=2, healthy=1',
-      when: 'The node knows fewer than R healthy nodes for the key and asks none.',
+      when: 'The node knows fewer than R healthy nodes for the key and sends no read.',
       class: 'fail',
     },
     {
       error: 'no answer from the coordinator',
-      when: 'The write was handed to another node to coordinate, which has not answered.',
+      when: 'The write was forwarded to a coordinator, which did not respond.',
       class: 'info',
     },
-    { error: 'connection refused', when: 'The node is down, or no member of the ring.', class: 'fail' },
-    { error: MEMBERSHIP_ERRORS.member('n1'), when: 'join: it has joined before.', class: 'fail' },
+    { error: 'connection refused', when: 'The node is down or not a member of the ring.', class: 'fail' },
+    { error: MEMBERSHIP_ERRORS.member('n1'), when: 'join: the node has already joined.', class: 'fail' },
     {
       error: MEMBERSHIP_ERRORS.stranger('n1'),
-      when: 'leave: it has left before, or never joined.',
+      when: 'leave: the node has already left, or never joined.',
       class: 'fail',
     },
-    { error: MEMBERSHIP_ERRORS.tooFew(3), when: 'leave: fewer nodes than N would be left.', class: 'fail' },
-    { error: 'connection reset', when: 'The node crashed while it worked on the operation.', class: 'info' },
+    { error: MEMBERSHIP_ERRORS.tooFew(3), when: 'leave: fewer than N nodes would remain.', class: 'fail' },
+    { error: 'connection reset', when: 'The node crashed during the operation.', class: 'info' },
   ],
   hasLeader: false,
   refuseKnobs(knobs, nodes) {

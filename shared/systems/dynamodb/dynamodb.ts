@@ -17,16 +17,17 @@ export const dynamodb: RunnableSystem = {
   family: 'majority',
   title: 'DynamoDB',
   summary:
-    'A leader for each partition orders its writes; between Regions the later clock wins silently, or all Regions agree on every write.',
-  label: 'CP within a Region, AP between Regions unless they are strong',
-  pacelc: 'one Region PC/EL, EC with consistent reads; global tables PA/EL; strong ones PC/EC',
+    'Each partition has a leader that orders its writes. Between Regions, either the last write silently wins or all Regions agree on every write.',
+  label: 'CP within a Region, AP between Regions unless strongly consistent',
+  pacelc:
+    'PC/EL in one Region (EC with consistent reads); PA/EL for global tables; PC/EC for strongly consistent ones',
   protocol,
   driver: dynamoDbDriver,
   hasLeader: false,
   knobs: [
     {
       name: 'mode',
-      text: 'One Region; or a table in several, each of which goes on alone (eventual), or which agree on every write (strong).',
+      text: 'One Region, or a global table whose Regions accept writes independently (eventual) or agree on every write (strong).',
       source: `${GUIDE}: multi-Region eventual consistency is the default of global tables, strong since 2025`,
       kind: 'choice',
       default: 'region',
@@ -34,8 +35,8 @@ export const dynamodb: RunnableSystem = {
     },
     {
       name: 'regions',
-      text: 'How many Regions a global table divides the nodes into, in consecutive blocks. Strong consistency has exactly three.',
-      source: `${GUIDE}: as many as one adds; three with strong consistency`,
+      text: 'How many Regions a global table has, as consecutive blocks of nodes. Strong consistency needs exactly three.',
+      source: `${GUIDE}: any number; three with strong consistency`,
       kind: 'integer',
       default: 3,
       min: 2,
@@ -44,8 +45,8 @@ export const dynamodb: RunnableSystem = {
     },
     {
       name: 'regionLagMs',
-      text: 'How long a change waits before a Region sends it to the others, besides their distance. It has no effect with strong consistency.',
-      source: `${GUIDE}: changes are there typically within a second; ReplicationLatency tells how long they take`,
+      text: 'How long a Region waits before replicating a change, in addition to network latency. No effect with strong consistency.',
+      source: `${GUIDE}: changes typically replicate within a second, as reported by ReplicationLatency`,
       kind: 'integer',
       default: 0,
       min: 0,
@@ -54,7 +55,7 @@ export const dynamodb: RunnableSystem = {
     },
     {
       name: 'partitions',
-      text: 'How many partitions a table is divided into. Each has three replicas and a leader of its own.',
+      text: 'How many partitions a table has. Each has three replicas and its own leader.',
       source: `${PAPER}: DynamoDB decides by size and traffic; here it is fixed`,
       kind: 'integer',
       default: 4,
@@ -65,7 +66,7 @@ export const dynamodb: RunnableSystem = {
     {
       name: 'heartbeatMs',
       text: 'How often a leader renews its lease.',
-      source: `${PAPER} gives no number; ours`,
+      source: `${PAPER} gives no number; our choice`,
       kind: 'integer',
       default: 500,
       min: 50,
@@ -74,8 +75,8 @@ export const dynamodb: RunnableSystem = {
     },
     {
       name: 'leaseHeartbeats',
-      text: 'How many heartbeats a lease lasts. When a leader is lost, nobody serves writes for a little longer than that.',
-      source: `${PAPER} gives no number; ours`,
+      text: 'The lease duration, in heartbeats. After a leader fails, writes are unavailable for slightly longer than this.',
+      source: `${PAPER} gives no number; our choice`,
       kind: 'integer',
       default: 3,
       min: 2,
@@ -88,7 +89,7 @@ export const dynamodb: RunnableSystem = {
     {
       name: 'consistentRead',
       kinds: ['read'],
-      text: 'true: the partition’s leader answers. false: any replica does, perhaps with an older value.',
+      text: 'true: the partition’s leader answers. false: any replica answers, possibly with a stale value.',
       kind: 'choice',
       choices: [false, true],
       default: false,
@@ -96,7 +97,7 @@ export const dynamodb: RunnableSystem = {
     {
       name: 'condition',
       kinds: WRITES,
-      text: 'Only if the item is this now; null: only if there is none (attribute_not_exists).',
+      text: 'Applies only if the item has this value; null: only if it does not exist (attribute_not_exists).',
       kind: 'value',
       default: null,
     },
@@ -112,7 +113,7 @@ export const dynamodb: RunnableSystem = {
     return null;
   },
   judge(members, nodes, knobs) {
-    if (members.length === 0) return { state: 'down', leader: null, text: 'no node runs here' };
+    if (members.length === 0) return { state: 'down', leader: null, text: 'no node is running here' };
     const count = Number(knobs['partitions']);
     const services = Array.from({ length: count }, (_, partition) =>
       serviceOf(partition, members, nodes, knobs),

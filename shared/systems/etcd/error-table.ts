@@ -5,27 +5,27 @@ import type { ErrorEntry } from '../system.ts';
 export const ETCD_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'etcdserver: request timed out',
-    when: 'The change was proposed and not applied within 7 seconds; or a read was not confirmed.',
+    when: 'The change was proposed but not applied within 7 seconds, or a read was not confirmed.',
     class: 'info',
   },
   {
     error: 'etcdserver: request timed out, possibly due to previous leader failure',
-    when: 'The same, at a node that became leader up to 2 seconds after the request came.',
+    when: 'The request timed out at a node that became leader within 2 seconds of receiving it.',
     class: 'info',
   },
   {
     error: 'etcdserver: request timed out, possibly due to connection lost',
-    when: 'The same, and the connection to the leader, or of the leader to a majority, was broken.',
+    when: 'The request timed out, and the connection to the leader, or from the leader to a majority, was broken.',
     class: 'info',
   },
   {
     error: 'context deadline exceeded',
-    when: 'The application stopped waiting because no leader was known or the server was down. A read has then certainly failed.',
+    when: 'The application gave up because no leader was known or the server was down. A read has definitely failed.',
     class: 'info',
   },
   {
     error: 'etcdserver: leader changed',
-    when: 'A linearizable read was under way when the leader changed. The client library tries again.',
+    when: 'The leader changed during a linearizable read. The client library retries.',
     class: 'fail',
   },
   {
@@ -35,87 +35,87 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: 'mutex: session is expired',
-    when: 'The client’s lease ran out while it waited for the lock, so its place in the line is gone.',
+    when: 'The client’s lease expired while it waited for the lock, so it lost its place in the queue.',
     class: 'fail',
   },
   {
     error: 'etcdserver: requested lease not found',
-    when: 'The lease ran out, or was revoked, before the client came into the line for the lock.',
+    when: 'The lease expired or was revoked before the client joined the queue for the lock.',
     class: 'fail',
   },
   {
     error: 'mutex: lock has already been released',
-    when: 'An unlock by a client that does not hold the lock, or whose lease has run out by its own clock. The client of etcd 3.6 says so; that of 3.5 says nothing.',
+    when: 'The client unlocked a lock that it does not hold, or its lease has expired by its own clock. The etcd 3.6 client reports this; 3.5 does not.',
     class: 'fail',
   },
   {
     error: 'etcdserver: unhealthy cluster',
-    when: 'A member is added, and not every voting member has been connected for 5 seconds (from etcd 3.6.11 on a quorum is enough); or the removal of a healthy one would leave too few.',
+    when: 'A member is added before every voting member has been connected for 5 seconds (from etcd 3.6.11, a quorum is enough), or removing a healthy member would leave too few.',
     class: 'fail',
   },
   {
     error: 'etcdserver: re-configuration failed due to not enough started members',
-    when: 'After the change fewer members would be known to run than a majority: the last member is removed, say.',
+    when: 'After the change, fewer than a majority of members would be known to be running, as when the last member is removed.',
     class: 'fail',
   },
   {
     error: 'etcdserver: can only promote a learner member which is in sync with leader',
-    when: "The learner has less than nine tenths of the leader's log.",
+    when: "The learner has less than 90 % of the leader's log.",
     class: 'fail',
   },
   {
     error: 'etcdserver: can only promote a learner member',
-    when: 'The member that is to be promoted votes already.',
+    when: 'The member to promote is already a voter.',
     class: 'fail',
   },
   {
     error: 'etcdserver: too many learner members in cluster',
-    when: 'There is a learner already, and etcd takes one at a time.',
+    when: 'There is already a learner, and etcd allows only one.',
     class: 'fail',
   },
   {
     error: 'etcdserver: Peer URLs already exists',
-    when: 'The node that is to join is a member.',
+    when: 'The joining node is already a member.',
     class: 'fail',
   },
   {
     error: 'etcdserver: member not found',
-    when: 'The node that is to leave, or to be promoted, is no member.',
+    when: 'The node to remove or promote is not a member.',
     class: 'fail',
   },
   {
     error: 'rpc error: code = Unknown desc = raft proposal dropped',
-    when: 'The node leads and is handing over to another: it takes no changes then. Those of clients elsewhere are lost, and time out.',
+    when: 'The node is transferring leadership and accepts no changes meanwhile. Changes from clients at other nodes are dropped and time out.',
     class: 'fail',
   },
   {
     error: 'no leader endpoint given at [127.0.0.1:2379]',
-    when: 'Another node is to lead, and the node that was asked knows of no leader that could hand over.',
+    when: 'A leadership transfer was requested at a node that knows of no leader.',
     class: 'fail',
   },
   {
     error: 'etcdserver: not leader',
-    when: 'The same, and the node that was asked to hand over is not the leader.',
+    when: 'A leadership transfer was sent to a node that is not the leader.',
     class: 'fail',
   },
   {
     error: 'etcdserver: bad leader transferee',
-    when: 'The node that is to lead is no member, or a learner.',
+    when: 'The intended leader is a learner or not a member.',
     class: 'fail',
   },
   {
     error: 'etcdserver: server stopped',
-    when: 'The member that was asked has been removed meanwhile.',
+    when: 'The member that received the request has since been removed.',
     class: 'info',
   },
   {
     error: etcdDriver.refused('n1'),
-    when: 'The whole machine is down. Where only its server is, or is no member of the cluster, the client dials on until its deadline, and says “context deadline exceeded” then.',
+    when: 'The whole machine is down. If only its server is down or is not a member, the client keeps dialling until its deadline, then reports “context deadline exceeded”.',
     class: 'fail',
   },
   {
     error: etcdDriver.interrupted,
-    when: 'The node or its server crashed before it had answered.',
+    when: 'The node or its server crashed before responding.',
     class: 'info',
   },
 ];

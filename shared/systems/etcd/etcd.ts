@@ -16,9 +16,10 @@ export const etcd: RunnableSystem = {
   id: 'etcd',
   family: 'majority',
   title: 'etcd (Raft)',
-  summary: 'A majority decides on every change; a side without a majority refuses instead of guessing.',
+  summary:
+    'A majority must agree on every write. A side without a majority becomes unavailable instead of inconsistent.',
   label: 'CP',
-  pacelc: 'PC/EC: consistent during a partition and without one; reads that may be stale must be asked for.',
+  pacelc: 'PC/EC: consistent with or without a partition; stale reads are opt-in.',
   protocol: raft,
   driver: etcdDriver,
   hasLeader: true,
@@ -26,7 +27,7 @@ export const etcd: RunnableSystem = {
     {
       kind: 'integer',
       name: 'heartbeatMs',
-      text: 'How often the leader shows that it is there.',
+      text: 'How often the leader sends a heartbeat.',
       source: 'etcd --heartbeat-interval',
       default: 100,
       min: 10,
@@ -36,7 +37,7 @@ export const etcd: RunnableSystem = {
     {
       kind: 'integer',
       name: 'electionMs',
-      text: 'How long nodes wait for a leader before they elect another; each draws from one to almost two of these.',
+      text: 'How long nodes wait for a leader before starting an election. Each picks a random timeout from one to almost two times this.',
       source: 'etcd --election-timeout',
       default: 1000,
       min: 50,
@@ -46,21 +47,21 @@ export const etcd: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'preVote',
-      text: 'Nodes ask whether they could win before they stand for election, so that one that was cut off does not unseat a healthy leader.',
+      text: 'Nodes check that they could win before starting an election, so a node that was partitioned does not depose a healthy leader.',
       source: 'etcd --pre-vote',
       default: true,
     },
     {
       kind: 'boolean',
       name: 'checkQuorum',
-      text: 'A leader that no longer hears a majority steps down, and nodes that hear a leader do not vote against it.',
+      text: 'A leader that cannot reach a majority steps down, and nodes that hear from a leader do not vote against it.',
       source: 'etcd server/etcdserver/bootstrap.go, raft.Config.CheckQuorum',
       default: true,
     },
     {
       kind: 'choice',
       name: 'readMode',
-      text: 'read-index: a majority confirms the leader before each linearizable read. lease: the leader assumes that nobody else has been elected for a while. That saves a round trip, and is wrong after a pause, with clocks that differ, or while the leader hands over.',
+      text: 'read-index: a majority confirms the leader before each linearizable read. lease: the leader assumes for a while that no other has been elected. This saves a round trip, but is unsafe after a pause, with diverging clocks or during a leadership transfer.',
       source: 'etcd raft, raft.Config.ReadOnlyOption: ReadOnlySafe; etcd itself offers no other',
       default: 'read-index',
       choices: ['read-index', 'lease'],
@@ -68,14 +69,14 @@ export const etcd: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'electionNoOp',
-      text: 'A new leader begins with an empty entry. Without it, uncommitted entries of an earlier leader stay uncommitted and linearizable reads wait until somebody writes.',
+      text: 'A new leader first appends an empty entry. Without it, an earlier leader’s uncommitted entries stay uncommitted, and linearizable reads wait for the next write.',
       source: 'etcd raft, becomeLeader in raft.go; etcd itself offers no other',
       default: true,
     },
     {
       kind: 'integer',
       name: 'deadlineMs',
-      text: "How long the application waits for an answer. The Go client has no limit of its own, etcdctl's is 5000; this one lets the server's 7 seconds pass.",
+      text: "How long the application waits for a response. The Go client has no limit and etcdctl uses 5000; this default outlasts the server's 7 seconds.",
       source: 'clientv3: the context of the call; etcdctl --command-timeout',
       default: 10_000,
       min: 100,
@@ -85,7 +86,7 @@ export const etcd: RunnableSystem = {
     {
       kind: 'integer',
       name: 'lockTtlMs',
-      text: 'How long a lock outlives its holder: the lease of its session, kept alive every third of it, counted by the leader’s clock.',
+      text: 'How long a lock outlives its holder: the session’s lease, renewed every third of this time and measured by the leader’s clock.',
       source: 'clientv3/concurrency: NewSession, defaultSessionTTL; etcdctl lock --ttl',
       default: LOCK_TTL_MS,
       min: 2000,
@@ -95,7 +96,7 @@ export const etcd: RunnableSystem = {
     {
       kind: 'integer',
       name: 'learners',
-      text: 'How many of the last members only receive the log: they do not vote or count, and answer serializable reads alone.',
+      text: 'How many of the last members are learners: they receive the log, do not vote or count towards a quorum, and serve only serializable reads.',
       source: 'etcd documentation, learning: learner; etcdctl member add --learner',
       default: 0,
       min: 0,
@@ -105,7 +106,7 @@ export const etcd: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'strictReconfigCheck',
-      text: 'Refuse changes of members that could cost the quorum: unless every voting member has been connected for 5 seconds, none is added.',
+      text: 'Reject membership changes that could lose the quorum: no member is added unless every voting member has been connected for 5 seconds.',
       source: 'etcd --strict-reconfig-check',
       default: true,
     },
@@ -135,7 +136,7 @@ export const etcd: RunnableSystem = {
       kinds: ['join'],
       choices: ['add', 'add-learner', 'promote'],
       default: 'add',
-      text: 'add: it votes and counts from the moment the change is applied. add-learner: it only receives the log. promote: a learner that has caught up votes from then on.',
+      text: 'add: the node votes as soon as the change is applied. add-learner: it only receives the log. promote: a learner that has caught up becomes a voter.',
     },
     {
       kind: 'choice',
@@ -143,13 +144,13 @@ export const etcd: RunnableSystem = {
       kinds: ['read'],
       choices: ['linearizable', 'serializable'],
       default: 'linearizable',
-      text: 'linearizable: confirmed by a majority, never stale. serializable: what this node has, perhaps stale.',
+      text: 'linearizable: confirmed by a majority, never stale. serializable: this node’s copy, possibly stale.',
     },
     {
       kind: 'integer',
       name: 'startRevision',
       kinds: ['watch'],
-      text: 'The first revision to be told: all changes since then come in order. Without it, only new ones do.',
+      text: 'The first revision to report: all changes since then arrive in order. By default, only new changes do.',
       min: 1,
       max: 1_000_000_000,
       unit: 'revision',
@@ -177,8 +178,8 @@ function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   const count = `${members.length} of ${voters.length} ${voters.length === 1 ? word : `${word}s`}`;
   if (members.length < majority) {
     const text =
-      `${count}: no majority (${majority} needed). Writes wait and fail; only serializable reads answer, ` +
-      'maybe stale.';
+      `${count}: no majority (${majority} needed). Writes wait and fail; only serializable reads work, ` +
+      'and may be stale.';
     return { state: 'no-quorum', leader: null, text };
   }
   const leader = findLeader(members);

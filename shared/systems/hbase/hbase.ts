@@ -12,9 +12,9 @@ export const hbase: RunnableSystem = {
   family: 'owner',
   title: 'HBase (on ZooKeeper and HDFS)',
   summary:
-    'Each range of keys has one server; when that is lost, the range waits until another server has replayed its log.',
+    'Each key range has one server. If it fails, the range is unavailable until another server has replayed its log.',
   label: 'CP',
-  pacelc: 'PC/EC: one server orders the changes of a row, during a partition and without one.',
+  pacelc: 'PC/EC: one server orders the writes to a row, with or without a partition.',
   protocol: createHBase(zab),
   driver: hbaseDriver,
   hasLeader: true,
@@ -22,7 +22,7 @@ export const hbase: RunnableSystem = {
     {
       kind: 'integer',
       name: 'sessionTimeout',
-      text: 'How long a region server may be silent before ZooKeeper considers it dead; 40 seconds at most.',
+      text: 'How long a region server may be silent before ZooKeeper considers it dead; at most 40 seconds.',
       source: 'hbase-default.xml: zookeeper.session.timeout=90000',
       default: 90_000,
       min: 4000,
@@ -32,7 +32,7 @@ export const hbase: RunnableSystem = {
     {
       kind: 'integer',
       name: 'selfAbortAfter',
-      text: 'How long a region server goes on without ZooKeeper before it gives up. Until then it answers reads that may be old.',
+      text: 'How long a region server runs without ZooKeeper before it aborts. Until then it serves reads that may be stale.',
       source: 'as long as the session that ZooKeeper grants',
       default: 40_000,
       min: 1000,
@@ -42,7 +42,7 @@ export const hbase: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'fenceBeforeReplay',
-      text: "A dead server's log is closed to it before it is read. The wrong order loses acknowledged writes.",
+      text: "A dead server's log is sealed (fenced) before it is replayed. The reverse order loses acknowledged writes.",
       source: 'HDFS lease recovery comes first (RecoverLeaseFSUtils)',
       default: true,
     },
@@ -55,19 +55,19 @@ export const hbase: RunnableSystem = {
       kinds: ['read'],
       choices: [false, true],
       default: false,
-      text: 'Consistency.TIMELINE: after 10 ms secondaries are asked too; their answer may be old, and says so.',
+      text: 'Consistency.TIMELINE: after 10 ms, secondaries are also queried. Their response may be stale, and is marked as such.',
     },
   ],
   errors: [
     {
       error: RETRIES_EXHAUSTED,
-      when: 'Sixteen attempts over minutes found no server that had the row. A change may have reached one: nobody can tell.',
+      when: 'Sixteen attempts over several minutes found no server for the row. A write may or may not have reached one.',
       class: 'info',
     },
     { error: NOT_A_NUMBER, when: 'The value to be incremented is not a number.', class: 'fail' },
     {
       error: TOOL_ERRORS.running,
-      when: 'join (hbase-daemon.sh start): the node runs a region server already.',
+      when: 'join (hbase-daemon.sh start): the node already runs a region server.',
       class: 'fail',
     },
     {
@@ -82,11 +82,11 @@ export const hbase: RunnableSystem = {
     },
     {
       error: TOOL_ERRORS.unreachable('n1'),
-      when: 'join, leave: the machine cannot be reached, or went down. Nobody can tell whether the command was carried out.',
+      when: 'join, leave: the machine is unreachable or went down. The command may or may not have run.',
       class: 'info',
     },
     { error: hbaseDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
-    { error: hbaseDriver.interrupted, when: 'The node crashed before it had answered.', class: 'info' },
+    { error: hbaseDriver.interrupted, when: 'The node crashed before responding.', class: 'info' },
   ],
   refuseKnobs: () => null,
   judge,

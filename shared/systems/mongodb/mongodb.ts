@@ -21,9 +21,9 @@ export const mongodb: RunnableSystem = {
   family: 'majority',
   title: 'MongoDB (replica set)',
   summary:
-    'One primary takes the writes, and each write says how many members must have it before it counts.',
+    'One primary accepts writes, and each write’s write concern says how many members must have it before it is acknowledged.',
   label: 'CP',
-  pacelc: 'PC/EC with majority concerns; with w: 1 and reads from secondaries PA/EL.',
+  pacelc: 'PC/EC with majority concerns; PA/EL with w: 1 and reads from secondaries.',
   protocol: replicaSet,
   driver: mongoDriver,
   hasLeader: true,
@@ -31,7 +31,7 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'integer',
       name: 'electionTimeoutMillis',
-      text: 'How long members wait for news of a primary before they elect another, and a primary for news of a majority before it steps down.',
+      text: 'How long members wait for a primary before electing another, and how long a primary waits for a majority before stepping down.',
       source: `${MANUAL}: settings.electionTimeoutMillis`,
       default: 10_000,
       min: 100,
@@ -41,14 +41,14 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'chaining',
-      text: 'Secondaries may copy from other secondaries, so that writes get round a broken link.',
+      text: 'Secondaries may replicate from other secondaries, so writes can bypass a broken link.',
       source: `${MANUAL}: settings.chainingAllowed`,
       default: true,
     },
     {
       kind: 'integer',
       name: 'arbiters',
-      text: 'How many members, the last ones, vote and hold no data. They help to elect but not to keep a write.',
+      text: 'How many of the last members are arbiters: they vote in elections but store no data.',
       source: `${MANUAL}: members[n].arbiterOnly`,
       default: 0,
       min: 0,
@@ -58,7 +58,7 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'integer',
       name: 'priority',
-      text: 'The priority of the first member; the others have 1. With more it takes over when it can, with 0 it is never primary.',
+      text: 'The first member’s priority; the others have 1. Above 1 it takes over when it can; at 0 it is never primary.',
       source: `${MANUAL}: members[n].priority`,
       default: 1,
       min: 0,
@@ -68,7 +68,7 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'integer',
       name: 'catchUpTimeoutMillis',
-      text: 'How long a new primary copies what others have that it lacks before it takes writes; -1: until it has all, 0: not at all.',
+      text: 'How long a new primary catches up from other members before accepting writes; -1: no limit, 0: no catch-up.',
       source: `${MANUAL}: settings.catchUpTimeoutMillis`,
       default: -1,
       min: -1,
@@ -78,7 +78,7 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'integer',
       name: 'serverSelectionTimeoutMS',
-      text: 'How long an operation waits for a server that suits it, such as a primary, before it fails.',
+      text: 'How long an operation waits for a suitable server, such as a primary, before failing.',
       source: DRIVER,
       default: 30_000,
       min: 100,
@@ -88,7 +88,7 @@ export const mongodb: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'retryWrites',
-      text: 'The driver tries a write once more after an error that another primary may not have.',
+      text: 'The driver retries a write once after an error that another primary might not return.',
       source: 'mongodb/specifications, retryable writes',
       default: true,
     },
@@ -101,7 +101,7 @@ export const mongodb: RunnableSystem = {
       kinds: ['join'],
       choices: [1, 0],
       default: 1,
-      text: '1: the new member votes and counts once it has copied everything; at most seven do. 0: it only holds data.',
+      text: '1: the new member votes once its initial sync is complete; at most seven can. 0: it only holds data.',
     },
     {
       kind: 'choice',
@@ -109,13 +109,13 @@ export const mongodb: RunnableSystem = {
       kinds: WRITES,
       choices: ['majority', ...Array.from({ length: MEMBERS_MAX }, (_, i) => i + 1)],
       default: null,
-      text: 'How many members must have the write before it is acknowledged. Unless asked: a majority, or 1 where arbiters leave no member with data to spare.',
+      text: 'How many members must have the write before it is acknowledged. The default is a majority, or 1 if arbiters leave no data-bearing member to spare.',
     },
     {
       kind: 'integer',
       name: 'wtimeout',
       kinds: WRITES,
-      text: 'How long to wait for them. The write stays even if the time is up.',
+      text: 'How long to wait for them. A timeout does not undo the write.',
       min: 1,
       max: 600_000,
       unit: 'ms',
@@ -127,7 +127,7 @@ export const mongodb: RunnableSystem = {
       kinds: ['read'],
       choices: ['local', 'available', 'majority', 'linearizable'],
       default: 'local',
-      text: 'local: what the member has, perhaps rolled back later. majority: only what stays. linearizable: also confirmed as the newest.',
+      text: 'local: the member’s data, which may be rolled back. majority: only majority-committed data. linearizable: also confirmed to be the latest.',
     },
     {
       kind: 'choice',
@@ -135,13 +135,13 @@ export const mongodb: RunnableSystem = {
       kinds: ['read'],
       choices: ['primary', 'primaryPreferred', 'secondary', 'secondaryPreferred', 'nearest'],
       default: 'primary',
-      text: 'Which members may answer. A secondary may be behind.',
+      text: 'Which members may answer. A secondary may be stale.',
     },
     {
       kind: 'integer',
       name: 'maxTimeMS',
       kinds: ['read'],
-      text: 'How long the server may work on the read: a linearizable one otherwise waits for a majority, and one in a causal session for the member to catch up.',
+      text: 'The server’s time limit for the read. Without it, a linearizable read keeps waiting for a majority, and a causal read for the member to catch up.',
       min: 1,
       max: 600_000,
       unit: 'ms',
@@ -153,7 +153,7 @@ export const mongodb: RunnableSystem = {
       kinds: ['read', ...WRITES],
       choices: ['causal'],
       default: null,
-      text: 'causal: belongs to the causally consistent session of this client. A read waits until its member has all that the session has seen; full guarantees take readConcern and w majority.',
+      text: 'causal: uses this client’s causally consistent session. A read waits until its member has everything the session has seen; full guarantees need readConcern and w majority.',
     },
   ],
   errors: MONGODB_ERRORS,
@@ -180,8 +180,8 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   if (voters.length < set.majority) {
     const text =
       leader === null
-        ? `${count}: no majority (${set.majority} needed). Writes find no primary; reads of secondaries answer, maybe stale.`
-        : `${count}: no majority. ${leader} still takes writes with w: 1 until it steps down; they will be rolled back if others are elected.`;
+        ? `${count}: no majority (${set.majority} needed). Writes find no primary; reads from secondaries work, and may be stale.`
+        : `${count}: no majority. ${leader} accepts writes with w: 1 until it steps down; they are rolled back if another primary is elected.`;
     return { state: 'no-quorum', leader: null, text };
   }
   if (leader === null) {
@@ -189,7 +189,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
     return { state: 'electing', leader, text };
   }
   if (votersWithData.length < set.writeMajority) {
-    const text = `${count}: ${leader} is primary, but too few here hold data: only w: 1 is acknowledged, w: "majority" waits.`;
+    const text = `${count}: ${leader} is primary, but too few members here hold data: only w: 1 is acknowledged, and w: "majority" waits.`;
     return { state: 'partly', leader, text };
   }
   return {

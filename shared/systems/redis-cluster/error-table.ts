@@ -13,32 +13,32 @@ import type { ErrorEntry } from '../system.ts';
 export const REDIS_ERRORS: readonly ErrorEntry[] = [
   {
     error: REFUSALS.down,
-    when: 'The node reaches no majority of the masters, or some slot has no working master and full coverage is required. After an attempt without an answer the outcome is unknown.',
+    when: 'The node cannot reach a majority of the masters, or a slot has no working master and full coverage is required. After an unanswered attempt, the outcome is unknown.',
     class: 'fail',
   },
   {
     error: REFUSALS.readsOnly,
-    when: 'The same for a write where reads are allowed when down.',
+    when: 'A write while the cluster is down and only reads are allowed.',
     class: 'fail',
   },
   {
     error: REFUSALS.unassigned,
-    when: 'The node knows no owner of the slot: it lost its disk, and with it its place in the cluster.',
+    when: 'The node knows no owner for the slot: it lost its disk, and with it its cluster membership.',
     class: 'fail',
   },
   {
     error: REFUSALS.fewReplicas,
-    when: 'Fewer replicas than min-replicas-to-write were heard from within the lag.',
+    when: 'Fewer than min-replicas-to-write replicas were heard from within the maximum lag.',
     class: 'fail',
   },
   {
     error: REFUSALS.replica,
-    when: 'The slot’s owner is a replica: a fix gave it the slot after a failover or a reshard had made it one.',
+    when: 'The slot’s owner is a replica: a fix assigned it the slot after a failover or reshard had demoted it.',
     class: 'fail',
   },
   {
     error: REFUSALS['wrong type'],
-    when: 'The key holds another type, say a set where a counter was meant.',
+    when: 'The key holds another type, such as a set instead of a counter.',
     class: 'fail',
   },
   {
@@ -48,65 +48,65 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: JEDIS_ERRORS.deadline,
-    when: 'The client has tried for 10 seconds; the master does not answer. A read has then certainly failed.',
+    when: 'The client tried for 10 seconds, and the master did not respond. A read has definitely failed.',
     class: 'info',
   },
   {
     error: JEDIS_ERRORS.noAttempts,
-    when: 'The client has tried five times: the master is down, or the cluster has lost its address. A read has then certainly failed.',
+    when: 'The client tried five times: the master is down, or the cluster has lost its address. A read has definitely failed.',
     class: 'info',
   },
   {
     error: JEDIS_ERRORS.readTimeout,
-    when: 'WAIT was not answered in time: the write is at the master.',
+    when: 'WAIT timed out. The master has the write.',
     class: 'info',
   },
   {
     error: JEDIS_ERRORS.endOfStream,
-    when: 'The node crashed before it had answered.',
+    when: 'The node crashed before responding.',
     class: 'info',
   },
-  { error: UNBLOCKED, when: 'The master became a replica while WAIT went on.', class: 'info' },
+  { error: UNBLOCKED, when: 'The master became a replica during WAIT.', class: 'info' },
   { error: jedisDriver.refused('…'), when: 'The node is down.', class: 'fail' },
   {
     error: `… ${PLAN_ERRORS.reshard}`,
-    when: 'reshard: the check before it found one of the following.',
+    when: 'reshard: the preliminary check found one of the following problems.',
     class: 'fail',
   },
   {
     error: CHECK_ERRORS.disagree,
-    when: 'join: some nodes do not know yet who has which slots.',
+    when: 'join: the nodes do not yet agree on who owns which slots.',
     class: 'fail',
   },
   {
     error: `${CHECK_ERRORS.disagree} …`,
-    when: 'join: the same, and one of the following besides.',
+    when: 'join: the nodes do not yet agree on the slots, and one of the following also applies.',
     class: 'fail',
   },
   {
     error: '[WARNING] Node … has slots in … state ….',
-    when: 'join: an earlier reshard was broken off. A reshard with fix closes the slots.',
+    when: 'join: an earlier reshard was interrupted. A reshard with fix closes the slots.',
     class: 'fail',
   },
   {
     error: CHECK_ERRORS.uncovered,
-    when: 'join: slots have no owner, or their master cannot be asked.',
+    when: 'join: some slots have no owner, or their master is unreachable.',
     class: 'fail',
   },
   {
     error: PLAN_ERRORS.unknownTarget('…'),
-    when: 'reshard: the node that is to have the slot is a replica, or unknown there.',
+    when: 'reshard: the target node is a replica or unknown.',
     class: 'fail',
   },
-  { error: PLAN_ERRORS.sameNode, when: 'reshard: the node has the slot already.', class: 'fail' },
+  { error: PLAN_ERRORS.sameNode, when: 'reshard: the node already owns the slot.', class: 'fail' },
   {
     error: FIX_ERRORS.cannotFix('…', '…', '…'),
-    when: 'reshard with fix: several nodes say that they move the slot.',
+    when: 'reshard with fix: several nodes claim to be migrating the slot.',
     class: 'fail',
   },
   {
     error: FIX_ERRORS.unreachable('…'),
-    when: 'reshard with fix: slots have no owner, and a master that may have them cannot be asked.',
+    when: 'reshard with fix: some slots have no owner, and a master that may own them is unreachable.',
     class: 'fail',
   },
   {
@@ -116,12 +116,12 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: TOOL_ERRORS.moveSlot(IO_ERROR),
-    when: 'reshard: the target did not answer MIGRATE within 60 seconds, in which the source served no client. The slot stays open.',
+    when: 'reshard: the target did not answer MIGRATE within 60 seconds, during which the source served no clients. The slot stays open.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.moveSlot('ERR Target instance replied with error: …'),
-    when: 'reshard: the target did not take a key. The slot stays open.',
+    when: 'reshard: the target rejected a key. The slot stays open.',
     class: 'info',
   },
   {
@@ -131,7 +131,7 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: PLAN_ERRORS.notEmptyNew('…'),
-    when: 'join: the node belongs to a cluster already, or keeps data.',
+    when: 'join: the node already belongs to a cluster, or holds data.',
     class: 'fail',
   },
   {
@@ -139,53 +139,53 @@ export const REDIS_ERRORS: readonly ErrorEntry[] = [
     when: 'leave: the cluster does not know the node, or it is down.',
     class: 'fail',
   },
-  { error: PLAN_ERRORS.notEmpty('…'), when: 'leave: the node has slots.', class: 'fail' },
+  { error: PLAN_ERRORS.notEmpty('…'), when: 'leave: the node still owns slots.', class: 'fail' },
   {
     error: TOOL_ERRORS.replied('…', "ERR Can't forget my master!"),
-    when: 'leave: a replica of the node was not told to follow another.',
+    when: 'leave: one of the node’s replicas could not be reassigned.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.replied('…', 'ERR Unknown node …'),
-    when: 'leave: a node has forgotten the other already.',
+    when: 'leave: a node has already forgotten the leaving node.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.replied('…', "ERR CLUSTER RESET can't be called with master nodes containing keys"),
-    when: 'leave: the node still keeps data.',
+    when: 'leave: the node still holds data.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.replied('…', 'ERR To set a master the node must be empty and without assigned slots.'),
-    when: 'join as a replica, leave: the node that is to follow another has slots again, or keeps data.',
+    when: 'join as a replica, leave: the would-be replica owns slots again, or holds data.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.replied('…', 'ERR I can only replicate a master, not a replica.'),
-    when: 'join as a replica, leave: the node to follow has become a replica meanwhile.',
+    when: 'join as a replica, leave: the intended master has since become a replica.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.moveSlot('MOVED …'),
-    when: 'reshard: the slot has another owner meanwhile.',
+    when: 'reshard: the slot has since changed owner.',
     class: 'info',
   },
   {
     error: TOOL_ERRORS.replied('…', '…'),
-    when: 'reshard with fix: a node refused any of this. The slot may stay open.',
+    when: 'reshard with fix: a node rejected one of the commands. The slot may stay open.',
     class: 'info',
   },
-  { error: TOOL_ERRORS.refused('…'), when: 'The node that the tool asks first is down.', class: 'fail' },
+  { error: TOOL_ERRORS.refused('…'), when: 'The first node that the tool contacts is down.', class: 'fail' },
   {
     error: TOOL_ERRORS.timedOut('…'),
-    when: 'The node that the tool asks first does not answer.',
+    when: 'The first node that the tool contacts does not respond.',
     class: 'fail',
   },
   {
     error: `… ${TOOL_ERRORS.newNode('…')}`,
-    when: 'join: the same of the node that is to join.',
+    when: 'join: the joining node is down or does not respond.',
     class: 'fail',
   },
   { error: TOOL_ERRORS.lost, when: 'A node died while the tool waited for its answer.', class: 'info' },
-  { error: TOOL_ERRORS.silent, when: 'A node did not answer for a quarter of an hour.', class: 'info' },
+  { error: TOOL_ERRORS.silent, when: 'A node did not respond for 15 minutes.', class: 'info' },
 ];

@@ -15,8 +15,8 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',
     name: 'replicasPerMaster',
-    text: 'How many replicas a master gets at most: the nodes after the masters are given out in turn, and those left over have neither slots nor a master.',
-    source: 'redis-cli --cluster create --cluster-replicas; here every node is used unless told otherwise',
+    text: 'The maximum number of replicas per master. The remaining nodes are assigned round-robin; any left over have neither slots nor a master.',
+    source: 'redis-cli --cluster create --cluster-replicas; by default, every node is used here',
     default: 299,
     min: 0,
     max: 299,
@@ -25,7 +25,7 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',
     name: 'nodeTimeout',
-    text: 'How long a node may be silent before it is thought to fail; a master that reaches no majority stops after about as long.',
+    text: 'How long a node may be silent before it is suspected of failing. A master that cannot reach a majority stops serving after about as long.',
     source: 'redis.conf cluster-node-timeout',
     default: 15_000,
     min: 200,
@@ -35,7 +35,7 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',
     name: 'minReplicasToWrite',
-    text: 'A master with fewer replicas than this in good health refuses writes; 0 turns that off.',
+    text: 'A master with fewer healthy replicas than this rejects writes; 0 disables the check.',
     source: 'redis.conf min-replicas-to-write',
     default: 0,
     min: 0,
@@ -45,7 +45,7 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',
     name: 'minReplicasMaxLag',
-    text: 'How long ago a replica may last have been heard of to be in good health.',
+    text: 'The longest a replica may be silent and still count as healthy.',
     source: 'redis.conf min-replicas-max-lag',
     default: 10,
     min: 1,
@@ -69,7 +69,7 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',
     name: 'replicaValidityFactor',
-    text: 'A replica that has not heard its master for this many node timeouts and 10 seconds does not stand for election; 0: it always does.',
+    text: 'A replica that has not heard from its master for this many node timeouts plus 10 seconds does not stand for election; 0: it always does.',
     source: 'redis.conf cluster-replica-validity-factor',
     default: 10,
     min: 0,
@@ -79,14 +79,14 @@ export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'boolean',
     name: 'allowReplicaMigration',
-    text: 'A replica moves to a master that has lost all its replicas, and a master without slots follows the one that took its last.',
+    text: 'A replica migrates to a master that has lost all its replicas, and a master without slots replicates the one that took its last slot.',
     source: 'redis.conf cluster-allow-replica-migration',
     default: true,
   },
   {
     kind: 'integer',
     name: 'migrationBarrier',
-    text: 'How many working replicas a master keeps before one of them goes to another master.',
+    text: 'How many working replicas a master keeps before one may migrate to another master.',
     source: 'redis.conf cluster-migration-barrier',
     default: 1,
     min: 0,

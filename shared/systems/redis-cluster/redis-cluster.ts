@@ -15,10 +15,10 @@ export const redisCluster: RunnableSystem = {
   family: 'owner',
   title: 'Redis Cluster',
   summary:
-    'Each key has one master, which acknowledges a write before any other node has it: quick, but not safe.',
+    'Each key has one master, which acknowledges a write before replicating it: fast, but writes can be lost.',
   label: 'neither CP nor AP, though often called CP',
   pacelc:
-    'Neither C nor A in a partition: acknowledged writes are lost, and a minority refuses; EL without one.',
+    'Neither C nor A during a partition: acknowledged writes are lost, and the minority is unavailable. EL otherwise.',
   protocol: redis,
   driver: jedisDriver,
   knobs: REDIS_KNOBS,
@@ -28,7 +28,7 @@ export const redisCluster: RunnableSystem = {
       kind: 'record',
       name: 'wait',
       kinds: WRITES,
-      text: 'WAIT after the write: how many replicas to wait for and how long. It tells how many have the write and undoes nothing.',
+      text: 'WAIT after the write: how many replicas to wait for, and how long. It reports how many have the write, and undoes nothing.',
       fields: [
         { name: 'replicas', kind: 'integer', min: 0, max: 299, unit: 'replicas', default: null },
         { name: 'timeout', kind: 'integer', min: 0, max: 60_000, unit: 'ms', default: null },
@@ -41,7 +41,7 @@ export const redisCluster: RunnableSystem = {
       kinds: ['read'],
       choices: [true, false],
       default: false,
-      text: 'READONLY: a replica may answer, perhaps with old data.',
+      text: 'READONLY: a replica may answer, possibly with stale data.',
     },
     {
       kind: 'choice',
@@ -49,7 +49,7 @@ export const redisCluster: RunnableSystem = {
       kinds: ['join'],
       choices: ['master', 'replica'],
       default: 'master',
-      text: 'As a master without slots, or as a replica of the master that has the fewest (--cluster-slave).',
+      text: 'Join as a master without slots, or as a replica of the master with the fewest replicas (--cluster-slave).',
     },
     {
       kind: 'choice',
@@ -57,7 +57,7 @@ export const redisCluster: RunnableSystem = {
       kinds: ['reshard'],
       choices: ['one', 'all'],
       default: 'one',
-      text: 'The slot of the key alone, or all slots of the master that has it.',
+      text: 'Move only the key’s slot, or all slots of its master.',
     },
     {
       kind: 'choice',
@@ -65,7 +65,7 @@ export const redisCluster: RunnableSystem = {
       kinds: ['reshard'],
       choices: [true, false],
       default: false,
-      text: 'redis-cli --cluster fix: closes the slots that an earlier attempt left open, gives slots without an owner to a master, and begins nothing new.',
+      text: 'redis-cli --cluster fix: closes slots left open by an earlier attempt and assigns unowned slots to a master. It starts no new move.',
     },
   ],
   errors: REDIS_ERRORS,
@@ -109,7 +109,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
     return {
       state: 'partly',
       leader: null,
-      text: `${served} ${count} are served here; other keys are out of reach.`,
+      text: `${served} ${count} are served here; other keys are unreachable.`,
     };
   }
   const text = `None ${count} are served: ${here} of the ${slots.length} masters ${here === 1 ? 'is' : 'are'} here, and the cluster is down for them.`;

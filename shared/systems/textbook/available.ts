@@ -16,15 +16,15 @@ export const availableSystem: Pick<
   | 'judge'
 > = {
   label: 'AP',
-  pacelc: 'PA/EL: every answer comes from the node itself.',
+  pacelc: 'PA/EL: every node answers from its own copy.',
   driver: availableDriver,
   hasLeader: false,
   knobs: [
     {
       name: 'retryMs',
       forScripts: true,
-      text: 'How often a node sends a change again that another has not confirmed.',
-      source: 'a setting of ours: the textbook code sends failed batches again and names no time',
+      text: 'How often a node resends an unacknowledged change.',
+      source: 'our choice: the textbook code retries failed batches but gives no interval',
       kind: 'integer',
       default: 1000,
       min: 10,
@@ -38,7 +38,7 @@ export const availableSystem: Pick<
     { error: availableDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
     {
       error: availableDriver.interrupted,
-      when: 'The node crashed while it worked on the operation.',
+      when: 'The node crashed during the operation.',
       class: 'info',
     },
   ],
@@ -46,5 +46,5 @@ export const availableSystem: Pick<
   judge: (members) =>
     members.length === 0
       ? { state: 'down', leader: null, text: 'No node is running here.' }
-      : { state: 'serving', leader: null, text: 'Every node takes reads and writes by itself.' },
+      : { state: 'serving', leader: null, text: 'Every node accepts reads and writes on its own.' },
 };

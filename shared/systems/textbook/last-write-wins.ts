@@ -9,13 +9,13 @@ export const lastWriteWins: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: last write wins',
   summary:
-    'An AP store as textbooks draw it: every node says yes, and the later timestamp stays. It does not merge: a cart loses the items of one side, and a counter its likes. Nobody is told, and a clock that is ahead wins against later writes.',
+    'The textbook AP store: every node accepts writes, and the later timestamp wins. Nothing is merged, so a cart silently loses one side’s items and a counter loses likes. A clock that is ahead beats later writes.',
   protocol: lastWriteWinsStore,
   knobs: [
     ...availableSystem.knobs,
     {
       name: 'clock',
-      text: 'wall: the time of the writer’s node. hybrid: always later than anything that node has seen, so that a clock which is ahead wins only against writes that did not know of it.',
+      text: 'wall: the writing node’s clock. hybrid: always later than any timestamp that node has seen, so a fast clock beats only writes that had not seen it.',
       source: 'the textbook code: time.time(); hybrid clocks: Kulkarni et al. 2014',
       kind: 'choice',
       default: 'wall',

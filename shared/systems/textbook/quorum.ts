@@ -11,16 +11,16 @@ export const quorum: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: majority quorum',
   summary:
-    'A CP store as textbooks draw it: a write or read counts if a majority of N nodes took part, and is an error otherwise. Textbooks leave out that a write which ended in an error may still be read later, that W + R > N alone is not linearizable, and that nodes which missed a write never catch up.',
+    'The textbook CP store: a read or write succeeds if a majority of N nodes took part, and fails otherwise. Textbooks omit that a write which returned an error may still be read later, that W + R > N alone is not linearizable, and that nodes which missed a write never catch up.',
   label: 'CP',
-  pacelc: 'PC/EC: every operation visits all N nodes, one after the other.',
+  pacelc: 'PC/EC: every operation contacts all N nodes in turn.',
   protocol: quorumStore,
   driver: quorumStoreDriver,
   hasLeader: false,
   knobs: [
     {
       name: 'replicationFactor',
-      text: 'N: how many nodes, the first of the cluster, keep everything. A majority of them must answer.',
+      text: 'N: the first N nodes store all data. A majority of them must respond.',
       source: `${TEXTBOOK}: replication_factor=3`,
       kind: 'integer',
       default: 3,
@@ -30,7 +30,7 @@ export const quorum: RunnableSystem = {
     },
     {
       name: 'timeoutMs',
-      text: 'How long the client waits for each node before it goes on to the next.',
+      text: 'How long the client waits for each node before trying the next.',
       source: `${TEXTBOOK}: timeout=1000ms`,
       kind: 'integer',
       default: 1000,
@@ -40,7 +40,7 @@ export const quorum: RunnableSystem = {
     },
     {
       name: 'versions',
-      text: 'writer: the writer numbers versions, after it has asked a majority for the latest. node: each node numbers its own, and then acknowledged writes get lost.',
+      text: 'writer: the writer assigns versions after reading the latest from a majority. node: each node assigns its own, which loses acknowledged writes.',
       source: `${TEXTBOOK} does not say; its node.write(key, value) suggests each node`,
       kind: 'choice',
       default: 'writer',
@@ -52,18 +52,18 @@ export const quorum: RunnableSystem = {
   errors: [
     {
       error: CANNOT_GUARANTEE,
-      when: 'A write was sent to all N nodes, and fewer than a majority confirmed it. Those that have it keep it.',
+      when: 'A write was sent to all N nodes, and fewer than a majority acknowledged it. Nodes that received it keep it.',
       class: 'info',
     },
     {
       error: CANNOT_GUARANTEE,
-      when: 'Fewer than a majority have answered a read, or told the writer their versions.',
+      when: 'Fewer than a majority answered a read, or reported their versions to the writer.',
       class: 'fail',
     },
     { error: quorumStoreDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
     {
       error: quorumStoreDriver.interrupted,
-      when: 'The node crashed while it worked on the operation.',
+      when: 'The node crashed during the operation.',
       class: 'info',
     },
   ],

@@ -9,6 +9,6 @@ export const vectorClock: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: vector clocks',
   summary:
-    'The textbook’s AP store with vector clocks: concurrent writes are kept as siblings. Clocks only detect a conflict; somebody must resolve it with a write.',
+    'The textbook AP store with vector clocks: concurrent writes are kept as siblings. The clocks only detect a conflict; a client must resolve it with a write.',
   protocol: vectorClockStore,
 };

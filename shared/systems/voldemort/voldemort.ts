@@ -18,15 +18,15 @@ export const voldemort: RunnableSystem = {
   family: 'any',
   title: 'Voldemort',
   summary:
-    'The client itself asks the owners of a key and counts their answers; nobody stands in for an owner that is down.',
+    'The client contacts a key’s owners directly and counts their responses. Quorums are strict: no node stands in for an owner that is down.',
   label: 'AP',
-  pacelc: 'PA/EL in lists; with strict quorums less available than Dynamo',
+  pacelc: 'usually listed as PA/EL; less available than Dynamo because of its strict quorums',
   protocol,
   driver: voldemortDriver,
   knobs: [
     {
       name: 'n',
-      text: 'How many nodes keep each key.',
+      text: 'How many nodes store each key.',
       source: `${STORE}, 3 is usual`,
       default: 3,
       ...copies,
@@ -49,8 +49,8 @@ export const voldemort: RunnableSystem = {
     },
     {
       name: 'preferredReads',
-      text: 'How many owners a read asks at once; 0: as many as required.',
-      source: 'voldemort/voldemort store/StoreDefinition.java: preferred-reads is as required-reads',
+      text: 'How many owners a read queries in parallel; 0: the required number.',
+      source: 'voldemort/voldemort store/StoreDefinition.java: preferred-reads defaults to required-reads',
       default: 0,
       min: 0,
       ...owners,
@@ -58,15 +58,15 @@ export const voldemort: RunnableSystem = {
     {
       name: 'preferredWrites',
       forScripts: true,
-      text: 'How many owners a write waits for if they answer in time; 0: as many as required.',
-      source: 'voldemort/voldemort store/StoreDefinition.java: preferred-writes is as required-writes',
+      text: 'How many owners a write waits for, if they respond in time; 0: the required number.',
+      source: 'voldemort/voldemort store/StoreDefinition.java: preferred-writes defaults to required-writes',
       default: 0,
       min: 0,
       ...owners,
     },
     {
       name: 'resolver',
-      text: 'Concurrent versions for the client: the newest clock wins, the items of all are joined, or the client reports an error.',
+      text: 'How the client resolves concurrent versions: the newest timestamp wins, their items are merged, or it reports an error.',
       source: 'voldemort/voldemort client/AbstractStoreClientFactory.java: TimeBasedInconsistencyResolver',
       kind: 'choice',
       default: 'time-based',
@@ -74,14 +74,14 @@ export const voldemort: RunnableSystem = {
     },
     {
       name: 'hintedHandoff',
-      text: 'Another node keeps the writes that an owner missed, and pushes them there later.',
+      text: 'Another node stores the writes that an owner missed, and delivers them later.',
       source: 'stores.xml: hinted-handoff-strategy',
       kind: 'boolean',
       default: true,
     },
     {
       name: 'slopInterval',
-      text: 'How often nodes push the writes that they keep for others.',
+      text: 'How often nodes deliver the writes that they store for others.',
       source: 'voldemort/voldemort server/VoldemortConfig.java: slop.frequency.ms, 5 minutes',
       kind: 'integer',
       default: 300_000,
@@ -106,7 +106,7 @@ export const voldemort: RunnableSystem = {
     {
       name: 'versioned',
       kinds: ['write'],
-      text: 'Write over the version that was read last at this node instead of reading anew: refused if it is obsolete.',
+      text: 'Overwrite the version last read at this node instead of reading again. Fails if that version is obsolete.',
       kind: 'choice',
       choices: [true, false],
       default: false,
@@ -114,7 +114,7 @@ export const voldemort: RunnableSystem = {
     {
       name: 'command',
       kinds: ['join', 'leave'],
-      text: 'voldemort-rebalance moves the partitions. After one that failed, vadmin meta set and clear-rebalance give all servers the cluster.xml from before it, whichever node is named, and move nothing.',
+      text: 'voldemort-rebalance moves the partitions. After a failed rebalance, vadmin meta set and clear-rebalance restore the previous cluster.xml on all servers, whichever node is named, and move nothing.',
       kind: 'choice',
       choices: ['rebalance', 'clear-rebalance'],
       default: 'rebalance',
@@ -122,7 +122,7 @@ export const voldemort: RunnableSystem = {
     {
       name: 'proxyPause',
       kinds: ['join', 'leave'],
-      text: '--proxy-pause: how many seconds new owners answer with the help of the former ones before partitions are fetched.',
+      text: '--proxy-pause: how many seconds new owners proxy requests to the previous owners before fetching partitions.',
       kind: 'choice',
       choices: [PROXY_PAUSE, 60, 5],
       default: PROXY_PAUSE,
@@ -130,7 +130,7 @@ export const voldemort: RunnableSystem = {
     {
       name: 'batchSize',
       kinds: ['join', 'leave'],
-      text: '--batch-size: how many primary partitions are moved together. A batch that fails is moved back; earlier ones stay.',
+      text: '--batch-size: how many primary partitions move together. A failed batch is rolled back; earlier ones stay.',
       kind: 'choice',
       choices: ['all', 1, 2, 4],
       default: 'all',
@@ -138,7 +138,7 @@ export const voldemort: RunnableSystem = {
     {
       name: 'repairJob',
       kinds: ['join', 'leave'],
-      text: 'vadmin repair-job at the end: servers delete data that they no longer own. Without it they keep it.',
+      text: 'Run vadmin repair-job at the end, so that servers delete data they no longer own.',
       kind: 'choice',
       choices: [true, false],
       default: false,

@@ -14,9 +14,9 @@ export const zooKeeper: RunnableSystem = {
   id: 'zookeeper',
   family: 'majority',
   title: 'ZooKeeper (Zab)',
-  summary: 'A quorum decides on every change; reads come from the memory of one server and may be old.',
+  summary: 'A quorum must agree on every write. Reads come from one server’s memory and may be stale.',
   label: 'CP',
-  pacelc: 'PC/EC for changes; reads are local and fast, and may be stale.',
+  pacelc: 'PC/EC for writes; reads are local and fast, and may be stale.',
   protocol: zab,
   driver: zooKeeperDriver,
   hasLeader: true,
@@ -24,7 +24,7 @@ export const zooKeeper: RunnableSystem = {
     {
       kind: 'integer',
       name: 'tickTime',
-      text: 'The unit of the other limits; the leader pings its followers twice in each.',
+      text: 'The unit of the other limits. The leader pings its followers twice per tick.',
       source: 'conf/zoo_sample.cfg: tickTime=2000',
       default: 2000,
       min: 100,
@@ -34,7 +34,7 @@ export const zooKeeper: RunnableSystem = {
     {
       kind: 'integer',
       name: 'initLimit',
-      text: 'How long a quorum may take to gather behind a new leader and to catch up.',
+      text: 'How long a quorum may take to connect to a new leader and catch up.',
       source: 'conf/zoo_sample.cfg: initLimit=10',
       default: 10,
       min: 1,
@@ -44,7 +44,7 @@ export const zooKeeper: RunnableSystem = {
     {
       kind: 'integer',
       name: 'syncLimit',
-      text: 'How long a leader and a follower may be silent before each gives up the other.',
+      text: 'How long a leader or follower may be silent before the other disconnects.',
       source: 'conf/zoo_sample.cfg: syncLimit=5',
       default: 5,
       min: 1,
@@ -54,7 +54,7 @@ export const zooKeeper: RunnableSystem = {
     {
       kind: 'integer',
       name: 'sessionTimeout',
-      text: 'How long a client may be silent before its session ends, and its ephemeral znodes with it; between 2 and 20 ticks.',
+      text: 'How long a client may be silent before its session expires and its ephemeral znodes are deleted; between 2 and 20 ticks.',
       source: 'zkCli.sh -timeout 30000; minSessionTimeout and maxSessionTimeout: 2 and 20 times tickTime',
       default: 30_000,
       min: 200,
@@ -64,14 +64,14 @@ export const zooKeeper: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'readOnlyMode',
-      text: 'Servers without a leader serve reads to clients that accept it. The clients here do.',
+      text: 'Servers without a leader serve reads to clients that allow it, as the clients here do.',
       source: 'readonlymode.enabled, off by default; canBeReadOnly of the client',
       default: false,
     },
     {
       kind: 'boolean',
       name: 'reconfigEnabled',
-      text: 'The voting servers may change while the ensemble runs. It is off by default, and a change is then answered with “Reconfig is disabled”.',
+      text: 'Allows the voting servers to change while the ensemble runs. When off (the default), a change fails with “Reconfig is disabled”.',
       source: 'ZooKeeper Dynamic Reconfiguration: reconfigEnabled, since 3.5.3',
       default: false,
     },
@@ -98,7 +98,7 @@ export const zooKeeper: RunnableSystem = {
       kinds: ['create'],
       choices: [false, true],
       default: false,
-      text: 'true: the znode ends with the session that created it.',
+      text: 'true: the znode is deleted when the session that created it ends.',
     },
     {
       kind: 'choice',
@@ -106,18 +106,18 @@ export const zooKeeper: RunnableSystem = {
       kinds: ['read'],
       choices: [false, true],
       default: false,
-      text: 'true: the server first catches up with its leader (sync). false: it reads its own copy, which may be old.',
+      text: 'true: the server first catches up with its leader (sync). false: it reads its own copy, which may be stale.',
     },
   ],
   errors: [
     {
       error: 'KeeperErrorCode = ConnectionLoss for /p',
-      when: 'The connection to the server broke, or none could be had. Nobody can tell whether a change happened; a read has failed.',
+      when: 'The connection to the server broke or could not be made. A write may or may not have taken effect; a read has failed.',
       class: 'info',
     },
     {
       error: 'KeeperErrorCode = Session expired for /p',
-      when: 'The client reached a server again, and its session was over. Its ephemeral znodes are gone.',
+      when: 'The client reconnected after its session had expired. Its ephemeral znodes are gone.',
       class: 'fail',
     },
     {
@@ -127,12 +127,12 @@ export const zooKeeper: RunnableSystem = {
     },
     {
       error: 'KeeperErrorCode = NodeExists for /p',
-      when: 'The znode to be created is there already.',
+      when: 'The znode already exists.',
       class: 'fail',
     },
     {
       error: 'KeeperErrorCode = NoNode for /p',
-      when: 'The znode went away between the read and the conditional write.',
+      when: 'The znode was deleted between the read and the conditional write.',
       class: 'fail',
     },
     {
@@ -142,31 +142,31 @@ export const zooKeeper: RunnableSystem = {
     },
     {
       error: 'You do not own the lock: /p',
-      when: 'The client holds no such lock, or no longer: its session has expired.',
+      when: 'The client does not hold the lock, possibly because its session has expired.',
       class: 'fail',
     },
     {
       error: 'KeeperErrorCode = Reconfig is disabled',
-      when: 'A server is to join or to leave, and reconfigEnabled is false, as it is by default.',
+      when: 'A join or leave was requested while reconfigEnabled is false (the default).',
       class: 'fail',
     },
     {
       error: 'KeeperErrorCode = NewConfigNoQuorum',
-      when: 'The leader is connected to fewer servers of the new configuration than a quorum.',
+      when: 'The leader is not connected to a quorum of the new configuration.',
       class: 'fail',
     },
     {
       error: 'KeeperErrorCode = ReconfigInProgress',
-      when: 'A change of the configuration before this one is not committed yet.',
+      when: 'An earlier configuration change is not yet committed.',
       class: 'fail',
     },
     {
       error: 'KeeperErrorCode = BadArguments',
-      when: 'Fewer than two servers would be left that vote.',
+      when: 'Fewer than two voting servers would remain.',
       class: 'fail',
     },
     { error: zooKeeperDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
-    { error: zooKeeperDriver.interrupted, when: 'The node crashed before it had answered.', class: 'info' },
+    { error: zooKeeperDriver.interrupted, when: 'The node crashed before responding.', class: 'info' },
   ],
   refuseKnobs: () => null,
   judge,

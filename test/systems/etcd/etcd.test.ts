@@ -145,8 +145,8 @@ describe('what a side is told', () => {
       state: 'no-quorum',
       leader: null,
       text:
-        '2 of 5 nodes: no majority (3 needed). Writes wait and fail; only serializable reads answer, ' +
-        'maybe stale.',
+        '2 of 5 nodes: no majority (3 needed). Writes wait and fail; only serializable reads work, ' +
+        'and may be stale.',
     });
     expect(judge(cluster, []).state).toBe('down');
   });

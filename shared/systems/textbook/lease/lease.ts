@@ -12,9 +12,9 @@ export const lease: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: lease with fencing token',
   summary:
-    'A lock ends by the clock of the lock service, so a holder that slept may meet its successor. The resource refuses a token older than one it has seen. Without that, the sleeper writes over its successor’s work.',
+    'A lock expires by the lock service’s clock, so a paused holder may overlap with its successor. The resource rejects a token older than one it has seen. Without that check, the old holder overwrites its successor’s work.',
   label: 'CP',
-  pacelc: 'PC/EC: one node decides on locks and one on the resource.',
+  pacelc: 'PC/EC: one node manages the locks, and one the resource.',
   protocol: leaseService,
   driver: leaseDriver,
   hasLeader: false,
@@ -22,8 +22,8 @@ export const lease: RunnableSystem = {
     {
       kind: 'integer',
       name: 'leaseMs',
-      text: 'How long a holder keeps its lock without a word.',
-      source: `${SOURCE}: names no time; etcd grants leases of seconds`,
+      text: 'How long a holder keeps its lock without renewing it.',
+      source: `${SOURCE}: gives no duration; etcd grants leases in seconds`,
       default: 10_000,
       min: 100,
       max: 600_000,
@@ -32,7 +32,7 @@ export const lease: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'checkTokens',
-      text: 'The resource refuses a token older than one it has seen.',
+      text: 'The resource rejects a token older than one it has seen.',
       source: `${SOURCE}: "Making the lock safe with fencing"`,
       default: true,
     },
@@ -42,23 +42,27 @@ export const lease: RunnableSystem = {
   errors: [
     {
       error: LEASE_ERRORS.stale(33, 34),
-      when: 'The writer’s lease has run out, and its successor has used the resource.',
+      when: 'The writer’s lease has expired, and its successor has used the resource.',
       class: 'fail',
     },
-    { error: LEASE_ERRORS.notHeld, when: 'An unlock by a client that has no such lock.', class: 'fail' },
+    { error: LEASE_ERRORS.notHeld, when: 'The client unlocked a lock that it does not hold.', class: 'fail' },
     {
       error: LEASE_ERRORS.noAnswer,
-      when: 'The lock service or the resource has not answered. A read has then certainly failed.',
+      when: 'The lock service or the resource did not respond. A read has definitely failed.',
       class: 'info',
     },
-    { error: STORE_ERRORS['wrong type'], when: 'An increment of a set, say.', class: 'fail' },
+    {
+      error: STORE_ERRORS['wrong type'],
+      when: 'The value has the wrong type, such as an increment of a set.',
+      class: 'fail',
+    },
     {
       error: STORE_ERRORS['not an integer'],
       when: 'An increment of a value that is not a whole number.',
       class: 'fail',
     },
     { error: leaseDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
-    { error: leaseDriver.interrupted, when: 'The node crashed before it had answered.', class: 'info' },
+    { error: leaseDriver.interrupted, when: 'The node crashed before responding.', class: 'info' },
   ],
   refuseKnobs: () => null,
   judge,
@@ -68,10 +72,18 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideSt
   const { service, resource } = placesOf(nodes);
   const has = (node: NodeId) => members.some((member) => member.node === node);
   if (has(service) && has(resource))
-    return { state: 'serving', leader: service, text: 'Locks are given and the resource is here.' };
+    return {
+      state: 'serving',
+      leader: service,
+      text: 'The lock service and the resource are both reachable.',
+    };
   if (has(resource))
-    return { state: 'partly', leader: null, text: 'The resource is here; the lock service is out of reach.' };
+    return { state: 'partly', leader: null, text: 'The resource is reachable, but the lock service is not.' };
   if (has(service))
-    return { state: 'partly', leader: service, text: 'Locks are given; the resource is out of reach.' };
-  return { state: 'down', leader: null, text: 'Neither locks nor the resource are here.' };
+    return {
+      state: 'partly',
+      leader: service,
+      text: 'The lock service is reachable, but the resource is not.',
+    };
+  return { state: 'down', leader: null, text: 'Neither the lock service nor the resource is reachable.' };
 }

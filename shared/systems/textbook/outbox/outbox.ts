@@ -13,13 +13,17 @@ export const outbox: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: transactional outbox',
   summary:
-    'Every node says yes by itself and keeps an event for the others in the same write. A relay sends it until it is confirmed, and its number makes it count once: likes and items of all sides add up. Overwritten values stay different, because nobody orders the events.',
+    'Every node accepts writes on its own and stores an event for the others in the same transaction. A relay resends the event until it is acknowledged, and its ID prevents duplicates, so likes and items from all sides add up. Overwritten values stay diverged, because nothing orders the events.',
   protocol: outboxStore,
   driver: outboxDriver,
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'increment', 'append'],
   errors: [
     ...availableSystem.errors,
-    { error: STORE_ERRORS['wrong type'], when: 'An increment of a set, say.', class: 'fail' },
+    {
+      error: STORE_ERRORS['wrong type'],
+      when: 'The value has the wrong type, such as an increment of a set.',
+      class: 'fail',
+    },
     {
       error: STORE_ERRORS['not an integer'],
       when: 'An increment of a value that is not a whole number.',
@@ -31,8 +35,8 @@ export const outbox: RunnableSystem = {
       kind: 'integer',
       name: 'retryMs',
       forScripts: true,
-      text: 'How often the relay sends an event again that was not confirmed.',
-      source: `${SOURCE}: no time is given`,
+      text: 'How often the relay resends an unacknowledged event.',
+      source: `${SOURCE}: gives no interval`,
       default: 1000,
       min: 10,
       max: 60_000,
@@ -41,14 +45,14 @@ export const outbox: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'outbox',
-      text: 'The event is kept together with its change. Without this, it is sent once, and a cut or a crash loses it.',
+      text: 'The event is stored atomically with its change. Without this, it is sent once, and a partition or crash loses it.',
       source: SOURCE,
       default: true,
     },
     {
       kind: 'boolean',
       name: 'deduplicate',
-      text: 'Receivers recognize an event that comes again. Without this, one whose confirmation was lost counts twice.',
+      text: 'Receivers ignore duplicate events. Without this, an event whose acknowledgement was lost counts twice.',
       source: SOURCE,
       default: true,
     },

@@ -12,9 +12,9 @@ export const primaryReplica: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: primary and replicas',
   summary:
-    'One node takes all writes and copies them; how safe a write is depends on when that node says "done".',
+    'One node accepts all writes and replicates them. How safe a write is depends on when that node acknowledges it.',
   label: 'CP when synchronous, AP-like when asynchronous',
-  pacelc: 'Synchronous PC/EC, asynchronous PA/EL; reads of replicas may be old in either',
+  pacelc: 'PC/EC when synchronous, PA/EL when asynchronous; reads from replicas may be stale in both',
   protocol: primary,
   driver: primaryDriver,
   hasLeader: true,
@@ -22,7 +22,7 @@ export const primaryReplica: RunnableSystem = {
     {
       kind: 'choice',
       name: 'mode',
-      text: 'A write is acknowledged when all replicas have promised it, when some have, or when the primary alone has it.',
+      text: 'Whether a write is acknowledged once all replicas have prepared it, once some have, or once the primary alone has it.',
       source: 'textbook: writes must succeed on the primary and one replica',
       default: 'semi-synchronous',
       choices: ['synchronous', 'semi-synchronous', 'asynchronous'],
@@ -30,7 +30,7 @@ export const primaryReplica: RunnableSystem = {
     {
       kind: 'integer',
       name: 'acks',
-      text: 'How many replicas must promise a write when semi-synchronous.',
+      text: 'How many replicas must prepare a write in semi-synchronous mode.',
       source: 'textbook: primary and one replica',
       default: 1,
       min: 1,
@@ -40,22 +40,22 @@ export const primaryReplica: RunnableSystem = {
     {
       kind: 'choice',
       name: 'failover',
-      text: 'automatic: replicas replace a primary that they no longer hear. manual: they wait for it to come back.',
-      source: 'textbooks say nothing of a failover: manual',
+      text: 'automatic: replicas replace a primary that they cannot reach. manual: they wait for it to return.',
+      source: 'textbooks do not describe failover: manual',
       default: 'manual',
       choices: ['manual', 'automatic'],
     },
     {
       kind: 'boolean',
       name: 'majority',
-      text: 'A majority must agree to a failover. Without this, each side of a partition gets a primary of its own.',
+      text: 'A majority must agree to a failover. Without this, each side of a partition gets its own primary (split brain).',
       source: OURS,
       default: true,
     },
     {
       kind: 'integer',
       name: 'heartbeat',
-      text: 'How often the primary shows that it is there.',
+      text: 'How often the primary sends a heartbeat.',
       source: OURS,
       default: 1000,
       min: 50,
@@ -65,7 +65,7 @@ export const primaryReplica: RunnableSystem = {
     {
       kind: 'integer',
       name: 'failoverAfter',
-      text: 'How long primary and replicas may be silent before they count as gone.',
+      text: 'How long a primary or replica may be silent before it is considered down.',
       source: OURS,
       default: 5000,
       min: 200,
@@ -76,7 +76,7 @@ export const primaryReplica: RunnableSystem = {
       kind: 'integer',
       name: 'prepareTimeout',
       forScripts: true,
-      text: 'How long the primary waits for promises before it gives up a write.',
+      text: 'How long the primary waits for replicas before aborting a write.',
       source: OURS,
       default: 1000,
       min: 50,
@@ -92,16 +92,20 @@ export const primaryReplica: RunnableSystem = {
       kinds: ['read'],
       choices: ['any', 'primary'],
       default: 'any',
-      text: 'any: the copy of this node, which may be old. primary: the copy of the node that takes the writes.',
+      text: 'any: read this node’s copy, which may be stale. primary: read the primary’s copy.',
     },
   ],
   errors: [
     {
       error: ERRORS.unavailable,
-      when: 'Too few replicas can be reached or have promised the write in time. After a failover, one that has the write may bring it back.',
+      when: 'Too few replicas are reachable or prepared the write in time. After a failover, a replica that has the write may bring it back.',
       class: 'fail',
     },
-    { error: ERRORS['wrong type'], when: 'An increment of a set, say.', class: 'fail' },
+    {
+      error: ERRORS['wrong type'],
+      when: 'The value has the wrong type, such as an increment of a set.',
+      class: 'fail',
+    },
     {
       error: ERRORS['not an integer'],
       when: 'An increment of a value that is not a whole number.',
@@ -109,17 +113,17 @@ export const primaryReplica: RunnableSystem = {
     },
     {
       error: CLIENT_ERRORS.noAnswer,
-      when: 'The primary has not answered for 5 seconds. A read has then certainly failed.',
+      when: 'The primary did not respond for 5 seconds. A read has definitely failed.',
       class: 'info',
     },
     {
       error: CLIENT_ERRORS.lost,
-      when: 'The primary crashed, or is down. A read has then certainly failed.',
+      when: 'The primary crashed or is down. A read has definitely failed.',
       class: 'info',
     },
-    { error: CLIENT_ERRORS.noPrimary, when: 'Every node sends the client on to another.', class: 'fail' },
+    { error: CLIENT_ERRORS.noPrimary, when: 'Every node redirects the client to another.', class: 'fail' },
     { error: primaryDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
-    { error: primaryDriver.interrupted, when: 'The node crashed before it had answered.', class: 'info' },
+    { error: primaryDriver.interrupted, when: 'The node crashed before responding.', class: 'info' },
   ],
   refuseKnobs({ mode, acks, heartbeat, failoverAfter }, nodes) {
     if (Number(failoverAfter) < 2 * Number(heartbeat)) {
@@ -135,7 +139,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const leader = primaryOf(members);
   if (leader === null) {
-    const text = 'The primary is not here: reads of copies answer, maybe old, and writes fail.';
+    const text = 'The primary is unreachable: writes fail, and reads from replicas may be stale.';
     return { state: 'no-quorum', leader, text };
   }
   const needed = neededFor(knobs, nodes.length);

@@ -8,9 +8,10 @@ export const singleCopy: RunnableSystem = {
   id: 'single-copy',
   family: 'textbook',
   title: 'Textbook: a single copy ("CA")',
-  summary: 'The first node has all data and the others ask it; a node that cannot reach it gets nothing.',
-  label: 'CA, which a network takes away',
-  pacelc: 'No replicas: no choice to make, and no answer across a cut',
+  summary:
+    'The first node stores all data, and the others send it their requests. A node that cannot reach it is unavailable.',
+  label: 'CA, which holds only without partitions',
+  pacelc: 'No replicas, so no trade-off to choose; unavailable across a partition',
   protocol: single,
   driver: primaryDriver,
   hasLeader: false,
@@ -18,7 +19,11 @@ export const singleCopy: RunnableSystem = {
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'cas', 'increment', 'append'],
   options: [],
   errors: [
-    { error: ERRORS['wrong type'], when: 'An increment of a set, say.', class: 'fail' },
+    {
+      error: ERRORS['wrong type'],
+      when: 'The value has the wrong type, such as an increment of a set.',
+      class: 'fail',
+    },
     {
       error: ERRORS['not an integer'],
       when: 'An increment of a value that is not a whole number.',
@@ -26,16 +31,16 @@ export const singleCopy: RunnableSystem = {
     },
     {
       error: CLIENT_ERRORS.noAnswer,
-      when: 'The node with the data has not answered for 5 seconds. A read has then certainly failed.',
+      when: 'The node with the data did not respond for 5 seconds. A read has definitely failed.',
       class: 'info',
     },
     {
       error: CLIENT_ERRORS.lost,
-      when: 'The node with the data crashed, or is down. A read has then certainly failed.',
+      when: 'The node with the data crashed or is down. A read has definitely failed.',
       class: 'info',
     },
     { error: primaryDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
-    { error: primaryDriver.interrupted, when: 'The node crashed before it had answered.', class: 'info' },
+    { error: primaryDriver.interrupted, when: 'The node crashed before responding.', class: 'info' },
   ],
   refuseKnobs: () => null,
   judge,
@@ -44,6 +49,6 @@ export const singleCopy: RunnableSystem = {
 function judge(members: readonly SideMember[]): SideStatus {
   const owner = members.find(({ view }) => view.role === 'primary');
   if (owner === undefined)
-    return { state: 'down', leader: null, text: 'The data is not here: nothing answers.' };
-  return { state: 'serving', leader: null, text: `${owner.node} has the data and answers everybody here.` };
+    return { state: 'down', leader: null, text: 'The data is unreachable: all requests fail.' };
+  return { state: 'serving', leader: null, text: `${owner.node} has the data and serves every node here.` };
 }

@@ -14,9 +14,9 @@ export const twoPhaseCommitSystem: RunnableSystem = {
   family: 'textbook',
   title: 'Textbook: two-phase commit',
   summary:
-    'Every account is at one node, and a transfer changes two of them together or not at all. A coordinator that crashes at the wrong moment leaves them locked until it is back.',
-  label: 'CP, and less available than a majority: one node that fails blocks',
-  pacelc: 'PC/EC: a transfer waits for every node that takes part, and a lock for its transfer.',
+    'Each account lives on one node, and a transfer updates two accounts atomically. A coordinator that crashes at the wrong moment leaves them locked until it recovers.',
+  label: 'CP, but less available than a majority quorum: one failed node blocks',
+  pacelc: 'PC/EC: a transfer waits for every participant, and holds its locks until it ends.',
   protocol: twoPhaseCommit,
   driver: twoPhaseDriver,
   hasLeader: false,
@@ -24,7 +24,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     {
       kind: 'choice',
       name: 'coordinator',
-      text: 'The coordinator of a transfer: the node where it is asked for, or always the first node.',
+      text: 'Which node coordinates a transfer: the one that received the request, or always the first node.',
       source: OURS,
       default: 'asked',
       choices: ['asked', 'first'],
@@ -32,7 +32,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     {
       kind: 'choice',
       name: 'whenLocked',
-      text: 'Reads and writes of a locked account wait for it, or fail at once.',
+      text: 'Whether reads and writes of a locked account wait or fail immediately.',
       source: 'MySQL: locking reads wait unless they say NOWAIT',
       default: 'wait',
       choices: ['wait', 'fail'],
@@ -41,7 +41,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
       kind: 'integer',
       name: 'lockTimeout',
       text: 'How long an operation waits for a locked account.',
-      source: 'ours, to be watched in a class; MySQL has innodb_lock_wait_timeout = 50 s',
+      source: 'our choice, short enough for a class; MySQL has innodb_lock_wait_timeout = 50 s',
       default: 5000,
       min: 10,
       max: 300_000,
@@ -50,7 +50,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     {
       kind: 'integer',
       name: 'voteTimeout',
-      text: 'How long the coordinator waits for votes. A missing vote is a no.',
+      text: 'How long the coordinator waits for votes. A missing vote counts as no.',
       source: OURS,
       default: 3000,
       min: 10,
@@ -61,7 +61,7 @@ export const twoPhaseCommitSystem: RunnableSystem = {
       kind: 'integer',
       name: 'retryAfter',
       forScripts: true,
-      text: 'How often an unconfirmed decision is sent again, and how often nodes in doubt ask for it.',
+      text: 'How often an unacknowledged decision is resent, and how often in-doubt nodes ask for it.',
       source: OURS,
       default: 1000,
       min: 50,
@@ -82,22 +82,22 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     {
       kind: 'boolean',
       name: 'cooperative',
-      text: 'A node in doubt also asks the other participants, one of which may know.',
+      text: 'An in-doubt node also asks the other participants, which may know the decision.',
       source: 'Bernstein, Hadzilacos and Goodman 1987, section 7.4: cooperative termination',
       default: true,
     },
     {
       kind: 'choice',
       name: 'heuristic',
-      text: 'The choice of a node that has been in doubt for too long. It may be the opposite of the coordinator’s decision.',
-      source: 'X/Open XA: a heuristic decision is a person’s, never taken by default',
+      text: 'What a node decides after being in doubt for too long. This may contradict the coordinator’s decision.',
+      source: 'X/Open XA: a heuristic decision is made by an operator, never by default',
       default: 'never',
       choices: ['never', 'commit', 'abort'],
     },
     {
       kind: 'integer',
       name: 'heuristicAfter',
-      text: 'How long a node may be in doubt before it decides by itself.',
+      text: 'How long a node stays in doubt before deciding on its own.',
       source: OURS,
       default: 30_000,
       min: 100,
@@ -107,8 +107,8 @@ export const twoPhaseCommitSystem: RunnableSystem = {
     {
       kind: 'integer',
       name: 'openingBalance',
-      text: 'The money in an account that nobody has written, for a transfer. An increment counts from 0.',
-      source: 'the bank of the workloads',
+      text: 'The balance that a transfer assumes for an account that was never written. An increment starts from 0.',
+      source: 'the bank workload',
       default: 100,
       min: 0,
       max: 1_000_000,
@@ -128,34 +128,42 @@ export const twoPhaseCommitSystem: RunnableSystem = {
       kinds: ['transfer'],
       choices: CRASH_POINTS,
       default: null,
-      text: 'The point of the transfer at which the coordinator crashes.',
+      text: 'The point in the transfer at which the coordinator crashes.',
     },
   ],
   errors: [
     {
       error: ERRORS.lockTimeout,
-      when: 'The account was locked for longer than a client may wait.',
+      when: 'The account stayed locked for longer than the lock wait timeout.',
       class: 'fail',
     },
-    { error: ERRORS.locked, when: 'The account is locked, and clients are not to wait.', class: 'fail' },
+    { error: ERRORS.locked, when: 'The account is locked, and clients are set not to wait.', class: 'fail' },
     {
       error: ERRORS.voteTimeout,
-      when: 'A participant has not voted in time: cut off, slow, or waiting for a lock.',
+      when: 'A participant did not vote in time: it is partitioned, slow or waiting for a lock.',
       class: 'fail',
     },
     {
       error: ERRORS.rolledBack,
-      when: 'A participant crashed before it voted, or has promised another not to vote.',
+      when: 'A participant crashed before voting, or promised another participant not to vote.',
       class: 'fail',
     },
-    { error: 'insufficient funds: alice has 20', when: 'The account does not hold so much.', class: 'fail' },
+    { error: 'insufficient funds: alice has 20', when: 'The account has insufficient funds.', class: 'fail' },
     { error: ERRORS.sameAccount, when: 'A transfer from an account to itself.', class: 'fail' },
-    { error: '0 is not an amount of money', when: 'A transfer of nothing, or of less.', class: 'fail' },
-    { error: ERRORS['wrong type'], when: 'A transfer to a set, say.', class: 'fail' },
+    {
+      error: '0 is not an amount of money',
+      when: 'The amount to transfer is zero or negative.',
+      class: 'fail',
+    },
+    {
+      error: ERRORS['wrong type'],
+      when: 'The value has the wrong type, such as a transfer to a set.',
+      class: 'fail',
+    },
     { error: ERRORS['not an integer'], when: 'The value is not a whole number.', class: 'fail' },
     {
       error: ERRORS.lost,
-      when: 'The node has not answered in time, or crashed. A read has then certainly failed.',
+      when: 'The node timed out or crashed. A read has definitely failed.',
       class: 'info',
     },
     { error: twoPhaseDriver.refused('n1'), when: 'The node is down.', class: 'fail' },
@@ -174,9 +182,9 @@ export const twoPhaseCommitSystem: RunnableSystem = {
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   if (members.length === nodes.length) {
-    return { state: 'serving', leader: null, text: 'All accounts are here: transfers between any two.' };
+    return { state: 'serving', leader: null, text: 'All accounts are reachable: any transfer is possible.' };
   }
   const names = members.map(({ node }) => node).join(', ');
-  const text = `Only the accounts of ${names} are here: transfers among them, and nothing with the others.`;
+  const text = `Only the accounts on ${names} are reachable: transfers work only among them.`;
   return { state: 'partly', leader: null, text };
 }

@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { COMMANDS } from '../../bin/help.mjs';
 import { canRun } from '../../bin/node-version.mjs';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -9,6 +11,11 @@ test('versions of Node that cannot build are refused', () => {
   const isGood = (version: string) => canRun(version) as boolean;
   expect(['20.19.0', '20.20.2', '22.12.0', '22.20.1', '24.0.0', '25.1.0'].filter(isGood)).toHaveLength(6);
   expect(['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0'].filter(isGood)).toEqual([]);
+});
+
+test('quorum-call offers every program in server/cli', () => {
+  const programs = readdirSync(path.join(root, 'server/cli')).filter((name) => name.endsWith('.ts'));
+  expect(Object.keys(COMMANDS).sort()).toEqual(programs.map((name) => path.basename(name, '.ts')).sort());
 });
 
 test('npm run is told how npm run is used', () => {

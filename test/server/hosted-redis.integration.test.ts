@@ -128,6 +128,11 @@ test('the documented ACL is enough, with REDIS_UNCHECKED', async () => {
   await expectClassRuns(url);
 });
 
+test('with INFO and CONFIG GET added to it, durability is checked', async () => {
+  const url = await userWith('~quorum-call:*', '+@all', '-@dangerous', '+info', '+config|get');
+  expect(await checkRedis(url, false)).toEqual([]);
+});
+
 test.each([
   [/denies Lua scripts/, ['~*', '+@all', '-@scripting']],
   [/or the keys they use/, ['~other:*', '+@all']],

@@ -13,7 +13,10 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     // People who start the product would read which plugins took long, at every first start.
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    rolldownOptions: {
+      input: { index: 'client/index.html', solo: 'client/solo.html', pane: 'client/pane.html' },
+      checks: { bundlerTimings: false },
+    },
   },
   worker: { format: 'es' },
   experimental: {

@@ -74,7 +74,13 @@ function runQuietly(command, args, options = {}) {
 const stampFile = path.join(root, 'dist/sources.sha256');
 /** In this order: the pages empty their folder first, and what else belongs there is put into it after. */
 const builds = ['vite.config.ts', 'vite.join.config.ts', 'vite.report.config.ts', 'vite.server.config.ts'];
-const builtFiles = ['server/main.js', 'client/index.html', 'client/join.html', 'client/report/replay.js'];
+const builtFiles = [
+  'server/main.js',
+  'client/index.html',
+  'client/join.html',
+  'client/solo.html',
+  'client/report/replay.js',
+];
 const sourceFolders = ['client', 'server', 'shared'];
 const sourceFiles = [
   'package.json',

@@ -34,6 +34,7 @@ export function securityHeaders(dev: boolean): RequestHandler {
             manifestSrc: ["'self'"],
             baseUri: ["'none'"],
             formAction: ["'none'"],
+            frameSrc: ["'self'"],
             frameAncestors: ["'none'"],
             objectSrc: ["'none'"],
           },
@@ -42,7 +43,7 @@ export function securityHeaders(dev: boolean): RequestHandler {
     crossOriginOpenerPolicy: false,
     originAgentCluster: false,
     referrerPolicy: { policy: 'no-referrer' },
-    xFrameOptions: { action: 'deny' },
+    xFrameOptions: { action: dev ? 'sameorigin' : 'deny' },
   });
 }
 
@@ -59,6 +60,7 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
     // Never from a cache: a page older than the last build would ask for assets that are gone.
     return (_request, response, next) => void (files.send(response, file, ASK_AGAIN) || next());
   };
+  router.get('/pane.html', allowOwnFrames);
   router.use((request, response, next) => {
     (request.path.startsWith('/assets/') ? assets : others)(request, response, next);
   });
@@ -72,6 +74,14 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
   router.get('/{*route}', page('/index.html'));
   return { router, close: () => Promise.resolve() };
 }
+
+/** solo.html shows its screens in frames. This page talks only to its parent's worker, never to a live class. */
+const allowOwnFrames: RequestHandler = (_request, response, next) => {
+  const policy = response.get('Content-Security-Policy') ?? '';
+  response.set('Content-Security-Policy', policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'"));
+  response.set('X-Frame-Options', 'SAMEORIGIN');
+  next();
+};
 
 /** A page whose files are found below the path, and which is told of it: `client/src/ui/server-path.ts` reads that. */
 function movedBelow(base: string, html: string): string {

@@ -1,11 +1,12 @@
 import type { Script } from '../simulate/script.ts';
+import { LESSON_BYTES_MAX } from './lesson-bytes.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
 import { MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 
 /** The limits on a lesson file. docs/reference/lesson-files.md lists them. */
 export const LESSON_LIMITS = {
-  bytes: 65_536,
+  bytes: LESSON_BYTES_MAX,
   runs: 60,
   /** In a comparison run. The class's own run may have as many as the server allows. */
   nodes: 60,

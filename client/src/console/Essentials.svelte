@@ -13,6 +13,7 @@
   import Undo2 from '@lucide/svelte/icons/undo-2';
   import UserRound from '@lucide/svelte/icons/user-round';
   import { paceText } from '../ui/format.ts';
+  import { isSolo } from '../ui/site.ts';
   import { consoleWords } from './words.ts';
   import type { Desk } from './desk.svelte.ts';
   import { canSlow, canSpeed, type Controls } from './controls.ts';
@@ -90,10 +91,10 @@
       {#snippet icon()}<Undo2 size={20} />{/snippet}
       {words.undo}
     </KeyButton>
-    <KeyButton {shortcuts} key="j" onclick={controls.join}>
-      {#snippet icon()}<QrCode size={20} />{/snippet}
-      {words.join}
-    </KeyButton>
+    {#if !isSolo}<KeyButton {shortcuts} key="j" onclick={controls.join}>
+        {#snippet icon()}<QrCode size={20} />{/snippet}
+        {words.join}
+      </KeyButton>{/if}
     <KeyButton
       {shortcuts}
       key="n"

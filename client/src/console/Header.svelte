@@ -5,6 +5,7 @@
   import SkipForward from '@lucide/svelte/icons/skip-forward';
   import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
   import { clockTime, exactTime } from '../ui/format.ts';
+  import { isSolo } from '../ui/site.ts';
   import { consoleWords } from './words.ts';
   import { rosterWords } from './people/words.ts';
   import { pathOf } from '../ui/router.ts';
@@ -22,13 +23,13 @@
 </script>
 
 <header>
-  <div class="room">
-    <h1>
-      <span class="unseen">{consoleWords.title}: {words.room}</span>
-      <span class="code mono">{formatRoomCode(desk.classroom.code)}</span>
-    </h1>
-    <p class="address">{words.join} <strong>{address}</strong></p>
-  </div>
+  {#if !isSolo}<div class="room">
+      <h1>
+        <span class="unseen">{consoleWords.title}: {words.room}</span>
+        <span class="code mono">{formatRoomCode(desk.classroom.code)}</span>
+      </h1>
+      <p class="address">{words.join} <strong>{address}</strong></p>
+    </div>{/if}
   <div class="facts">
     <p>
       {#if desk.classroom.isMany && news !== null}
@@ -84,10 +85,10 @@
       {#snippet icon()}<History size={18} aria-hidden="true" />{/snippet}
       {words.replay}
     </Button>
-    <Button size="s" tone="quiet" onclick={() => (desk.classroom.overlay = 'links')}>
-      {#snippet icon()}<KeyRound size={18} aria-hidden="true" />{/snippet}
-      {words.links}
-    </Button>
+    {#if !isSolo}<Button size="s" tone="quiet" onclick={() => (desk.classroom.overlay = 'links')}>
+        {#snippet icon()}<KeyRound size={18} aria-hidden="true" />{/snippet}
+        {words.links}
+      </Button>{/if}
     {#if desk.classroom.owner?.killable === true}
       <Button size="s" tone="quiet" disabled={isOver} onclick={() => (desk.classroom.overlay = 'kill')}
         >{consoleWords.kill.open}</Button

@@ -2,6 +2,7 @@
   import type { InstructorKey } from '../net/instructor-key.ts';
   import Dialog from '../ui/Dialog.svelte';
   import { pathOf } from '../ui/router.ts';
+  import { isSolo } from '../ui/site.ts';
   import Cockpit from './Cockpit.svelte';
   import EndDialog from './EndDialog.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -31,7 +32,7 @@
   const { lesson, shownView } = $derived(classroom);
   const joinUrl = $derived(desk.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }));
   let savedSecret = $state<string | null>(null);
-  const isLinkSaved = $derived(savedSecret === secret || key.isKept(secret));
+  const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isKept(secret));
 
   function markLinkSaved(): void {
     key.setKept(secret);
@@ -67,7 +68,7 @@
 <LessonDialog {classroom} {secret} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
-<JoinCard {desk} />
+{#if !isSolo}<JoinCard {desk} />{/if}
 <EndDialog {desk} />
 <Dialog
   title={consoleWords.links.privateTitle}

@@ -2,6 +2,7 @@ import { ClassroomState } from '../live/classroom.svelte.ts';
 import { ConnectionState } from '../live/connection.svelte.ts';
 import type { Connection } from '../net/connection.ts';
 import { recall, remember } from '../ui/storage.ts';
+import { isSolo } from '../ui/site.ts';
 import { Checklist } from './checklist-state.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Panels } from './panels.svelte.ts';
@@ -42,7 +43,8 @@ export class ConsoleClassroom extends ClassroomState {
     this.connection = new ConnectionState(connection);
     this.cues = new Cues(connection);
     this.lessonControls = new LessonControls(this, this.cues, connection);
-    this.#view = VIEWS.find((view) => view === recall(`view:${code}`, 'tab')) ?? 'presenter';
+    this.#view =
+      VIEWS.find((view) => view === recall(`view:${code}`, 'tab')) ?? (isSolo ? 'controls' : 'presenter');
     const kept = `checklist:${code}`;
     this.checklist = new Checklist(recall(kept), (text) => remember(kept, text));
   }

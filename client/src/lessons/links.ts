@@ -1,5 +1,5 @@
 import { deflateSync, Inflate } from 'fflate';
-import { LESSON_LIMITS } from '../../../shared/teaching/limits.ts';
+import { LESSON_BYTES_MAX } from '../../../shared/teaching/lesson-bytes.ts';
 import { serverPath } from '../ui/server-path.ts';
 import { lessonsWords } from './words.ts';
 
@@ -63,7 +63,7 @@ export function fileFragment(lesson: object): string {
 export function lessonInFragment(fragment: string): object | null {
   if (!fragment.startsWith(FILE_PREFIX)) return null;
   const data = fragment.slice(FILE_PREFIX.length);
-  if (data.length > LESSON_LIMITS.bytes * 2) throw tooLarge();
+  if (data.length > LESSON_BYTES_MAX * 2) throw tooLarge();
   let value: unknown;
   try {
     const binary = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
@@ -81,7 +81,7 @@ function inflateText(bytes: Uint8Array): string {
   let [text, size] = ['', 0];
   const inflater = new Inflate((chunk, isLast) => {
     size += chunk.length;
-    if (size > LESSON_LIMITS.bytes) throw tooLarge();
+    if (size > LESSON_BYTES_MAX) throw tooLarge();
     text += decoder.decode(chunk, { stream: !isLast });
   });
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
@@ -90,5 +90,5 @@ function inflateText(bytes: Uint8Array): string {
 }
 
 function tooLarge(): LessonLinkError {
-  return new LessonLinkError(t.tooLarge(LESSON_LIMITS.bytes / 1024));
+  return new LessonLinkError(t.tooLarge(LESSON_BYTES_MAX / 1024));
 }

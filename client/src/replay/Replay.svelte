@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { common } from '../ui/words.ts';
+  import { isSolo, isStaticSite } from '../ui/site.ts';
   import { replayWords as words } from './words.ts';
   import { pathOf } from '../ui/router.ts';
   import ReplayJudge from './ReplayJudge.svelte';
@@ -44,7 +45,8 @@
   <header>
     <a href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
     <p class="name">{name}</p>
-    <a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a>
+    {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
+      >{/if}
   </header>
   <main>
     {#if opened?.complaint}

@@ -27,4 +27,12 @@
     line-height: 1.25;
     text-align: start;
   }
+  /* Homework on a phone. Slides stack their columns under the same condition. */
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .canvas {
+      --unit: min(2.6cqh, 3.7cqw);
+      --headline-room: 1.5;
+      padding-inline: 0.8em;
+    }
+  }
 </style>

@@ -37,4 +37,9 @@
       opacity: 0;
     }
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .caption {
+      grid-template-rows: 8.5em;
+    }
+  }
 </style>

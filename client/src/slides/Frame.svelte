@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isSolo } from '../ui/site.ts';
   import Canvas from './Canvas.svelte';
   import Fitted from './Fitted.svelte';
   import { typedAddress, type JoinDetails } from './join-details.ts';
@@ -29,14 +30,15 @@
     <div class="top">
       <p class="section">{section}</p>
       <p class="title"><bdi>{title}</bdi></p>
-      <Fitted maxHeight="calc(1.6 * var(--unit))">
-        <p class="join">
-          <span class={{ new: join.isNewAddress }}>{join.isNewAddress ? words.newAddress : words.joinAt}</span
-          >
-          {typedAddress(join.url)}
-          <b>{join.code}</b>
-        </p>
-      </Fitted>
+      {#if !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
+          <p class="join">
+            <span class={{ new: join.isNewAddress }}
+              >{join.isNewAddress ? words.newAddress : words.joinAt}</span
+            >
+            {typedAddress(join.url)}
+            <b>{join.code}</b>
+          </p>
+        </Fitted>{/if}
     </div>
     {@render children()}
   </div>

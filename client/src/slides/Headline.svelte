@@ -5,7 +5,7 @@
   const { text, height = 4.6 }: { readonly text: string; readonly height?: number } = $props();
 </script>
 
-<Fitted maxHeight="calc({height} * var(--unit))"><h2 dir="auto">{text}</h2></Fitted>
+<Fitted maxHeight="calc({height} * var(--headline-room, 1) * var(--unit))"><h2 dir="auto">{text}</h2></Fitted>
 
 <style>
   h2 {

@@ -138,4 +138,9 @@
     color: var(--ink);
     font-weight: 650;
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    ol {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
 </style>

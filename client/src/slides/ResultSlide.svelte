@@ -116,4 +116,10 @@
   .asked {
     color: var(--ink-soft);
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .columns {
+      grid-template: minmax(0, 3fr) minmax(0, 2fr) / minmax(0, 1fr);
+      gap: 0.5em;
+    }
+  }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClusterNews } from '../../../shared/wire/classroom.ts';
+  import { isSolo } from '../ui/site.ts';
   import { totalsOf } from './fates.ts';
   import JoinCorner from './JoinCorner.svelte';
   import { systemName } from './names.ts';
@@ -48,7 +49,7 @@
   </main>
   <aside>
     <p>{words.clusters(clusters.length)}<br />{words.students(students)}</p>
-    <JoinCorner {code} {url} {address} {isNew} />
+    {#if !isSolo}<JoinCorner {code} {url} {address} {isNew} />{/if}
   </aside>
 </div>
 

@@ -5,6 +5,7 @@
   import QrCode from '../live/QrCode.svelte';
   import Results from '../live/Results.svelte';
   import { pathOf } from '../ui/router.ts';
+  import { isSolo } from '../ui/site.ts';
   import Learned from './Learned.svelte';
   import { wallWords as words } from './words.ts';
 
@@ -27,7 +28,9 @@
 </script>
 
 {#snippet replays()}
-  <a href={url} aria-label={words.replays}><QrCode text={url} label={words.qr(url)} /></a>
+  <a href={url} aria-label={words.replays}
+    >{#if isSolo}{words.replay}{:else}<QrCode text={url} label={words.qr(url)} />{/if}</a
+  >
 {/snippet}
 
 {#if ending !== null && ending.lessons.length > 0}

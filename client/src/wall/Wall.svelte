@@ -9,6 +9,7 @@
   import ViewSelect from '../scene/ViewSelect.svelte';
   import { clockTime } from '../ui/format.ts';
   import type { Watch } from '../live/watch.svelte.ts';
+  import { isSolo } from '../ui/site.ts';
   import { asksOf } from './asks.ts';
   import BlocCard from './BlocCard.svelte';
   import { blocsOf } from './blocs.ts';
@@ -98,7 +99,7 @@
         {/if}
       </div>
       <footer>
-        {#if !lesson.ended}<JoinStrip {code} {url} {address} {isNew} />{/if}
+        {#if !lesson.ended && !isSolo}<JoinStrip {code} {url} {address} {isNew} />{/if}
         <div class="legend">
           {#if place !== null}<p class="place">{place}</p>{/if}
           {#if view === null}<Legend />{/if}

@@ -6,6 +6,7 @@ import { ClassroomState } from '../live/classroom.svelte.ts';
 import type { ConnectionState } from '../live/connection.svelte.ts';
 import type { Watch } from '../live/watch.svelte.ts';
 import { openConnection } from '../net/connection.ts';
+import { isSolo } from '../ui/site.ts';
 import { Sight } from './sight.svelte.ts';
 
 /** How long the cursor stays after it was moved. */
@@ -50,14 +51,14 @@ export class Wall {
     const { news, onWall, slide } = this.classroom;
     if (this.results !== null && !this.#turned && this.watch.moment === null) return 'results';
     if (slide !== null && news?.ended !== true) {
-      if (this.#turned) return 'join';
+      if (this.#turned && !isSolo) return 'join';
       // A moment of the past that the teacher shows needs the whole cluster.
       return this.watch.moment === null ? 'slide' : 'one';
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.watch.fold?.header.id;
     if (this.#actBegins || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
-    if (news?.ended !== true && this.#begun === this.#turned) return 'join';
+    if (news?.ended !== true && this.#begun === this.#turned && !isSolo) return 'join';
     if (this.#large !== null && this.#first.shows === this.#large) return 'one';
     return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
   });

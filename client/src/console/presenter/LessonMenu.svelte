@@ -3,6 +3,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { pathOf } from '../../ui/router.ts';
   import type { ConsoleClassroom, Overlay, View } from '../console-classroom.svelte.ts';
+  import { isSolo } from '../../ui/site.ts';
   import { presenterWords as t } from './words.ts';
 
   /** Every way out of the current slide, the same in all views and at every step. */
@@ -43,7 +44,7 @@
     {:else}
       <Button onclick={() => show('mirror')}>{t.mirror}</Button>
     {/if}
-    {@render opens('join', t.menu.join)}
+    {#if !isSolo}{@render opens('join', t.menu.join)}{/if}
     {#if classroom.view !== 'mirror'}
       <Button href={pathOf({ name: 'interview', code })} target="_blank">{t.menu.interview}</Button>
       {#if !isLinkSaved}{@render opens('private-link', t.menu.privateLink)}{/if}

@@ -1,0 +1,59 @@
+import * as v from 'valibot';
+
+export const RESULT_FORMAT = 'quorum-call-homework';
+export const RESULT_VERSION = 1;
+export const NAME_MAX = 80;
+const QUESTIONS_MAX = 10;
+
+const Text = v.pipe(v.string(), v.maxLength(2000));
+
+export const LessonResult = v.object({
+  id: Text,
+  title: Text,
+  isFinished: v.boolean(),
+  /** The questions that have been graded. `answer` is null for a goal, and `isRight` where no answer is right. */
+  questions: v.pipe(
+    v.array(v.object({ text: Text, answer: v.nullable(Text), isRight: v.nullable(v.boolean()) })),
+    v.maxLength(QUESTIONS_MAX),
+  ),
+});
+export type LessonResult = v.InferOutput<typeof LessonResult>;
+
+/** What a student hands in. docs/teaching/homework.md describes it. */
+export const ResultFile = v.object({
+  format: v.literal(RESULT_FORMAT),
+  version: v.literal(RESULT_VERSION),
+  name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(NAME_MAX)),
+  /** Random, and the same in all files that one student saves in one browser. */
+  browser: Text,
+  savedAt: v.pipe(
+    v.string(),
+    v.isoTimestamp(),
+    v.check((time) => !Number.isNaN(Date.parse(time))),
+  ),
+  lessons: v.pipe(v.array(LessonResult), v.maxLength(100)),
+});
+export type ResultFile = v.InferOutput<typeof ResultFile>;
+
+/** Adds to a result. The first answer to a question stands. */
+export function mergeResults(earlier: LessonResult | undefined, later: LessonResult): LessonResult {
+  if (earlier === undefined) return later;
+  const added = later.questions.filter(({ text }) => !earlier.questions.some((known) => known.text === text));
+  return {
+    ...earlier,
+    isFinished: earlier.isFinished || later.isFinished,
+    questions: [...earlier.questions, ...added].slice(0, QUESTIONS_MAX),
+  };
+}
+
+export function scoreOf(lessons: readonly LessonResult[]): { readonly right: number; readonly of: number } {
+  const marks = lessons.flatMap(({ questions }) => questions.flatMap(({ isRight }) => isRight ?? []));
+  return { right: marks.filter(Boolean).length, of: marks.length };
+}
+
+/** Many course sites put all submissions into one folder, so the name is in the file's name. */
+export function resultFileName(name: string, assignment: string): string {
+  const slug = (text: string): string =>
+    (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join('-').slice(0, 40);
+  return `${['homework', slug(assignment), slug(name)].filter((part) => part !== '').join('-')}.json`;
+}

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import Notes from '../console/presenter/Notes.svelte';
+  import WallView from '../console/presenter/WallView.svelte';
+  import type { LessonProps } from '../console/presenter/props.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** The wall, and below it the teacher's notes. */
+  let { classroom, slide, notes, hasNotes }: LessonProps & { readonly hasNotes: boolean } = $props();
+
+  const index = $derived(slide.index);
+  let stage = $state<HTMLElement>();
+
+  $effect(() => {
+    void index;
+    stage?.scrollTo(0, 0);
+  });
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class={['stage', { 'has-notes': hasNotes }]} bind:this={stage} tabindex="0" data-scrolls>
+  <section class="wall" aria-label={t.wall} data-slide={slide.index} data-kind={slide.content.kind}>
+    {#if slide.content.kind === 'lobby'}
+      <div class="cover">
+        <h2 dir="auto">{slide.lesson.title}</h2>
+        <p>{t.about(slide.lesson.minutes)}</p>
+      </div>
+    {:else}
+      <WallView {classroom} {slide} joinUrl="" />
+    {/if}
+  </section>
+  {#if hasNotes && slide.content.kind !== 'lobby'}
+    <section class="notes" aria-label={t.notes}><Notes {classroom} {slide} {notes} /></section>
+  {/if}
+</div>
+
+<style>
+  .stage {
+    height: 100%;
+    overflow-y: auto;
+    container-type: size;
+    outline-offset: -3px;
+  }
+  .wall {
+    height: 100cqh;
+    /* On a small phone the slide scrolls rather than shrinks. */
+    min-height: min(34rem, 150cqw);
+    background: var(--ground);
+  }
+  @container (orientation: landscape) or (min-width: 32rem) {
+    .wall {
+      min-height: 16rem;
+    }
+    .has-notes .wall {
+      height: min(62cqw, 76cqh);
+      border-bottom: 1px solid var(--line);
+    }
+  }
+  .cover {
+    display: grid;
+    place-content: center;
+    gap: var(--space-3);
+    height: 100%;
+    padding: var(--space-5);
+    text-align: center;
+  }
+  .cover h2 {
+    font-size: var(--text-2xl);
+  }
+  .notes {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
+    align-items: start;
+    gap: var(--space-3) var(--space-5);
+    padding: var(--space-3) var(--space-4);
+  }
+  .notes :global(.lead.lead) {
+    font-size: var(--text-m);
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { PhoneRack } from './phone-rack.svelte.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** Chooses the phones in view, and on a narrow screen between them and the stage. */
+  type Props = {
+    readonly rack: PhoneRack;
+    /** The name of the stage; null where it is always in view. */
+    readonly stage: string | null;
+    readonly isFirstPhoneOnly: boolean;
+    wantsPhone: boolean;
+  };
+  let { rack, stage, isFirstPhoneOnly, wantsPhone = $bindable() }: Props = $props();
+
+  function show(phone: number): void {
+    rack.show(phone);
+    wantsPhone = true;
+  }
+</script>
+
+<nav aria-label={t.screens}>
+  {#if stage === null}
+    <span class="eyebrow">{t.phones}</span>
+  {:else}
+    <button type="button" aria-pressed={!wantsPhone} onclick={() => (wantsPhone = false)}>{stage}</button>
+  {/if}
+  {#each rack.statuses as status, phone (phone)}
+    {#if status !== null && (phone === 0 || !isFirstPhoneOnly)}
+      <button
+        type="button"
+        aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
+        onclick={() => show(phone)}
+      >
+        {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t.waitedFor}></i>{/if}
+        <bdi>{status.label}</bdi>
+      </button>
+    {/if}
+  {/each}
+</nav>
+
+<style>
+  nav {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 2.75rem;
+    padding: var(--space-1) var(--space-2);
+    overflow-x: auto;
+  }
+  span {
+    margin-inline: var(--space-1);
+  }
+  button {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: center;
+    gap: var(--space-1);
+    min-width: 2.75rem;
+    min-height: 2.25rem;
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-pill);
+    background: var(--surface);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  i {
+    width: 0.6rem;
+    height: 0.6rem;
+    border-radius: 50%;
+    background: var(--group-e);
+  }
+</style>

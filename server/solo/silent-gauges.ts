@@ -1,0 +1,27 @@
+import type { ClusterGauge } from '../clusters/cluster-parts.ts';
+import type { SocketGauge } from '../sockets/gauge.ts';
+
+/* Nobody collects metrics in a browser. */
+
+const ignore = (): void => undefined;
+
+export const SILENT_CLUSTER_GAUGE: ClusterGauge = {
+  appended: ignore,
+  synced: ignore,
+  recorded: ignore,
+  disagreed: ignore,
+  resumed: ignore,
+};
+
+export const SILENT_SOCKET_GAUGE: SocketGauge = {
+  connected: ignore,
+  disconnected: ignore,
+  refusedConnection: ignore,
+  asked: ignore,
+  refused: ignore,
+  failed: ignore,
+  sent: ignore,
+  wrote: ignore,
+  sentAway: ignore,
+  cutOff: ignore,
+};

@@ -19,7 +19,6 @@ import { newSecret } from '../secrets.ts';
 import { createService, type Service } from '../service.ts';
 import type { Gateway } from '../sockets/gateway.ts';
 import { HANDLERS } from '../sockets/handlers.ts';
-import { decodeAll } from '../stores/read-text.ts';
 import { ChunkFiles, chunkStore } from './chunk-store.ts';
 import { LOCAL_ADDRESS, LocalClient, servePort } from './local-client.ts';
 import { phonesFor } from './phones.ts';
@@ -108,9 +107,9 @@ export class SoloHost {
   async #open({ opening, phonesMin }: StartRequest): Promise<ClassKeys> {
     const request = { method: 'POST', url: '/api/classrooms', authorization: undefined };
     const reply = await this.#fetch({ ...request, body: JSON.stringify(opening) });
-    if (reply.status !== 201)
-      throw new Refused((JSON.parse(reply.body) as { error: { message: string } }).error.message);
-    const opened = JSON.parse(reply.body) as { readonly code: string; readonly secret: string };
+    const body: unknown = JSON.parse(reply.parts.join(''));
+    if (reply.status !== 201) throw new Refused((body as { error: { message: string } }).error.message);
+    const opened = body as { readonly code: string; readonly secret: string };
     const code = parseRoomCode(opened.code);
     const classroom = code === null ? null : await this.#service.registry.find(code);
     if (code === null || classroom === null) throw new Error('the class was not opened');
@@ -146,8 +145,9 @@ export class SoloHost {
       signal: new AbortController().signal,
       readJson: () => Promise.resolve(body === undefined ? undefined : (JSON.parse(body) as unknown)),
     });
-    if (stream !== undefined) return { status, headers, body: await decodeAll(stream) };
-    return { status, headers, body: json === undefined ? text : JSON.stringify(json) };
+    const parts: (string | Uint8Array)[] = [json === undefined ? text : JSON.stringify(json)];
+    for await (const piece of stream ?? []) parts.push(piece);
+    return { status, headers, parts };
   }
 }
 

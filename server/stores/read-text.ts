@@ -11,13 +11,10 @@ async function textOf(
   bytesMax: number | null,
 ): Promise<string | undefined> {
   const found = await store.read(id, bytesMax);
-  return found === undefined ? undefined : decodeAll(found.bytes);
-}
-
-export async function decodeAll(pieces: AsyncIterable<Uint8Array>): Promise<string> {
+  if (found === undefined) return undefined;
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   let text = '';
-  for await (const piece of pieces) text += decoder.decode(piece, { stream: true });
+  for await (const piece of found.bytes) text += decoder.decode(piece, { stream: true });
   return text + decoder.decode();
 }
 

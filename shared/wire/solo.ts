@@ -58,5 +58,5 @@ export type FetchRequest = {
 export type FetchReply = {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
+  readonly parts: readonly (string | Uint8Array)[];
 };

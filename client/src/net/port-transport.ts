@@ -27,7 +27,8 @@ export function portTransport(post: PostToWorker): LocalTransport {
         const port = send({ kind: 'fetch', method, url, authorization, body: text });
         port.onmessage = ({ data }: MessageEvent<FetchReply>) => {
           port.close();
-          resolve(new Response(data.body === '' ? null : data.body, data));
+          const content = new Blob(data.parts as BlobPart[]);
+          resolve(new Response(content.size === 0 ? null : content, data));
         };
       }),
   };

@@ -1,0 +1,76 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { Superseded } from '../../client/src/solo/class-database.ts';
+import { PhoneRack } from '../../client/src/solo/phone-rack.svelte.ts';
+import { Saver } from '../../client/src/solo/saver.ts';
+
+describe('saving a class', () => {
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
+  function setUp() {
+    const seen = { failure: null as Error | null, written: [], states: [], proceeded: [] };
+    const write = async (changes) => {
+      if (seen.failure !== null) throw seen.failure;
+      seen.written.push(changes.map(({ text }) => text));
+    };
+    const saver = new Saver({ write }, (state) => seen.states.push(state));
+    const save = (file: string, index: number, text: string) => {
+      saver.save({ file, index, text }, () => seen.proceeded.push(text));
+      return vi.advanceTimersByTimeAsync(1);
+    };
+    return { seen, save };
+  }
+
+  test('goes on while the storage is full, and catches up in one transaction', async () => {
+    const { seen, save } = setUp();
+    await save('log', 0, 'a');
+    seen.failure = new Error('QuotaExceededError');
+    await save('log', 1, 'b');
+    await save('people', 0, 'old');
+    await save('people', 0, 'new');
+    expect(seen).toMatchObject({ proceeded: ['a', 'b', 'old', 'new'], states: ['saved', 'full'] });
+    seen.failure = null;
+    await vi.runAllTimersAsync();
+    expect(seen).toMatchObject({ written: [['a'], ['b', 'new']], states: ['saved', 'full', 'saved'] });
+  });
+
+  test('acknowledges nothing once another tab has the class', async () => {
+    const { seen, save } = setUp();
+    seen.failure = new Superseded();
+    await save('log', 0, 'a');
+    seen.failure = null;
+    await save('log', 1, 'b');
+    expect(seen).toMatchObject({ proceeded: [], written: [], states: ['superseded'] });
+  });
+});
+
+describe('the phones in view', () => {
+  function rackOf(places: number, hasOneVoter: boolean) {
+    const rack = new PhoneRack(4, hasOneVoter);
+    const set = (task, ...phones: number[]) =>
+      phones.forEach((phone) => rack.report(phone, { label: '', task }));
+    rack.setPlaces(places);
+    set(null, 0, 1, 2, 3);
+    return { rack, set };
+  }
+
+  test('a phone with a turn comes forward, but never in place of another that has one', () => {
+    const { rack, set } = rackOf(2, false);
+    set('turn', 1, 2, 3);
+    expect(rack.shown).toEqual([2, 1]);
+    set(null, 1);
+    expect(rack.shown).toEqual([2, 3]);
+  });
+
+  test('one vote is enough, and in homework it is the first phone’s', () => {
+    const [trial, homework] = [rackOf(1, false), rackOf(1, true)];
+    for (const { rack, set } of [trial, homework]) {
+      rack.show(2);
+      set('vote', 0, 1, 2, 3);
+      expect(rack.task).toBe('vote');
+      set(null, 2);
+    }
+    expect([trial.rack.task, homework.rack.task]).toEqual([null, 'vote']);
+    expect(homework.rack.shown).toEqual([0]);
+  });
+});

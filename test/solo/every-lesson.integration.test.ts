@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { BUILT_IN } from '../lessons/support.ts';
+import { SoloTab } from './solo-tab.ts';
+
+test.each(BUILT_IN.map((file) => [file.id, file] as const))('one person can finish %s', async (id, file) => {
+  const tab = await SoloTab.open({ lesson: id });
+  await tab.play(Math.round(file.expected));
+  expect(tab.slide.index).toBe(tab.slide.count - 1);
+  const [prediction] = await tab.questions();
+  // Nobody has worked towards a goal.
+  expect(prediction.isRight).toBe(file.goal === undefined ? true : null);
+  expect(tab.errors).toEqual([]);
+});

@@ -1,0 +1,135 @@
+import { createLog } from '../../server/create-log.ts';
+import { SoloHost } from '../../server/solo/solo-host.ts';
+import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { FakeClock } from '../support/clock.ts';
+
+let refs = 0;
+
+/** Two ends of a message port. Messages arrive later, as they do in a browser. */
+function channel() {
+  const end = (other) => ({
+    onmessage: null,
+    postMessage: (data) => queueMicrotask(() => other().onmessage?.({ data })),
+    close: () => undefined,
+  });
+  const [near, far] = [end(() => far), end(() => near)];
+  return [near, far];
+}
+
+/** What solo.html does, without a browser: it starts the worker's host, stores its writes and connects the screens. */
+export class SoloTab {
+  readonly clock = new FakeClock();
+  readonly errors: string[] = [];
+  /** What the browser has stored. */
+  chunks;
+  keys;
+  failure;
+  teacher;
+  phones;
+  readonly #host: SoloHost;
+
+  private constructor(opening: object, chunks) {
+    this.chunks = chunks;
+    const [near, far] = channel();
+    near.onmessage = ({ data }) => {
+      if (data.kind === 'started') this.keys = data.keys;
+      if (data.kind === 'failed') this.failure = data;
+      if (data.kind !== 'write') return;
+      const { file, index, text } = data.change;
+      const kept = this.chunks.filter((chunk) => index > 0 || chunk.file !== file);
+      this.chunks = text === null ? kept : [...kept, data.change];
+      near.postMessage(null);
+    };
+    const log = createLog('warn', { write: (line) => void this.errors.push(line) });
+    this.#host = new SoloHost({ kind: 'start', chunks, opening, phonesMin: 1 }, far, this.clock, log);
+  }
+
+  /** `chunks`: those of an earlier tab, to resume its class. */
+  static async open(opening: object, chunks = []): Promise<SoloTab> {
+    const tab = new SoloTab(opening, chunks);
+    await tab.until(() => (tab.keys ?? tab.failure) !== undefined);
+    if (tab.keys === undefined) return tab;
+    tab.teacher = tab.#connect({ role: 'instructor', secret: tab.keys.secret });
+    tab.phones = tab.keys.tokens.map((token) => tab.#connect({ role: 'student', token, resume: null }));
+    await tab.until(() => [tab.teacher, ...tab.phones].every(({ latest }) => 'question' in latest));
+    return tab;
+  }
+
+  get slide() {
+    return this.teacher.latest.slide.slide;
+  }
+
+  get notes() {
+    return this.teacher.latest.slide.notes;
+  }
+
+  get cards() {
+    return this.phones.flatMap(({ latest }) => latest.activity.activity.card ?? []);
+  }
+
+  async until(condition: () => boolean): Promise<void> {
+    for (let waited = 0; !condition(); waited += 50) {
+      if (waited > 600_000) throw new Error(`still waiting at slide ${this.slide.index}`);
+      await this.clock.pass(50);
+    }
+  }
+
+  /** Plays as one person would, until `isDone`: taps each card, answers on the first phone and presses Next. */
+  async play(answer: number, isDone = () => this.notes.next.does === 'end'): Promise<void> {
+    for (let turns = 0; !isDone(); turns++) {
+      if (turns > 5000) throw new Error(`stuck at slide ${this.slide.index}`);
+      for (const { latest, ask } of this.phones) {
+        const { card } = latest.activity.activity;
+        if (card !== null) ask('operate', { ref: card.ref, request: card.request });
+        const open = latest.turn?.turn.open;
+        if (open) ask('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0].id });
+      }
+      const { question } = this.phones[0].latest.question;
+      if (question?.is === 'open' && question.kind !== 'goal' && question.mine === null) {
+        const choice =
+          question.kind === 'number'
+            ? Math.max(answer, question.span.min)
+            : Math.min(answer, question.choices.length - 1);
+        this.phones[0].ask('answer', { question: question.number, choice });
+      } else if (this.notes.next.does === 'slide') {
+        const cue = { kind: 'slide', move: 'next', act: this.notes.act, from: this.slide.index };
+        this.teacher.ask('cue', { ref: `reference${refs++}`, cue });
+      }
+      await this.clock.pass(300);
+    }
+  }
+
+  async get(url: string, bearer?: string): Promise<string> {
+    const [near, far] = channel();
+    let reply;
+    near.onmessage = ({ data }) => (reply = data);
+    const authorization = bearer && `Bearer ${bearer}`;
+    void this.#host.receive({ kind: 'fetch', method: 'GET', url, authorization, body: undefined }, far);
+    await this.until(() => reply !== undefined);
+    return new Blob(reply.parts).text();
+  }
+
+  /** The questions as the first phone's student is told them. */
+  async questions() {
+    return JSON.parse(await this.get(`/api/classrooms/${this.keys.code}/questions`, this.keys.tokens[0]))
+      .questions;
+  }
+
+  #connect(hello: object) {
+    const [near, far] = channel();
+    const latest = {};
+    near.onmessage = ({ data }) => {
+      const message = JSON.parse(data);
+      if (message.kind === 'event') latest[message.event] = message.payload;
+    };
+    const request = {
+      kind: 'connect',
+      room: this.keys.code,
+      hello: { wire: WIRE_VERSION, ...hello },
+    } as const;
+    void this.#host.receive(request, far);
+    const ask = (event, payload) =>
+      near.postMessage(JSON.stringify({ kind: 'event', id: 1, event, payload }));
+    return { latest, ask };
+  }
+}

@@ -1,20 +1,14 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import LessonPicker from '../../client/src/lessons/LessonPicker.svelte';
 import { readLessonFile } from '../../client/src/lessons/lesson-file.ts';
 import { HttpError } from '../../client/src/net/http.ts';
 
-const OFFERED = {
-  ...{ id: '05-both-said-yes', minutes: 7, title: 'Concurrent writes', system: 'etcd', nodes: 5 },
-  ...{ interview: 'Why is a write lost?', answer: 'The later timestamp wins.' },
-};
+/** Drawing all the cards can outlast the default wait on a busy machine. */
+const PATIENT = { timeout: 120_000 };
 const file = (content: BlobPart): File => new File([content], 'mine.json');
 
-beforeEach(() => vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ lessons: [OFFERED] }))));
-afterEach(() => {
-  cleanup();
-  vi.unstubAllGlobals();
-});
+afterEach(cleanup);
 
 test('a file with a BOM and CRLF reads like a clean one', async () => {
   expect(await readLessonFile(file('\uFEFF{\r\n  "id": "mine"\r\n}\r\n'))).toEqual({ id: 'mine' });
@@ -42,9 +36,9 @@ test('progress and the server’s refusal appear beside the file chooser', async
   render(LessonPicker, { start });
   const input = screen.getByLabelText('Open a lesson file…');
   await fireEvent.change(input, { target: { files: [file('{"id":"mine"}')] } });
-  expect((await screen.findByRole('status')).textContent).toContain('Checking mine.json');
+  expect((await screen.findByRole('status', {}, PATIENT)).textContent).toContain('Checking mine.json');
   refuse(new HttpError('lesson.minutes: is missing'));
-  const alert = await screen.findByRole('alert');
+  const alert = await screen.findByRole('alert', {}, PATIENT);
   expect(alert.textContent).toBe('Couldn’t open mine.json: lesson.minutes: is missing');
   expect(alert.previousElementSibling).toBe(input.closest('label'));
   expect(start).toHaveBeenCalledExactlyOnceWith({ id: 'mine' }, 'mine.json');
@@ -53,11 +47,11 @@ test('progress and the server’s refusal appear beside the file chooser', async
 test('a built-in lesson is opened once, its failure is shown at it, and the list gives no answer away', async () => {
   const start = vi.fn(() => Promise.reject(new HttpError('')));
   render(LessonPicker, { start });
-  const lesson = await screen.findByRole('button', { name: /Concurrent writes/ });
-  expect(document.body.innerHTML).not.toMatch(/write lost|later timestamp/);
+  const lesson = await screen.findByRole('button', { name: /^5 Writing on both sides/ }, PATIENT);
+  expect(document.body.innerHTML).not.toMatch(/Blue wins|later timestamp/);
   lesson.click();
   lesson.click();
-  const alert = await screen.findByRole('alert');
+  const alert = await screen.findByRole('alert', {}, PATIENT);
   expect(alert.textContent).toContain('Couldn’t reach the server');
   expect(alert.closest('li')).toBe(lesson.closest('li'));
   expect(start).toHaveBeenCalledOnce();

@@ -18,8 +18,7 @@
   }
 </script>
 
-<form class="card" onsubmit={submit} novalidate>
-  <h2>{t.title}</h2>
+<form onsubmit={submit} novalidate>
   <Field
     label={t.code}
     hint={t.codeHint}
@@ -33,18 +32,7 @@
     enterkeyhint="go"
     maxlength={200}
     placeholder={t.codePlaceholder}
-  />
-  <Button type="submit" tone="primary" size="l" wide>{t.join}</Button>
+  >
+    {#snippet aside()}<Button type="submit" tone="primary">{t.join}</Button>{/snippet}
+  </Field>
 </form>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-    padding: var(--space-5) var(--space-4) var(--space-4);
-    box-shadow: var(--shadow);
-  }
-  h2 {
-    font-size: var(--text-xl);
-  }
-</style>

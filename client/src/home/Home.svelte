@@ -1,95 +1,128 @@
 <script lang="ts">
-  import { common } from '../ui/words.ts';
-  import { home as t } from './words.ts';
-  import { pathOf } from '../ui/router.ts';
+  import { lessonsWords } from '../lessons/words.ts';
+  import { isStaticSite } from '../ui/site.ts';
   import Page from '../ui/Page.svelte';
+  import { pathOf } from '../ui/router.ts';
+  import { serverPath } from '../ui/server-path.ts';
   import ThemeSwitch from '../ui/ThemeSwitch.svelte';
-  import CodeForm from './CodeForm.svelte';
+  import { common, pages } from '../ui/words.ts';
   import Lessons from './Lessons.svelte';
-  import OpenForm from './OpenForm.svelte';
   import Recent from './Recent.svelte';
+  import Ways from './Ways.svelte';
+  import { demoWords, home as t } from './words.ts';
 
-  /** The start: students join, instructors open. */
+  /** The start page. The simulator loads after the rest, so that a student can type a code at once. */
+  const demo = import('./Demo.svelte');
 </script>
 
 <Page title={common.product} wide>
-  <div class="lead">
-    <h1>{t.lead}</h1>
-    <p>{t.text}</p>
-  </div>
-  <div class="two">
-    <div class="side">
-      <CodeForm />
-      <Recent />
-      <nav aria-label={common.product}>
-        <a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>
+  {#snippet links()}
+    <nav aria-label={t.pages}>
+      {#if !isStaticSite}<a class="join" href={pathOf({ name: 'join', code: null })}>{t.joinLink}</a>{/if}
+      <a href={serverPath('/manual/teaching/first-class.html')}>{t.guide}</a>
+      <a class="editor" href={pathOf({ name: 'editor', id: null })}>{t.editor}</a>
+    </nav>
+  {/snippet}
+  <div class="home">
+    <div class="hero">
+      <div class="lead">
+        <h1>{t.lead}</h1>
+        <p>{t.text}</p>
+        <p class="facts">{t.facts}</p>
+      </div>
+      <section class="card demo" aria-label={demoWords.title}>
+        {#await demo}
+          <p>{pages.loading}</p>
+        {:then { default: Demo }}
+          <Demo />
+        {:catch}
+          <p>{demoWords.failed}</p>
+        {/await}
+      </section>
+    </div>
+    <Ways />
+    {#if !isStaticSite}<Recent />{/if}
+    <Lessons />
+    <footer>
+      <nav aria-label={t.more}>
+        <a href={pathOf({ name: 'editor', id: null })}>{t.write}</a>
+        <a href={pathOf({ name: 'interview', code: null })}>{lessonsWords.interview}</a>
+        {#if !isStaticSite}<a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>{/if}
         <a href={pathOf({ name: 'replay', id: null })}>{t.replay}</a>
-        <a href={pathOf({ name: 'check' })}>{t.check}</a>
+        {#if !isStaticSite}<a href={pathOf({ name: 'check' })}>{t.check}</a>{/if}
       </nav>
       <ThemeSwitch />
-    </div>
-    <div class="open">
-      <Lessons />
-      <details>
-        <summary>{t.free}</summary>
-        <OpenForm />
-      </details>
-    </div>
+    </footer>
   </div>
 </Page>
 
 <style>
+  .home,
+  .hero {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-5);
+  }
   .lead {
     display: grid;
-    gap: var(--space-2);
-    margin: var(--space-2) 0 var(--space-5);
+    gap: var(--space-3);
   }
   h1 {
     font-size: var(--text-3xl);
     font-weight: 820;
+    line-height: 1.05;
     letter-spacing: -0.035em;
   }
   .lead p {
-    max-width: 38rem;
-    font-size: var(--text-l);
     color: var(--ink-soft);
   }
-  .two {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-items: start;
-    gap: var(--space-5);
+  .facts {
+    display: none;
   }
-  .side {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-5);
+  .demo {
+    min-height: 23.5rem;
+    box-shadow: var(--shadow);
   }
-  .open {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
-  summary {
-    padding: var(--space-3) 0;
-    font-weight: 700;
-    cursor: pointer;
-  }
-  nav {
+  nav,
+  footer {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 var(--space-5);
+    gap: 0 var(--space-4);
   }
   nav a {
     display: inline-flex;
     align-items: center;
     min-height: var(--target);
+    font-size: var(--text-s);
     font-weight: 600;
   }
+  footer {
+    align-items: end;
+    justify-content: space-between;
+    padding-top: var(--space-4);
+    border-top: 1px solid var(--line);
+  }
+  @media (max-width: 24rem) {
+    nav .editor {
+      display: none;
+    }
+  }
   @media (min-width: 52rem) {
-    .two {
-      grid-template-columns: minmax(0, 5fr) minmax(0, 8fr);
-      gap: var(--space-6);
+    .hero {
+      grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
+      align-items: center;
+      gap: var(--space-7);
+    }
+    .lead p {
+      font-size: var(--text-l);
+    }
+    .lead .facts {
+      display: block;
+      font-size: var(--text-s);
+    }
+    /* The code field is in view. */
+    nav .join {
+      display: none;
     }
   }
 </style>

@@ -1,48 +1,52 @@
 <script lang="ts">
   import LessonPicker from '../lessons/LessonPicker.svelte';
-  import { goToConsole } from '../lessons/go-to-console.ts';
-  import { lessonsWords } from '../lessons/words.ts';
-  import { openLesson } from '../net/lessons.ts';
-  import { pathOf } from '../ui/router.ts';
-  import { rememberClassroom } from './recent.ts';
+  import { soloLink, type LessonSource } from '../lessons/links.ts';
+  import { openClass } from '../lessons/open-class.ts';
+  import { isStaticSite } from '../ui/site.ts';
+  import OpenForm from './OpenForm.svelte';
   import { home as t } from './words.ts';
 
-  /** Opens a class with a lesson in one press. */
-  async function start(lesson: string | object, title: string): Promise<void> {
-    const opened = await openLesson(lesson);
-    rememberClassroom({ code: opened.code, title, openedAt: Date.now() });
-    goToConsole(opened);
+  function playAlone(lesson: LessonSource): Promise<void> {
+    location.assign(soloLink(lesson));
+    return Promise.resolve();
   }
 </script>
 
-<section class="card" aria-labelledby="lessons">
+<section aria-labelledby="lessons">
   <header>
-    <h2 id="lessons">{t.lessons}</h2>
+    <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
     <p>{t.lessonsText}</p>
   </header>
-  <LessonPicker {start} />
-  <a href={pathOf({ name: 'interview', code: null })}>{lessonsWords.interview}</a>
+  {#if !isStaticSite}
+    <details>
+      <summary>{t.free}</summary>
+      <OpenForm />
+    </details>
+  {/if}
+  <LessonPicker hasLinks canTeach={!isStaticSite} start={isStaticSite ? playAlone : openClass} />
 </section>
 
 <style>
   section {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-    padding: var(--space-5) var(--space-4) var(--space-4);
-    box-shadow: var(--shadow);
+    gap: var(--space-2);
   }
   h2 {
-    font-size: var(--text-xl);
+    scroll-margin-top: var(--space-4);
+    font-size: var(--text-2xl);
+    outline: none;
   }
   header p {
+    margin-top: var(--space-1);
     color: var(--ink-soft);
   }
-  a {
-    justify-self: start;
-    display: inline-flex;
-    align-items: center;
-    min-height: var(--target);
-    font-weight: 600;
+  summary {
+    padding: var(--space-2) 0;
+    font-weight: 650;
+  }
+  details[open] {
+    max-width: 46rem;
+    margin-bottom: var(--space-5);
   }
 </style>

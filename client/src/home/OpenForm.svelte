@@ -4,7 +4,7 @@
   import ClusterForm from '../opening/ClusterForm.svelte';
   import type { OpeningDraft } from '../opening/draft.svelte.ts';
   import { opening } from '../opening/words.ts';
-  import { rememberClassroom } from './recent.ts';
+  import { rememberClassroom } from '../lessons/recent.ts';
   import { home as t } from './words.ts';
 
   /** The instructor's way in. */

@@ -2,7 +2,7 @@
   import { LOCALE } from '../ui/format.ts';
   import { home as t } from './words.ts';
   import { pathOf } from '../ui/router.ts';
-  import { forgetClassroom, recentClassrooms } from './recent.ts';
+  import { forgetClassroom, recentClassrooms } from '../lessons/recent.ts';
   import Icon from '../ui/Icon.svelte';
   import { x } from '../ui/icons.ts';
 

@@ -1,17 +1,112 @@
-/** Words of the start page: instructors open a classroom here, and students find the door. */
+import type { DemoPhase } from './demo-cluster.ts';
+
+/** Words of the start page. */
 export const home = {
   lead: 'A class becomes a cluster.',
-  text: 'Every browser is one node. Cut the links, and see for yourselves what consistency and availability cost.',
+  text: 'Every student’s phone is one node of a database. Predict what happens when the network breaks, break it, and see who was right.',
+  facts:
+    'Lessons on the CAP theorem, quorums and replication. No accounts, and nothing for students to install.',
+  pages: 'Pages',
+  guide: 'Teacher’s guide',
+  editor: 'Lesson editor',
+  joinLink: 'Join a class',
+  teach: 'Teach a lesson',
+  teachText:
+    'Slides for the projector, notes for you and cards for the students’ phones. One press opens the class.',
+  choose: 'Choose a lesson',
+  alone: 'Try it alone',
+  aloneText: 'The projector, your controls and the phones, side by side in this tab. Nobody else is needed.',
+  aloneLesson: 'Play a lesson',
+  aloneFree: 'Free play',
+  noServer: 'Joining and teaching need a server',
+  noServerText:
+    'This site is a static copy of Quorum Call, so it cannot host a live class. To join one, use the address that your teacher shows. Everything else works here.',
   open: 'Open a classroom',
   openText: 'For the instructor. Students join with a code; nobody needs an account.',
   lessons: 'Give a lesson',
-  lessonsText:
-    'Students predict, run the experiment on their phones, and see who was right. One press opens the class.',
+  lessonsAlone: 'Lessons',
+  lessonsText: 'Students predict, run the experiment on their phones, and see who was right.',
   free: 'Or choose system and workload yourself',
   recent: 'Your recent classrooms',
   recentOpened: (when: string) => `opened ${when}`,
   forget: 'Forget this classroom on this device',
+  more: 'More',
+  write: 'Write a lesson',
   recordings: 'Recordings',
   replay: 'Replay a file',
   check: 'Test my connection',
+} as const;
+
+type Held = { readonly left: string; readonly right: string; readonly overwritten: string };
+
+export const demoWords = {
+  title: 'A live cluster',
+  failed: 'Couldn’t load the live cluster. Reload the page to try again.',
+  side: (name: string): string => `Side ${name}`,
+  write: (colour: string): string => `Write ${colour}`,
+  cut: 'Cut the link',
+  repair: 'Repair the link',
+  captions: {
+    agreed: ({ left }) => [
+      `All four nodes say ${left}.`,
+      'Any node accepts a write and copies it to the others. What if the link between the sides fails?',
+    ],
+    spreading: () => [
+      'A write is on its way.',
+      'The node confirmed it at once and is copying it across the link.',
+    ],
+    cut: () => [
+      'A network partition.',
+      'The sides cannot reach each other, but clients keep writing to both.',
+    ],
+    split: ({ left, right }) => [
+      `Split brain: A says ${left}, B says ${right}.`,
+      'Both sides told their clients that the write was saved. Which one survives the repair?',
+    ],
+    healing: () => ['The link works again.', 'The nodes exchange their values and compare timestamps.'],
+    overwritten: ({ left, overwritten }) => [
+      `The later write wins: ${left}.`,
+      `The confirmed write of ${overwritten} is gone, and nobody was told. That was the price of staying available.`,
+    ],
+  } satisfies Record<DemoPhase, (held: Held) => readonly [headline: string, detail: string]>,
+} as const;
+
+export const previewWords = {
+  all: 'All lessons',
+  unknown: 'There is no such lesson',
+  unknownText: 'Check the address, or choose a lesson from the list.',
+  lesson: (number: number): string => `Lesson ${number}`,
+  needs: (minutes: number, system: string, nodes: number): string =>
+    `${minutes} minutes · ${system} · clusters of ${nodes} nodes`,
+  teach: 'Teach this lesson',
+  edit: 'Edit a copy',
+  print: 'Print',
+  download: 'Download the lesson file',
+  goal: 'Goal',
+  goalText: (goal: string): string => `Afterwards, students can ${goal}.`,
+  prerequisites: 'Prerequisites',
+  noPrerequisites: 'None. This can be a class’s first lesson.',
+  question: 'The question',
+  number: (min: number, max: number, unit: string): string =>
+    `Students enter a number from ${min} to ${max}${unit === '' ? '' : ` (${unit})`}.`,
+  steps: 'Steps',
+  playing: 'Bots are playing the lesson…',
+  slides: {
+    lobby: 'Students join.',
+    question: 'The class predicts.',
+    result: 'The result.',
+    apply: 'The closing question.',
+    'apply-result': 'Its answer.',
+    summary: 'Summary.',
+  } as Readonly<Record<string, string | undefined>>,
+  rest: 'Then come the result, its explanation and the closing slides. They are below, with the answer.',
+  answer: 'The answer and teaching notes',
+  answerText: 'Open this before printing if you want it on paper.',
+  right: 'Right answer',
+  why: 'Why',
+  hint: 'For the teacher',
+  notes: 'Teaching notes, slide by slide',
+  say: 'Say',
+  closing: 'Closing question',
+  interview: 'Interview question',
 } as const;

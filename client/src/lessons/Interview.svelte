@@ -3,11 +3,13 @@
   import type { PastQuestion } from '../../../shared/wire/past-question.ts';
   import { happenedIn, questionWords } from '../live/question-words.ts';
   import { HttpError } from '../net/http.ts';
-  import { fetchLessons, openLesson } from '../net/lessons.ts';
   import { fetchQuestions } from '../net/questions.ts';
   import Button from '../ui/Button.svelte';
   import Page from '../ui/Page.svelte';
-  import { goToConsole } from './go-to-console.ts';
+  import { isStaticSite } from '../ui/site.ts';
+  import { CATALOGUE } from './catalogue.ts';
+  import { soloLink } from './links.ts';
+  import { openClass } from './open-class.ts';
   import { sectionsOf } from './sections.ts';
   import { lessonsWords as t } from './words.ts';
 
@@ -15,7 +17,6 @@
   let { code }: { readonly code: string | null } = $props();
 
   const room = $derived(code === null ? null : parseRoomCode(code));
-  const all = $derived(Promise.all([fetchLessons(), found(room)]));
   let failure = $state<string | null>(null);
 
   /** What came true in a class, by lesson. A class that nobody knows any more has tried nothing. */
@@ -31,12 +32,12 @@
     );
   }
 
-  async function play(id: string): Promise<void> {
+  async function play(id: string, title: string): Promise<void> {
     failure = null;
     try {
-      goToConsole(await openLesson(id));
+      await openClass(id, title);
     } catch (error) {
-      failure = error instanceof HttpError && error.message !== '' ? error.message : t.failed;
+      failure = error instanceof HttpError && error.message !== '' ? error.message : t.unreachable;
     }
   }
 </script>
@@ -45,10 +46,11 @@
   <h1>{t.interview}</h1>
   <p>{t.interviewLead} {room === null ? '' : t.interviewClass(formatRoomCode(room))}</p>
   {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
-  {#await all then [lessons, tried]}
-    {#each sectionsOf(lessons, 'topic') as section (section.title)}
+  {#await found(room) then tried}
+    {#each sectionsOf(CATALOGUE, 'topic') as section (section.title)}
       <h2>{section.title}</h2>
-      {#each section.lessons as { id, title, interview, answer } (id)}
+      {#each section.lessons as { id, file } (id)}
+        {@const { title, interview, answer } = file.words}
         {@const question = tried.get(id)}
         <details open={question !== undefined}>
           <summary>{interview}</summary>
@@ -63,13 +65,14 @@
             </div>
           {:else}
             <p class="soft">{room === null ? '' : t.notTried} {title}</p>
-            <Button size="s" onclick={() => void play(id)}>{t.play}</Button>
+            {#if isStaticSite}<Button size="s" href={soloLink(id)}>{t.tryAlone}</Button>{:else}<Button
+                size="s"
+                onclick={() => void play(id, title)}>{t.play}</Button
+              >{/if}
           {/if}
         </details>
       {/each}
     {/each}
-  {:catch}
-    <p role="alert">{t.failed}</p>
   {/await}
 </Page>
 

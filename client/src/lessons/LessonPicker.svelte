@@ -9,12 +9,16 @@
   type Props = {
     /** IDs of the lessons that the class has had. */
     readonly given?: readonly string[];
+    /** On the start page, where following a link leaves no class behind. */
+    readonly hasLinks?: boolean;
+    /** False without a server: only a lesson file can then be chosen. */
+    readonly canTeach?: boolean;
     /** Asked once the choice is made; false cancels it. */
     readonly confirm?: () => Promise<boolean>;
     /** Takes a lesson's ID or the contents of a file. Throws HttpError. */
     readonly start: (lesson: string | object, title: string) => Promise<void>;
   };
-  let { given = [], confirm, start }: Props = $props();
+  let { given = [], hasLinks = false, canTeach = true, confirm, start }: Props = $props();
 
   /** `id`: of the built-in lesson; null for a file. */
   let pick = $state.raw<{ id: string | null; kind: 'busy' | 'refused'; text: string } | null>(null);
@@ -72,7 +76,13 @@
   ondragleave={() => (isDraggedOver = false)}
   {ondrop}
 >
-  <LessonList {given} onchoose={({ id, title }) => void choose(id, title, () => Promise.resolve(id))}>
+  <LessonList
+    {given}
+    {hasLinks}
+    onchoose={canTeach
+      ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))
+      : null}
+  >
     {#snippet toolbar()}
       <label class="file">
         {t.ownFile.choose}

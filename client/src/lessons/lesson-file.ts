@@ -50,3 +50,9 @@ async function describeSyntaxError(name: string, text: string): Promise<string> 
   );
   return messages[0] ?? t.noObject(name);
 }
+
+/** A lesson as the text of a file: indented, unless that would take it past the size limit. */
+export function lessonFileText(lesson: object): string {
+  const indented = `${JSON.stringify(lesson, null, 2)}\n`;
+  return new TextEncoder().encode(indented).length <= LESSON_LIMITS.bytes ? indented : JSON.stringify(lesson);
+}

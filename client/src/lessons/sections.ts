@@ -1,14 +1,15 @@
 import { COURSES, SEMESTER, TOPICS } from '../../../shared/lessons/courses.ts';
 import { homework } from '../../../shared/lessons/english/homework.ts';
-import type { OfferedLesson } from '../net/lessons.ts';
 import { lessonsWords as t } from './words.ts';
 
 export type Order = keyof typeof t.orders;
 
+type Listed = { readonly id: string; readonly minutes: number };
+
 /** Lessons under one heading. `homework`: what follows them; empty for nothing. */
-export type Section = {
+export type Section<Lesson> = {
   readonly title: string;
-  readonly lessons: readonly OfferedLesson[];
+  readonly lessons: readonly Lesson[];
   readonly homework: string;
 };
 
@@ -20,16 +21,19 @@ const TIMES = [
 ] as const;
 
 /** The number that a lesson's name begins with. */
-export function numberOf({ id }: Pick<OfferedLesson, 'id'>): number {
+export function numberOf({ id }: Pick<Listed, 'id'>): number {
   return Number.parseInt(id, 10);
 }
 
 /** Lessons in the order that somebody wants, without empty headings. */
-export function sectionsOf(lessons: readonly OfferedLesson[], order: Order): Section[] {
-  const only = (title: string, isIn: (lesson: OfferedLesson) => boolean, more = ''): Section => {
+export function sectionsOf<Lesson extends Listed>(
+  lessons: readonly Lesson[],
+  order: Order,
+): Section<Lesson>[] {
+  const only = (title: string, isIn: (lesson: Lesson) => boolean, more = ''): Section<Lesson> => {
     return { title, lessons: lessons.filter(isIn), homework: more };
   };
-  const sections = (): Section[] => {
+  const sections = (): Section<Lesson>[] => {
     switch (order) {
       case 'topic':
         return TOPICS.map(({ id, first, last }) =>

@@ -41,12 +41,29 @@ export const lessonsWords = {
     least === most ? `${least} minutes` : `${least} to ${most} minutes`,
   week: (number: number): string => `Week ${number}`,
   homework: 'At home',
-  needs: (minutes: number, system: string, nodes: number): string =>
-    `${minutes} minutes · ${system} · clusters of ${nodes}`,
+  needs: (minutes: number, system: string): string => `${minutes} minutes · ${system}`,
+  search: 'Search lessons',
+  searchHint: 'Search by concept or system',
+  found: (count: number): string =>
+    count === 0
+      ? 'No lesson matches. Try a concept such as “quorum”, or a system such as “Redis”.'
+      : `${count} ${count === 1 ? 'lesson matches' : 'lessons match'}.`,
+  concepts: 'Concepts',
+  teach: 'Teach',
+  tryAlone: 'Try it alone',
+  preview: 'Preview',
+  action: (lesson: string, action: string): string => `${lesson}: ${action}`,
+  share: {
+    lesson: 'Homework link',
+    course: 'Homework link for this course',
+    text: 'Students play at their own pace, without your notes, and can save a result file to hand in.',
+    results: 'Read handed-in files',
+    local:
+      'This link works only on this computer. Open this page at an address that students can reach, and copy it there.',
+  },
   given: 'given',
-  file: (title: string): string => `Download the lesson “${title}”, to make one of your own`,
   failed: 'Couldn’t load the lessons. Check your connection.',
-  retry: 'Try again',
+  botsFailed: 'Couldn’t start the bots. Check your connection, then reload the page.',
   picker: 'Choose a lesson',
   opening: 'Opening the lesson…',
   refused: (reason: string): string => `Couldn’t open the lesson: ${reason}`,

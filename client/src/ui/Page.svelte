@@ -4,14 +4,20 @@
   import Logo from './Logo.svelte';
 
   /** The frame of a calm page: the name at the top, which leads home, and one column or two below. */
-  type Props = { readonly title: string; readonly wide?: boolean; readonly children: Snippet };
-  let { title, wide = false, children }: Props = $props();
+  type Props = {
+    readonly title: string;
+    readonly wide?: boolean;
+    /** Shown opposite the name. */
+    readonly links?: Snippet;
+    readonly children: Snippet;
+  };
+  let { title, wide = false, links, children }: Props = $props();
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
 
 <div class={['page', { wide }]}>
-  <header><a href={pathOf({ name: 'home' })}><Logo /></a></header>
+  <header><a href={pathOf({ name: 'home' })}><Logo /></a>{@render links?.()}</header>
   <main>{@render children()}</main>
 </div>
 
@@ -26,6 +32,11 @@
     max-width: 68rem;
   }
   header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 var(--space-4);
     margin-bottom: var(--space-4);
   }
   header a {

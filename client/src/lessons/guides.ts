@@ -1,0 +1,163 @@
+/** What a teacher needs to know to choose a built-in lesson. None of it gives the answer away. */
+export type Guide = {
+  /** Completes "Afterwards, students can …". */
+  readonly goal: string;
+  readonly concepts: readonly string[];
+  /** The numbers of the lessons that this one builds on. */
+  readonly after: readonly number[];
+};
+
+const guide = (goal: string, concepts: readonly string[], after: readonly number[] = []): Guide => ({
+  goal,
+  concepts,
+  after,
+});
+
+/** By lesson ID. */
+export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
+  '01-who-may-write': guide(
+    'say which side of a network partition can accept writes in a majority-based cluster, and why',
+    ['Network partition', 'Quorum', 'Leader election'],
+  ),
+  '02-fourth-server': guide(
+    'work out how many failures a cluster of a given size tolerates',
+    ['Quorum', 'Fault tolerance'],
+    [1],
+  ),
+  '03-everything-is-up': guide(
+    'tell the uptime of nodes from the availability of a service',
+    ['Availability', 'Quorum'],
+    [1],
+  ),
+  '04-one-copy': guide('explain what a network partition does to a database with a single copy', [
+    'Availability',
+    'Single point of failure',
+  ]),
+  '05-both-said-yes': guide(
+    'predict what last write wins does with conflicting writes, and state the CAP trade-off',
+    ['Split brain', 'Eventual consistency', 'CAP theorem'],
+    [1],
+  ),
+  '06-two-shoppers': guide(
+    'recognise a write conflict, and compare overwriting with merging',
+    ['Conflicts', 'Eventual consistency'],
+    [5],
+  ),
+  '07-apples-are-back': guide(
+    'say when the union of two versions is the wrong way to merge them',
+    ['Conflicts', 'Merging', 'CRDT'],
+    [6],
+  ),
+  '08-who-decides': guide(
+    'use vector clocks to tell concurrent writes from successive ones',
+    ['Vector clocks', 'Conflicts'],
+    [5],
+  ),
+  '09-ask-one-or-two': guide(
+    'choose read and write quorums, and say what W + R > N costs',
+    ['Quorum', 'Tunable consistency'],
+    [1],
+  ),
+  '10-saved-by-a-quorum': guide(
+    'explain what part clocks play when quorum writes are ordered by timestamp',
+    ['Quorum', 'Clocks'],
+    [5, 9],
+  ),
+  '11-two-quorums': guide(
+    'explain what a sloppy quorum gains and what it gives up',
+    ['Quorum', 'Hinted handoff'],
+    [8, 9],
+  ),
+  '12-press-like-together': guide(
+    'reason about concurrent read-modify-write updates to a counter',
+    ['Concurrency', 'Counters'],
+    [9],
+  ),
+  '13-press-pay-again': guide('say what a timeout tells a client, and make a retry safe', [
+    'Timeouts',
+    'Retries',
+    'Idempotence',
+  ]),
+  '14-old-flag': guide(
+    'say what a read from a follower guarantees in a consensus system',
+    ['Consistency', 'Follower reads'],
+    [1],
+  ),
+  '15-mongo-said-ok': guide(
+    'choose a write concern, knowing what each acknowledgement promises',
+    ['Durability', 'Failover'],
+    [1],
+  ),
+  '16-redis-neither': guide(
+    'judge whether a system with asynchronous replication is CP, AP or neither',
+    ['Failover', 'Replication', 'CAP theorem'],
+    [1, 5],
+  ),
+  '17-six-ap-databases': guide(
+    'compare how AP databases resolve the same conflict',
+    ['Conflicts', 'Eventual consistency'],
+    [5, 8],
+  ),
+  '18-one-server-dies': guide('describe what users of a sharded database notice during a failover', [
+    'Failover',
+    'Sharding',
+  ]),
+  '19-spend-it-twice': guide(
+    'decide whether an invariant survives when both sides of a partition accept writes',
+    ['Invariants', 'Split brain'],
+    [5],
+  ),
+  '20-coordinator-dies': guide(
+    'explain what the participants of two-phase commit can do without their coordinator',
+    ['Transactions', 'Atomic commit'],
+    [1],
+  ),
+  '21-only-looking': guide('decide which reads of an application may go to a replica', [
+    'Replication',
+    'Consistency',
+  ]),
+  '22-who-has-the-lock': guide('explain what a lease guarantees when its holder pauses', [
+    'Locks',
+    'Leases',
+    'Process pauses',
+  ]),
+  '23-one-shop-two-stores': guide(
+    'choose between consistency and availability for each operation of an application',
+    ['System design', 'CAP theorem'],
+    [1, 6],
+  ),
+  '24-answer-before-question': guide('say which order of messages a chat has to preserve, and how', [
+    'Causality',
+    'Message order',
+  ]),
+  '25-b-hears-both': guide(
+    'work out who can still write when only one link fails',
+    ['Network partition', 'Leader election'],
+    [1],
+  ),
+  '26-no-cable-is-cut': guide(
+    'recognise faults that act as a network partition although no cable is cut',
+    ['Network partition', 'Timeouts'],
+    [1],
+  ),
+  '27-across-the-world': guide(
+    'estimate what strong consistency costs in latency when nothing is broken',
+    ['Latency', 'PACELC'],
+    [1],
+  ),
+  '28-cable-is-mended': guide(
+    'say what makes replicas converge after a partition heals',
+    ['Eventual consistency', 'Repair'],
+    [5, 9],
+  ),
+  '29-break-the-promise': guide(
+    'measure availability and compare it with a service level objective',
+    ['Availability', 'SLO'],
+    [3],
+  ),
+  '30-all-three': guide(
+    'state the CAP theorem precisely and apply it to real systems',
+    ['CAP theorem', 'Consistency', 'Availability'],
+    [1, 5],
+  ),
+};

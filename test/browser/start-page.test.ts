@@ -1,0 +1,35 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+
+test('a visitor on a small phone sees a split brain, finds a lesson and previews it', async () => {
+  const opened = await stage.open({ system: 'single-copy', nodes: 2 }, 'classroom.test');
+  onTestFinished(() => opened.close());
+  const page = await opened.page('/', { viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
+  const width = () => page.evaluate(() => document.documentElement.scrollWidth);
+
+  await page.getByRole('button', { name: 'Cut the link' }).click();
+  await page.getByText('Split brain: A says blue, B says green.').waitFor();
+  await page.getByLabel('Search lessons').fill('split brain last write');
+  await page.getByRole('button', { name: /^1 / }).waitFor({ state: 'detached' });
+  await expectAccessible(page);
+  expect(await width()).toBe(320);
+
+  await page.getByRole('link', { name: `${words.title}: Preview` }).click();
+  await page.getByRole('listitem').getByText('Both sides read.').first().waitFor();
+  const answer = page.getByText('Right answer: Blue everywhere');
+  expect(await answer.isVisible()).toBe(false);
+  expect(await page.getByRole('textbox', { name: 'Homework link' }).inputValue()).toBe(
+    `${opened.origin}/solo.html?homework&lesson=05-both-said-yes`,
+  );
+  await page.getByText('The answer and teaching notes').click();
+  await answer.waitFor();
+  await expectAccessible(page);
+  expect(await width()).toBe(320);
+  await page.emulateMedia({ media: 'print' });
+  expect([await answer.isVisible(), await page.getByRole('button').count()]).toEqual([true, 0]);
+  expect(opened.complaints).toEqual([]);
+});

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { DemoCluster } from '../../client/src/home/demo-cluster.ts';
+import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
+import { GUIDES } from '../../client/src/lessons/guides.ts';
+import { searchLessons } from '../../client/src/lessons/search.ts';
+import { numberOf } from '../../client/src/lessons/sections.ts';
+import { sketchOf } from '../../client/src/lessons/sketch.ts';
+
+const valuesOf = ({ view }: DemoCluster) =>
+  view.sides.flatMap(({ nodes }) => nodes.map(({ value }) => value));
+
+function settle(cluster: DemoCluster): void {
+  while (cluster.isBusy) cluster.advance(40);
+}
+
+test('one cut splits the live cluster, and the repair overwrites the earlier write', () => {
+  const cluster = new DemoCluster();
+  expect([cluster.view.phase, ...valuesOf(cluster)]).toEqual(['agreed', 'red', 'red', 'red', 'red']);
+  cluster.toggleLink();
+  settle(cluster);
+  expect([cluster.view.phase, ...valuesOf(cluster)]).toEqual(['split', 'blue', 'blue', 'green', 'green']);
+  cluster.write('A');
+  settle(cluster);
+  cluster.toggleLink();
+  settle(cluster);
+  expect(cluster.view).toMatchObject({ phase: 'overwritten', overwritten: 'green' });
+  expect(new Set(valuesOf(cluster))).toEqual(new Set(['purple']));
+});
+
+test('a cut that is repaired before anybody writes loses nothing', () => {
+  const cluster = new DemoCluster();
+  cluster.toggleLink();
+  cluster.toggleLink();
+  settle(cluster);
+  expect(cluster.view).toMatchObject({ phase: 'agreed', overwritten: null });
+});
+
+test.each([
+  ['redis', 16, 1],
+  ['Vector clocks', 8, 5],
+  ['split-brain', 5, 2],
+  ['cassandra quorums', 9, 1],
+  ['5', 5, 15],
+])('a search for “%s” finds lesson %i and not lesson %i', (query, found, other) => {
+  const numbers = searchLessons(CATALOGUE, query).map(numberOf);
+  expect([numbers.includes(found), numbers.includes(other)]).toEqual([true, false]);
+});
+
+test('guides and their prerequisites name lessons that exist', () => {
+  expect(CATALOGUE.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(GUIDES)));
+  const prerequisites = Object.values(GUIDES).flatMap((guide) => guide?.after ?? []);
+  expect(CATALOGUE.map(numberOf)).toEqual(expect.arrayContaining(prerequisites));
+});
+
+test('a card’s picture shows the partition and the first request on each side', () => {
+  const lesson = CATALOGUE.find((entry) => numberOf(entry) === 5);
+  const { groups, isPartitioned } = sketchOf(lesson!.file.script);
+  expect(isPartitioned).toBe(true);
+  expect(groups.map(({ nodes }) => nodes.map(({ request }) => request))).toEqual([
+    ['blue', null],
+    [null, 'green', null],
+  ]);
+});

@@ -44,8 +44,14 @@
         return show('recordings', {}, (await import('./replay/Recordings.svelte')).default);
       case 'check':
         return show('check', {}, (await import('./check/Check.svelte')).default);
-      case 'lesson':
-      case 'editor':
+      case 'lesson': {
+        const id = route.id;
+        return show(`lesson ${id}`, { id }, (await import('./home/LessonPreview.svelte')).default);
+      }
+      case 'editor': {
+        const id = route.id;
+        return show(`editor ${id}`, { id }, (await import('./editor/Editor.svelte')).default);
+      }
       case 'unknown':
         return null;
       default:

@@ -12,6 +12,7 @@
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte';
   import { planOf } from '../../../shared/engine/engines.ts';
+  import MakeLesson from '../editor/from-run/MakeLesson.svelte';
   import { revealFor } from '../judge/fates.ts';
   import { Judging } from '../judge/judging.svelte.ts';
   import { promisedIn } from '../judge/promises.ts';
@@ -79,6 +80,7 @@
         names={{}}
         record={() => Promise.resolve(run.recording)}
       />
+      <div><MakeLesson load={() => Promise.resolve(run.recording)} /></div>
     {/if}
   </section>
 {/if}

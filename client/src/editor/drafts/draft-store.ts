@@ -1,0 +1,95 @@
+/** Why a draft is only in this tab's memory. */
+export type StorageFailure = 'blocked' | 'full';
+
+export type StoredDraft = { readonly id: string; readonly json: string };
+
+const PREFIX = 'quorum-call:draft:';
+
+/** Drafts that the browser would not store. They last as long as the page. */
+const unstored = new Map<string, { readonly json: string; readonly failure: StorageFailure }>();
+/** Those of them that have not been saved as a file either. */
+const atRisk = new Set<string>();
+
+function warnBeforeLeaving(event: BeforeUnloadEvent): void {
+  if (atRisk.size > 0) event.preventDefault();
+}
+
+/** IDs sort by the time of their creation. */
+export function newDraftId(): string {
+  const [random = 0] = crypto.getRandomValues(new Uint16Array(1));
+  return `draft-${Date.now().toString(36)}-${random.toString(36)}`;
+}
+
+/** The draft as other tabs see it. */
+export function storedJson(id: string): string | null {
+  try {
+    return localStorage.getItem(PREFIX + id);
+  } catch {
+    return null;
+  }
+}
+
+export function loadDraft(id: string): string | null {
+  return unstored.get(id)?.json ?? storedJson(id);
+}
+
+export function failureOf(id: string): StorageFailure | null {
+  return unstored.get(id)?.failure ?? null;
+}
+
+export function saveDraft(id: string, json: string): StorageFailure | null {
+  try {
+    localStorage.setItem(PREFIX + id, json);
+    unstored.delete(id);
+    atRisk.delete(id);
+  } catch (error) {
+    const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
+    unstored.set(id, { json, failure: isFull ? 'full' : 'blocked' });
+    atRisk.add(id);
+    addEventListener('beforeunload', warnBeforeLeaving);
+  }
+  return failureOf(id);
+}
+
+/** The draft is safe in a file, so the page may close without a warning. */
+export function markDownloaded(id: string): void {
+  atRisk.delete(id);
+}
+
+/** Forgets this tab's own version of a draft, and leaves the stored one. */
+export function releaseDraft(id: string): void {
+  unstored.delete(id);
+  atRisk.delete(id);
+}
+
+export function deleteDraft(id: string): void {
+  releaseDraft(id);
+  if (storedJson(id) !== null) localStorage.removeItem(PREFIX + id);
+}
+
+/** Newest first. */
+export function listDrafts(): StoredDraft[] {
+  return [...new Set([...storedIds(), ...unstored.keys()])]
+    .sort()
+    .reverse()
+    .map((id) => ({ id, json: loadDraft(id) ?? '' }));
+}
+
+/** The ID of a draft with these contents: an existing one if there is one, so that a link opened twice makes no copy. */
+export function createDraft(json: string): string {
+  const existing = listDrafts().find((draft) => draft.json === json);
+  if (existing !== undefined) return existing.id;
+  const id = newDraftId();
+  saveDraft(id, json);
+  return id;
+}
+
+function storedIds(): string[] {
+  try {
+    return Object.keys(localStorage).flatMap((key) =>
+      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
+    );
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { getSession } from '../session.svelte.ts';
+
+  /** A part of the forms that the draft's problem can point to. */
+  let { at, children }: { readonly at: string; readonly children: Snippet } = $props();
+
+  const session = getSession();
+  const problem = $derived(session.problem?.anchor === at ? session.problem : null);
+</script>
+
+<div class={['place', { wrong: problem !== null }]} data-problem={problem === null ? undefined : ''}>
+  {@render children()}
+  {#if problem !== null}<p>{problem.where}: {problem.text}</p>{/if}
+</div>
+
+<style>
+  .place {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    border-radius: var(--radius-s);
+  }
+  .wrong {
+    outline: 2px solid var(--fail);
+    outline-offset: 5px;
+  }
+  p {
+    color: var(--fail);
+    font-size: var(--text-s);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

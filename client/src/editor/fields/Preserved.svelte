@@ -1,0 +1,26 @@
+<script lang="ts">
+  import { formWords as t } from '../words.ts';
+
+  /** Names the fields of an object that the form around it does not edit. */
+  let { of, edited }: { readonly of: object; readonly edited: readonly string[] } = $props();
+
+  const SHOWN_MAX = 60;
+
+  const fields = $derived(
+    Object.entries(of).flatMap(([name, value]) => {
+      if (value === undefined || edited.includes(name)) return [];
+      const text = JSON.stringify(value).replaceAll('"', '');
+      return text.length > SHOWN_MAX ? name : `${name} ${text}`;
+    }),
+  );
+</script>
+
+{#if fields.length > 0}<p>{t.preserved(fields.join('; '))}</p>{/if}
+
+<style>
+  p {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+    overflow-wrap: anywhere;
+  }
+</style>

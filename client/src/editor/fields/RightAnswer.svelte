@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { formWords as t } from '../words.ts';
+
+  /** Marks one answer of a `group` as the right one. */
+  type Props = {
+    readonly group: string;
+    readonly label: string;
+    readonly checked: boolean;
+    readonly onchange: () => void;
+  };
+  let { group, label, checked, onchange }: Props = $props();
+</script>
+
+<label
+  ><input type="radio" name={group} aria-label={t.markRight(label)} {checked} {onchange} /> {t.isRight}</label
+>
+
+<style>
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 2.5rem;
+    font-size: var(--text-s);
+    cursor: pointer;
+  }
+  input {
+    width: 1.25rem;
+    height: 1.25rem;
+    margin: 0 var(--space-1);
+    accent-color: var(--ok);
+  }
+</style>

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import { getSession } from '../session.svelte.ts';
+  import { fieldLabels } from '../words.ts';
+  import Place from './Place.svelte';
+  import TextInput from './TextInput.svelte';
+
+  type Required = 'title' | 'question' | 'explains' | 'decides' | 'hint' | 'interview' | 'answer';
+
+  /** One of the lesson's own texts. */
+  let { name, rows = 1 }: { readonly name: Required | 'headline' | 'unit'; readonly rows?: number } =
+    $props();
+
+  const session = getSession();
+
+  function onchange(text: string): void {
+    const { words } = session.lesson;
+    if (name === 'headline' || name === 'unit') words[name] = text === '' ? undefined : text;
+    else words[name] = text;
+  }
+</script>
+
+<Place at="words.{name}">
+  <TextInput label={fieldLabels[`words.${name}`]} value={session.lesson.words[name]} {rows} {onchange} />
+</Place>

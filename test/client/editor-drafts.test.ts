@@ -1,0 +1,115 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import {
+  deleteDraft,
+  listDrafts,
+  loadDraft,
+  markDownloaded,
+} from '../../client/src/editor/drafts/draft-store.ts';
+import { Draft } from '../../client/src/editor/drafts/draft.svelte.ts';
+import { draftFromBuiltIn, draftFromFile } from '../../client/src/editor/drafts/new-draft.ts';
+import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
+import { builtIn, stubStorage } from './editor-support.ts';
+
+let failure: { name: string | null };
+beforeEach(() => void (failure = stubStorage()));
+afterEach(() => {
+  for (const { id } of listDrafts()) deleteDraft(id);
+  vi.unstubAllGlobals();
+});
+
+const open = (id: string) => new Draft(id, loadDraft(id) ?? '');
+const titles = () => listDrafts().map(({ json }) => JSON.parse(json).words.title);
+const warnsOnLeaving = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
+function retitle(draft: Draft, title: string, field: object | null = null): void {
+  draft.lesson.words.title = title;
+  draft.commit(field);
+}
+
+describe('a new draft', () => {
+  test('keeps every field of every built-in lesson', () => {
+    for (const { file } of CATALOGUE) {
+      const { lesson } = open(draftFromBuiltIn(file));
+      expect(JSON.parse(JSON.stringify(lesson))).toEqual({ ...file, id: `my-${file.id.slice(3)}` });
+    }
+  });
+
+  test('is not made twice from the same file', () => {
+    expect(draftFromFile(builtIn(5))).toBe(draftFromFile(builtIn(5)));
+  });
+
+  test('may have mistakes that the forms can correct, but no others, and keeps to the limits', () => {
+    const lesson = builtIn(5);
+    expect(open(draftFromFile({ ...lesson, words: { ...lesson.words, title: '' } })).lesson.words.title).toBe(
+      '',
+    );
+    expect(() => draftFromFile({ ...lesson, script: 5 })).toThrow('lesson.script: must be an object');
+    expect(() => draftFromFile({ ...lesson, chioces: [] })).toThrow('lesson.chioces');
+    expect(() => draftFromFile({ ...lesson, script: { ...lesson.script, until: 4_000_000 } })).toThrow(
+      'limit',
+    );
+  });
+});
+
+test('typing in one field is undone at once, other changes one by one', () => {
+  const draft = open(draftFromBuiltIn(builtIn(5)));
+  const field = {};
+  retitle(draft, 'One');
+  retitle(draft, 'Tw', field);
+  retitle(draft, 'Two', field);
+  draft.undo();
+  expect(titles()).toEqual(['One']);
+  draft.undo();
+  expect([titles(), draft.canUndo]).toEqual([[builtIn(5).words.title], false]);
+});
+
+test.each([
+  ['SecurityError', 'blocked'],
+  ['QuotaExceededError', 'full'],
+])('after a %s the draft stays in memory, and leaving warns until it is saved', (name, expected) => {
+  const draft = open(draftFromBuiltIn(builtIn(5)));
+  failure.name = name;
+  retitle(draft, 'Mine');
+  expect([draft.failure, open(draft.id).lesson.words.title, warnsOnLeaving()]).toEqual([
+    expected,
+    'Mine',
+    true,
+  ]);
+  markDownloaded(draft.id);
+  expect(warnsOnLeaving()).toBe(false);
+  failure.name = null;
+  retitle(draft, 'Stored');
+  expect([draft.failure, titles(), warnsOnLeaving()]).toEqual([null, ['Stored'], false]);
+});
+
+describe('a second tab', () => {
+  const twoTabs = () => {
+    const id = draftFromBuiltIn(builtIn(5));
+    return [open(id), open(id)] as const;
+  };
+
+  test('follows the changes of the first', () => {
+    const [first, second] = twoTabs();
+    retitle(first, 'First');
+    second.refresh();
+    second.lesson.minutes = 20;
+    second.commit(null);
+    expect([titles(), second.conflict]).toEqual([['First'], null]);
+  });
+
+  test('that has missed a change does not overwrite it', () => {
+    const [first, second] = twoTabs();
+    retitle(first, 'First');
+    retitle(second, 'Second');
+    expect([titles().sort(), second.conflict]).toEqual([['First', 'Second'], 'forked']);
+  });
+
+  test('keeps a draft that the first has deleted', () => {
+    const [first, second] = twoTabs();
+    deleteDraft(first.id);
+    second.refresh();
+    expect(second.conflict).toBe('deleted');
+    retitle(second, 'Back');
+    expect([titles(), second.conflict]).toEqual([['Back'], null]);
+  });
+});

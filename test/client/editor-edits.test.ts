@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest';
+import { describeFact, factOf, formOf } from '../../client/src/editor/conditions.ts';
+import * as edits from '../../client/src/editor/edits.ts';
+import { locateProblem } from '../../client/src/editor/problems.ts';
+import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
+import { lessonFileText } from '../../client/src/lessons/lesson-file.ts';
+import type { Lesson } from '../../shared/teaching/lesson.ts';
+import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { builtIn, play } from './editor-support.ts';
+
+/** Lesson 5 without its comparison run, which takes most of the time. */
+function lesson5(): Lesson {
+  const lesson = builtIn(5);
+  edits.removeRun(lesson, 'majority');
+  return lesson;
+}
+
+describe('a problem is shown where it is', () => {
+  test.each<[string, (lesson: Lesson) => unknown, string]>([
+    ['words.title', (l) => (l.words.title = ' '), 'Title: this is empty. Enter some text.'],
+    ['choices[1]', (l) => (l.words.choices[1] = 'x'.repeat(121)), 'Choice B: this is 121 characters long'],
+    ['choices', (l) => (l.expected = 0), 'Choices: D comes true, but A is marked as the right answer.'],
+    ['choices', (l) => l.choices?.splice(0, 1, { split: true }), 'A and D come true together'],
+    ['choices', (l) => edits.removeChoice(l, 3), 'none of them comes true'],
+    ['script.steps[5]', (l) => edits.setNodeCount(l, 4), 'Step 6 (node): there is no node n5'],
+    [
+      'slides[1]',
+      (l) => Object.assign(l.script.steps[0], { value: 'gold' }),
+      'Slide 2: its outcome is not true',
+    ],
+    [
+      'slides[1]',
+      (l) => Object.assign(l.slides?.[1] ?? {}, { until: 2500 }),
+      'must be after 3 s and at most 33 s, not 2.5 s',
+    ],
+    ['slides[3]', (l) => (edits.slideWords(l, 'green').caption = ''), 'Slide 4 (caption): this is empty'],
+    ['script.until', (l) => (l.script.until = 4_000_000), 'more than the limit'],
+  ])('%s (%#)', (anchor, spoil, text) => {
+    const lesson = lesson5();
+    spoil(lesson);
+    const problem = locateProblem(play(lesson), lesson);
+    expect(problem?.anchor).toBe(anchor);
+    expect(`${problem?.where}: ${problem?.text}`).toContain(text);
+  });
+});
+
+test('bots report every choice and every request', () => {
+  const { problem, played } = play(lesson5());
+  expect([problem, played?.choices]).toEqual([null, [false, false, false, true]]);
+  expect([4, 5].map((step) => played?.requests.get(step)?.result?.value)).toEqual(['blue', 'green']);
+  expect(played?.requests.has(1)).toBe(false);
+});
+
+test('a draft past the size limit is refused, and a file is indented only while that fits', () => {
+  expect(play({ ...lesson5(), claims: ['x'.repeat(LESSON_LIMITS.bytes)] }).problem?.text).toContain(
+    'limit is 64 KiB',
+  );
+  expect(lessonFileText({ a: [1] })).toContain('\n  "a"');
+  expect(lessonFileText({ a: Array(20_000).fill(1) }).length).toBeLessThan(LESSON_LIMITS.bytes);
+});
+
+test.each<[string, (lesson: Lesson) => unknown]>([
+  ['automatic slides', edits.useAutomaticSlides],
+  ['automatic slides made editable', (l) => [edits.useAutomaticSlides(l), edits.useOwnSlides(l)]],
+  ['a split slide', (l) => edits.splitScene(l, 1)],
+  ['a comparison run', (l) => edits.addRun(l, 'single-copy', 'One copy')],
+  [
+    'a setting beside a run of another system',
+    (l) => [(l.runs = { one: { system: 'single-copy' } }), edits.setSettings(l, { clock: 'hybrid' })],
+  ],
+  ['a step after the end', (l) => edits.setStep(l, 8, { at: 40_000, do: 'read', node: 'n4', key: 'colour' })],
+  ['another node', (l) => edits.setNodeCount(l, 6)],
+  ['a wrong choice removed', (l) => edits.removeChoice(l, 0)],
+  ['a number as the answer', (l) => edits.setQuestionKind(l, 'number')],
+  [
+    'a number, then choices again',
+    (l) => [edits.setQuestionKind(l, 'number'), edits.setQuestionKind(l, 'choices')],
+  ],
+])('a lesson stays valid with %s', (_, edit) => {
+  const lesson = lesson5();
+  edit(lesson);
+  expect(lesson).not.toEqual(lesson5());
+  expect(play(lesson).problem).toBeNull();
+});
+
+test('the rules of the built-in lessons survive their forms and read as sentences', () => {
+  for (const fact of CATALOGUE.flatMap(({ file }) => file.choices ?? [])) {
+    if ('ops' in fact) expect(factOf(formOf(fact))).toEqual(fact);
+    expect(describeFact(fact)).not.toMatch(/undefined|object|[{}]/);
+  }
+  expect(describeFact({ ops: { kind: 'read', at: 'n1', phase: 'during' }, are: { got: 'red' } })).toBe(
+    'every read at n1 during the fault returns red',
+  );
+  expect(describeFact({ ops: { value: 'blue', class: 'ok' }, count: 0 })).toBe('no request of blue succeeds');
+});

@@ -1,0 +1,33 @@
+import { vi } from 'vitest';
+import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
+import { dryRun, type DryRun } from '../../client/src/lessons/dry-run.ts';
+import type { Lesson } from '../../shared/teaching/lesson.ts';
+
+export function play(lesson: object | string): DryRun {
+  const run = dryRun(typeof lesson === 'string' ? lesson : JSON.stringify(lesson));
+  for (;;) {
+    const step = run.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** A copy of the built-in lesson with this number. */
+export function builtIn(number: number): Lesson {
+  return JSON.parse(JSON.stringify(CATALOGUE.find(({ id }) => Number.parseInt(id, 10) === number)?.file));
+}
+
+/** A browser's storage that throws `failure.name` on writing, while that is set. */
+export function stubStorage(): { name: string | null } {
+  const failure = { name: null as string | null };
+  const items: Record<string, string> = {};
+  const methods = {
+    getItem: (key: string) => items[key] ?? null,
+    removeItem: (key: string) => delete items[key],
+    setItem: (key: string, text: string) => {
+      if (failure.name !== null) throw new DOMException('refused', failure.name);
+      items[key] = text;
+    },
+  };
+  vi.stubGlobal('localStorage', Object.setPrototypeOf(items, methods));
+  return failure;
+}

@@ -4,7 +4,7 @@ import { chainIn, isIntact } from './codec.ts';
 import { readRecording, type Damage, type Reading } from './read.ts';
 
 /** What an editor did to a recording without changing anything that it says. */
-export type Mended = 'other line ends' | 'empty lines' | 'other spaces';
+export type Mended = 'different line endings' | 'blank lines' | 'different whitespace';
 
 /** A reading of a file that somebody brings: `mended` says what was put back to how it had been written. */
 export type Brought = Reading & { readonly mended: readonly Mended[] };

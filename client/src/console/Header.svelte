@@ -4,6 +4,8 @@
   import MonitorUp from '@lucide/svelte/icons/monitor-up';
   import SkipForward from '@lucide/svelte/icons/skip-forward';
   import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
+  import MakeLesson from '../editor/from-run/MakeLesson.svelte';
+  import { fetchRecording } from '../net/recordings.ts';
   import { clockTime, exactTime } from '../ui/format.ts';
   import { isSolo } from '../ui/site.ts';
   import { consoleWords } from './words.ts';
@@ -74,6 +76,7 @@
       <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'lessons')}
         >{words.lessons}</Button
       >
+      <MakeLesson size="s" load={() => fetchRecording(desk.recording)} />
     {/if}
     <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'ask')}>{words.ask}</Button>
     <Button

@@ -1,11 +1,17 @@
+import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { loaders } from './scripts/support/loaders.ts';
+import { manual } from './scripts/support/manual/plugin.ts';
 
 /** The pages. Their content security policy allows files of their own origin only, so nothing may be inlined. */
 export default defineConfig({
   root: 'client',
-  plugins: [svelte({ configFile: '../svelte.config.js' }), loaders()],
+  plugins: [
+    svelte({ configFile: '../svelte.config.js' }),
+    loaders(),
+    manual(path.join(import.meta.dirname, 'docs')),
+  ],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,

@@ -81,7 +81,7 @@ const builtFiles = [
   'client/solo.html',
   'client/report/replay.js',
 ];
-const sourceFolders = ['client', 'server', 'shared'];
+const sourceFolders = ['client', 'docs', 'server', 'shared', 'scripts/support/manual'];
 const sourceFiles = [
   'package.json',
   'package-lock.json',

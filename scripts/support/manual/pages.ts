@@ -1,0 +1,65 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { Marked, type Tokens } from 'marked';
+import { gfmHeadingId } from 'marked-gfm-heading-id';
+
+const STYLESHEET = 'manual.css';
+
+/** The manual as a static site: a page for each Markdown file, the images and a stylesheet, by path. */
+export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> {
+  const files = new Map<string, string | Buffer>([
+    [STYLESHEET, readFileSync(path.join(import.meta.dirname, STYLESHEET))],
+  ]);
+  for (const entry of readdirSync(docs, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile()) continue;
+    const source = path.join(entry.parentPath, entry.name);
+    const file = path.relative(docs, source).split(path.sep).join('/');
+    if (file.endsWith('.md')) files.set(htmlNameOf(file), pageOf(file, readFileSync(source, 'utf8')));
+    else files.set(file, readFileSync(source));
+  }
+  return files;
+}
+
+function htmlNameOf(link: string): string {
+  return link.replace(/\bREADME\.md(?=#|$)/, 'index.md').replace(/\.md(?=#|$)/, '.html');
+}
+
+function pageOf(file: string, markdown: string): string {
+  const folder = path.posix.dirname(file);
+  const up = '../'.repeat(file.split('/').length - 1);
+  const title = /^# (.*)$/m.exec(markdown)?.[1] ?? file;
+  const marked = new Marked(gfmHeadingId(), {
+    renderer: {
+      html: ({ text }): string => escape(text),
+      link({ href, tokens }: Tokens.Link): string {
+        const text = this.parser.parseInline(tokens);
+        if (/^[a-z]+:/.test(href)) return `<a href="${escape(href)}">${text}</a>`;
+        // Source files are not part of the product.
+        const isOutside = path.posix.join(folder, href).startsWith('../');
+        return isOutside ? text : `<a href="${escape(htmlNameOf(href))}">${text}</a>`;
+      },
+    },
+  });
+  // A wide table or listing scrolls, so a keyboard must be able to reach it.
+  const body = marked.parse(markdown, { async: false }).replace(/<(pre|table)>/g, '<$1 tabindex="0">');
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escape(title)} · Quorum Call</title>
+<link rel="icon" href="${up}../icon.svg">
+<link rel="stylesheet" href="${up}${STYLESHEET}">
+</head>
+<body>
+<nav><a href="${up}../">Quorum Call</a> <a href="${up}index.html">Manual</a></nav>
+<main>
+${body}</main>
+</body>
+</html>
+`;
+}
+
+function escape(text: string): string {
+  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

@@ -1,0 +1,26 @@
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { manualFiles } from '../scripts/support/manual/pages.ts';
+
+const files = manualFiles(path.join(import.meta.dirname, '../docs'));
+const pages = [...files].filter(([file]) => file.endsWith('.html'));
+
+test('every link, anchor and image in the built manual leads to something that is shipped with it', () => {
+  const broken = pages.flatMap(([file, html]) => {
+    const body = html.slice(html.indexOf('<main>'));
+    const links = [...body.matchAll(/ (?:href|src)="(?![a-z]+:)([^"]*)"/g)].map(([, link]) => link);
+    return links
+      .filter((link) => {
+        const [page, anchor] = link.split('#');
+        const target = files.get(page === '' ? file : path.posix.join(path.posix.dirname(file), page));
+        return target === undefined || (anchor !== undefined && !target.includes(` id="${anchor}"`));
+      })
+      .map((link) => `${file}: ${link}`);
+  });
+  expect(broken).toEqual([]);
+  expect(files.get('index.html')).toContain('<a href="teaching/first-class.html">');
+});
+
+test('the built manual loads nothing from other hosts', () => {
+  expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
+});

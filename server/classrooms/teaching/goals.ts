@@ -5,9 +5,10 @@ import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import type { Grader } from './grader.ts';
 
-/** Goals are checked this often at most, in real milliseconds, and never for more than a twentieth of the time. */
+/** Goals are checked this often at most, in real milliseconds. */
 const EVERY_MS = 1000;
-const REST = 20;
+/** The rest after a check, as a multiple of its time. Less with many clusters, or a lecture would wait a minute for news. */
+const REST = { one: 20, many: 2 };
 
 export interface GoalDeps {
   readonly questions: QuestionLog;
@@ -44,7 +45,8 @@ export class Goals {
     // A recording that cannot be read now, or a file that cannot be written, is tried again at the next check.
     void Promise.allSettled(open.map(([index, asked]) => this.#check(index, asked))).then(() => {
       const end = clock.now();
-      this.#restUntil = end + Math.max(EVERY_MS, REST * (end - now));
+      const rest = Math.max(REST.many, REST.one / this.#deps.clusters().length);
+      this.#restUntil = end + Math.max(EVERY_MS, rest * (end - now));
       this.#isChecking = false;
     });
   }

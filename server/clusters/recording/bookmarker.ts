@@ -18,8 +18,9 @@ import { Slices } from './slices.ts';
  */
 const COMPUTED_MS = 10;
 /** So much computing is worth a checkpoint of its own: a large class takes that within seconds. */
-const WANTED_MS = 500;
-const COST_FACTOR = 10;
+const WANTED_MS = 300;
+/** Kept small: on a slow machine both the cost and the computing to be repeated grow, so a restart grows with its square. */
+const COST_FACTOR = 2;
 /** A class that has just opened fills, milliseconds: everybody waits for a place, and there is little to compute again. */
 const FILLING_MS = 10_000;
 const WRITTEN_BYTES = 1024 * 1024;
@@ -75,10 +76,11 @@ export class Bookmarker {
     return this.#behindMs > 0;
   }
 
-  /** Whether there is so much to compute again that a bookmark should not wait for the next checkpoint. */
-  get isWanted(): boolean {
+  /** Whether there is so much to compute again that a bookmark should not wait for the next checkpoint, which costs `checkpointMs`. */
+  isWanted(checkpointMs: number): boolean {
     if (this.#parts.clock.now() - this.#openedAt < FILLING_MS) return false;
-    return this.#writing === null && this.#behindMs >= Math.max(WANTED_MS, COST_FACTOR * this.#costMs);
+    const enough = Math.max(WANTED_MS, COST_FACTOR * (checkpointMs + this.#costMs));
+    return this.#writing === null && this.#behindMs >= enough;
   }
 
   get #behindMs(): number {

@@ -32,6 +32,7 @@ export class Checkpoints {
   /** The last checkpoint was left out: another one waits until it is due, however much a bookmark is wanted. */
   #isLeftOut = false;
   #isMaking = false;
+  #costMs = 0;
   #settled = Promise.resolve();
   #made: Made | null = null;
 
@@ -53,12 +54,17 @@ export class Checkpoints {
     return this.#made;
   }
 
+  /** How long the last one took to make, in milliseconds. */
+  get costMs(): number {
+    return this.#costMs;
+  }
+
   /** Begins one if it is due, or wanted for a bookmark. Resolves when the fold may go on. `place`: where it stands. */
   async pass(fold: Fold, place: Place, isWanted: boolean): Promise<void> {
-    const isDue = this.#checkpointer.isDue(fold, this.#lastAt);
-    if (!isDue && (!isWanted || this.#isLeftOut)) return;
-    if (this.#made !== null || this.#isMaking || !this.#sparingly.rested) return;
-    await this.take(fold, place);
+    if (this.#made !== null || this.#isMaking) return;
+    const isDue = this.#checkpointer.isDue(fold, this.#lastAt) && this.#sparingly.rested;
+    // One that is wanted does not wait for the rest: it is already known to be worth its cost.
+    if (isDue || (isWanted && !this.#isLeftOut)) await this.take(fold, place);
   }
 
   /** Begins one. Resolves when the fold may go on. */
@@ -109,7 +115,8 @@ export class Checkpoints {
     } catch (error) {
       this.leaveOut(error);
     }
-    this.#sparingly.spent(copyMs + making.costMs);
+    this.#costMs = copyMs + making.costMs;
+    this.#sparingly.spent(this.#costMs);
     this.#isMaking = false;
   }
 

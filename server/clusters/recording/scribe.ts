@@ -35,7 +35,8 @@ export class Scribe {
 
   /** Appends entries. The fold must stand still until then. Throws StoreError, and then none of them is in the recording. */
   async write(fold: Fold, entries: readonly Entry[]): Promise<void> {
-    await this.#checkpoints.pass(fold, this.#placeOf(fold), this.#bookmarker.isWanted);
+    const isWanted = this.#bookmarker.isWanted(this.#checkpoints.costMs);
+    await this.#checkpoints.pass(fold, this.#placeOf(fold), isWanted);
     await this.#append(
       fold,
       entries.map((entry) => contentOf(entryLine(entry))),

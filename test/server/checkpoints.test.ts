@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { Checkpoints } from '../../server/clusters/recording/checkpoints.ts';
+import { foldOf } from '../../shared/engine/engines.ts';
+import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
+import { headerFor } from '../support/recordings.ts';
+
+test('a checkpoint that a restart would need does not wait for the rest that a slow machine takes after the last one', async () => {
+  let now = 0;
+  // Every look at the clock takes a millisecond, so that a checkpoint has a cost.
+  const clock = { now: () => now++, after: (_: number, task: () => void) => queueMicrotask(task) };
+  const fold = foldOf(headerFor('etcd', 3, 5));
+  const checkpoints = new Checkpoints(
+    { checkpointer: new Checkpointer(fold.save()), lastAt: 0 },
+    clock,
+    expect.fail,
+  );
+  const isTaken = async (isWanted: boolean) => {
+    fold.advance(fold.now + CHECKPOINT_EVERY);
+    await checkpoints.pass(fold, { bytes: 0, chain: '', seq: fold.seq, at: fold.now }, isWanted);
+    await checkpoints.settled();
+    const { made } = checkpoints;
+    checkpoints.written();
+    return made !== null;
+  };
+  expect([await isTaken(false), await isTaken(false), await isTaken(true)]).toEqual([true, false, true]);
+});

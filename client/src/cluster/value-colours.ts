@@ -1,7 +1,7 @@
 /** Words that people write as values, in the colour that they name. Dark enough to stand out on paper. */
 const NAMED: Readonly<Record<string, string | undefined>> = {
   red: '#d92d20',
-  green: '#1a8f4c',
+  green: '#15803d',
   blue: '#2563eb',
   gold: '#e0a100',
   yellow: '#f2d21b',

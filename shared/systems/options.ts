@@ -44,7 +44,7 @@ export function refuseOptions(
       return `options.${name}: ${system.id} has no such option; it has ${names || 'none'}`;
     }
     if (!option.kinds.includes(kind)) {
-      return `options.${name}: is for ${option.kinds.join(', ')} only, not for ${kind}`;
+      return `options.${name}: applies only to ${option.kinds.join(', ')}, not to ${kind}`;
     }
     const refusal = refuseValue(option, lookUp(options, name) ?? null);
     if (refusal !== null) return `options.${name}${refusal}`;
@@ -74,7 +74,8 @@ function refuseRecord({ fields }: OptionDomain & { kind: 'record' }, value: Opti
     return `: ${JSON.stringify(value)} is not an object with ${names.join(', ')}`;
   }
   const stranger = keysOf(value).find((name) => !names.includes(name));
-  if (stranger !== undefined) return `.${stranger}: there is no such field; there is ${names.join(', ')}`;
+  if (stranger !== undefined)
+    return `.${stranger}: there is no such field; the fields are ${names.join(', ')}`;
   for (const field of fields) {
     const given = lookUp(value, field.name);
     if (given === undefined) return `.${field.name}: is missing`;

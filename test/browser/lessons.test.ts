@@ -10,7 +10,7 @@ describe('a lesson with', () => {
   test('MongoDB: what only the old primary has is rolled back', async () => {
     const lesson = await Lesson.begin(stage, 'mongodb');
     const { desk } = lesson;
-    await desk.getByText('n1 leads').first().waitFor();
+    await desk.getByText('leader: n1').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
     await latestOperation(lesson.at('n4'), /write colour = red.*ok/s);
     for (const page of lesson.everybody) await holds(page, 'red');

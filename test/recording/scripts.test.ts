@@ -220,7 +220,7 @@ describe('what is wrong is named', () => {
     [{ ...read, options: { consistency: 'some' } }, '"some" is not one of linearizable, serializable'],
     [
       { at: 1, do: 'delete', node: 'n1', key: 'x', options: { consistency: 'serializable' } },
-      'steps[1].options.consistency: is for read only, not for delete',
+      'steps[1].options.consistency: applies only to read, not to delete',
     ],
     [{ at: 1, do: 'write', node: 'n1', key: 'x' }, 'steps[1].value: is missing'],
     [

@@ -112,7 +112,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
       text: `${served} ${count} are served here; other keys are unreachable.`,
     };
   }
-  const text = `None ${count} are served: ${here} of the ${slots.length} masters ${here === 1 ? 'is' : 'are'} here, and the cluster is down for them.`;
+  const text = `None ${count} are served: ${here} of the ${slots.length} masters ${here === 1 ? 'is' : 'are'} here, and the cluster is down on this side.`;
   return { state: 'down', leader: null, text: here === 0 ? `None ${count} has its master here.` : text };
 }
 

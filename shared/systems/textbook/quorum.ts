@@ -84,7 +84,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   const majority = Math.floor(replicas.length / 2) + 1;
   const here = members.filter(({ node }) => replicas.includes(node)).length;
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
-  const count = `${here} of the ${replicas.length} nodes that keep the data`;
+  const count = `${here} of the ${replicas.length} nodes that store the data`;
   return here >= majority
     ? { state: 'quorum', leader: null, text: `${count}: a majority. Reads and writes are accepted.` }
     : { state: 'no-quorum', leader: null, text: `${count}: no majority (${majority} needed).` };

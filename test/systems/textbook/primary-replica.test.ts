@@ -123,7 +123,7 @@ describe('primary and replicas', () => {
 
   test('settings that cannot be are refused by name', () => {
     expect(() => resolveKnobs(primaryReplica, { acks: 3 }, 3)).toThrow(
-      'knobs.acks: 3 replicas cannot promise when there are 2',
+      'knobs.acks: 3 exceeds the number of replicas, 2',
     );
     expect(() => resolveKnobs(primaryReplica, { heartbeat: 3000 }, 3)).toThrow('knobs.failoverAfter: 5000');
     expect(() => resolveKnobs(primaryReplica, {}, 1)).not.toThrow();

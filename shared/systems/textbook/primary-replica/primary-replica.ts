@@ -130,7 +130,7 @@ export const primaryReplica: RunnableSystem = {
       return `failoverAfter: ${String(failoverAfter)} is less than two heartbeats; use at least ${2 * Number(heartbeat)}`;
     }
     if (mode !== 'semi-synchronous' || Number(acks) <= Math.max(1, nodes - 1)) return null;
-    return `acks: ${String(acks)} replicas cannot promise when there are ${nodes - 1}`;
+    return `acks: ${String(acks)} exceeds the number of replicas, ${nodes - 1}`;
   },
   judge,
 };

@@ -79,7 +79,8 @@ function readOptions(): Options | null {
   if (!Number.isInteger(students) || students < 1 || students > STUDENTS_MAX) {
     throw new Error(`--students must be a whole number from 1 to ${STUDENTS_MAX}.`);
   }
-  const names = positionals.length > 0 ? positionals : LESSONS.map((_, index) => String(index + 1));
+  const names =
+    positionals.length > 0 ? positionals : LESSONS.map(({ id }) => String(Number.parseInt(id, 10)));
   return { jobs: names.map(jobOf), students, isDark: values.dark, out: userPath(values.out) };
 }
 
@@ -94,7 +95,7 @@ function jobOf(argument: string): Job {
       throw new Error(`Couldn't read ${argument}: ${messageOf(error)}`, { cause: error });
     }
   }
-  const facts = LESSONS[Number(argument) - 1];
+  const facts = LESSONS.find(({ id }) => Number.parseInt(id, 10) === Number(argument));
   if (facts === undefined) throw new Error(`There is no lesson ${argument}.`);
   return { name: facts.id, file: { ...facts, words: english[facts.id] } };
 }
@@ -109,8 +110,7 @@ async function saveStoryboard(server: Server, camera: Camera, job: Job, options:
   mkdirSync(folder, { recursive: true });
   // An earlier version of the lesson may have had more slides.
   for (const file of readdirSync(folder)) {
-    if (/^\d\d-(lobby|scene|question|result|compare|summary)\.png$/.test(file))
-      rmSync(path.join(folder, file));
+    if (/^\d\d-[a-z]+\.png$/.test(file)) rmSync(path.join(folder, file));
   }
   const pictures: Buffer[] = [];
   for await (const { slide, png } of giveLesson(server, camera, job.file, options.students)) {

@@ -1,5 +1,6 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import { isLessonRef } from '../../shared/teaching/cluster-progress.ts';
 import { isFault } from '../../shared/teaching/grading.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 import type { Cue } from '../../shared/wire/classroom.ts';
@@ -110,11 +111,13 @@ export class Classroom {
     this.#screens = new Screens(() => this.#viewSources(), this.#onlookers, clock);
     this.act = new CurrentAct(stored, opened, deps, {
       isAttended: () => this.connected > 0,
+      decisionLimitMs: () => stored.decisionLimit.ms,
       applied: (one, entries) => this.#applied(one, entries),
       healthChanged: () => this.#screens.publishAll(),
       ended: () => this.#clusterEnded(),
       ticked: ({ cluster }, now) => {
         this.#lessons.driver?.tick(cluster);
+        if (cluster.decisions?.takeNews() === true) this.#publishCluster(cluster);
         this.#screens.tick(now);
         goals.tick(now);
       },
@@ -239,6 +242,21 @@ export class Classroom {
     return this.#lessons.operate(seated.cluster, node, ref, request);
   }
 
+  async decide(seat: Seat, ref: string, decision: string, option: string): Promise<Answer<object>> {
+    // Nobody may pass a move off as a step of the lesson.
+    if (isLessonRef(ref)) return refusal('refused', 'ref: this request ID belongs to the lesson');
+    const command = { kind: 'decide', node: seat.node, decision, option } as const;
+    const answer = await this.#publishingTo(seat, seat.seated.cluster.ask(command, ref, false));
+    // The sequence number would tell how much the other nodes are doing.
+    return answer.ok ? { ok: true } : answer;
+  }
+
+  rejoin(seat: Seat): Answer<object> {
+    seat.seated.cluster.decisions?.clearMisses(seat.node);
+    this.#publishTo(seat);
+    return { ok: true };
+  }
+
   vote(seat: Seat, question: number, answer: number): Promise<Answer<object>> {
     return this.#publishingTo(seat, this.#polls.vote(seat.person, question, answer));
   }
@@ -355,6 +373,12 @@ export class Classroom {
         return { ok: true };
       case 'podium':
         this.#isPodiumShown = cue.shown;
+        return { ok: true };
+      case 'decision-limit':
+        await this.stored.decisionLimit.set(cue.seconds);
+        return { ok: true };
+      case 'skip-decisions':
+        for (const { decisions } of this.clusters) decisions?.skip();
         return { ok: true };
       case 'ask':
         return this.#polls.ask(cue.question, ref);

@@ -31,6 +31,8 @@ export interface ClusterParts {
 export interface ClusterHost {
   /** True while anybody is there, at whichever cluster: time goes on. */
   isAttended(): boolean;
+  /** Real time that a student has for a decision by hand; null for no limit. */
+  decisionLimitMs(): number | null;
   newsOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
   /** Entries have taken effect, and watchers have them. */
   applied(entries: readonly Entry[]): void;

@@ -1,9 +1,11 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { newSecret } from '../secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterParts } from './cluster-parts.ts';
+import { DecisionGate } from './decision-gate.ts';
 import type { Opened } from './opening.ts';
 import { Pacer } from './pacer.ts';
 import { Pulse } from './pulse.ts';
@@ -31,6 +33,8 @@ export class Cluster {
   readonly run = newSecret(16);
   readonly sequencer: Sequencer;
   readonly bots: Bots;
+  /** Null unless decisions are made by hand. */
+  readonly decisions: DecisionGate | null;
   readonly showing: Showing;
   readonly seats: Seats;
   readonly presence: Presence;
@@ -65,7 +69,9 @@ export class Cluster {
         healthChanged: (health) => host.healthChanged(health),
       },
     });
-    this.#pacer = new Pacer(this.sequencer, clock);
+    this.decisions =
+      kindsByHand(fold.plan.knobs).length > 0 ? new DecisionGate(fold, () => host.decisionLimitMs()) : null;
+    this.#pacer = new Pacer(this.sequencer, clock, this.decisions);
     this.bots = new Bots(this.sequencer, clock);
     this.watchers = new Watchers(fold, this.run, clock);
     this.#feeds = new Feeds({
@@ -194,7 +200,10 @@ export class Cluster {
   #applied(entries: readonly Entry[]): void {
     this.#parts.gauge.recorded(entries.length);
     this.#operationNames.applied(entries);
-    for (const { command, ref } of entries) this.presence.applied(command, ref);
+    for (const { command, ref } of entries) {
+      this.presence.applied(command, ref);
+      if (command.kind === 'decide' || command.kind === 'seat') this.decisions?.clearMisses(command.node);
+    }
     this.watchers.applied(
       entries,
       entries.some(({ command }) => !UNHURRIED.has(command.kind)),
@@ -207,6 +216,8 @@ export class Cluster {
 
   #tick(count: number): void {
     const now = this.#parts.clock.now();
+    const { fold, health } = this.sequencer;
+    this.decisions?.tick(now, !fold.class.held && health.kind === 'well');
     this.#pacer.tick();
     this.bots.tick();
     this.#feeds.flush();

@@ -1,4 +1,6 @@
+import { DECISION_WINDOW } from '../../shared/sim/decision.ts';
 import type { Clock } from '../clock.ts';
+import type { DecisionGate } from './decision-gate.ts';
 import type { Sequencer } from './recording/sequencer.ts';
 
 /** Real time that one tick makes up for at most: after a closed lid or a stall the cluster does not race. */
@@ -22,6 +24,7 @@ const STEP_STRIDE = 1000;
 export class Pacer {
   readonly #sequencer: Sequencer;
   readonly #clock: Clock;
+  readonly #decisions: DecisionGate | null;
   #last: number;
   /** Virtual time that is due, in thousandths of milliseconds. */
   #owed = 0;
@@ -32,7 +35,8 @@ export class Pacer {
   #asking = false;
   #computedMs = 0;
 
-  constructor(sequencer: Sequencer, clock: Clock) {
+  constructor(sequencer: Sequencer, clock: Clock, decisions: DecisionGate | null = null) {
+    this.#decisions = decisions;
     this.#sequencer = sequencer;
     this.#clock = clock;
     this.#last = clock.now();
@@ -115,7 +119,9 @@ export class Pacer {
     const begin = fold.now;
     const began = this.#clock.now();
     let now = began;
-    while (fold.now < end && now < began + BUDGET_MS && this.#jump(Math.min(end, fold.now + SLICE))) {
+    while (fold.now < end && now < began + BUDGET_MS) {
+      const next = Math.min(end, fold.now + SLICE, this.#decisions?.stopAt ?? Infinity);
+      if (next <= fold.now || !this.#jump(next)) break;
       now = this.#clock.now();
     }
     this.#computedMs += now - began;
@@ -139,12 +145,26 @@ export class Pacer {
     const { fold } = this.#sequencer;
     if (this.#asking || fold.class.horizon - fold.now > Math.ceil((RENEW_MS * pace) / 1000)) return;
     // A restart continues from the horizon, so the horizon must not pass the limit.
-    const until = Math.min(fold.now + Math.ceil((HORIZON_MS * pace) / 1000), this.#limit ?? Infinity);
+    const until = Math.min(
+      fold.now + Math.ceil((HORIZON_MS * pace) / 1000),
+      this.#limit ?? Infinity,
+      this.#decisionHorizon(),
+    );
     if (until <= fold.class.horizon) return;
     void this.#extend(until).then((isExtended) => {
       // Limits can be milliseconds apart: waiting a tick for each would slow a busy script down.
-      if (isExtended && this.#limit !== null) this.tick();
+      if (isExtended && (this.#limit !== null || this.#decisions !== null)) this.tick();
     });
+  }
+
+  /** A decision may open at any moment. So that it outlasts a restart, the horizon moves in steps shorter than its timer. */
+  #decisionHorizon(): number {
+    if (this.#decisions === null) return Infinity;
+    const {
+      now,
+      class: { horizon },
+    } = this.#sequencer.fold;
+    return now < horizon ? horizon : Math.min(now + DECISION_WINDOW - 1, this.#decisions.stopAt);
   }
 
   async #extend(until: number): Promise<boolean> {

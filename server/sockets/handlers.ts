@@ -36,6 +36,12 @@ export const HANDLERS: Handlers = {
     return { ok: true, seq: 0 };
   }),
 
+  decide: asStudent(({ classroom }, seat, { ref, decision, option }) =>
+    classroom.decide(seat, ref, decision, option),
+  ),
+
+  rejoin: asStudent(({ classroom }, seat) => classroom.rejoin(seat)),
+
   answer: asStudent(({ classroom }, seat, { question, choice }) => classroom.vote(seat, question, choice)),
 
   rename: asStudent(({ classroom }, seat, { name }) => classroom.rename(seat, name)),

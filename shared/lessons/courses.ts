@@ -1,5 +1,6 @@
 /** Lessons that belong together, by the numbers that their names begin with. */
 export const TOPICS = [
+  { id: 'byHand', first: 31, last: 33 },
   { id: 'cut', first: 1, last: 8 },
   { id: 'quorums', first: 9, last: 14 },
   { id: 'products', first: 15, last: 23 },
@@ -8,13 +9,13 @@ export const TOPICS = [
 
 /** Lessons in an order for one evening, and for a seminar of an hour and a half. */
 export const COURSES = {
-  evening: [1, 3, 4, 5, 6, 10, 13, 15, 23, 30],
-  seminar: [1, 5, 6, 10, 15, 23],
+  evening: [31, 1, 3, 4, 5, 6, 10, 13, 15, 23, 30],
+  seminar: [31, 1, 5, 6, 10, 15, 23],
 } as const;
 
 /** All lessons, week by week. */
 export const SEMESTER: readonly (readonly number[])[] = [
-  [1, 2],
+  [31, 1, 2],
   [3, 4],
   [5, 6],
   [7, 8],

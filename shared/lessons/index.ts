@@ -29,9 +29,11 @@ import { acrossTheWorld } from './27-across-the-world.ts';
 import { cableIsMended } from './28-cable-is-mended.ts';
 import { breakThePromise } from './29-break-the-promise.ts';
 import { allThree } from './30-all-three.ts';
+import { boxOffice } from './31-box-office.ts';
 
 /** Every lesson that comes with the product, in the order in which they build on each other. */
 export const LESSONS: readonly LessonFacts[] = [
+  boxOffice,
   whoMayWrite,
   fourthServer,
   everythingIsUp,

@@ -16,6 +16,7 @@ import { locks } from './views/locks.ts';
 import { log } from './views/log.ts';
 import { quorum } from './views/quorum.ts';
 import { replies } from './views/replies.ts';
+import { seats } from './views/seats.ts';
 import { siblings } from './views/siblings.ts';
 import { sceneWords as words } from './words.ts';
 
@@ -36,6 +37,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   replies,
   availability,
   latency,
+  seats,
 };
 
 /** The picture of a cluster as it stands. It does not change the fold. */
@@ -65,6 +67,7 @@ export function sceneOf(fold: Fold, options: SceneOptions): Scene {
 /** The view that says most about a system and its workload. */
 export function defaultView({ plan: { system, workload } }: Pick<Fold, 'plan'>): View['kind'] {
   if (system.id === 'lease' || workload.id === 'lock') return 'lease';
+  if (system.id === 'box-office' && workload.id === 'seats') return 'seats';
   if (system.id === 'two-phase-commit') return 'locks';
   if (system.id === 'last-write-wins' && workload.id === 'key-value') return 'clocks';
   if (['vector-clock', 'couchdb'].includes(system.id)) return 'siblings';

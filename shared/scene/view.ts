@@ -32,6 +32,8 @@ export const VIEW_KINDS = [
   'availability',
   /** How long each request took, as a bar. */
   'latency',
+  /** Each node's sales and refusals; after a heal, who has the seats that were sold twice in each node's copy. */
+  'seats',
 ] as const;
 
 /** Selects what a picture explains. */

@@ -20,6 +20,16 @@ export const sceneWords = {
   confirmed: (key: string, sum: number): string => `${key}: ${sum} confirmed`,
   sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} of ${stock} sold`,
 
+  seats: {
+    free: 'free',
+    wanted: (seat: string): string => `${seat} wanted`,
+    sold: (seat: string): string => `sold\u00a0${seat}`,
+    refused: (seat: string): string => `refused\u00a0${seat}`,
+    noneTwice: 'No seat was sold twice',
+    twice: (seats: readonly string[]): string => `Sold twice: ${seats.join(', ')}`,
+    disputed: (seats: readonly string[]): string => `The copies disagree about who has ${seats.join(', ')}`,
+    settled: (seats: readonly string[]): string => `All copies agree on who keeps ${seats.join(', ')}`,
+  },
   link: {
     cut: 'partition',
     oneWay: 'one\u2011way partition',

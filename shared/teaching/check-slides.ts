@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
-import { MAIN, runNames, scriptOf } from './scripts.ts';
+import { isByHand, MAIN, runNames, scriptOf } from './scripts.ts';
 import type { SlideSpec } from './slide-spec.ts';
 
 const BUILT_IN_IDS = ['lobby', 'question', 'result', 'apply', 'apply-result', 'summary'];
@@ -29,6 +29,7 @@ export function checkSlides(lesson: Lesson): void {
     ids.push(slide.id);
     checkRuns(lesson, slide, place);
     checkWords(lesson, slide, place);
+    checkByHand(lesson, slide, slides.slice(0, i), place);
     if (slide.kind !== 'scene') return;
     const run = slide.run ?? MAIN;
     if (run === MAIN && i > result)
@@ -56,7 +57,28 @@ function checkApply({ apply, words }: Lesson): void {
 
 type Named = Extract<SlideSpec, { id: string }>;
 
+/** Refuses slides about decisions that have nothing to show. */
+function checkByHand(lesson: Lesson, slide: Named, before: readonly SlideSpec[], place: string): void {
+  if (slide.kind === 'compare' || (slide.kind === 'scene' && slide.hidden !== true)) return;
+  if (!isByHand(lesson.script) || lesson.goal !== undefined)
+    throw new LessonError(place, 'needs a lesson with `byHand` in script.knobs, and without a goal');
+  if (slide.kind === 'scene') {
+    if ((slide.run ?? MAIN) === MAIN) return;
+    throw new LessonError(`${place}.hidden`, "only a scene of the class's own run can be hidden");
+  }
+  if (slide.kind !== 'debrief') {
+    if (before.some(({ kind }) => kind === 'debrief')) return;
+    throw new LessonError(place, 'needs a slide of kind debrief before it');
+  }
+  const played = before.findLast((one) => one.kind === 'scene' && (one.run ?? MAIN) === MAIN);
+  if (played?.kind !== 'scene' || before.some(({ kind }) => kind === 'result'))
+    throw new LessonError(place, "must come after a scene of the class's own run, and before the result");
+  if ((slide.from ?? 0) >= played.until)
+    throw new LessonError(`${place}.from`, `must be before ${played.until}`);
+}
+
 function checkRuns(lesson: Lesson, slide: Named, place: string): void {
+  if (slide.kind === 'debrief' || slide.kind === 'moment') return;
   const known = runNames(lesson);
   const [field, runs] = slide.kind === 'scene' ? ['run', [slide.run ?? MAIN]] : ['runs', slide.runs];
   const unknown = runs.find((run) => !known.includes(run));
@@ -67,7 +89,7 @@ function checkRuns(lesson: Lesson, slide: Named, place: string): void {
 function checkWords(lesson: Lesson, slide: Named, place: string): void {
   const { caption, outcome, checks = {} } = lookUp(lesson.words.slides ?? {}, slide.id) ?? {};
   if (caption === undefined) throw new LessonError(`words.slides.${slide.id}.caption`, 'is missing');
-  if (outcome !== undefined && slide.when === undefined) {
+  if (outcome !== undefined && (!('when' in slide) || slide.when === undefined)) {
     throw new LessonError(`${place}.when`, 'is missing: an outcome needs the fact that makes it true');
   }
   const unnamed =

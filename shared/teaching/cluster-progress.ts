@@ -78,6 +78,8 @@ export function trackEntry(track: Track, progress: ClusterProgress, entry: Entry
   const { command, ref } = entry;
   if (command.kind === 'pace') return isLessonRef(ref) ? progress : { ...progress, pace: command.perMille };
   if (!isStepOrExtra(entry)) return progress;
+  // A move is part of the lesson, but the rehearsal does not know it.
+  if (command.kind === 'decide' && !isLessonRef(ref)) return { ...progress, isExact: false };
   const due = dueSteps(track.steps, progress);
   const step = stepOfRef(track.act, ref) ?? due.find((index) => playsCard(track, index, entry));
   if (step === undefined) return { ...progress, isDisturbed: true, isExact: false };

@@ -3,7 +3,7 @@ import type { SceneOptions } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
 import type { Lesson } from './lesson.ts';
-import { compileRun, MAIN, scriptOf } from './scripts.ts';
+import { compileRun, isByHand, MAIN, scriptOf } from './scripts.ts';
 import type { SlideSpec, SlideWords } from './slide-spec.ts';
 import type { Section } from './slide.ts';
 import { stepsOf, type Step } from './steps.ts';
@@ -43,6 +43,8 @@ export type LessonPlan = {
   /** The steps of the class's own run. */
   readonly steps: readonly Step[];
   readonly cards: ReadonlyMap<number, Card>;
+  /** Students make their nodes' decisions. */
+  readonly isByHand: boolean;
   readonly slides: readonly PlannedSlide[];
   readonly questionSlide: number;
   readonly resultSlide: number;
@@ -83,6 +85,7 @@ function createPlan(lesson: Lesson): LessonPlan {
     lesson,
     steps,
     cards: builder.cards,
+    isByHand: isByHand(lesson.script),
     slides,
     questionSlide: slides.findIndex(({ spec }) => spec.kind === 'question'),
     resultSlide: slides.findIndex(({ spec }) => spec.kind === 'result'),
@@ -112,6 +115,7 @@ class SlideBuilder {
   #section: Section = 'setup';
   #until = 0;
   #stepsEnd = 0;
+  #debriefedUntil = 0;
 
   constructor(lesson: Lesson, steps: readonly Step[], askedAt: number, staging: Staging) {
     this.#lesson = lesson;
@@ -152,6 +156,14 @@ class SlideBuilder {
         const slide = this.#slide(spec, 'result');
         return { ...slide, pictureAt: Math.min(spec.at ?? Infinity, slide.pictureAt) };
       }
+      case 'debrief': {
+        const slide = this.#slide(spec, this.#section);
+        const since = spec.from ?? this.#debriefedUntil;
+        this.#debriefedUntil = this.#until;
+        return { ...slide, picture: { ...slide.picture, since } };
+      }
+      case 'moment':
+      case 'plot':
       case 'compare':
         return this.#slide(spec, this.#section);
     }

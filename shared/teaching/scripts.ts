@@ -1,4 +1,4 @@
-import { keysOf, lookUp } from '../base/table.ts';
+import { keysOf, lookUp, type Table } from '../base/table.ts';
 import { compileScript, type Compiled } from '../simulate/compile.ts';
 import { ScriptError, type Script } from '../simulate/script.ts';
 import { LessonError } from './lesson-error.ts';
@@ -14,6 +14,11 @@ export function runNames({ runs = {} }: Pick<Lesson, 'runs'>): string[] {
 /** A comparison run is the lesson's script with some fields replaced. */
 export function scriptOf({ script, runs = {} }: Pick<Lesson, 'script' | 'runs'>, run: string): Script {
   return run === MAIN ? script : { ...script, ...lookUp(runs, run) };
+}
+
+/** Whether a script leaves decisions to people. */
+export function isByHand({ knobs = {} }: { readonly knobs?: Readonly<Table<unknown>> | undefined }): boolean {
+  return Boolean(lookUp(knobs, 'byHand'));
 }
 
 /** Where a run is defined in the lesson file. */

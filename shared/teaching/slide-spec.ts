@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Damage } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
 import { Name } from '../sim/operation.ts';
 import { Fact } from './fact.ts';
@@ -6,8 +7,17 @@ import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './questi
 
 const SLIDES_MAX = 40;
 const CHECKS_MAX = 4;
+const PLOTTED_RUNS_MAX = 2;
 const CAPTION_MAX = 160;
 const LABEL_MAX = 40;
+
+const DAMAGE_KINDS: readonly Damage['kind'][] = [
+  'double-booking',
+  'diverged',
+  'money',
+  'overdraft',
+  'two-leaders',
+];
 
 const Id = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,30}$/, 'must be lower-case letters, digits and hyphens'));
 const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -32,7 +42,32 @@ const SlideSpec = v.variant('kind', [
     from: v.optional(Time),
     /** The slide's `outcome` is shown only if this is true of its run when the scene ends. */
     when: v.optional(Fact),
+    /** With decisions by hand: the wall shows each cluster's progress in place of the picture. */
+    hidden: v.optional(v.boolean()),
     ...PICTURE,
+  }),
+  /** With decisions by hand: what one cluster has done since the previous debrief, and the moves behind any damage. */
+  v.strictObject({
+    kind: v.literal('debrief'),
+    id: Id,
+    /** When the round began. Default: at the previous debrief. */
+    from: v.optional(Time),
+    /** The kinds of damage that count. Default: all. */
+    damage: v.optional(v.array(v.picklist(DAMAGE_KINDS))),
+    ...PICTURE,
+  }),
+  /** The move behind the latest debrief's first damage, as its node saw it. */
+  v.strictObject({
+    kind: v.literal('moment'),
+    id: Id,
+    /** If no move did damage: show a move with this option. Default: any move. */
+    otherwise: v.optional(Name),
+  }),
+  /** Every cluster's successful requests against its damage, for each debrief so far, beside the bots of `runs`. */
+  v.strictObject({
+    kind: v.literal('plot'),
+    id: Id,
+    runs: v.pipe(v.array(Name), v.maxLength(PLOTTED_RUNS_MAX)),
   }),
   v.strictObject({
     kind: v.literal('question'),
@@ -74,6 +109,8 @@ const SlideWords = v.strictObject({
   caption: v.optional(words(CAPTION_MAX)),
   /** What came of it. Needs a `when` in the slide. */
   outcome: v.optional(words(CAPTION_MAX)),
+  /** For a debrief: the name of its round, on plots and phones. */
+  label: v.optional(words(LABEL_MAX)),
   /** What the teacher might say. */
   say: v.optional(words(EXPLAINS_MAX)),
   /** Questions that students are likely to ask here. */
@@ -99,6 +136,10 @@ export const STAGING_WORDS = {
   labels: v.optional(v.record(Name, words(LABEL_MAX))),
   /** Names of the runs on the wall. The class's own run is `main`. */
   runs: v.optional(v.record(Name, words(CHOICE_MAX))),
+  /** What debriefs and plots call successful requests, failed requests and damage. */
+  score: v.optional(
+    v.strictObject({ ok: words(LABEL_MAX), fail: words(LABEL_MAX), damage: words(LABEL_MAX) }),
+  ),
   /** By slide ID. `lobby`, `question`, `result` and `apply` take `say` and `faq`. */
   slides: v.optional(v.record(Id, SlideWords)),
   apply: v.optional(

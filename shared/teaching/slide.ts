@@ -1,5 +1,6 @@
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { RoundScore, ScoreLabels, SeenDamage, SeenMove, TracedDamage } from './decision-view.ts';
 
 /* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */
 
@@ -61,11 +62,24 @@ export type ClusterTally = {
   readonly shown: number;
   readonly clusters: number;
   readonly finished: number;
-  readonly same: number;
+  /** Null where every cluster goes its own way. */
+  readonly same: number | null;
 };
 
 /** How many clusters have reached the goal of a lesson that has one. */
 export type GoalProgress = { readonly text: string; readonly reached: number; readonly clusters: number };
+
+/** Which of the class's clusters a slide is about, from 1. */
+export type ShownCluster = Pick<ClusterTally, 'shown' | 'clusters'>;
+
+/** One round of a plot: where each cluster ended up, and where the bots of each comparison run did. */
+export type PlotPanel = {
+  readonly label: string;
+  /** Requests in the round. */
+  readonly requests: number;
+  readonly clusters: readonly RoundScore[];
+  readonly bots: readonly (RoundScore & { readonly label: string })[];
+};
 
 export type SlideContent =
   | { readonly kind: 'lobby'; readonly students: number; readonly scene: Scene | null }
@@ -85,11 +99,55 @@ export type SlideContent =
         readonly button: string;
         readonly clusters: number;
       }[];
+      /** Only with decisions by hand: the students who have one open, in all clusters. */
+      readonly deciding?: number;
       /** Null for a single cluster, for a run that the class only watches, and when looking back. */
       readonly tally: ClusterTally | null;
       /** `live`: extra requests or faults reached the cluster on the wall. `replaced`: the undisturbed run is shown instead. */
       readonly disturbance: 'live' | 'replaced' | null;
       readonly goal: GoalProgress | null;
+    }
+  | {
+      /** A scene whose picture is hidden, because it would show students what their nodes cannot know. */
+      readonly kind: 'round';
+      readonly caption: string;
+      readonly isPlaying: boolean;
+      readonly nodes: readonly NodeId[];
+      /** `share`: how much of the round is over, from 0 to 1. */
+      readonly clusters: readonly { readonly share: number; readonly deciding: readonly NodeId[] }[];
+    }
+  | {
+      readonly kind: 'debrief';
+      readonly caption: string;
+      readonly cluster: ShownCluster;
+      readonly labels: ScoreLabels;
+      /** Null while the server replays the round. */
+      readonly report: {
+        readonly scene: Scene;
+        readonly score: RoundScore;
+        readonly damage: readonly TracedDamage[];
+      } | null;
+      /** The sum over all clusters; null for a single one, and until all are known. */
+      readonly total: RoundScore | null;
+    }
+  | {
+      /** One decision as its node saw it, beside the cluster as it really was. */
+      readonly kind: 'moment';
+      readonly caption: string;
+      readonly cluster: ShownCluster;
+      readonly isLoading: boolean;
+      /** Null if the round had no decision. */
+      readonly moment: {
+        readonly move: SeenMove;
+        readonly damage: SeenDamage | null;
+        readonly scene: Scene;
+      } | null;
+    }
+  | {
+      readonly kind: 'plot';
+      readonly caption: string;
+      readonly labels: ScoreLabels;
+      readonly panels: readonly PlotPanel[];
     }
   | {
       /** The prediction, or with no `scene` the closing question. */
@@ -165,7 +223,7 @@ export type PresenterNotes = {
   /** The sections of this lesson. */
   readonly sections: readonly Section[];
   /**
-   * What Next does. `slide`: shows the next one, of kind `to`. `skip-cards`: bots play the waiting cards. `wait`: nothing
+   * What Next does. `slide`: shows the next one, of kind `to`. `skip-cards`: bots play the waiting cards and make the open decisions. `wait`: nothing
    * until the scene is over. `resume`: releases paused clusters. `end`: nothing, the lesson is over.
    */
   readonly next:

@@ -10,6 +10,8 @@ export const defaultWords = {
   load: 'Clients send requests to the nodes.',
   more: (count: number): string => `${count} more ${count === 1 ? 'step follows' : 'steps follow'}.`,
   compare: 'The same requests in other runs.',
+  round: (number: number): string => `Round ${number}`,
+  score: { ok: 'Requests succeeded', fail: 'Requests failed', damage: 'Things that went wrong' },
   mainRun: 'This class',
   number: (answer: string): string => `The answer is ${answer}.`,
   undecided: 'The run did not decide this question.',

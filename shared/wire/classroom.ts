@@ -6,6 +6,7 @@ import { OpeningForm } from '../recording/opening-form.ts';
 import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
+import { DECIDING_EVENT, DECISION_CUES } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
@@ -50,6 +51,7 @@ export const Cue = v.variant('kind', [
   /** Goes on with the lesson: to this point, from 0. While one is played: bots ask what people have not. */
   v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
+  ...DECISION_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
   /** The clusters that the wall shows large; none: all of them, as there is room. */
@@ -131,6 +133,7 @@ const CLASSROOM_EVENTS = {
     question: QUESTION_EVENT,
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
+    deciding: DECIDING_EVENT,
     ending: ENDING_EVENT,
     owner: {
       roles: ['instructor', 'screen'],

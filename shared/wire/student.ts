@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { Name, Request } from '../sim/operation.ts';
 import { Reference } from '../engine/reference.ts';
 import { KnobValues, Stores } from '../engine/stores.ts';
+import { DECISION_EVENTS } from './decisions.ts';
 import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
 import type { FlatInputs } from './frame.ts';
 import { QUESTION_EVENT } from './question.ts';
@@ -44,6 +45,7 @@ export const STUDENT_EVENTS = {
       limit: STUDENT,
       text: "Asks an operation at one's own node. Before the answer comes an `operation` with its id; its outcome comes with the node's inputs. `seq` is always 0: how much the whole class asks is not a student's to know.",
     },
+    ...DECISION_EVENTS.client,
     answer: {
       roles: ['student'],
       schema: v.strictObject({ question: Count, choice: Count }),
@@ -138,6 +140,7 @@ export const STUDENT_EVENTS = {
       text: 'What the lesson wants this student to ask now, as an `operate` of just this request; null: nothing any more.',
     },
     activity: ACTIVITY_EVENT,
+    ...DECISION_EVENTS.server,
     class: { roles: ['student'], schema: ClassNews, text: 'The state of the class, whole.' },
     gone: GONE,
   },

@@ -10,7 +10,8 @@ test('each lesson is offered once, by topic, by time and in the semester', () =>
   const all = offered.map(({ id }) => id);
   const inOrder = (order: Order) =>
     sectionsOf(offered, order).flatMap(({ lessons }) => lessons.map(({ id }) => id));
-  for (const order of ['topic', 'time', 'semester'] as const) expect(inOrder(order).toSorted()).toEqual(all);
-  expect(inOrder('evening')).toHaveLength(10);
+  for (const order of ['topic', 'time', 'semester'] as const)
+    expect(inOrder(order).toSorted()).toEqual(all.toSorted());
+  expect(inOrder('evening')).toHaveLength(11);
   expect(Object.keys(lessonsWords.about)).toEqual(Object.keys(lessonsWords.orders));
 });

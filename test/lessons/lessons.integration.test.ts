@@ -1,14 +1,20 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { isRight } from '../../shared/teaching/answers.ts';
+import { playTo } from '../../shared/teaching/debrief.ts';
 import { find } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
 import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
 import { planOf, rolesOf } from '../../shared/teaching/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal.ts';
-import { MAIN, runNames } from '../../shared/teaching/scripts.ts';
+import { compileRun, MAIN, runNames } from '../../shared/teaching/scripts.ts';
 import { BUILT_IN, check, finish } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
+
+function decidingNodes(lesson): string[] {
+  const fold = finish(playTo(compileRun(lesson, MAIN), lesson.script.until));
+  return [...new Set(fold.world.moves.map(({ node }) => node))];
+}
 
 describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {
   let checked: ReturnType<typeof check>;
@@ -44,11 +50,12 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     expect(right !== null && isRight(question, right, rehearsal.answer)).toBe(true);
   });
 
-  test('gives every node a card', () => {
+  test('gives every node a card or a decision', () => {
     const { lesson, plan } = checked;
     const nodes = Array.from({ length: Number(lesson.script.nodes) }, (_, i) => `n${i + 1}`);
     // Everybody sends requests of their own to reach a goal.
-    expect(lesson.goal === undefined ? rolesOf(plan).toSorted() : nodes).toEqual(nodes);
+    const acting = plan.isByHand ? decidingNodes(lesson) : rolesOf(plan);
+    expect(lesson.goal === undefined ? acting.toSorted() : nodes).toEqual(nodes);
   });
 
   test('is short enough for the last row', () => {
@@ -66,7 +73,7 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     const { headline, term, apply, runs = {} } = lesson.words;
     expect([headline, term, apply]).not.toContain(undefined);
     const shown = (slides: typeof plan.slides) =>
-      new Set(slides.flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run])));
+      new Set(slides.flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run])));
     const names = runNames(lesson);
     expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
     if (names.length > 1) expect(Object.keys(runs).toSorted()).toEqual(names.toSorted());

@@ -30,6 +30,9 @@ function payloadOf(event: ClientEventName): object {
       return { ref: newRef(), request: write };
     case 'rename':
       return { name: 'Eva' };
+    case 'decide':
+      return { ref: newRef(), decision: 'serve/1/0', option: 'sell' };
+    case 'rejoin':
     case 'confirm':
     case 'leave':
     case 'rotate':
@@ -83,6 +86,8 @@ describe('who may say what', () => {
         else if (who === 'student' && event === 'join') expect(answer.code, what).toBe('refused');
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
+        // Nor does this class have a decision open.
+        else if (event === 'decide') expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
         pairs++;
       }

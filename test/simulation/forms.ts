@@ -31,10 +31,13 @@ const LESSONS = BUILT_IN.filter(({ id }) =>
   [8, 10, 12, 14, 20, 21, 22, 24, 25].includes(Number.parseInt(id)),
 );
 
+const BY_HAND = { system: 'box-office', workload: 'seats', knobs: { byHand: true } };
+
 /** How somebody opens a class: with a system and something to do with it, or with a lesson. */
 export function drawOpening(chance: Chance, date: number): ClassOpening {
   if (chance(6) === 0) return openingWithLesson(parseLesson(pick(LESSONS, chance)), 300, date);
   const system = chance(4) === 0 ? pick(SYSTEMS, chance).id : pick(QUIET, chance);
   const workload = pick(WORKLOADS, chance).id;
-  return openingFrom({ system, workload, nodes: 3 + chance(4), seed: chance(1000) }, 300, date);
+  const form = { system, workload, nodes: 3 + chance(4), seed: chance(1000) };
+  return openingFrom(form.seed % 20 === 0 ? { ...form, ...BY_HAND } : form, 300, date);
 }

@@ -54,9 +54,13 @@ export class Instructor extends Screen {
     if (reason === 'not-allowed') this.world.promises.break('P4', 'the instructor is locked out');
   }
 
+  /** Students make their nodes' decisions, and time waits for them. */
+  isByHand = false;
+
   protected override heard(event: string, text: string): void {
     super.heard(event, text);
     if (event === 'slide') this.#slide = JSON.parse(text) as ServerPayload<'slide'>;
+    if (event === 'deciding') this.isByHand = true;
     if (event !== 'lesson') return;
     const { lesson } = JSON.parse(text) as ServerPayload<'lesson'>;
     this.#point = lesson === null ? null : lesson.point + 1;
@@ -74,6 +78,10 @@ export class Instructor extends Screen {
   get isInLesson(): boolean {
     const { notes } = this.#slide;
     return notes !== null && notes.next.does !== 'end';
+  }
+
+  async skipDecisions(): Promise<void> {
+    await this.ask('cue', { ref: this.newRef(), cue: { kind: 'skip-decisions' } });
   }
 
   /** The presenter view's large button. */

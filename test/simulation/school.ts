@@ -145,6 +145,14 @@ export class School {
     }
     const before = instructor.shownTo;
     await machine.wait(2000);
+    for (
+      let skips = 0;
+      instructor.isByHand && instructor.shownTo < before + 500 && skips < PRESSES_MAX;
+      skips++
+    ) {
+      await instructor.skipDecisions();
+      await machine.wait(600);
+    }
     if (instructor.shownTo < before + 500) promises.break('P8', `time stands in ${room.id} at ${before}`);
   }
 

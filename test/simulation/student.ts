@@ -57,6 +57,7 @@ export class Student extends Person {
     if (event === 'seat') this.#sit(JSON.parse(text) as ServerPayload<'seat'>);
     if (event === 'frame') this.#follow(JSON.parse(text) as ServerPayload<'frame'>);
     if (event === 'question') void this.#answer(JSON.parse(text) as ServerPayload<'question'>);
+    if (event === 'turn') void this.#decide(JSON.parse(text) as ServerPayload<'turn'>);
     if (event === 'card') this.#card = (JSON.parse(text) as ServerPayload<'card'>).request;
     if (event === 'operation') {
       const { ref, id } = JSON.parse(text) as ServerPayload<'operation'>;
@@ -99,6 +100,18 @@ export class Student extends Person {
     if (question?.is !== 'open' || question.mine !== null) return;
     const choice = this.world.chance(question.choices.length);
     await this.ask('answer', { question: question.number, choice });
+  }
+
+  async #decide({ turn: { open, isSittingOut } }: ServerPayload<'turn'>): Promise<void> {
+    const { chance } = this.world;
+    // Somebody who is not sitting out may tap that button too, on a page that is behind.
+    if (isSittingOut || chance(20) === 0) await this.ask('rejoin', {});
+    if (open === null || chance(4) === 0) return;
+    await this.ask('decide', {
+      ref: this.newRef(),
+      decision: open.id,
+      option: open.options[chance(open.options.length)],
+    });
   }
 
   /** Whether nobody can have taken the seat away, with or without a word. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { CARD_TIMEOUT_MS } from '../../shared/teaching/next-action.ts';
-import { BUILT_IN } from '../lessons/support.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
@@ -124,7 +123,7 @@ test('people get the nodes with cards before bots do, and the leading role rotat
 });
 
 test.each([3, 30, 120])('every one of %i students is dealt a card', async (students) => {
-  const room = await VirtualClass.open(BUILT_IN[4].id, students);
+  const room = await VirtualClass.open('05-both-said-yes', students);
   await room.playTo('result');
   const played = room.commands().flatMap((entries, cluster) => {
     return entries

@@ -22,7 +22,9 @@ test.each(BUILT_IN.map((file) => [file.id, file] as const))(
     );
     for (const [i, student] of room.students.entries()) await room.vote(student, i === 0 ? wrong : right);
     await room.playTo('run');
-    expect(room.wall.slide.content).toMatchObject({ disturbance: null, tally: { same: 2 } });
+    // Where students decide, clusters are not expected to match.
+    if (!plan.isByHand)
+      expect(room.wall.slide.content).toMatchObject({ disturbance: null, tally: { same: 2 } });
     await room.playTo('result');
     await room.pass(300);
 

@@ -46,6 +46,7 @@ export async function playInterrupted(
         await room.vote(student, question.span?.min ?? i % 2);
       // A page tries again while its card is still offered.
       await room.settle(student.playCard().catch(() => undefined));
+      if (student.turn?.open) await room.settle(student.playTurn().catch(() => undefined));
     }
     if (room.teacher.notes.next.does === 'slide') await room.press('next');
     else await room.pass(50);
@@ -54,6 +55,7 @@ export async function playInterrupted(
   const sorted = (entries) => entries.map(({ at, command }) => JSON.stringify([at, command])).toSorted();
   return {
     commands: room.commands().map(sorted),
+    moves: room.classroom.clusters.map(({ sequencer }) => sequencer.fold.world.moves),
     grades: room.students.map(({ activity }) => activity.result),
     votes: room.wall.slide.content.votes,
     pace: room.classroom.cluster.sequencer.fold.class.pacePerMille,

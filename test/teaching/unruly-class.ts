@@ -13,7 +13,7 @@ import { newRef, Screen, VirtualClass } from './virtual-class.ts';
 const SIZES = [1, 5, 32];
 const ACTIONS = 80;
 
-/** The lesson and the class size of a seed. Every 90 consecutive seeds have each lesson at each size. */
+/** The lesson and the class size of a seed. Consecutive seeds have each lesson at each size. */
 export function classOfSeed(seed: number) {
   return {
     file: BUILT_IN[seed % BUILT_IN.length],
@@ -25,8 +25,10 @@ export function classOfSeed(seed: number) {
  * Gives a lesson to a class in which everybody misbehaves and the server fails, and then lets the teacher finish it with
  * Next alone. Throws if an invariant is broken. Returns the kinds of things that happened.
  */
-export async function giveUnrulyLesson(seed: number): Promise<Set<string>> {
-  const { file, students } = classOfSeed(seed);
+export async function giveUnrulyLesson(
+  seed: number,
+  { file, students } = classOfSeed(seed),
+): Promise<Set<string>> {
   const run = new UnrulyClass(await VirtualClass.open(file.id, students), file, seed);
   await run.misbehave();
   await run.finish();
@@ -79,6 +81,7 @@ class UnrulyClass {
       student.obeys = true;
       if (!student.connection.open) student.connect(room.classroom);
       this.#fire(student.playCard());
+      this.#fire(student.playTurn());
     }
     for (let presses = 0; room.teacher.notes.next.does !== 'end'; presses++) {
       expect(presses, 'the lesson can be finished').toBeLessThan(60);
@@ -117,8 +120,19 @@ class UnrulyClass {
       this.#disturbed.add(number).add(number + 1);
       return act();
     };
+    const deciders = () =>
+      room.students.filter(({ connection, turn }) => connection.open && turn?.open != null);
     const rarely = (act: () => unknown) => () => this.#chance(3) === 0 && act();
+    const byHand = {
+      decide: [30, () => deciders().length > 0 && this.#decide(this.#pick(deciders()))],
+      'decide what is not open': [3, student((one) => this.#fire(one.decide('sell', 'serve/1/0')))],
+      think: [20, () => room.pass(this.#pick([500, 1000, 1000, 8000]))],
+      rejoin: [3, student((one) => this.#fire(one.send('rejoin', {})))],
+      'time limit': [2, () => cue({ kind: 'decision-limit', seconds: this.#pick([5, 60, null]) })],
+      'skip decisions': [2, () => cue({ kind: 'skip-decisions' })],
+    };
     return {
+      ...(planOf(this.#lesson).isByHand ? byHand : {}),
       vote: [25, student((one) => one.question !== null && this.#vote(one))],
       'tap a card': [15, () => holders().length > 0 && this.#twice(this.#tapOf(this.#pick(holders())))],
       'tap a card on an older page': [
@@ -156,6 +170,12 @@ class UnrulyClass {
   #tapOf(student: Screen) {
     const { ref, request } = student.activity.card;
     return () => student.send('operate', { ref, request });
+  }
+
+  /** Any option or none that exists, and sometimes a second thought at once. */
+  #decide(student: Screen): true {
+    const { id, options } = student.turn.open;
+    return this.#twice(() => student.decide(this.#pick([...options, ...options, 'shrug']), id));
   }
 
   #anyRequest() {
@@ -258,7 +278,9 @@ class UnrulyClass {
     await room.pass(600);
     const screens = [room.teacher, room.wall, ...room.students.filter(({ connection }) => connection.open)];
     const viewOf = ({ latest }: Screen) =>
-      ['question', 'card', 'activity', 'slide', 'lesson', 'part'].map((event) => latest[event]);
+      ['question', 'card', 'activity', 'slide', 'lesson', 'part', 'turn', 'moves'].map(
+        (event) => latest[event],
+      );
     const before = screens.map(viewOf);
     expect(screens.map((screen) => viewOf(room.reload(screen)))).toEqual(before);
     await room.settle(

@@ -11,7 +11,18 @@ import { CLIENT_EVENTS, SERVER_EVENTS } from '../../shared/wire/events.ts';
 import { FakeClock } from '../support/clock.ts';
 import { Medium, openMemoryStore } from './memory-store.ts';
 
-const VIEWS = ['question', 'card', 'activity', 'slide', 'lesson', 'part', 'classroom'];
+const VIEWS = [
+  'question',
+  'card',
+  'activity',
+  'slide',
+  'lesson',
+  'part',
+  'classroom',
+  'turn',
+  'moves',
+  'deciding',
+];
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */
 const library = new LessonLibrary();
@@ -26,8 +37,10 @@ export class Screen {
   token = null;
   connection = null;
   classroom: Classroom;
-  /** Plays each card as soon as it is dealt. */
+  /** Plays each card as soon as it is dealt, and makes each decision as `prefers` says. */
   obeys = false;
+  prefers = ({ options }) => options[0];
+  onTurn: (turn) => void = nothing;
 
   constructor(readonly role: 'student' | 'instructor' | 'screen') {}
 
@@ -43,6 +56,10 @@ export class Screen {
     return this.latest['activity']?.activity;
   }
 
+  get turn() {
+    return this.latest['turn']?.turn;
+  }
+
   get question() {
     return this.latest['question']?.question;
   }
@@ -56,6 +73,8 @@ export class Screen {
         this.bytes += text.length;
         this.latest[event] = v.parse(SERVER_EVENTS[event].schema, JSON.parse(text));
         if (event === 'activity' && this.obeys) queueMicrotask(() => void this.playCard().catch(nothing));
+        if (event === 'turn')
+          queueMicrotask(() => (this.obeys ? void this.playTurn().catch(nothing) : this.onTurn(this.turn)));
       },
       sendAway: () => {
         if (this.connection === connection) this.disconnect();
@@ -83,6 +102,15 @@ export class Screen {
   async playCard() {
     const card = this.activity?.card;
     return card ? this.send('operate', { ref: card.ref, request: card.request }) : null;
+  }
+
+  async playTurn() {
+    const open = this.turn?.open;
+    return open ? this.decide(this.prefers(open)) : null;
+  }
+
+  decide(option: string, decision = this.turn.open.id) {
+    return this.send('decide', { ref: newRef(), decision, option });
   }
 }
 
@@ -197,12 +225,12 @@ export class VirtualClass {
     return this.settle(student.send('answer', { question: student.question.number, choice }));
   }
 
-  /** What each cluster of the act has recorded, apart from seats, pace and time. */
+  /** What each cluster of the act has recorded, apart from seats, pace, time and students' decisions. */
   commands(): { at: number; command: object; ref: string }[][] {
     return this.classroom.clusters.map(({ id }) =>
       readRecording(this.medium.recordings.get(id))
         .recording.entries.filter(
-          ({ command }) => !['seat', 'presence', 'horizon', 'pace'].includes(command.kind),
+          ({ command }) => !['seat', 'presence', 'horizon', 'pace', 'decide'].includes(command.kind),
         )
         .map(({ at, command, ref }) => ({ at, command, ref })),
     );

@@ -12,6 +12,7 @@
   import Crowd from './acts/Crowd.svelte';
   import NextAct from './acts/NextAct.svelte';
   import QuestionBar from './poll/QuestionBar.svelte';
+  import Decisions from './presenter/Decisions.svelte';
   import LessonStrip from './presenter/LessonStrip.svelte';
   import CutDialog from './CutDialog.svelte';
   import Checklist from './Checklist.svelte';
@@ -60,6 +61,7 @@
     <Header {desk} />
     <Troubles {desk} />
     {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
+    <Decisions classroom={desk.classroom} canSkip />
     {@render privateLink()}
     <Absent {desk} />
     <Crowd classroom={desk.classroom} />

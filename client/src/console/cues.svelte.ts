@@ -40,6 +40,15 @@ export class Cues extends Standings {
     return this.#call('slide', cue);
   }
 
+  /** `seconds`: null for no limit. */
+  decisionLimit(seconds: number | null): Promise<boolean> {
+    return this.#call('decisions', { kind: 'decision-limit', seconds });
+  }
+
+  skipDecisions(): Promise<boolean> {
+    return this.#call('decisions', { kind: 'skip-decisions' });
+  }
+
   podium(shown: boolean): Promise<boolean> {
     return this.#call('podium', { kind: 'podium', shown });
   }

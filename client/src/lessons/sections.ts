@@ -18,6 +18,7 @@ const TIMES = [
   [6, 7],
   [8, 8],
   [9, 10],
+  [11, 20],
 ] as const;
 
 /** The number that a lesson's name begins with. */

@@ -32,6 +32,7 @@ export const lessonsWords = {
     semester: 'Thirteen weeks, with something to do at home after each.',
   },
   topics: {
+    byHand: 'You are the node',
     cut: 'What a cut does',
     quorums: 'What “enough copies” means',
     products: 'Products, money and locks',

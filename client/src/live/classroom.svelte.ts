@@ -21,6 +21,11 @@ export class ClassroomState {
   ending: ServerPayload<'ending'> | null = $state.raw(null);
   /** Null where there is only one server. */
   owner: Owner | null = $state.raw(null);
+  #deciding: ServerPayload<'deciding'> | null = $state.raw(null);
+  /** Sent to consoles only; null unless this act has decisions by hand. */
+  readonly deciding: ServerPayload<'deciding'> | null = $derived(
+    this.#deciding?.act === this.news?.act ? this.#deciding : null,
+  );
   /** More than one cluster is played. */
   readonly isMany: boolean = $derived((this.news?.clusters.length ?? 1) > 1);
   /** The clusters for the wall: those that the instructor has chosen, or all. */
@@ -37,6 +42,7 @@ export class ClassroomState {
       connection.on('owner', ({ name, killable }) => {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
+      connection.on('deciding', (deciding) => (this.#deciding = deciding)),
       connection.on('ending', (ending) => (this.ending = ending)),
       connection.on('question', ({ question }) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {

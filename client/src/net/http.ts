@@ -42,6 +42,8 @@ const Offer = v.object({
       /** Members come and go, so there may be spare machines. */
       membersChange: v.optional(v.boolean()),
       knobs: v.array(Knob),
+      /** What students can decide by hand. */
+      decisions: v.optional(v.array(v.object({ text: v.string() }))),
     }),
   ),
   workloads: v.array(

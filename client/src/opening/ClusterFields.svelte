@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ByHandChoice from './ByHandChoice.svelte';
   import type { Chosen, OpeningDraft } from './draft.svelte.ts';
   import NumberField from './NumberField.svelte';
   import OverflowChoice from './OverflowChoice.svelte';
@@ -36,6 +37,7 @@
   value={first.system}
   onchange={(system) => (draft.first = { system, knobs: {} })}
 />
+<ByHandChoice {draft} />
 {#if pairs}
   <SystemSelect
     label={t.second}

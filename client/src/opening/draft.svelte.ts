@@ -21,6 +21,12 @@ export type Start = {
   readonly overflow: Overflow;
 };
 
+/** Systems that have decisions to make only under one workload. */
+const WORKLOADS_BY_HAND: Readonly<Record<string, string | undefined>> = {
+  'box-office': 'seats',
+  'two-phase-commit': 'bank',
+};
+
 /** The form of a cluster, or of two side by side, while it is filled in. */
 export class OpeningDraft {
   readonly offer: Offer;
@@ -84,6 +90,16 @@ export class OpeningDraft {
     for (const part of this.parts) this.setStore(part, decides);
   }
 
+  /** Leaves the first system's decisions to the students, or takes them back. */
+  decideByHand(isByHand: boolean): void {
+    const {
+      system,
+      knobs: { byHand: _, ...knobs },
+    } = this.first;
+    this.first = { system, knobs: isByHand ? { ...knobs, byHand: true } : knobs };
+    if (isByHand) this.workload = WORKLOADS_BY_HAND[system] ?? this.workload;
+  }
+
   #firstOf(family: OfferedSystem['family']): Chosen | null {
     const found = this.offer.systems.find((system) => system.family === family);
     return found === undefined ? null : { system: found.id, knobs: {} };
@@ -129,6 +145,7 @@ export class OpeningDraft {
       const value = knobs[name];
       return value === undefined || value === usual ? [] : [[name, value]];
     });
-    return { system, knobs: Object.fromEntries(changed) };
+    const byHand = knobs['byHand'];
+    return { system, knobs: { ...Object.fromEntries(changed), ...(byHand === undefined ? {} : { byHand }) } };
   }
 }

@@ -28,6 +28,8 @@ export const opening = {
   groups: 'Groups',
   groupsHint: 'Network partitions separate groups. With two groups, B is the larger.',
   settings: (system: string) => `Settings: ${system}`,
+  byHand: 'Students make their node’s decisions',
+  byHandText: 'Time waits while they think. This works best with about five nodes.',
   noSettings: 'This system has no settings.',
   wrongSetting: (name: string, min: number, max: number, unit: string) =>
     `${name} must be a whole number from ${min} to ${max} (${unit}).`,

@@ -11,8 +11,8 @@
   import RequestBubble from './RequestBubble.svelte';
   import SceneIcon from './SceneIcon.svelte';
 
-  /** Fills its box, which must have a height. */
-  const { scene }: { readonly scene: Scene } = $props();
+  /** Fills its box, which must have a height. `isCompact`: keep no room for requests that may come, so that text is larger. */
+  const { scene, isCompact = false }: { readonly scene: Scene; readonly isCompact?: boolean } = $props();
 
   /** A box narrower than this, in em of the surrounding text, gets the miniature. */
   const SMALL_WIDTH = 33;
@@ -24,7 +24,7 @@
   let content = $state<HTMLElement>();
   let size = $state({ width: 0, height: 0, em: 0 });
 
-  const isSmall = $derived(size.width < SMALL_WIDTH * size.em);
+  const isSmall = $derived(size.width < SMALL_WIDTH * size.em && !isCompact);
   const shown = $derived(isSmall ? miniature(scene) : scene);
   const hasWideGaps = $derived(
     !isSmall &&
@@ -72,7 +72,7 @@
 
   $effect(() => {
     if (content === undefined || size.width === 0) return;
-    fitText(content, largestFont(size, shown, isSmall));
+    fitText(content, largestFont(size, shown, isSmall ? 'small' : isCompact ? 'compact' : 'full'));
   });
 </script>
 

@@ -3,6 +3,8 @@ import type { Scene } from '../../../shared/scene/model.ts';
 /** The room that a picture wants, in em. It depends on little, so that the text keeps its size from slide to slide. */
 const ROOM = {
   full: { card: 8.8, width: 44, height: 13.5 },
+  /** For cards with a few short lines, and usually no requests below them. */
+  compact: { card: 6.6, width: 34, height: 9 },
   small: { card: 11, width: 23, height: 10 },
 };
 /** Below this a picture is allowed to be clipped. Pixels. */
@@ -12,9 +14,9 @@ const STEP = 0.96;
 export function largestFont(
   box: { width: number; height: number },
   { groups }: Scene,
-  isSmall: boolean,
+  size: keyof typeof ROOM,
 ): number {
-  const room = ROOM[isSmall ? 'small' : 'full'];
+  const room = ROOM[size];
   const cards = groups.flatMap(({ nodes }) => nodes).length;
   return Math.min(box.width / Math.min(room.width, cards * room.card), box.height / room.height);
 }

@@ -18,6 +18,7 @@ export const pictureWords = {
     replies: 'Lost replies',
     availability: 'Availability',
     latency: 'Latency',
+    seats: 'Seats sold',
   } satisfies Record<ViewChoice, string>,
 
   noCopy: 'no copy',

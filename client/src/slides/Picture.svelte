@@ -4,12 +4,13 @@
   import { slideWords as words } from './words.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
-  const { scene }: { readonly scene: Scene | null } = $props();
+  const { scene, isCompact = false }: { readonly scene: Scene | null; readonly isCompact?: boolean } =
+    $props();
 </script>
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p>{words.loadingPicture}</p>{:else}<ScenePicture {scene} />{/if}
+    {#if scene === null}<p>{words.loadingPicture}</p>{:else}<ScenePicture {scene} {isCompact} />{/if}
   </div>
 </div>
 

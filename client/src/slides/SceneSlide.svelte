@@ -11,6 +11,7 @@
 
   const NAMED_MAX = 3;
   const waiting = $derived.by(() => {
+    if ((content.deciding ?? 0) > 0) return words.deciding(content.deciding ?? 0);
     const who = [...new Set(content.waiting.map(({ who }) => who))];
     const [button, ...others] = new Set(content.waiting.map(({ button }) => button));
     if (button === undefined) return null;
@@ -20,7 +21,7 @@
   const tally = $derived.by(() => {
     if (content.tally === null) return '';
     const { shown, clusters, finished, same } = content.tally;
-    return finished < clusters
+    return finished < clusters || same === null
       ? words.finished(shown, finished, clusters)
       : words.same(shown, same, clusters);
   });
@@ -28,7 +29,7 @@
 
 <div class="scene">
   <Caption caption={content.caption} outcome={content.outcome} />
-  <Picture scene={content.scene} />
+  <Picture scene={content.scene} isCompact={content.deciding !== undefined} />
   <div class="below">
     {#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
     <div class="status">

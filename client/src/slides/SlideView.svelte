@@ -2,6 +2,10 @@
   import type { Slide } from '../../../shared/teaching/slide.ts';
   import type { ToldQuestion } from '../live/question-words.ts';
   import CompareSlide from './CompareSlide.svelte';
+  import DebriefSlide from './by-hand/DebriefSlide.svelte';
+  import MomentSlide from './by-hand/MomentSlide.svelte';
+  import PlotSlide from './by-hand/PlotSlide.svelte';
+  import RoundSlide from './by-hand/RoundSlide.svelte';
   import Frame from './Frame.svelte';
   import JoinPanel from './JoinPanel.svelte';
   import PollView from './PollView.svelte';
@@ -33,13 +37,21 @@
   <JoinPanel title={lesson.title} {join} students={content.students} />
 {:else}
   <Frame
-    section={slide.isReview ? words.review : words.sections[slide.section]}
+    section={slide.isReview ? words.review : (words.kinds[content.kind] ?? words.sections[slide.section])}
     title={lesson.title}
     progress={{ step: slide.index, steps: slide.count - 1 }}
     {join}
   >
     {#if content.kind === 'scene'}
       <SceneSlide {content} />
+    {:else if content.kind === 'round'}
+      <RoundSlide {content} />
+    {:else if content.kind === 'debrief'}
+      <DebriefSlide {content} />
+    {:else if content.kind === 'moment'}
+      <MomentSlide {content} />
+    {:else if content.kind === 'plot'}
+      <PlotSlide {content} />
     {:else if content.kind === 'question'}
       <QuestionSlide {content} />
     {:else if content.kind === 'result'}

@@ -1,4 +1,4 @@
-import type { Section, VoteResult } from '../../../shared/teaching/slide.ts';
+import type { Section, SlideContent, VoteResult } from '../../../shared/teaching/slide.ts';
 import { counted, LOCALE } from '../ui/format.ts';
 
 const lists = new Intl.ListFormat(LOCALE);
@@ -16,6 +16,10 @@ export const slideWords = {
     apply: 'Apply it',
     summary: 'Summary',
   } satisfies Record<Section, string>,
+  /** These slides are named for what they are, in whichever section. */
+  kinds: { round: 'You decide', debrief: 'Debrief', moment: 'Debrief', plot: 'Debrief' } as Partial<
+    Record<SlideContent['kind'], string>
+  >,
   poll: 'Question',
   review: 'Looking back',
   progress: (step: number, steps: number): string => `Step ${step} of ${steps}`,
@@ -33,6 +37,8 @@ export const slideWords = {
     `Paused: waiting for ${lists.format(who)} to tap “${button}”`,
   waitingFor: (who: readonly string[]): string => `Paused: waiting for ${lists.format(who)}`,
   waitingForMany: (nodes: number): string => `Paused: waiting for ${nodes} nodes. Check your phone.`,
+  deciding: (count: number): string =>
+    `${counted(count, { one: 'student is', other: 'students are' })} deciding. Check your phone.`,
   loadingPicture: 'Loading the picture…',
   run: 'Run:',
   finished: (shown: number, finished: number, of: number): string =>

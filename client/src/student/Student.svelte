@@ -11,7 +11,7 @@
   import TopBar from './TopBar.svelte';
   import { announceNode } from './announce-node.svelte.ts';
   import { showTopOfPage, vibrate } from './attention.ts';
-  import { laterCards } from './cards.ts';
+  import { decisionScreen, laterCards } from './cards.ts';
   import { glossary } from './glossary.svelte.ts';
   import LessonScreen from './lesson/LessonScreen.svelte';
   import { focusOf, headlineOf } from './lesson/focus.ts';
@@ -32,6 +32,9 @@
   const hasLessonScreen = $derived(
     lesson.activity !== null && focus !== null && (moment === null || voting.openQuestion !== null),
   );
+  const isByHand = $derived(student.turns.turn !== null && !student.ended);
+  /** A decision, or the list of one's moves, takes the page's place. */
+  let isCovered = $state(false);
   let isNodeOpen = $state(false);
   let arePredictionsOpen = $state(false);
 
@@ -89,20 +92,32 @@
     onpredictions={() => (arePredictionsOpen = true)}
   />
   {#if voting.lost !== null}<LostVoteNotice lost={voting.lost} ondismiss={() => voting.dismissLost()} />{/if}
+  {#if isByHand && picture !== null}
+    {#await decisionScreen() then { default: DecisionScreen }}
+      <DecisionScreen {student} node={picture.id} oncover={(covers) => (isCovered = covers)} />
+    {:catch}
+      <p role="alert">{t.decisionsFailed}</p>
+    {/await}
+  {/if}
   {#if picture !== null}
-    {#if hasLessonScreen && !isNodeOpen && lesson.activity !== null && focus !== null}
-      <LessonScreen
-        {student}
-        {picture}
-        {focus}
-        activity={lesson.activity}
-        onnode={() => showNode(true)}
-        onpredictions={() => (arePredictionsOpen = true)}
-      />
-    {:else}
-      {#if seat.changedAct && lesson.activity === null}<NextAct {picture} onseen={() => seat.seeAct()} />{/if}
-      <NodeScreen {student} {picture} onback={() => showNode(false)} />
-    {/if}
+    <div class="page" hidden={isCovered}>
+      {#if hasLessonScreen && !isNodeOpen && lesson.activity !== null && focus !== null}
+        <LessonScreen
+          {student}
+          {picture}
+          {focus}
+          activity={lesson.activity}
+          onnode={() => showNode(true)}
+          onpredictions={() => (arePredictionsOpen = true)}
+        />
+      {:else}
+        {#if seat.changedAct && lesson.activity === null}<NextAct
+            {picture}
+            onseen={() => seat.seeAct()}
+          />{/if}
+        <NodeScreen {student} {picture} onback={() => showNode(false)} />
+      {/if}
+    </div>
   {/if}
 </div>
 
@@ -112,5 +127,8 @@
     flex-direction: column;
     min-height: 100vh;
     min-height: 100dvh;
+  }
+  .page:not([hidden]) {
+    display: contents;
   }
 </style>

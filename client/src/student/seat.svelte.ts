@@ -55,6 +55,8 @@ export class Seat {
   #engine = ENGINE_NUMBER;
   /** A lesson has paused virtual time. */
   #isPaused = false;
+  /** Virtual time waits for somebody's decision. */
+  #isWaiting = false;
 
   constructor(connection: Connection) {
     this.#connection = connection;
@@ -71,6 +73,7 @@ export class Seat {
       }),
       connection.on('class', (news) => this.#onClass(news)),
       connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
+      connection.on('turn', ({ turn }) => this.#setWaiting(turn.isWaiting)),
       connection.onStatus(({ kind }) => {
         if (kind === 'online') this.#resends = true;
         this.clock.pace(this.#pace());
@@ -123,6 +126,7 @@ export class Seat {
       this.#running = this.#arriving = this.#sat = null;
       this.#picture = null;
       this.#changedAct = true;
+      this.#isWaiting = false;
       this.asks.clear();
     }
     this.#resend();
@@ -229,6 +233,11 @@ export class Seat {
     this.clock.set(this.#running?.mirror.now ?? 0, this.#pace());
   }
 
+  #setWaiting(isWaiting: boolean): void {
+    this.#isWaiting = isWaiting;
+    this.clock.pace(this.#pace());
+  }
+
   /** Something was missed. Connects anew, saying what is here, or nothing where that is worth nothing. */
   #startOver(forget: boolean): void {
     if (forget) this.#running = null;
@@ -245,7 +254,7 @@ export class Seat {
   #pace(): number {
     const news = this.#news;
     const moves = news !== null && !news.held && !news.ended && this.#connection.status.kind === 'online';
-    return moves && !this.#isPaused ? news.pacePerMille : 0;
+    return moves && !this.#isPaused && !this.#isWaiting ? news.pacePerMille : 0;
   }
 
   #draw(): void {

@@ -3,6 +3,7 @@ import { STUDENT_EVENTS } from '../../../shared/wire/student.ts';
 import { openConnection, type Answer, type Connection } from '../net/connection.ts';
 import { newReference } from '../net/reference.ts';
 import { ConnectionState } from '../live/connection.svelte.ts';
+import { Turns } from './decision/turns.svelte.ts';
 import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
 import { Voting } from './question/voting.svelte.ts';
 import { Seat } from './seat.svelte.ts';
@@ -30,6 +31,7 @@ export class StudentState {
   readonly moment: ShownMoment;
   readonly voting: Voting;
   readonly lesson: LessonActivity;
+  readonly turns: Turns;
   readonly #connection: Connection;
   readonly #token: SeatToken;
   readonly #tab: SeatTab | null;
@@ -73,6 +75,7 @@ export class StudentState {
     this.moment = new ShownMoment(this.#connection);
     this.voting = new Voting(this.#connection);
     this.lesson = new LessonActivity(this.#connection, this.seat);
+    this.turns = new Turns(this.#connection);
     this.#connection.on('seat', () => {
       this.#atDoor = false;
       this.#hasSeat = true;

@@ -5,6 +5,7 @@ import { valuesText } from './fate-words.ts';
 
 /** The words of a student's own node. Only the real connection is spoken of in other words than the exercise. */
 export const student = {
+  decisionsFailed: 'Couldn’t load your decisions. Reload the page.',
   title: (node: string, product: string) => `${node} · ${product}`,
   yourNode: 'Your node',
   term: 'Term',

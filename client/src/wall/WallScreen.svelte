@@ -134,7 +134,7 @@
     {/await}
   {:else if wall?.view === 'slide' && slide !== null}
     <!-- The storyboard script waits for these attributes. -->
-    <main data-slide={slide.index} data-playing={slide.content.kind === 'scene' && slide.content.isPlaying}>
+    <main data-slide={slide.index} data-playing={'isPlaying' in slide.content && slide.content.isPlaying}>
       <h1 class="unseen">{slide.lesson.title}</h1>
       <SlideView
         {slide}

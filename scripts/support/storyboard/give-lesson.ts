@@ -42,8 +42,10 @@ export async function* giveLesson(
 }
 
 function isOver({ view: { slide, notes } }: SimulatedClass): boolean {
-  const isPlaying = slide.content.kind === 'scene' && slide.content.isPlaying;
-  return !isPlaying && (notes.next.does === 'slide' || notes.next.does === 'end');
+  const { content } = slide;
+  const isPlaying = 'isPlaying' in content && content.isPlaying;
+  const isReplaying = content.kind === 'debrief' && content.report === null;
+  return !isPlaying && !isReplaying && (notes.next.does === 'slide' || notes.next.does === 'end');
 }
 
 /** Votes on an open question, twice on the prediction. Before the result of a goal, tries the script's way to it. */

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
+import { draw } from '../../../shared/base/random.ts';
 import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
@@ -12,7 +13,7 @@ type Room = { readonly code: string; readonly secret: string; readonly screenUrl
 type Reply = { readonly ok: boolean; readonly message?: string; readonly node?: string };
 type Student = { readonly socket: Socket; readonly node: string };
 
-/** A teacher and students on real sockets. Students play each card as soon as they get it. */
+/** A teacher and students on real sockets. Students play each card as soon as they get it, and make each decision at once. */
 export class SimulatedClass {
   readonly room: Room;
   readonly #server: Server;
@@ -60,11 +61,20 @@ export class SimulatedClass {
     const joins = Array.from({ length: count }, async (_, index) => {
       const socket = this.#connect({ role: 'student', token: null, resume: null });
       let played = '';
+      let moves = 0;
       socket.on('activity', ({ activity }: ServerPayload<'activity'>) => {
         const card = activity?.card ?? null;
         if (card === null || card.ref === played) return;
         played = card.ref;
         socket.emit('operate', { ref: card.ref, request: card.request });
+      });
+      let decided = '';
+      socket.on('turn', ({ turn: { open } }: ServerPayload<'turn'>) => {
+        if (open === null || open.id === decided) return;
+        decided = open.id;
+        // Made-up moves, so that clusters differ: the first option two times in three, else the second.
+        const option = open.options[Number(draw(index, ++moves) % 3 === 0)];
+        socket.emit('decide', { ref: randomUUID(), decision: open.id, option });
       });
       const { node = '' } = await ask(socket, 'join', { ref: randomUUID(), name: `Student ${index + 1}` });
       await ask(socket, 'confirm', {});

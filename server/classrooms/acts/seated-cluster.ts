@@ -20,6 +20,8 @@ export interface SeatedClusterDeps extends ClusterParts {
 export interface ClusterListener {
   /** True while anybody is connected, at whichever cluster: time goes on. */
   isAttended(): boolean;
+  /** Real time that a student has for a decision by hand; null for no limit. */
+  decisionLimitMs(): number | null;
   applied(seated: SeatedCluster, entries: readonly Entry[]): void;
   healthChanged(): void;
   /** The cluster's recording has ended. */
@@ -51,6 +53,7 @@ export class SeatedCluster {
     const { clock, settings } = deps;
     const cluster = new Cluster(opened, deps, {
       isAttended: () => listener.isAttended(),
+      decisionLimitMs: () => listener.decisionLimitMs(),
       newsOf: (person, node) => this.classNews(person, node),
       applied: (entries) => {
         if (entries.some(({ command }) => command.kind === 'seat' && command.by === 'bot'))

@@ -23,6 +23,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
   });
   return {
     ...{ code, secret, offered, namesShown, joinUrl, acts, lesson },
+    ...(file.decisionSeconds === undefined ? {} : { decisionSeconds: file.decisionSeconds }),
     questions: { asked, shown },
     students: new Map(students),
     blocked: new Set(file.blocked),
@@ -51,6 +52,7 @@ function contentOf(state: ClassroomState): Version3 {
     ...(offered.length === 0 ? {} : { offered: [...offered] }),
     namesShown,
     ...(joinUrl === null ? {} : { joinUrl }),
+    ...(state.decisionSeconds === undefined ? {} : { decisionSeconds: state.decisionSeconds }),
     acts: acts.map(({ clusters, overflow, ref, results, lesson: label }) => ({
       clusters: [...clusters],
       overflow,

@@ -7,6 +7,7 @@ import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
 import { ActResult, RecordingId } from '../../../shared/wire/act-result.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
+import { DecisionSeconds } from '../../../shared/wire/deciding.ts';
 import { Count } from '../../../shared/wire/event.ts';
 import { PersonId } from '../../../shared/wire/watch.ts';
 
@@ -80,6 +81,7 @@ const Version3 = v.strictObject({
   acts: v.pipe(v.array(v.strictObject({ ...ACT, lesson: v.optional(ActLesson) })), v.minLength(1)),
   asked: v.array(Asked),
   shown: v.nullable(Count),
+  decisionSeconds: v.optional(DecisionSeconds),
   lesson: v.nullable(LessonPosition),
   people: People,
 });

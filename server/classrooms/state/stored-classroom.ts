@@ -4,6 +4,7 @@ import { hashSecret, newSecret } from '../../secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
 import { ClassroomFile } from './classroom-file.ts';
+import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
 import { LessonProgress } from './lesson-progress.ts';
 import { QuestionLog } from './question-log.ts';
@@ -15,6 +16,7 @@ export class StoredClassroom {
   readonly roster: Roster;
   readonly keys: InstructorKeys;
   readonly wall: WallSettings;
+  readonly decisionLimit: DecisionLimit;
   readonly history: ActHistory;
   readonly questions: QuestionLog;
   readonly lesson: LessonProgress;
@@ -25,6 +27,7 @@ export class StoredClassroom {
     this.roster = new Roster(file);
     this.keys = new InstructorKeys(file);
     this.wall = new WallSettings(file);
+    this.decisionLimit = new DecisionLimit(file);
     this.history = new ActHistory(file);
     this.questions = new QuestionLog(file);
     this.lesson = new LessonProgress(file);

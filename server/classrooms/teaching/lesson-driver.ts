@@ -29,6 +29,7 @@ import type { Store } from '../../stores/store.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import { Background, Cancelled } from '../../clusters/background.ts';
+import { Debriefs } from './debriefs.ts';
 import { Grader, momentsOf } from './grader.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { ScriptPlayer } from './script-player.ts';
@@ -56,6 +57,7 @@ export class LessonDriver {
   readonly plan: LessonPlan;
   readonly points: readonly Point[];
   readonly act: number;
+  readonly debriefs: Debriefs;
   readonly #deps: DriverDeps;
   readonly #background: Background;
   readonly #grader: Grader;
@@ -74,6 +76,14 @@ export class LessonDriver {
     this.points = pointsOf(this.plan);
     this.#background = new Background(deps.clock);
     this.#grader = new Grader(deps.store, this.#background);
+    this.debriefs = new Debriefs({
+      plan: this.plan,
+      grader: this.#grader,
+      background: this.#background,
+      clock: deps.clock,
+      log: deps.log,
+      reached: () => this.#position.reached,
+    });
     for (const cluster of clusters) this.add(cluster);
     this.#rehearsing = this.#rehearse(clusters[0]?.sequencer.fold.header.engine ?? 0);
   }
@@ -226,7 +236,12 @@ export class LessonDriver {
         continue;
       }
       grades[cluster.id] = scripted;
-      if (scripted.right !== null && (progress?.isExact !== false || progress.next < this.plan.steps.length))
+      // Students' own decisions are meant to change the run.
+      const isAsScripted = this.plan.isByHand ? progress?.isDisturbed !== true : progress?.isExact !== false;
+      if (
+        scripted.right !== null &&
+        (isAsScripted || progress === null || progress.next < this.plan.steps.length)
+      )
         continue;
       const faults =
         player.timeline === undefined ? this.#faultsIn(player) : (asked?.askedAt[cluster.id]?.at ?? 0);
@@ -287,9 +302,13 @@ export class LessonDriver {
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
       const main = evidenceOf(player.cluster.sequencer.fold, this.#faultsIn(player), []);
       // A fact that needs the judge would hold up other classes. It is trusted only if nobody has interfered.
-      const holds = needsJudgement(when) ? !player.progress.isDisturbed : find(when, { main }).is === true;
+      const holds = needsJudgement(when)
+        ? !player.progress.isDisturbed && !this.plan.isByHand
+        : find(when, { main }).is === true;
       this.#outcomes.set(player, { slide: reached, holds });
     }
+    // Starts the replay while other clusters are still playing.
+    if (player.isDone) this.debriefs.of(player.cluster, reached + 1);
     this.#deps.onChange(player.cluster);
   }
 

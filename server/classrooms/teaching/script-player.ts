@@ -95,6 +95,11 @@ export class ScriptPlayer {
     );
   }
 
+  /** The nodes whose students have a decision open. */
+  get deciding(): NodeId[] {
+    return this.cluster.ended ? [] : (this.cluster.decisions?.awaited ?? []);
+  }
+
   cardAt(node: NodeId, request?: OperationRequest): Card | null {
     const card = this.cards.find((one) => one.node === node) ?? null;
     return request === undefined || canonical(request) === canonical(card?.request ?? null) ? card : null;
@@ -110,8 +115,9 @@ export class ScriptPlayer {
     });
   }
 
-  /** Bots play the cards that are waiting. */
+  /** Bots play the cards that are waiting, and make the open decisions. */
   skipCards(): void {
+    this.cluster.decisions?.skip();
     if (this.#waiting !== null) this.#waiting.since -= CARD_TIMEOUT_MS;
     this.update();
   }

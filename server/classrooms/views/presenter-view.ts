@@ -14,6 +14,9 @@ const CONTENT_KINDS: Readonly<Record<PlannedSlide['spec']['kind'], SlideContent[
   question: 'question',
   result: 'result',
   compare: 'compare',
+  debrief: 'debrief',
+  moment: 'moment',
+  plot: 'plot',
   apply: 'question',
   'apply-result': 'result',
   summary: 'summary',
@@ -126,7 +129,8 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
   const isReview = position.shown < position.reached;
   if (!isReview && driver.isPlaying) {
     if (players.some(({ cluster }) => cluster.sequencer.fold.class.held)) return { does: 'resume' };
-    return { does: players.some(({ cards }) => cards.length > 0) ? 'skip-cards' : 'wait' };
+    const isWaiting = players.some(({ cards, deciding }) => cards.length + deciding.length > 0);
+    return { does: isWaiting ? 'skip-cards' : 'wait' };
   }
   const next = plan.slides[position.shown + 1];
   if (next === undefined) return { does: 'end' };
@@ -137,7 +141,7 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
   const connected = players.reduce((sum, { cluster }) => sum + cluster.seats.connected, 0);
   return {
     does: 'slide',
-    to: CONTENT_KINDS[next.spec.kind],
+    to: next.spec.kind === 'scene' && next.spec.hidden === true ? 'round' : CONTENT_KINDS[next.spec.kind],
     closesSparseVote: vote !== null && 2 * voters < connected,
   };
 }

@@ -31,6 +31,7 @@ import { defaultWords } from '../../../shared/teaching/words.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
+import { debriefContent, debriefedPlayer, momentContent, plotContent, roundContent } from './debrief-view.ts';
 import { turnout } from './question-view.ts';
 
 /** Requests that the result quotes. An answer that rests on many more is a statistic, and quotes none. */
@@ -72,6 +73,10 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   const [prediction, apply] = [driver.asked('prediction'), driver.asked('apply')];
   const { spec } = slide;
   if (spec.kind === 'lobby') return { kind: 'lobby', students: roster.size, scene };
+  if (spec.kind === 'scene' && spec.hidden === true) return roundContent(slide, driver);
+  if (spec.kind === 'debrief') return debriefContent(slide, driver, sources.chosen);
+  if (spec.kind === 'moment') return momentContent(slide, driver, sources.chosen);
+  if (spec.kind === 'plot') return plotContent(slide, spec.runs, driver);
   if (spec.kind === 'scene') return sceneContent(slide, still, sources);
   if (spec.kind === 'compare') return compareContent(slide, spec, still, driver);
   const asked = spec.kind === 'apply' || spec.kind === 'apply-result' ? apply : prediction;
@@ -98,7 +103,8 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
     rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
     votes: votesOf(asked),
     evidence: asked === prediction ? evidenceOf(asked, driver) : [],
-    scene,
+    // The picture would be of bots, and not of what the class did.
+    scene: driver.plan.isByHand ? null : scene,
     changed: asked.changed.length,
     clusters: driver.players.length,
     goal,
@@ -133,7 +139,7 @@ function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLi
   }
   const shown = plan.slides
     .slice(0, plan.resultSlide)
-    .flatMap(({ spec, run }) => (spec.kind === 'compare' ? spec.runs : [run]));
+    .flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run]));
   const unique = new Map((rehearsal?.evidence ?? []).map(({ run, operation }) => [operation, run]));
   if (unique.size >= STATISTIC_MIN) return [];
   return [...unique]
@@ -167,10 +173,32 @@ function sceneContent(
   const { plan, position, players } = driver;
   const { caption = '', outcome = null } = slide.words;
   const featured =
-    driver.playerOf(chosen ?? '') ?? players.find((player) => !isDisturbed(player)) ?? players[0];
+    driver.playerOf(chosen ?? '') ??
+    debriefedPlayer(driver) ??
+    players.find((player) => !isDisturbed(player)) ??
+    players[0];
   const isOwn = slide.run === MAIN;
-  const common = { kind: 'scene', caption, run: runLabelIfSeveral(plan.lesson, slide.run) } as const;
+  const common = {
+    kind: 'scene',
+    caption,
+    run: plan.isByHand && isOwn ? null : runLabelIfSeveral(plan.lesson, slide.run),
+  } as const;
   const goal = isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null;
+  if (plan.isByHand && isOwn && featured !== undefined && position.shown < position.reached) {
+    // The rehearsal lacks the students' moves.
+    const scene = driver.debriefs.sceneOf(featured.cluster, position.shown);
+    return {
+      ...common,
+      outcome: null,
+      scene,
+      deciding: 0,
+      isPlaying: false,
+      waiting: [],
+      tally: null,
+      goal,
+      disturbance: null,
+    };
+  }
   if (featured === undefined || !isOwn || position.shown < position.reached) {
     return {
       ...common,
@@ -194,11 +222,15 @@ function sceneContent(
     scene: sceneOf(featured.cluster.sequencer.fold, {
       ...slide.picture,
       since,
-      earlier: earlierScenes(driver),
+      earlier: plan.isByHand ? [] : earlierScenes(driver),
     }),
     isPlaying: driver.isPlaying,
     waiting: waitingCards(driver),
-    tally: players.length > 1 ? { ...tally, same: finished.filter(isSame).length } : null,
+    ...(plan.isByHand ? { deciding: players.flatMap(({ deciding }) => deciding).length } : {}),
+    tally:
+      players.length > 1
+        ? { ...tally, same: plan.isByHand && !hasFact ? null : finished.filter(isSame).length }
+        : null,
     disturbance: isDisturbed(featured) ? 'live' : null,
     goal,
   };

@@ -15,10 +15,11 @@ import { pointsView, presenterNotes } from './presenter-view.ts';
 import { message, type Message } from './publisher.ts';
 import { studentQuestion, watcherQuestion } from './question-view.ts';
 import { slideView } from './slide-view.ts';
+import { decidingMessages, turnMessages } from './turn-view.ts';
 
 /** Everything that views are computed from. */
 export interface ViewSources {
-  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall'>;
+  readonly stored: Pick<StoredClassroom, 'roster' | 'history' | 'questions' | 'wall' | 'decisionLimit'>;
   readonly act: CurrentAct;
   readonly driver: LessonDriver | null;
   readonly tallies: Tallies;
@@ -77,6 +78,7 @@ export class Snapshot {
             ? null
             : activityView(driver, questions.current.asked, participant, shown?.asked.role === null),
       }),
+      ...turnMessages(stored, driver, seated.cluster, node),
       message('class', seated.classNews(person, node)),
     ];
   }
@@ -117,6 +119,7 @@ export class Snapshot {
       message('people', people, key),
       message('readiness', readiness, key),
       ...this.#watcherView(seated, true),
+      ...decidingMessages(stored, this.#sources.act.clusters),
       ...(wantsPoints ? [this.#pointsMessage()] : []),
       message('slide', {
         slide,

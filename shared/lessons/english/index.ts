@@ -28,6 +28,7 @@ import { acrossTheWorld } from './27-across-the-world.ts';
 import { cableIsMended } from './28-cable-is-mended.ts';
 import { breakThePromise } from './29-break-the-promise.ts';
 import { allThree } from './30-all-three.ts';
+import { boxOffice } from './31-box-office.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 /** The lessons in English, by their names. A translation is another such folder. */
@@ -62,4 +63,5 @@ export const english: Readonly<Record<string, LessonWords>> = {
   '28-cable-is-mended': cableIsMended,
   '29-break-the-promise': breakThePromise,
   '30-all-three': allThree,
+  '31-box-office': boxOffice,
 };

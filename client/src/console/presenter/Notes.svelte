@@ -1,5 +1,6 @@
 <script lang="ts">
   import QuestionBar from '../poll/QuestionBar.svelte';
+  import Decisions from './Decisions.svelte';
   import QuestionNotes from './QuestionNotes.svelte';
   import { adviceFor } from './advice.ts';
   import type { LessonProps } from './props.ts';
@@ -33,6 +34,7 @@
     <QuestionBar {classroom} question={poll} stacked />
   </section>
 {:else}
+  {#if ['lobby', 'scene', 'round'].includes(slide.content.kind)}<Decisions {classroom} />{/if}
   {#if waiting.length > 0}
     <section class="waiting">
       <h2>{t.waitingFor}</h2>

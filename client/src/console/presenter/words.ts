@@ -30,6 +30,10 @@ export const presenterWords = {
     to: {
       lobby: 'Next',
       scene: 'Next step',
+      round: 'Next: start the round',
+      debrief: 'Next: show what happened',
+      moment: 'Next: see it as the node did',
+      plot: 'Next: plot the results',
       question: 'Next: ask the question',
       result: 'Next: show the answer',
       compare: 'Next: compare the runs',
@@ -66,6 +70,18 @@ export const presenterWords = {
   unnamed: 'a student without a name',
   poll: 'Your poll',
 
+  decisions: {
+    title: 'Decisions by hand',
+    limit: 'Time per decision',
+    seconds: (seconds: number): string => `${seconds} s`,
+    noLimit: 'No limit',
+    waitingFor: 'Deciding:',
+    nobody: 'Nobody is deciding at the moment.',
+    sittingOut: 'Replaced by the rule until they tap their phone:',
+    student: (name: string, node: string): string => (name === '' ? node : `${name} (${node})`),
+    skip: 'Let the rule decide',
+  },
+
   advice: {
     firstLobby:
       'Press “Open the wall” and move that window to the projector. If the projector mirrors this screen, press “Present on this screen” instead. Start when students have joined; bots play the empty nodes.',
@@ -74,6 +90,10 @@ export const presenterWords = {
     poll: 'The lesson waits while your poll is on the wall and the phones.',
     scene: 'Read the caption aloud and point out what changes in the picture.',
     cards: 'Time is paused until the students below tap the button on their phones.',
+    round: 'Students decide on their phones. The next step comes when every cluster has finished.',
+    debrief: 'Read out what happened. Talk about nodes, not about the people at them.',
+    moment: 'Ask the class what they would have done, knowing only what this node knew.',
+    plot: 'Ask what the clusters gained and gave up, compared with the bots.',
     sceneOver: 'Ask a student at one of the highlighted nodes what their phone shows.',
     question: 'Read the question aloud. Everybody votes alone, on their phone.',
     goal: 'Read the goal aloud. Students try to reach it from their phones; move on when some have.',

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { OpeningDraft } from './draft.svelte.ts';
+  import { opening as t } from './words.ts';
+
+  /** Leaves a system's decisions to the students. Empty for a system that has none. */
+  let { draft }: { readonly draft: OpeningDraft } = $props();
+
+  const id = $props.id();
+  const decisions = $derived(draft.system?.decisions ?? []);
+</script>
+
+{#if decisions.length > 0}
+  <div>
+    <label>
+      <input
+        type="checkbox"
+        checked={Boolean(draft.first.knobs['byHand'])}
+        aria-describedby={id}
+        onchange={({ currentTarget }) => draft.decideByHand(currentTarget.checked)}
+      />
+      {t.byHand}
+    </label>
+    <p {id}>{decisions.map(({ text }) => text).join(' ')} {t.byHandText}</p>
+  </div>
+{/if}
+
+<style>
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: var(--target);
+    font-weight: 650;
+  }
+  input {
+    width: 1.5rem;
+    height: 1.5rem;
+    accent-color: var(--ink);
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { ContentOf } from '../content.ts';
+  import Headline from '../Headline.svelte';
+  import Marker from './Marker.svelte';
+  import PlotPanel from './PlotPanel.svelte';
+  import { roundWords as words } from './words.ts';
+
+  /** The trade-off as the class played it: one panel for each round, all on the same scale. */
+  const { content }: { readonly content: ContentOf<'plot'> } = $props();
+
+  const { panels, labels } = $derived(content);
+  const points = $derived(panels.flatMap(({ clusters, bots }) => [...clusters, ...bots]));
+  const okMax = $derived(Math.max(1, ...panels.map(({ requests }) => requests)));
+  const damageMax = $derived(Math.max(4, ...points.map(({ damage }) => damage)));
+</script>
+
+<div class="plot">
+  <Headline text={content.caption} height={3.8} />
+  <div class="chart">
+    <p class="y" dir="auto">{labels.damage} →</p>
+    <div class="panels">
+      {#each panels as panel, i (i)}<PlotPanel {panel} {labels} {okMax} {damageMax} />{/each}
+    </div>
+    <p class="x" dir="auto">{labels.ok} →</p>
+  </div>
+  <ul>
+    <li>
+      <Marker shape="cluster" />{words.yourClusters(
+        Math.max(...panels.map(({ clusters }) => clusters.length)),
+      )}
+    </li>
+    {#each panels[0]?.bots ?? [] as { label }, i (i)}
+      <li><Marker shape={i === 0 ? 'square' : 'diamond'} /><bdi>{label}</bdi></li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .plot {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.4em;
+  }
+  .chart {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / auto minmax(0, 1fr);
+    gap: 0.1em 0.3em;
+  }
+  .panels {
+    display: flex;
+    justify-content: center;
+    gap: 0.7em;
+  }
+  .x,
+  .y {
+    font-size: 1.15em;
+    font-weight: 750;
+    text-align: center;
+  }
+  .x {
+    grid-column: 2;
+  }
+  .y {
+    rotate: 180deg;
+    writing-mode: vertical-rl;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0.2em 1.6em;
+    font-weight: 600;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 0.5em;
+  }
+</style>

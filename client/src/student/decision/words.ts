@@ -1,0 +1,34 @@
+/** Text around decisions on a phone. The decisions themselves are worded in `run/decision-words.ts`. */
+export const turnWords = {
+  yourDecision: 'Your decision',
+  secondsLeft: (seconds: number): string => `${seconds} s`,
+  timeLeft: 'Time left',
+  noLimit: 'No time limit',
+  held: 'Paused',
+  sending: 'Sending…',
+  retrying: 'Not sent yet. Trying again…',
+
+  ready: 'Get ready.',
+  readyText: 'Your next decision will appear here.',
+  waiting: 'Waiting for the others in your cluster to decide.',
+  played: 'You’re done for now.',
+  playedText: 'Look at the wall.',
+  mishaps: {
+    late: 'Too late: that decision had already been made.',
+    missed: 'That decision was made without you.',
+  },
+
+  sittingOut: 'You missed two decisions in a row.',
+  sittingOutText: 'Your node follows the rule until you are back.',
+  rejoin: 'I’m back',
+  rejoinFailed: 'Couldn’t reach the server. Tap again.',
+
+  yourMoves: 'Your moves',
+  loading: 'Replaying your moves…',
+  noMoves: 'Your node had nothing to decide.',
+  you: 'You',
+  rule: 'The rule',
+  did: (who: string, what: string): string => `${who} ${what}.`,
+  caused: (damage: string): string => `Result: ${damage}`,
+  nearby: (damage: string): string => `${damage} This move was not the cause.`,
+} as const;

@@ -1,0 +1,111 @@
+import { currentEngine } from '../../../shared/engine/engines.ts';
+import type { Scene } from '../../../shared/scene/scene.ts';
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import {
+  debriefOf,
+  pictureAt,
+  roundsOf,
+  type Debrief,
+  type Played,
+} from '../../../shared/teaching/debrief.ts';
+import type { OwnRound } from '../../../shared/teaching/decision-view.ts';
+import type { LessonPlan } from '../../../shared/teaching/plan.ts';
+import { compileRun } from '../../../shared/teaching/scripts.ts';
+import type { Clock } from '../../clock.ts';
+import { Cancelled, type Background } from '../../clusters/background.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import { describeError, type Log } from '../../log.ts';
+import { StoreError } from '../../stores/store.ts';
+import type { Grader } from './grader.ts';
+
+/** After a replay has failed, in real milliseconds. */
+const RETRY_MS = 2000;
+
+export interface DebriefDeps {
+  readonly plan: LessonPlan;
+  readonly grader: Grader;
+  readonly background: Background;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** The furthest slide. */
+  readonly reached: () => number;
+}
+
+/** `retryAt`: real time from which a missing value may be asked for again. */
+type Job<T> = { value: T | null; retryAt: number };
+
+/**
+ * Replays what clusters did by hand, one at a time in the background, and keeps the results. Each getter returns null
+ * until its result is there, and starts the work. Nothing is stored: after a restart the recordings give the same.
+ */
+export class Debriefs {
+  readonly #deps: DebriefDeps;
+  /** At most one job for each cluster or run, and slide. */
+  readonly #debriefs = new Map<string, Job<Debrief>>();
+  readonly #scenes = new Map<string, Job<Scene>>();
+  #queue: Promise<void> = Promise.resolve();
+
+  constructor(deps: DebriefDeps) {
+    this.#deps = deps;
+  }
+
+  /** Null also if the slide is no debrief, or the cluster has not come that far. */
+  of(cluster: Cluster, index: number): Debrief | null {
+    const { plan, background } = this.#deps;
+    const slide = plan.slides[index];
+    if (slide?.spec.kind !== 'debrief' || cluster.sequencer.fold.now < slide.until) return null;
+    return this.#result(this.#debriefs, `${cluster.id} ${index}`, async () =>
+      background.run(debriefOf(plan, index, await this.#played(cluster))),
+    );
+  }
+
+  /** The same round as the bots of a comparison run play it. */
+  ofRun(run: string, index: number): Debrief | null {
+    const { plan, background } = this.#deps;
+    return this.#result(this.#debriefs, `runs.${run} ${index}`, () => {
+      const { header, entries } = compileRun(plan.lesson, run);
+      return background.run(
+        debriefOf(plan, index, { header: { ...header, engine: currentEngine.number }, entries }),
+      );
+    });
+  }
+
+  /** How one of the class's own scenes ended in a cluster. */
+  sceneOf(cluster: Cluster, index: number): Scene | null {
+    const { plan, background } = this.#deps;
+    const slide = plan.slides[index];
+    if (slide === undefined || cluster.sequencer.fold.now < slide.until) return null;
+    return this.#result(this.#scenes, `${cluster.id} ${index}`, async () =>
+      background.run(pictureAt(await this.#played(cluster), slide.until, slide.picture)),
+    );
+  }
+
+  /** A node's moves in the rounds that the wall has debriefed. Earlier, their consequences would give the fault away. */
+  ownRounds(cluster: Cluster, node: NodeId): OwnRound[] {
+    return roundsOf(this.#deps.plan, this.#deps.reached()).flatMap(({ index, label }) => {
+      const moves = this.of(cluster, index)?.moves.filter((move) => move.node === node);
+      return moves === undefined ? [] : [{ label, moves }];
+    });
+  }
+
+  async #played(cluster: Cluster): Promise<Played> {
+    return { header: cluster.sequencer.fold.header, entries: await this.#deps.grader.entriesOf(cluster) };
+  }
+
+  #result<T>(jobs: Map<string, Job<T>>, key: string, work: () => Promise<T>): T | null {
+    const { clock, log } = this.#deps;
+    const known = jobs.get(key);
+    if (known !== undefined && clock.now() < known.retryAt) return known.value;
+    const job: Job<T> = { value: null, retryAt: Infinity };
+    jobs.set(key, job);
+    this.#queue = this.#queue.then(work).then(
+      (value) => void (job.value = value),
+      (error: unknown) => {
+        if (error instanceof StoreError) job.retryAt = clock.now() + RETRY_MS;
+        else if (!(error instanceof Cancelled))
+          log.error(describeError(error), 'a round could not be replayed');
+      },
+    );
+    return null;
+  }
+}

@@ -1,0 +1,129 @@
+import { roundsOf, type Debrief } from '../../../shared/teaching/debrief.ts';
+import type { RoundScore, ScoreLabels } from '../../../shared/teaching/decision-view.ts';
+import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
+import { runLabel } from '../../../shared/teaching/slide-text.ts';
+import type { PlotPanel, ShownCluster, SlideContent } from '../../../shared/teaching/slide.ts';
+import { defaultWords } from '../../../shared/teaching/words.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import type { ScriptPlayer } from '../teaching/script-player.ts';
+
+/* The wall in a lesson whose decisions are made by hand. It names nodes, never people. */
+
+/** A hidden scene: progress, and nothing that tells which links are cut. */
+export function roundContent({ words, until, picture }: PlannedSlide, driver: LessonDriver): SlideContent {
+  const { players, position, plan } = driver;
+  const isReview = position.shown < position.reached;
+  const start = plan.slides[position.shown - 1]?.until ?? picture.since;
+  return {
+    kind: 'round',
+    caption: words.caption ?? '',
+    isPlaying: !isReview && driver.isPlaying,
+    nodes: players[0]?.cluster.sequencer.fold.header.nodes ?? [],
+    clusters: players.map(({ cluster, isDone, deciding }) => {
+      if (isReview || isDone) return { share: 1, deciding: [] };
+      const percent = Math.floor((100 * (cluster.sequencer.fold.now - start)) / (until - start));
+      return { share: Math.max(0, Math.min(99, percent)) / 100, deciding };
+    }),
+  };
+}
+
+/** `chosen`: the cluster that the instructor has chosen for the wall. */
+export function debriefContent(
+  { words }: PlannedSlide,
+  driver: LessonDriver,
+  chosen: string | null,
+): SlideContent {
+  const { cluster, debrief, all } = feature(driver, driver.position.shown, chosen);
+  const sum = (count: keyof RoundScore): number => all.reduce((total, { score }) => total + score[count], 0);
+  return {
+    kind: 'debrief',
+    caption: words.caption ?? '',
+    cluster,
+    labels: labelsOf(driver),
+    report: debrief && { scene: debrief.scene, score: debrief.score, damage: debrief.damage },
+    total: all.length > 1 ? { ok: sum('ok'), fail: sum('fail'), damage: sum('damage') } : null,
+  };
+}
+
+export function momentContent(
+  { words }: PlannedSlide,
+  driver: LessonDriver,
+  chosen: string | null,
+): SlideContent {
+  const round = roundsOf(driver.plan, driver.position.shown).at(-1);
+  const { cluster, debrief } = feature(driver, round?.index ?? -1, chosen);
+  const caption = words.caption ?? '';
+  return { kind: 'moment', caption, cluster, isLoading: debrief === null, moment: debrief?.moment ?? null };
+}
+
+export function plotContent(
+  { words }: PlannedSlide,
+  runs: readonly string[],
+  driver: LessonDriver,
+): SlideContent {
+  const { plan, position, debriefs } = driver;
+  const panels = roundsOf(plan, position.shown).map(({ index, label }): PlotPanel => {
+    const clusters = playedByStudents(debriefsOf(driver, index).flatMap((debrief) => debrief ?? []));
+    const bots = runs.flatMap((run) => {
+      const debrief = debriefs.ofRun(run, index);
+      return debrief === null ? [] : [{ debrief, label: runLabel(plan.lesson, run) }];
+    });
+    return {
+      label,
+      requests: Math.max(
+        0,
+        ...[...clusters, ...bots.map(({ debrief }) => debrief)].map(({ requests }) => requests),
+      ),
+      clusters: clusters.map(({ score }) => score),
+      bots:
+        bots.length < runs.length
+          ? []
+          : bots.map(({ debrief, label: name }) => ({ ...debrief.score, label: name })),
+    };
+  });
+  return { kind: 'plot', caption: words.caption ?? '', labels: labelsOf(driver), panels };
+}
+
+/** The cluster of the latest debrief, so that the wall stays with it while it repairs its damage. */
+export function debriefedPlayer(driver: LessonDriver): ScriptPlayer | null {
+  const round = roundsOf(driver.plan, driver.position.shown).at(-1);
+  return round === undefined
+    ? null
+    : (driver.players[feature(driver, round.index, null).cluster.shown - 1] ?? null);
+}
+
+function labelsOf({ plan }: LessonDriver): ScoreLabels {
+  return plan.lesson.words.score ?? defaultWords.score;
+}
+
+/** In the order of the clusters. Null for one that is being replayed, or began late and is still catching up. */
+function debriefsOf({ players, debriefs }: LessonDriver, index: number): (Debrief | null)[] {
+  return players.map(({ cluster }) => debriefs.of(cluster, index));
+}
+
+/** Leaves out the clusters that only bots played, unless there are no others. */
+function playedByStudents(debriefs: readonly Debrief[]): readonly Debrief[] {
+  const played = debriefs.filter(({ moves }) => moves.some(({ by }) => by === 'student'));
+  return played.length > 0 ? played : debriefs;
+}
+
+/** The cluster that the wall shows: the chosen one, or else the first in which a move did damage. */
+function feature(
+  driver: LessonDriver,
+  index: number,
+  chosen: string | null,
+): { cluster: ShownCluster; debrief: Debrief | null; all: readonly Debrief[] } {
+  const { players, plan } = driver;
+  const debriefs = debriefsOf(driver, index);
+  const all = playedByStudents(debriefs.flatMap((debrief) => debrief ?? []));
+  const until = plan.slides[index]?.until ?? 0;
+  // Which cluster is shown must not change while the results come in.
+  const isLoading = players.some(
+    ({ cluster }, i) => debriefs[i] === null && cluster.sequencer.fold.now >= until,
+  );
+  const telling = all.find(({ damage }) => damage.some(({ move }) => move !== null)) ?? all[0];
+  const own = players.findIndex(({ cluster }) => cluster.id === chosen);
+  const shown = own !== -1 ? own : Math.max(0, debriefs.indexOf(telling ?? null));
+  const cluster = { shown: shown + 1, clusters: players.length };
+  return isLoading ? { cluster, debrief: null, all: [] } : { cluster, debrief: debriefs[shown] ?? null, all };
+}

@@ -1,0 +1,124 @@
+import type { Fold } from '../../shared/engine/door.ts';
+import type { OpenDecision } from '../../shared/sim/decision.ts';
+import type { NodeId } from '../../shared/sim/operation.ts';
+
+/** Real seconds that a student has for a decision, unless the teacher changes it. */
+export const DEFAULT_DECISION_SECONDS = 15;
+/** After this many missed decisions in a row, the cluster stops waiting for a student. */
+const MISSES_MAX = 2;
+/** A longer gap between two ticks is a stall of the server, and is not taken from a student's time. */
+const TICK_MAX_MS = 500;
+
+type Wait = { readonly id: string; readonly due: number; waitedMs: number; isOver: boolean };
+
+/**
+ * Decides for which open decisions virtual time waits: those of connected students who still have time. When it stops
+ * waiting, the node's timer fires and the protocol's rule decides.
+ */
+export class DecisionGate {
+  readonly #fold: Fold;
+  readonly #limitMs: () => number | null;
+  readonly #waits = new Map<NodeId, Wait>();
+  readonly #misses = new Map<NodeId, number>();
+  #tickedAt: number | null = null;
+  #reported = '';
+
+  /** `limitMs`: real time for one decision; null for no limit. */
+  constructor(fold: Fold, limitMs: () => number | null) {
+    this.#fold = fold;
+    this.#limitMs = limitMs;
+  }
+
+  /** The nodes whose students are deciding. */
+  get awaited(): NodeId[] {
+    return this.#fold.header.nodes.filter((node) => this.openAt(node) !== null);
+  }
+
+  get sittingOut(): NodeId[] {
+    return this.#fold.header.nodes.filter((node) => this.isSittingOut(node));
+  }
+
+  /** Whether time stands still for a decision. */
+  get isWaiting(): boolean {
+    return this.stopAt <= this.#fold.now;
+  }
+
+  /** The virtual time that must not be passed: just before the earliest timer of a decision that is waited for. */
+  get stopAt(): number {
+    let stop = Infinity;
+    for (const node of this.#fold.header.nodes)
+      stop = Math.min(stop, (this.openAt(node)?.due ?? Infinity) - 1);
+    return stop;
+  }
+
+  /** The decision that a node's student can make now. */
+  openAt(node: NodeId): OpenDecision | null {
+    const open = this.#isPlaying(node) ? (this.#fold.world.decision?.(node) ?? null) : null;
+    return open?.chosen === null && this.#waitFor(node, open)?.isOver !== true ? open : null;
+  }
+
+  /** Real time left for a node's open decision; null without a limit. */
+  leftMs(node: NodeId): number | null {
+    const [open, limit] = [this.openAt(node), this.#limitMs()];
+    if (open === null || limit === null) return null;
+    return Math.max(0, Math.round(limit - (this.#waitFor(node, open)?.waitedMs ?? 0)));
+  }
+
+  isSittingOut(node: NodeId): boolean {
+    return (this.#misses.get(node) ?? 0) >= MISSES_MAX;
+  }
+
+  /** The node's student has shown that they are there, or the node has a new student. */
+  clearMisses(node: NodeId): void {
+    this.#misses.delete(node);
+  }
+
+  /** Leaves the open decisions to the rule. A student who is cut short has not missed anything. */
+  skip(): void {
+    for (const [node, wait] of this.#openWaits()) {
+      this.#giveUp(node, wait, wait.waitedMs >= 1000 * DEFAULT_DECISION_SECONDS);
+    }
+  }
+
+  /** Counts down. `now`: real milliseconds. `isCounting`: false while students could not decide if they wanted to. */
+  tick(now: number, isCounting: boolean): void {
+    const elapsed = isCounting ? Math.min(TICK_MAX_MS, now - (this.#tickedAt ?? now)) : 0;
+    this.#tickedAt = now;
+    for (const [node, wait] of this.#openWaits()) {
+      wait.waitedMs += elapsed;
+      if (wait.waitedMs >= (this.#limitMs() ?? Infinity)) this.#giveUp(node, wait, true);
+    }
+  }
+
+  /** Whether a decision has opened or closed since the previous call. */
+  takeNews(): boolean {
+    const before = this.#reported;
+    this.#reported = this.#fold.header.nodes.map((node) => this.openAt(node)?.id).join();
+    return this.#reported !== before;
+  }
+
+  #giveUp(node: NodeId, wait: Wait, isMiss: boolean): void {
+    wait.isOver = true;
+    if (isMiss) this.#misses.set(node, (this.#misses.get(node) ?? 0) + 1);
+  }
+
+  #openWaits(): [NodeId, Wait][] {
+    return this.#fold.header.nodes.flatMap((node): [NodeId, Wait][] => {
+      const open = this.openAt(node);
+      if (open === null) return [];
+      const wait = this.#waitFor(node, open) ?? { id: open.id, due: open.due, waitedMs: 0, isOver: false };
+      this.#waits.set(node, wait);
+      return [[node, wait]];
+    });
+  }
+
+  #waitFor(node: NodeId, { id, due }: OpenDecision): Wait | null {
+    const wait = this.#waits.get(node);
+    return wait?.id === id && wait.due === due ? wait : null;
+  }
+
+  #isPlaying(node: NodeId): boolean {
+    const seat = this.#fold.class.seats[node];
+    return seat?.by === 'student' && seat.is === 'here' && !this.isSittingOut(node);
+  }
+}

@@ -1,0 +1,84 @@
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import type { Holding, Note } from '../model.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { shownValues, textOf } from '../values.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.seats;
+const SEATS_MAX = 4;
+const ORDERS_PER_NODE = 4;
+
+/**
+ * Lists what each node did for its latest customers. Once the network is whole, it shows instead who has the seats that
+ * were sold twice, in each node's copy.
+ */
+export function seats(subject: Subject): Overlay {
+  const { history, options, fold } = subject;
+  const chosen = options.view?.keys;
+  const orders = history.filter(
+    ({ kind, key, invoked }) =>
+      kind === 'reserve' && invoked >= options.since && (chosen?.includes(key) ?? true),
+  );
+  const twice = soldTwice(history).filter((seat) => orders.some(({ key }) => key === seat));
+  const isResolving = twice.length > 0 && fold.world.wholeSince !== null;
+  const drawn = chosen ?? (isResolving ? twice.slice(-SEATS_MAX) : []);
+  const noteOf = ({ key, returned, class: outcome }: OperationRecord): Note => {
+    if (returned === null) return { text: words.wanted(key), tone: 'plain' };
+    if (outcome !== 'ok') return { text: words.refused(key), tone: 'warning' };
+    return { text: words.sold(key), tone: twice.includes(key) ? 'bad' : 'plain' };
+  };
+  return {
+    hidesLoad: true,
+    node: (node) => ({
+      holdings: drawn.map((seat) => holdingAt(subject, node, seat)),
+      notes: isResolving
+        ? []
+        : orders
+            .filter((order) => order.node === node)
+            .slice(-ORDERS_PER_NODE)
+            .map(noteOf),
+    }),
+    summary: isResolving
+      ? [agreement(subject, twice)]
+      : orders.length > 0 && chosen === undefined
+        ? [doubleSales(twice)]
+        : [],
+  };
+}
+
+function holdingAt(subject: Subject, node: NodeId, key: string): Holding {
+  const held = shownValues(subject, key, subject.copies(key).get(node)?.values ?? []);
+  const values = held.map((value) => (value.isEmpty ? { ...value, text: words.free } : value));
+  return { key, label: subject.label(key), values, isChanged: false, was: null };
+}
+
+function doubleSales(twice: readonly string[]): Note {
+  return twice.length === 0
+    ? { text: words.noneTwice, tone: 'plain' }
+    : { text: words.twice(twice), tone: 'bad' };
+}
+
+function agreement(subject: Subject, twice: readonly string[]): Note {
+  const running = subject.fold.world.nodes.filter((node) => subject.isRunning(node));
+  const owners = (seat: string): Set<string> =>
+    new Set(running.map((node) => textOf(holdingAt(subject, node, seat).values)));
+  const disputed = twice.filter((seat) => owners(seat).size > 1);
+  return disputed.length > 0
+    ? { text: words.disputed(disputed), tone: 'bad' }
+    : { text: words.settled(twice), tone: 'good' };
+}
+
+/** In the order of their second sales. A seat that was given back may be sold again. */
+function soldTwice(history: readonly OperationRecord[]): string[] {
+  const owners = new Map<string, OperationRecord['value']>();
+  const twice = new Set<string>();
+  for (const { kind, key, value, class: outcome, returned } of history) {
+    if (outcome !== 'ok' || returned === null) continue;
+    if (kind === 'delete') owners.delete(key);
+    if (kind !== 'reserve') continue;
+    if (owners.has(key) && owners.get(key) !== value) twice.add(key);
+    owners.set(key, value);
+  }
+  return [...twice];
+}

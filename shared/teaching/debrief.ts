@@ -1,0 +1,149 @@
+import { damageOf } from '../analysis/damage.ts';
+import { traceDamage, type TracedDamage as Traced } from '../analysis/trace-damage.ts';
+import { keysOf } from '../base/table.ts';
+import type { Entry } from '../engine/command.ts';
+import type { Fold } from '../engine/door.ts';
+import { foldOf } from '../engine/engines.ts';
+import type { Header } from '../engine/header.ts';
+import { sceneOf, type Scene, type SceneOptions } from '../scene/scene.ts';
+import { DECISION_WINDOW, type Move } from '../sim/decision.ts';
+import { dataOperations, type OperationRecord } from '../sim/operation.ts';
+import type { OwnRound, RoundScore, SeenDamage, SeenMove, TracedDamage } from './decision-view.ts';
+import type { LessonPlan, PlannedSlide } from './plan.ts';
+import type { SlideContent } from './slide.ts';
+import { defaultWords } from './words.ts';
+
+/** Virtual milliseconds simulated between two yields. */
+const STRIDE = 100;
+
+/** A cluster's recording, or a script that bots play. */
+export type Played = { readonly header: Header; readonly entries: readonly Entry[] };
+
+/** What one cluster did in one round. */
+export type Debrief = {
+  readonly scene: Scene;
+  readonly score: RoundScore;
+  /** Including those without an answer. */
+  readonly requests: number;
+  /** Damage that a move caused comes first. */
+  readonly damage: readonly TracedDamage[];
+  readonly moves: OwnRound['moves'];
+  readonly moment: Extract<SlideContent, { kind: 'moment' }>['moment'];
+};
+
+/** The debriefs up to a slide, with the names of their rounds. */
+export function roundsOf({ slides }: LessonPlan, upTo: number): { index: number; label: string }[] {
+  return slides
+    .slice(0, upTo + 1)
+    .flatMap(({ spec, words }, index) => (spec.kind === 'debrief' ? [{ index, words }] : []))
+    .map(({ index, words }, i) => ({ index, label: words.label ?? defaultWords.round(i + 1) }));
+}
+
+/** Replays a run for the debrief at `index`, yielding often. */
+export function* debriefOf(plan: LessonPlan, index: number, played: Played): Generator<void, Debrief> {
+  const slide = plan.slides[index];
+  if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is no debrief`);
+  const { spec, until, picture } = slide;
+  const fold = yield* playTo(played, until);
+  const requests = dataOperations(fold.world.operations).filter(({ invoked }) => invoked >= picture.since);
+  const count = (outcome: 'ok' | 'fail'): number =>
+    requests.filter((request) => request.returned !== null && request.class === outcome).length;
+  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= picture.since);
+  const found = yield* traceRound(played, picture.since, until);
+  const counted = found.filter(({ kind }) => spec.damage?.includes(kind) ?? true);
+  const damage = counted.sort((a, b) => (a.move?.at ?? until) - (b.move?.at ?? until));
+  return {
+    scene: sceneOf(fold, picture),
+    score: { ok: count('ok'), fail: count('fail'), damage: damage.length },
+    requests: requests.length,
+    damage: damage.map((one) => ({ ...seenDamage(one), move: one.move && seen(one.move) })),
+    moves: moves.map((move) => ({ ...seen(move), ...consequences(move, damage) })),
+    moment: yield* momentOf(plan.slides.slice(index), played, moves, damage, requests),
+  };
+}
+
+/** The picture of a run just before the commands at a time. */
+export function* pictureAt(played: Played, at: number, options: SceneOptions): Generator<void, Scene> {
+  return sceneOf(yield* playTo(played, at), options);
+}
+
+/** Plays a run up to just before the commands at a time. */
+export function* playTo({ header, entries }: Played, until: number): Generator<void, Fold> {
+  const fold = foldOf(header);
+  for (const entry of [...entries.filter(({ at }) => at < until), null]) {
+    const end = entry?.at ?? until;
+    while (fold.now < end) {
+      fold.advance(Math.min(end, fold.now + STRIDE));
+      yield;
+    }
+    if (entry !== null) fold.apply(entry);
+  }
+  return fold;
+}
+
+/** The damage that is new since a time. */
+function* traceRound(played: Played, since: number, until: number): Generator<void, Traced[]> {
+  const old = yield* damageOf(yield* playTo(played, since));
+  const { damage } = yield* traceDamage(
+    { ...played, entries: played.entries.filter(({ at }) => at < until) },
+    until,
+  );
+  return damage.filter(({ id, amount }) => !old.some((one) => one.id === id && one.amount === amount));
+}
+
+function seenDamage({ kind, key, amount }: Traced): SeenDamage {
+  return { kind, key, amount };
+}
+
+function seen({ node, kind, options, facts, option, by }: Move): SeenMove {
+  return { node, kind, options, facts, option, by: by === 'hand' ? 'student' : 'rule' };
+}
+
+function isAbout({ facts }: Move, key: string): boolean {
+  return keysOf(facts).some((name) => facts[name] === key);
+}
+
+function consequences(move: Move, damage: readonly Traced[]): { caused: SeenDamage[]; nearby: SeenDamage[] } {
+  // The trace has replayed the run by itself, so its moves are other objects.
+  const isCause = ({ move: cause }: Traced): boolean =>
+    cause?.node === move.node && cause.id === move.id && cause.at === move.at;
+  const those = (isIn: (one: Traced) => boolean): SeenDamage[] => damage.filter(isIn).map(seenDamage);
+  return {
+    caused: those(isCause),
+    nearby: those((one) => !isCause(one) && one.key !== null && isAbout(move, one.key)),
+  };
+}
+
+/** `slides`: from the debrief on. Null unless a moment follows it before the next one. */
+function* momentOf(
+  [debrief, ...later]: readonly PlannedSlide[],
+  played: Played,
+  moves: readonly Move[],
+  damage: readonly Traced[],
+  requests: readonly OperationRecord[],
+): Generator<void, Debrief['moment']> {
+  const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};
+  if (debrief === undefined || spec?.kind !== 'moment') return null;
+  const first = damage.find(({ moment }) => moment !== null);
+  const cautious = moves.filter(({ option }) => option === spec.otherwise);
+  // Caution has a visible price only where nobody else got the thing either.
+  const needless = cautious.find(
+    (one) => !requests.some((request) => request.class === 'ok' && isAbout(one, request.key)),
+  );
+  const move = first?.moment ?? needless ?? cautious[0] ?? moves[0];
+  if (move === undefined) return null;
+  // A little later, so that the other decisions of that instant have taken effect too.
+  const fold = yield* playTo(played, Math.min(debrief.until, move.at + DECISION_WINDOW));
+  const key = fold.world.operations.find((operation) => isAbout(move, operation.key))?.key;
+  const { view } = debrief.picture;
+  const options = {
+    ...debrief.picture,
+    focus: [move.node],
+    view: view === null || key === undefined ? view : { ...view, keys: [key] },
+  };
+  return {
+    move: seen(move),
+    damage: first === undefined ? null : seenDamage(first),
+    scene: sceneOf(fold, options),
+  };
+}

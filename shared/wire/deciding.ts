@@ -1,0 +1,28 @@
+import * as v from 'valibot';
+import { Name } from '../sim/operation.ts';
+import { Count, type ServerEvent } from './event.ts';
+
+/** Seconds that a student has for a decision; null: no limit. */
+export const DecisionSeconds = v.nullable(
+  v.pipe(v.number(), v.safeInteger(), v.minValue(5), v.maxValue(600)),
+);
+
+export const DECISION_CUES = [
+  /** Holds for the rest of the class, and for the decisions that are open. */
+  v.strictObject({ kind: v.literal('decision-limit'), seconds: DecisionSeconds }),
+  /** The rule makes the decisions that are open now. */
+  v.strictObject({ kind: v.literal('skip-decisions') }),
+] as const;
+
+const Students = v.array(v.strictObject({ name: v.string(), node: Name }));
+
+export const DECIDING_EVENT = {
+  roles: ['instructor'],
+  schema: v.strictObject({
+    act: Count,
+    seconds: DecisionSeconds,
+    waitingFor: Students,
+    sittingOut: Students,
+  }),
+  text: 'The time limit for decisions by hand, who has one open, and who has been replaced by the rule. Sent only in acts with such decisions.',
+} as const satisfies ServerEvent;

@@ -1,0 +1,39 @@
+import * as v from 'valibot';
+import { Reference } from '../engine/reference.ts';
+import { DecisionId } from '../sim/decision.ts';
+import { Name } from '../sim/operation.ts';
+import type { OwnRound, Turn } from '../teaching/decision-view.ts';
+import { Count, Deep, type Contract } from './event.ts';
+import { Reply } from './refusals.ts';
+
+/** Students' events in a cluster whose decisions are made by hand. */
+export const DECISION_EVENTS = {
+  client: {
+    decide: {
+      roles: ['student'],
+      schema: v.strictObject({ ref: Reference, decision: DecisionId, option: Name }),
+      reply: Reply({}),
+      limit: { perSecond: 5, burst: 15 },
+      text: "Makes the open decision of the student's node. Refused if it is over, already made, or has no such option.",
+    },
+    rejoin: {
+      roles: ['student'],
+      schema: v.strictObject({}),
+      reply: Reply({}),
+      limit: { perSecond: 1, burst: 5 },
+      text: 'Takes the decisions back from the rule, after the student has missed two in a row.',
+    },
+  },
+  server: {
+    turn: {
+      roles: ['student'],
+      schema: v.strictObject({ act: Count, turn: Deep<Turn>() }),
+      text: "The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The type is in `shared/teaching/decision-view.ts`.",
+    },
+    moves: {
+      roles: ['student'],
+      schema: v.strictObject({ rounds: Deep<readonly OwnRound[]>() }),
+      text: "The decisions of the student's node and what came of them, for each round that the lesson has debriefed.",
+    },
+  },
+} as const satisfies Contract;

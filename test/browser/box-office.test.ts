@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { PHONE, Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+
+test('a student sells during a hidden partition, and sees what came of it', async () => {
+  const room = await stage.open({ lesson: '31-box-office' });
+  const phone = await room.student('Zoe', { ...PHONE, viewport: { width: 320, height: 568 } });
+  const wall = await room.wall();
+  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
+  const view = () => teacher.all('slide').at(-1);
+  const cue = (cue: object) => teacher.ask('cue', { ref: newRef(), cue } as never);
+  const button = (name: string) => phone.getByRole('button', { name });
+
+  async function next() {
+    await expect.poll(() => view()?.notes.next.does, { timeout: 90_000 }).toBe('slide');
+    await cue({ kind: 'slide', move: 'next', act: view().notes.act, from: view().slide.index });
+  }
+
+  async function decide(title: RegExp, option: string) {
+    await phone.getByRole('heading', { name: title }).waitFor();
+    await button(option).click();
+  }
+
+  await cue({ kind: 'decision-limit', seconds: null });
+  await next();
+  await decide(/wants seat 1A/, 'Sell it');
+
+  await next();
+  await phone.getByRole('heading', { name: 'Ada wants seat 2A.' }).waitFor();
+  await phone.reload();
+  await phone.getByText('n3, n4, and n5 don’t answer.').waitFor();
+  const last = await button('Wait and ask again').boundingBox();
+  expect(last.y + last.height).toBeLessThanOrEqual(568);
+  await expectAccessible(phone);
+  await wall.getByText('Decide on your phone.').waitFor();
+  expect(await wall.locator('main').innerText()).not.toMatch(/partition/i);
+
+  // A tap without a connection counts once the phone is back.
+  await phone.context().setOffline(true);
+  await button('Sell it').click();
+  await phone.context().setOffline(false);
+  for (const seat of ['2C', '3A', '3E']) await decide(new RegExp(`wants seat ${seat}`), 'Refuse');
+
+  await next();
+  await wall.getByText('2A was sold twice. n1 sold 2A after hearing from 2 of 5 nodes.').waitFor();
+  expect(await wall.locator('main').innerText()).not.toContain('Zoe');
+  await phone.getByText('Result: 2A was sold twice.').waitFor();
+  await expectAccessible(wall);
+  await expectAccessible(phone);
+
+  await next();
+  await wall.getByRole('heading', { name: 'What n1 saw' }).waitFor();
+  await next();
+  await button('Neither rule does that').click();
+  await next();
+  await decide(/Seat 2A was sold twice/, 'Ada keeps it');
+  await wall.getByText('All copies agree on who keeps 2A').waitFor();
+  await next();
+  await wall.getByRole('img', { name: '1 cluster: Customers served 12, Seats sold twice 1.' }).waitFor();
+  await expectAccessible(wall);
+  expect(room.complaints).toEqual([]);
+  await room.close();
+});

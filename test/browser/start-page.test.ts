@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { Stage } from '../support/browser.ts';
+import { hostExportedSite } from '../support/static-host.ts';
 
 const stage = new Stage();
 
@@ -32,4 +33,28 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await page.emulateMedia({ media: 'print' });
   expect([await answer.isVisible(), await page.getByRole('button').count()]).toEqual([true, 0]);
   expect(opened.complaints).toEqual([]);
+});
+
+test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {
+  const host = await hostExportedSite();
+  const page = await stage.browser.newPage({ reducedMotion: 'reduce' });
+  onTestFinished(async () => {
+    await page.close();
+    host.close();
+  });
+  page.setDefaultTimeout(90_000);
+  await page.goto(host.url);
+  await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
+  const preview = page.getByRole('link', { name: /^4 .*Preview$/ });
+  await preview.waitFor();
+  expect(await page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
+
+  await preview.click();
+  await page.getByRole('link', { name: 'Edit a copy' }).click();
+  await page.getByLabel('Title', { exact: true }).fill('<b>Shared</b> by link');
+  await page.reload();
+  await page.getByRole('button', { name: 'Share as homework' }).click();
+  await page.goto(await page.getByRole('textbox', { name: 'Homework link' }).inputValue());
+  await page.getByText('<b>Shared</b> by link').first().waitFor();
+  expect(host.missing).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import type { AskedStep, Script, Step } from '../../../shared/simulate/script.ts';
+import type { AskedStep, Script, Selector, Step } from '../../../shared/simulate/script.ts';
 
 /** The set-up of a lesson in outline, from its script alone. It shows what is asked, never how it turns out. */
 export type Sketch = {
@@ -22,10 +22,7 @@ const NODE_FAULTS: readonly Step['do'][] = ['crash', 'restart', 'pause', 'skew',
 export function sketchOf({ nodes, groups = {}, steps }: Script): Sketch {
   const all = typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `n${i + 1}`) : nodes;
   const partition = steps.find((step) => PARTITIONS.includes(step.do));
-  const sides: readonly unknown[] = partition?.do === 'cut' ? (partition.between ?? []) : [];
-  const named = Object.entries(groups)
-    .map(([name, ids]) => ({ name, ids }))
-    .sort((a, b) => Number(sides.includes(b.name)) - Number(sides.includes(a.name)));
+  const named = groupsOf(groups, partition?.do === 'cut' ? (partition.between ?? []) : []);
   const blocks = named.length > 0 ? named : [{ name: null, ids: all }];
   const shown = blocks.flatMap(({ ids }) => ids).slice(0, NODES_MAX);
 
@@ -56,6 +53,17 @@ export function sketchOf({ nodes, groups = {}, steps }: Script): Sketch {
       .filter((group) => group.nodes.length > 0),
     isPartitioned: partition !== undefined,
   };
+}
+
+/** The script's groups, the two `sides` of its partition first. Without groups, the sides if they list their nodes. */
+function groupsOf(
+  groups: NonNullable<Script['groups']>,
+  sides: readonly Selector[],
+): { name: string; ids: string[] }[] {
+  const named = Object.entries(groups).map(([name, ids]) => ({ name, ids }));
+  if (named.length > 0)
+    return named.sort((a, b) => Number(sides.includes(b.name)) - Number(sides.includes(a.name)));
+  return sides.flatMap((ids, i) => (typeof ids === 'string' ? [] : [{ name: i === 0 ? 'A' : 'B', ids }]));
 }
 
 function labelOf({ do: kind, value }: AskedStep): string {

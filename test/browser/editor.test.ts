@@ -1,0 +1,162 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { latestOperation, operate, Stage, type BrowserClass } from '../support/browser.ts';
+
+const stage = new Stage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const TITLE = '<img src=x> Do we agree?';
+
+const button = (root: Page | Locator, name: string | RegExp) =>
+  root.getByRole('button', { name, exact: true });
+const field = (root: Page | Locator, label: string) => root.getByLabel(label, { exact: true });
+const status = (page: Page, text: string) => page.getByRole('status').filter({ hasText: text }).waitFor();
+
+async function open(): Promise<BrowserClass> {
+  // Not localhost: a school's plain HTTP has fewer browser features.
+  const opened = await stage.open({ system: 'last-write-wins', nodes: 3 }, 'classroom.test');
+  onTestFinished(() => opened.close());
+  return opened;
+}
+
+async function rewriteChoice(
+  editor: Page,
+  letter: string,
+  text: string,
+  condition: string,
+): Promise<Locator> {
+  const choice = editor.getByRole('group', { name: `Choice ${letter}`, exact: true });
+  await choice.getByRole('textbox', { name: `Choice ${letter}` }).fill(text);
+  await choice.getByText('True if').click();
+  await field(choice, 'Condition').first().selectOption({ label: condition });
+  return choice;
+}
+
+/** Presses Next, which has bots play the cards, until Next has the label. */
+async function playUntil(desk: Page, label: RegExp): Promise<void> {
+  const next = desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
+  for (;;) {
+    const [text = ''] = await next.and(desk.locator('[aria-disabled=false]')).allInnerTexts();
+    if (label.test(text)) return;
+    if (text !== '') await desk.keyboard.press('PageDown');
+    await desk.waitForTimeout(150);
+  }
+}
+
+test('a free-play run becomes a lesson, which is given to a class and graded', async () => {
+  const opened = await open();
+  const desk = await opened.console();
+  const student = await opened.student('Ada');
+  await button(desk, /^Cut\b( C)?$/).click();
+  await desk.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
+  await operate(student, 'Write', 'blue');
+  await latestOperation(student, /blue.*ok/s);
+  await student.close();
+
+  await button(desk, 'Make this a lesson').click();
+  await status(desk, 'The lesson has 2 steps');
+  const [editor] = await Promise.all([
+    desk.context().waitForEvent('page'),
+    desk.getByRole('link', { name: 'Open in the editor' }).click(),
+  ]);
+  opened.watch(editor);
+  await desk.close();
+  await status(editor, 'Ready to teach');
+  await editor.getByText('All of them: comes true').waitFor();
+
+  await field(editor, 'Title').fill(TITLE);
+  await field(editor, 'Question').fill('Two writes, one on each side. Do the nodes agree?');
+  await button(editor, 'Add a step').click();
+  const writer = await field(editor.getByRole('group', { name: 'Step 2' }), 'Node').inputValue();
+  const step = editor.getByRole('group', { name: 'Step 3' });
+  await field(step, 'Action').selectOption({ label: 'Write' });
+  await field(step, 'Node').selectOption({ label: writer === '0' ? 'n3' : 'n1' });
+  await field(step, 'Value').fill('');
+  await status(editor, 'Step 3 (value): is missing');
+  expect(await button(editor, 'Give in class').isDisabled()).toBe(true);
+  await field(step, 'Value').fill('green');
+
+  const same = await rewriteChoice(editor, 'A', 'They agree', 'Every node ends up with the same value');
+  await field(same, 'Value').fill('green');
+  await rewriteChoice(editor, 'B', 'They differ', 'The nodes end up with different values');
+  await button(editor, 'Remove choice C').click();
+  await status(editor, 'B comes true, but A is marked as the right answer');
+  await expectAccessible(editor);
+  await button(editor, 'Make B the right answer').click();
+  await status(editor, 'Ready to teach');
+
+  await editor.reload();
+  await status(editor, 'Ready to teach');
+  const [download] = await Promise.all([
+    editor.waitForEvent('download'),
+    button(editor, 'Save as a file').click(),
+  ]);
+  const saved = parseLesson(JSON.parse(readFileSync(await download.path(), 'utf8')));
+  expect(saved).toMatchObject({
+    expected: 1,
+    words: { title: TITLE, choices: ['They agree', 'They differ'] },
+  });
+
+  await button(editor, 'Give in class').click();
+  await editor.getByRole('heading', { name: TITLE }).first().waitFor();
+  const code = /console\/([^#/]+)/.exec(editor.url())?.[1] ?? '';
+  const phones = [await opened.page(`/j/${code}`), await opened.page(`/j/${code}`)] as const;
+  for (const [i, phone] of phones.entries()) {
+    await field(phone, 'Your name').fill(`Student ${i}`);
+    await button(phone, 'Join').click();
+    await phone.getByText('You’re in.').waitFor();
+  }
+  await playUntil(editor, /^Close the vote/);
+  await button(phones[0], /They agree/).click();
+  await button(phones[1], /They differ/).click();
+  await editor.getByText('2 of 2 answered').first().waitFor();
+  await playUntil(editor, /^Next: show the answer/);
+  await button(editor, /^Next: show the answer/).click();
+  await phones[0].getByRole('heading', { name: 'Not this time.' }).waitFor();
+  await phones[1].getByRole('heading', { name: 'You called it.' }).waitFor();
+  expect(opened.complaints).toEqual([]);
+});
+
+test('a draft says when it is open twice, and when the browser will not store it', async () => {
+  const opened = await open();
+  const first = await opened.page('/editor/04-one-copy', LAPTOP);
+  await status(first, 'Ready to teach');
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  await first.getByRole('alert').filter({ hasText: 'also open in another tab' }).waitFor();
+  await field(second, 'Title').fill('From the second tab');
+  await expect
+    .poll(() => field(first, 'Title').inputValue(), { timeout: 60_000 })
+    .toBe('From the second tab');
+  await second.close();
+
+  await first.evaluate(() => {
+    for (let size = 2 ** 22, key = 0; size >= 1; key++) {
+      try {
+        localStorage.setItem(String(key), 'x'.repeat(size));
+      } catch {
+        size /= 2;
+      }
+    }
+  });
+  await field(first, 'Title').fill('A title that is too long for the storage that is left');
+  await first.getByRole('alert').filter({ hasText: 'storage is full' }).waitFor();
+  await first.getByRole('link', { name: 'All drafts' }).click();
+  await first.getByRole('link', { name: /^A title that is too long/ }).waitFor();
+  await expectAccessible(first);
+
+  const blocked = await opened.page('/editor/04-one-copy', LAPTOP, async (context) => {
+    await context.addInitScript(() =>
+      Object.defineProperty(window, 'localStorage', {
+        get() {
+          throw new DOMException('Access is denied', 'SecurityError');
+        },
+      }),
+    );
+  });
+  await blocked.getByRole('alert').filter({ hasText: 'blocks storage' }).waitFor();
+  await status(blocked, 'Ready to teach');
+  expect(opened.complaints).toEqual([]);
+});

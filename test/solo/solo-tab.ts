@@ -82,7 +82,7 @@ export class SoloTab {
         const { card } = latest.activity.activity;
         if (card !== null) ask('operate', { ref: card.ref, request: card.request });
         const open = latest.turn?.turn.open;
-        if (open) ask('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0].id });
+        if (open) ask('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0] });
       }
       const { question } = this.phones[0].latest.question;
       if (question?.is === 'open' && question.kind !== 'goal' && question.mine === null) {

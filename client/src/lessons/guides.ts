@@ -15,6 +15,10 @@ const guide = (goal: string, concepts: readonly string[], after: readonly number
 
 /** By lesson ID. */
 export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
+  '31-box-office': guide(
+    'explain from their own decisions what a node can and cannot know during a network partition',
+    ['CAP theorem', 'Network partition', 'Conflicts'],
+  ),
   '01-who-may-write': guide(
     'say which side of a network partition can accept writes in a majority-based cluster, and why',
     ['Network partition', 'Quorum', 'Leader election'],

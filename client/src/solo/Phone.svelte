@@ -20,7 +20,7 @@
   const task = $derived.by((): PhoneTask | null => {
     const { activity } = student.lesson;
     if (student.ended) return null;
-    if (activity?.card) return 'turn';
+    if (activity?.card || student.turns.turn?.open) return 'turn';
     if (student.voting.openQuestion?.mine === null) return 'vote';
     return activity?.task === 'goal' ? 'goal' : null;
   });

@@ -166,7 +166,7 @@ export class Cluster {
     if (!agrees) {
       this.#parts.gauge.disagreed();
       const facts = { recording: this.id, node, inputs };
-      this.#parts.log.warn(facts, 'a browser computed another node than the server');
+      this.#parts.log.warn(facts, "a browser's node state differs from the server's");
     }
     return agrees;
   }

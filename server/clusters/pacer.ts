@@ -136,7 +136,7 @@ export class Pacer {
       return true;
     } catch (error) {
       const message = error instanceof Error ? error.message : 'unknown';
-      this.#sequencer.stop(`the cluster cannot go on (${message}): the classroom is stopped`);
+      this.#sequencer.stop(`the cluster cannot continue (${message}): the classroom has been stopped`);
       return false;
     }
   }

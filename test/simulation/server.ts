@@ -94,7 +94,7 @@ export async function startServer(parts: {
       appended: nothing,
       synced: nothing,
       recorded: nothing,
-      disagreed: () => tell('error')({}, 'a browser computed another node than the server'),
+      disagreed: () => tell('error')({}, "a browser's node state differs from the server's"),
       resumed: (how) => machine.saw(`a seat resumed by ${how}`),
     },
     gauge,

@@ -110,6 +110,10 @@ export class SeatedCluster {
 
   #healthChanged(health: Health): void {
     if (health.kind === 'well') this.grants.freeUnclaimed();
-    else this.#deps.log.error({ recording: this.cluster.id, health }, 'a classroom cannot go on');
+    else
+      this.#deps.log.error(
+        { recording: this.cluster.id, health },
+        'a classroom has stopped and cannot continue',
+      );
   }
 }

@@ -37,7 +37,7 @@
       {/each}
     </ul>
   {/if}
-  {#if answer !== null && lesson.goal === undefined && answer !== lesson.expected}
+  {#if answer !== null && lesson.goal === undefined && Math.abs(answer - (lesson.expected ?? 0)) > (lesson.number?.within ?? 0)}
     <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
       {t.accept(lesson.number === undefined ? letterOf(answer) : String(answer))}
     </Button>

@@ -154,6 +154,7 @@ export const formWords = {
     resume: 'Wake a node',
     skew: 'Set a clock wrong',
     decide: 'Decide for a node',
+    timeout: 'Start an election',
     lead: 'Make a node the leader',
     join: 'Add a member',
     leave: 'Remove a member',

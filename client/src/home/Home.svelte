@@ -106,6 +106,13 @@
     nav .editor {
       display: none;
     }
+    /* Keeps the whole live cluster on the first screen. */
+    .hero {
+      gap: var(--space-3);
+    }
+    .lead p {
+      font-size: var(--text-s);
+    }
   }
   @media (min-width: 52rem) {
     .hero {

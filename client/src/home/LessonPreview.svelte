@@ -26,7 +26,15 @@
   const earlier = $derived(CATALOGUE.filter((entry) => lesson?.guide?.after.includes(numberOf(entry))));
   const slides = $derived(bots.result?.played?.slides ?? []);
   const setup = $derived(slides.find(({ kind }) => kind === 'question')?.scene ?? null);
-  const resultAt = $derived(slides.findIndex(({ kind }) => kind === 'result'));
+  /** Slides that discuss or compare runs would give the answer away. */
+  const steps = $derived(
+    slides
+      .slice(
+        0,
+        slides.findIndex(({ kind }) => kind === 'result'),
+      )
+      .filter(({ kind }) => ['lobby', 'scene', 'question'].includes(kind)),
+  );
 
   onMount(() => {
     if (lesson !== undefined) bots.play(JSON.stringify(lesson.file));
@@ -97,7 +105,7 @@
           <p role="status">{bots.result?.problem?.text ?? t.playing}</p>
         {:else}
           <ol>
-            {#each slides.slice(0, resultAt) as { kind, words: { caption } }, i (i)}
+            {#each steps as { kind, words: { caption } }, i (i)}
               <li>{caption ?? t.slides[kind]}</li>
             {/each}
           </ol>
@@ -105,7 +113,7 @@
         {/if}
         <details class="card">
           <summary>{t.answer} <span class="soft screen">{t.answerText}</span></summary>
-          <PreviewNotes {file} {slides} />
+          <PreviewNotes {file} {slides} answer={bots.result?.played?.answer ?? null} />
         </details>
       </article>
     </div>

@@ -5,12 +5,16 @@
   import { previewWords as t } from './words.ts';
 
   /** The part of a preview that gives the answer away. */
-  type Props = { readonly file: CatalogueEntry['file']; readonly slides: readonly PlayedSlide[] };
-  let { file, slides }: Props = $props();
+  type Props = {
+    readonly file: CatalogueEntry['file'];
+    readonly slides: readonly PlayedSlide[];
+    readonly answer: number | null;
+  };
+  let { file, slides, answer }: Props = $props();
 
-  const { words, expected, apply } = $derived(file);
+  const { words, goal, apply } = $derived(file);
   const right = $derived(
-    expected === undefined ? null : (words.choices[expected] ?? `${expected} ${words.unit ?? ''}`),
+    answer === null || goal !== undefined ? null : (words.choices[answer] ?? `${answer} ${words.unit ?? ''}`),
   );
   const result = $derived(slides.find(({ kind }) => kind === 'result')?.scene ?? null);
 </script>
@@ -30,7 +34,7 @@
       <li>
         <p><b>{caption ?? t.slides[kind]}</b> {outcome}</p>
         {#if say !== undefined}<p class="soft">{t.say}: {say}</p>{/if}
-        {#each faq as { question, answer } (question)}<p class="soft"><i>{question}</i> {answer}</p>{/each}
+        {#each faq as entry (entry.question)}<p class="soft"><i>{entry.question}</i> {entry.answer}</p>{/each}
       </li>
     {/each}
   </ol>

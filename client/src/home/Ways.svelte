@@ -5,11 +5,12 @@
   import { freePlayLink, soloLink } from '../lessons/links.ts';
   import { isStaticSite } from '../ui/site.ts';
   import Button from '../ui/Button.svelte';
+  import { pathOf } from '../ui/router.ts';
   import CodeForm from './CodeForm.svelte';
   import { home as t } from './words.ts';
 
   /** The three ways on: join a class, teach a lesson, try it alone. */
-  const FIRST_LESSON = '05-both-said-yes';
+  const FLAGSHIP = '31-box-office';
 
   function showLessons(): void {
     const heading = document.getElementById('lessons');
@@ -27,14 +28,18 @@
     <section class="card">
       <h2><Presentation aria-hidden="true" /> {t.teach}</h2>
       <p>{t.teachText}</p>
-      <div class="buttons"><Button onclick={showLessons}>{t.choose}</Button></div>
+      <div class="buttons">
+        <Button href={pathOf({ name: 'lesson', id: FLAGSHIP })}>{t.flagship}</Button><Button
+          onclick={showLessons}>{t.choose}</Button
+        >
+      </div>
     </section>
   {/if}
   <section class="card">
     <h2><FlaskConical aria-hidden="true" /> {t.alone}</h2>
     <p>{t.aloneText}</p>
     <div class="buttons">
-      <Button href={soloLink(FIRST_LESSON)}>{t.aloneLesson}</Button>
+      <Button href={soloLink(FLAGSHIP)}>{t.aloneLesson}</Button>
       <Button href={freePlayLink()}>{t.aloneFree}</Button>
     </div>
   </section>
@@ -72,9 +77,13 @@
     font-size: var(--text-s);
   }
   .buttons {
-    display: grid;
-    grid-auto-flow: column;
+    display: flex;
+    flex-wrap: wrap;
     gap: var(--space-2);
     margin-top: auto;
+  }
+  .buttons > :global(.button) {
+    flex-grow: 1;
+    padding: 0 var(--space-3);
   }
 </style>

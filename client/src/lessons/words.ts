@@ -33,7 +33,7 @@ export const lessonsWords = {
   },
   topics: {
     byHand: 'You are the node',
-    cut: 'What a cut does',
+    cut: 'What a network partition does',
     quorums: 'What “enough copies” means',
     products: 'Products, money and locks',
     network: 'The network, and the day after',

@@ -3,6 +3,7 @@ export const COMMANDS = {
   backup: 'copy all classes to a folder, even while they run',
   restore: 'restore classes from a backup, or bring back set-aside ones',
   move: 'migrate classes between a folder and Redis',
+  'recover-link': 'issue a new private link for a class',
   'export-site': 'write a static site with lessons, homework and the editor',
   simulate: 'run a script with bots',
   replay: 'replay or verify a recording',

@@ -91,7 +91,7 @@ export async function createApp(parts: AppParts): Promise<App> {
     transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
     joinUrls: (code, openedAt) => joinAddresses(serverAddresses(standing(), openedAt), code),
   });
-  const { registry, guard, library } = service;
+  const { registry, guard, signIn, library } = service;
   metrics.watch(registry);
   // It protects the classes that run; where there is none, a slow machine may still open one.
   const overload = () =>
@@ -136,7 +136,7 @@ export async function createApp(parts: AppParts): Promise<App> {
     metrics: () => metrics.text(),
   };
   const owners = sharing?.owners ?? null;
-  const api = createApi({ config, clock, log, registry, guard, library, owners, monitor, overload });
+  const api = createApi({ config, clock, log, registry, guard, signIn, library, owners, monitor, overload });
   web.disable('x-powered-by');
   web.use(securityHeaders(parts.dev === true));
   web.use(demandOwnHost(isOwnHost));

@@ -8,12 +8,14 @@ export interface Started {
   readonly port: number;
   /** Where recordings are kept. */
   readonly where: string;
+  /** Whether INSTRUCTOR_PASSWORD is set. */
+  readonly hasPassword: boolean;
   /** True at a terminal, which shows colours; false where it goes into a file. */
   readonly isTerminal: boolean;
 }
 
 /** Tells where to open a classroom, where students come in, and where the recordings are. */
-export function banner({ addresses, port, where, isTerminal }: Started): string {
+export function banner({ addresses, port, where, hasPassword, isTerminal }: Started): string {
   const [first = `http://localhost:${port}`] = addresses;
   const open = addresses.find(isLoopback) ?? first;
   const lines = [
@@ -28,12 +30,15 @@ export function banner({ addresses, port, where, isTerminal }: Started): string 
     qrCode(`${first}/`, isTerminal),
     '',
     `Recordings are kept in ${where}`,
+    hasPassword
+      ? 'Opening classes, listing recordings and /metrics need the instructor password.'
+      : 'Anyone who can reach this server can open classes and read all recordings. Set INSTRUCTOR_PASSWORD to restrict that.',
     `listening on ${port}`,
   ];
   if (addresses.every(isLoopback)) {
     lines.push(
       '',
-      'Only this machine can reach these addresses. Join a network, and leave HOST out or set it to 0.0.0.0.',
+      'Only this machine can reach these addresses. Connect to a network, and unset HOST or set it to 0.0.0.0.',
       'In a container, set PUBLIC_URL to the address of the machine that it runs on.',
     );
   }

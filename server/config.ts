@@ -60,6 +60,13 @@ const Environment = v.object({
   ),
   /** Lets instructors kill the process that has their class, to show that the class goes on elsewhere. */
   KILLABLE: v.optional(v.picklist(['yes', 'no'], 'must be yes or no'), 'no'),
+  /** Needed to open classes, list recordings and read metrics; see docs/operating/access.md. */
+  INSTRUCTOR_PASSWORD: v.optional(
+    v.pipe(
+      v.string(),
+      v.regex(/^\S.{6,254}\S$/u, 'must have 8 to 256 characters, and no space or line break at either end'),
+    ),
+  ),
   LOG_LEVEL: v.optional(
     v.picklist(
       ['debug', 'info', 'warn', 'error', 'silent'],
@@ -94,6 +101,8 @@ const Environment = v.object({
   LAG_MAX_MS: Whole(500, 50, 600_000),
   /** How long recordings are kept; 0 deletes them when they are an hour old. */
   RETENTION_DAYS: Whole(30, 0, 365),
+  /** The longest that an instructor may choose to keep a class. */
+  RETENTION_MAX_DAYS: Whole(180, 0, 3650),
   /** With the time-out below: how soon a browser that went without a word counts as gone. */
   PING_INTERVAL_MS: Whole(10_000, 50, 60_000),
   PING_TIMEOUT_MS: Whole(10_000, 50, 60_000),
@@ -121,6 +130,8 @@ export function readConfig(environment: Readonly<Record<string, string | undefin
     // `PORT=` in a file of settings means that it is not set.
     if (value !== undefined && value !== '') given[key] = value;
   }
+  // An operator who has chosen a retention period must opt in to longer ones.
+  if (given['RETENTION_DAYS'] !== undefined) given['RETENTION_MAX_DAYS'] ??= given['RETENTION_DAYS'];
   const result = v.safeParse(Environment, given);
   if (result.success) return result.output;
   const [issue] = result.issues;

@@ -1,8 +1,6 @@
 import { AskAgain } from './registry/not-now.ts';
-import type { Registry } from './registry/registry.ts';
-import type { Clock } from './clock.ts';
-import { describeError, type Log } from './log.ts';
-import { Retention } from './retention.ts';
+import { describeError } from './log.ts';
+import { Retention, type RetentionParts } from './retention.ts';
 
 const HOUR_MS = 3600 * 1000;
 const SWEEP_EVERY_MS = 30_000;
@@ -13,13 +11,13 @@ const RETURN_MS = 10_000;
 
 /** Work that nobody asks for and that must be done: idle classrooms leave memory, old recordings the disk. */
 export class Housekeeping {
-  readonly #parts: { registry: Registry; clock: Clock; log: Log; retentionDays: number };
+  readonly #parts: RetentionParts;
   readonly #retention: Retention;
   readonly #cancels: (() => void)[] = [];
 
-  constructor(parts: { registry: Registry; clock: Clock; log: Log; retentionDays: number }) {
+  constructor(parts: RetentionParts) {
     this.#parts = parts;
-    this.#retention = new Retention({ ...parts, days: parts.retentionDays });
+    this.#retention = new Retention(parts);
   }
 
   start(): void {

@@ -51,7 +51,8 @@ async function start(): Promise<void> {
   const port = await app.listen();
   const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';
   const where = REDIS_URL === undefined ? folder : describeRedis(REDIS_URL);
-  console.log(banner({ addresses: app.addresses(), port, where, isTerminal }));
+  const hasPassword = config.INSTRUCTOR_PASSWORD !== undefined;
+  console.log(banner({ addresses: app.addresses(), port, where, hasPassword, isTerminal }));
 }
 
 let stopping = false;

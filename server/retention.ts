@@ -1,15 +1,14 @@
-import { classroomOf } from '../shared/classroom/recording-id.ts';
 import { Calendar } from './calendar.ts';
 import { ClassroomFile } from './classrooms/state/classroom-file.ts';
 import type { ClassroomState } from './classrooms/state/classroom-state.ts';
 import { Draining, ServedElsewhere } from './registry/not-now.ts';
 import type { Registry } from './registry/registry.ts';
 import type { Clock } from './clock.ts';
+import { expiryOf, usageByClass, type ClassUsage, type RetentionPolicy } from './expiry.ts';
 import { describeError, type Log } from './log.ts';
 import type { StoredRecording } from './stores/store.ts';
 
-const HOUR_MS = 3600 * 1000;
-const DAY_MS = 24 * HOUR_MS;
+const DAY_MS = 24 * 3600 * 1000;
 /** How long a recording can be brought back after its time was over. */
 const SET_ASIDE_DAYS = 7;
 
@@ -17,7 +16,7 @@ export interface RetentionParts {
   readonly registry: Registry;
   readonly clock: Clock;
   readonly log: Log;
-  readonly days: number;
+  readonly policy: RetentionPolicy;
 }
 
 /**
@@ -35,14 +34,15 @@ export class Retention {
   }
 
   async sweep(): Promise<void> {
-    const { clock, registry, log, days } = this.#parts;
+    const { clock, registry, log, policy } = this.#parts;
+    const { days } = policy;
     const { store } = registry;
     const now = clock.wall();
     if (days === 0) {
       // Chosen for privacy: no way back and no doubt may lengthen the hour that was promised.
-      const deleted = await this.#take(now - HOUR_MS, (id, isLast) => store.remove(id, isLast));
+      const deleted = await this.#takeExpired(now, (id, isLast) => store.remove(id, isLast));
       for (const { id } of await store.aside.list()) await store.aside.remove(id);
-      if (deleted > 0) log.warn({ recordings: deleted }, 'recordings older than an hour were deleted');
+      if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings older than an hour');
       return;
     }
     const [kept, aside] = [await store.list(), await store.aside.list()];
@@ -50,48 +50,57 @@ export class Retention {
     if (this.#calendar.isDoubtful(written, days * DAY_MS)) {
       if (!this.#warned) {
         const facts = { date: new Date(now).toISOString(), recordings: kept.length };
-        log.warn(facts, 'the date is far from that of the newest recording: no recording is deleted');
+        log.warn(facts, 'the system date is far from that of the newest recording; retention is paused');
       }
       this.#warned = true;
       return;
     }
     await this.#renew(kept, now);
-    const taken = await this.#take(now - days * DAY_MS, (id, isLast) => this.#setAside(id, isLast, now));
+    const taken = await this.#takeExpired(now, (id, isLast) => this.#setAside(id, isLast, now));
     if (taken > 0) {
       const facts = { recordings: taken, deletedInDays: SET_ASIDE_DAYS };
-      log.warn(facts, 'recordings older than RETENTION_DAYS were set aside');
+      log.warn(facts, 'expired recordings were set aside');
     }
     await this.#tidySetAside(now);
   }
 
-  /**
-   * Takes away the recordings of classrooms that were last written to before a time, but for those of people who are here.
-   * `isLast`: no other recording of the classroom is left.
-   */
-  async #take(before: number, take: (id: string, isLast: boolean) => Promise<void>): Promise<number> {
+  /** Removes the recordings of expired classes. `isLast`: the class has no other recording left. Returns how many. */
+  async #takeExpired(now: number, take: (id: string, isLast: boolean) => Promise<void>): Promise<number> {
     const { registry, log } = this.#parts;
-    const stored = await registry.store.list();
-    const used = new Map<string, number>();
-    for (const { id, touched } of stored) {
-      const classroom = classroomOf(id);
-      used.set(classroom, Math.max(touched, used.get(classroom) ?? 0));
-    }
     let count = 0;
-    for (const { id } of stored) {
-      const isUsed = (used.get(classroomOf(id)) ?? 0) >= before;
-      if (isUsed || (registry.classroomOf(id)?.connected ?? 0) > 0) continue;
-      try {
-        await registry.remove(id, take);
-        count++;
-      } catch (error) {
-        if (error instanceof Draining) throw error;
-        // Somebody is in it.
-        if (error instanceof ServedElsewhere) continue;
-        // One that the disk holds on to must not keep the others here.
-        log.error({ recording: id, ...describeError(error) }, 'an old recording cannot be taken away');
+    for (const usage of usageByClass(await registry.store.list())) {
+      if (!(await this.#hasExpired(usage, now))) continue;
+      for (const { id } of usage.recordings) {
+        if ((registry.classroomOf(id)?.connected ?? 0) > 0) break;
+        try {
+          await registry.remove(id, take);
+          count++;
+        } catch (error) {
+          if (error instanceof Draining) throw error;
+          // Another server has the class open.
+          if (error instanceof ServedElsewhere) break;
+          // One file that cannot be removed must not keep the others.
+          log.error({ recording: id, ...describeError(error) }, 'cannot remove an expired recording');
+        }
       }
     }
     return count;
+  }
+
+  async #hasExpired({ id, touched }: ClassUsage, now: number): Promise<boolean> {
+    const { registry, policy, log } = this.#parts;
+    if (expiryOf(touched, null, policy) >= now) return false;
+    if (expiryOf(touched, policy.maxDays, policy) < now) return true;
+    try {
+      const file = await ClassroomFile.load(registry.store, id);
+      return expiryOf(touched, file?.state.keepDays ?? null, policy) < now;
+    } catch (error) {
+      log.error(
+        { classroom: id, ...describeError(error) },
+        'cannot read how long a class is to be kept; keeping it',
+      );
+      return false;
+    }
   }
 
   /** Recordings that were written to before they were opened, by a date that was wrong, count as of today. */
@@ -105,7 +114,7 @@ export class Retention {
       count++;
     }
     if (count > 0)
-      log.warn({ recordings: count }, 'recordings that a wrong date had made old count as of today');
+      log.warn({ recordings: count }, 'reset the age of recordings written under a wrong system date');
   }
 
   async #setAside(id: string, isLast: boolean, now: number): Promise<void> {
@@ -129,8 +138,9 @@ export class Retention {
         deleted++;
       }
     }
-    if (back > 0) log.warn({ recordings: back }, 'recordings that a wrong date had set aside are back');
-    if (deleted > 0) log.warn({ recordings: deleted }, 'recordings that were set aside are deleted');
+    if (back > 0)
+      log.warn({ recordings: back }, 'restored recordings that were set aside under a wrong system date');
+    if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings that were set aside a week ago');
   }
 }
 

@@ -1,6 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { platform } from '#platform';
 import { hashBy } from '../shared/recording/chain.ts';
+import { SignIn } from './access/sign-in.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
 import { LessonLibrary } from './classrooms/teaching/lesson-library.ts';
@@ -8,6 +9,7 @@ import type { ClusterGauge } from './clusters/cluster-parts.ts';
 import type { Clock } from './clock.ts';
 import { troubleOf } from './clusters/recording/health.ts';
 import type { Config } from './config.ts';
+import { retentionOf } from './expiry.ts';
 import { CodeGuard } from './guard.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { Log } from './log.ts';
@@ -36,6 +38,7 @@ export interface ServiceParts {
 export interface Service {
   readonly registry: Registry;
   readonly guard: CodeGuard;
+  readonly signIn: SignIn;
   readonly library: LessonLibrary;
   /** Why recordings cannot be written at present; null when they can. */
   readonly trouble: string | null;
@@ -92,12 +95,14 @@ export function createService(parts: ServiceParts): Service {
         sequencer.cannotRecord(reason);
   });
   const guard = new CodeGuard(clock, config.FAILED_CODES_PER_MINUTE);
-  const gateway = new Gateway({ clock, log, registry, guard, handlers, gauge });
+  const signIn = new SignIn(config.INSTRUCTOR_PASSWORD, clock);
+  const gateway = new Gateway({ clock, log, registry, guard, signIn, handlers, gauge });
   const transport = parts.transport(gateway);
-  const housekeeping = new Housekeeping({ registry, clock, log, retentionDays: config.RETENTION_DAYS });
+  const housekeeping = new Housekeeping({ registry, clock, log, policy: retentionOf(config) });
   return {
     registry,
     guard,
+    signIn,
     library,
     get storeTrouble() {
       return trouble;

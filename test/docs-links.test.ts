@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROUTES } from '../server/http/routes/index.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -44,10 +43,3 @@ test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...filesIn('docs', '.
     expect(brokenLinksOf(file)).toEqual([]);
   },
 );
-
-test('docs/reference/http.md describes exactly the routes that the server registers', () => {
-  const registered = ROUTES.map((route) => `${route.method} ${route.path}`);
-  const documented = [...read('docs/reference/http.md').matchAll(/^### `(.*)`$/gm)].map(([, route]) => route);
-  expect(registered).toContain('POST /api/classrooms');
-  expect(documented.toSorted()).toEqual(registered.toSorted());
-});

@@ -6,6 +6,7 @@ import { CHAIN_START, decodeLine } from '../shared/recording/codec.ts';
 import { compileScript } from '../shared/simulate/compile.ts';
 import { parseScript } from '../shared/simulate/script.ts';
 import { parseLesson } from '../shared/teaching/check-lesson.ts';
+import { httpText } from '../scripts/support/http-text.ts';
 import { wireText } from '../scripts/support/wire-text.ts';
 
 const root = path.join(import.meta.dirname, '..');
@@ -17,6 +18,10 @@ const read = (file: string): string => readFileSync(file, 'utf8');
 
 test('docs/reference/wire.md is what the code says (npm run docs writes it)', () => {
   expect(read(path.join(docs, 'reference/wire.md'))).toBe(wireText());
+});
+
+test('docs/reference/http.md is what the route table says (npm run docs writes it)', () => {
+  expect(read(path.join(docs, 'reference/http.md'))).toBe(httpText());
 });
 
 test('docs/operating/configuration.md has every setting with its default', () => {

@@ -1,4 +1,5 @@
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { httpText } from './http-text.ts';
 import { readKnownDifferences, readMeasurements } from './measured/folder.ts';
 import { measuredText } from './measured/measured-text.ts';
 import { systemsText } from './overview-text.ts';
@@ -24,6 +25,7 @@ export function documents(before: (name: string) => string): ReadonlyMap<string,
   const measurements = readMeasurements();
   const measured = new Set([...measurements.values()].map(({ script }) => script.system));
   return new Map([
+    ['http.md', httpText()],
     ['wire.md', wireText()],
     ['scenarios.md', scenariosText()],
     ['systems.md', systemsText(played)],

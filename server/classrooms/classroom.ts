@@ -12,6 +12,7 @@ import { refusal, type Answer } from '../clusters/recording/answer.ts';
 import type { Connection, GoneReason, PersonId } from '../clusters/seats/audience.ts';
 import type { Resume } from '../clusters/seats/seats.ts';
 import { Acts } from './acts/acts.ts';
+import { Attendance } from './acts/attendance.ts';
 import { CurrentAct } from './acts/current-act.ts';
 import { Entrance, type Joined } from './acts/entrance.ts';
 import type { SeatedCluster } from './acts/seated-cluster.ts';
@@ -59,6 +60,7 @@ export class Classroom {
   readonly #background: Background;
   readonly #acts: Acts;
   readonly #entrance: Entrance;
+  readonly #attendance: Attendance;
   readonly #consoles: Consoles;
   readonly #polls: Polls;
   readonly #lessons: LessonControl;
@@ -123,6 +125,7 @@ export class Classroom {
       },
     });
     this.#lessons.start();
+    this.#attendance = new Attendance({ roster, acts, act: this.act, entrance: this.#entrance, clock, log });
   }
 
   get id(): string {
@@ -219,10 +222,9 @@ export class Classroom {
     return joined;
   }
 
-  /** Whoever a token leads back to, if they have a seat. */
-  find(token: string): PersonId | null {
-    const person = this.stored.roster.find(token);
-    return person === null || this.act.seatOf(person) === null ? null : person;
+  /** A student has shown their token. One who was absent gets a seat; false if that is not possible right now. */
+  arrive(person: PersonId): Promise<boolean> {
+    return this.#attendance.arrive(person);
   }
 
   /** Null if this connection no longer stands for the person's seat. */
@@ -416,6 +418,7 @@ export class Classroom {
 
   #stopWork(): void {
     this.#background.cancel();
+    this.#attendance.stop();
     this.#lessons.stop();
   }
 

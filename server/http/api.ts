@@ -1,6 +1,9 @@
+import * as v from 'valibot';
+import { Token } from '../../shared/wire/event.ts';
+import { authorize } from './authorize.ts';
 import { createContext, type ApiContext, type ApiDeps } from './context.ts';
 import { malformed, noSuchRoute, toApiError } from './errors.ts';
-import type { ApiRequest, ApiResponse } from './route.ts';
+import type { ApiRequest, ApiResponse, RouteRequest } from './route.ts';
 import { ROUTES } from './routes/index.ts';
 
 /** Answers any request; refusals and failures become error responses. */
@@ -31,14 +34,17 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
   const method = request.method === 'HEAD' ? 'GET' : request.method;
   const match = candidates.find(({ route }) => route.method === method);
   if (match === undefined) throw noSuchRoute();
-  return match.route.handle(context, {
+  const credential = /^Bearer (.+)$/.exec(request.authorization ?? '')?.[1] ?? null;
+  const routed: RouteRequest = {
     param: decodeParam(match.pattern.exec(path)?.[1] ?? ''),
     query: new URLSearchParams(query.join('?')),
-    bearer: /^Bearer ([A-Za-z0-9_-]{20,64})$/.exec(request.authorization ?? '')?.[1] ?? null,
+    bearer: v.is(Token, credential) ? credential : null,
     address: request.address,
     signal: request.signal,
     readJson: () => request.readJson(),
-  });
+  };
+  await authorize(context, match.route, routed, credential);
+  return match.route.handle(context, routed);
 }
 
 function decodeParam(encoded: string): string {

@@ -1,3 +1,4 @@
+import type { SignIn } from '../access/sign-in.ts';
 import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
 import type { Clock } from '../clock.ts';
 import type { Config } from '../config.ts';
@@ -23,6 +24,7 @@ export interface ApiDeps {
   readonly log: Log;
   readonly registry: Registry;
   readonly guard: CodeGuard;
+  readonly signIn: SignIn;
   readonly library: LessonLibrary;
   /** Null if this is the only server. */
   readonly owners: SharedOwners | null;

@@ -58,7 +58,7 @@ function readJson(request: Request, response: Response): Promise<unknown> {
     parseJson(request, response, (error?: unknown) => {
       if (!(error instanceof Error)) return resolve(request.body);
       const fault = clientFault(error);
-      const tooLarge = `the request is too large: a lesson file or form may have at most ${LESSON_LIMITS.bytes / 1024} KiB`;
+      const tooLarge = `The request is too large: a lesson file or form may have at most ${LESSON_LIMITS.bytes / 1024} KiB.`;
       reject(fault?.status === 413 ? new ApiError(413, 'malformed', tooLarge) : (fault ?? error));
     });
   });

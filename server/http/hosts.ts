@@ -32,7 +32,13 @@ export function ownHosts(config: Pick<Config, 'HOST' | 'PUBLIC_URL' | 'ALLOWED_O
 export function demandOwnHost(isOwn: HostCheck): RequestHandler {
   return (request, _response, next) => {
     if (isOwn(request.headers.host)) return next();
-    next(new ApiError(403, 'not-allowed', 'this server is not known by that name: set PUBLIC_URL to it'));
+    next(
+      new ApiError(
+        403,
+        'not-allowed',
+        'This server does not answer to that host name. Set PUBLIC_URL to it.',
+      ),
+    );
   };
 }
 

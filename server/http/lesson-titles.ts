@@ -1,7 +1,8 @@
-import { belongingOf, classroomOf } from '../../shared/classroom/recording-id.ts';
-import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import { belongingOf } from '../../shared/classroom/recording-id.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
 import { StoreError } from '../stores/store.ts';
+import { classById } from './find-class.ts';
 
 type LessonTitle = { readonly id: string; readonly title: string };
 
@@ -36,22 +37,11 @@ export class LessonTitles {
 
   async #load(recording: string): Promise<StoredClassroom | null> {
     try {
-      return await classroomFileOf(this.#registry, recording);
+      return await classById(this.#registry, recording);
     } catch (error) {
       // One file that cannot be read must not hide the list.
       if (error instanceof StoreError) return null;
       throw error;
     }
   }
-}
-
-/** The classroom that a recording belongs to, from memory or from the store. */
-export async function classroomFileOf(
-  registry: Registry,
-  recording: string,
-): Promise<StoredClassroom | null> {
-  return (
-    registry.classroomOf(recording)?.stored ??
-    (await StoredClassroom.load(registry.store, classroomOf(recording)))
-  );
 }

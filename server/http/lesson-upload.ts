@@ -18,7 +18,7 @@ export async function loadLesson(
   } catch (error) {
     if (error instanceof LessonError) throw new ApiError(400, 'refused', error.message);
     if (error instanceof TooManyChecks) throw new ApiError(503, 'overloaded', error.message);
-    if (error instanceof Cancelled) throw new ApiError(400, 'malformed', 'the request was cancelled');
+    if (error instanceof Cancelled) throw new ApiError(400, 'malformed', 'The request was cancelled.');
     throw error;
   }
 }

@@ -27,15 +27,22 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'signal' | 'r
   /** The path's one parameter, such as the value of `:code`; empty if it has none. */
   readonly param: string;
   readonly query: URLSearchParams;
-  /** The secret or token from the Authorization header. */
+  /** The bearer token, if it has the form of a secret or a seat token. */
   readonly bearer: string | null;
 }
 
-/** Who may call a route. */
-export type Access = 'anyone' | 'instructor';
+/**
+ * Who may call a route. The path's parameter names the class.
+ *
+ * - `signed-in`: anyone, unless INSTRUCTOR_PASSWORD is set.
+ * - `password`: only a signed-in instructor, and so nobody if no password is set.
+ * - `member`: like `signed-in`, and also the class's instructor and students.
+ * - `instructor`: only the holder of the class's secret.
+ */
+export type Access = 'anyone' | 'signed-in' | 'password' | 'member' | 'instructor';
 
 export interface Route<Context> {
-  readonly method: 'GET' | 'POST' | 'DELETE';
+  readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly access: Access;
   /** Markdown for the HTTP API reference. */
@@ -57,7 +64,12 @@ export class ApiError extends Error {
   }
 
   get response(): ApiResponse {
-    return { status: this.status, json: { error: { code: this.code, message: this.message } } };
+    const { status, code, message } = this;
+    return {
+      status,
+      headers: status === 401 ? { 'WWW-Authenticate': 'Bearer' } : {},
+      json: { error: { code, message } },
+    };
   }
 }
 

@@ -5,7 +5,8 @@ import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.t
 export type Named = { readonly code: RoomCode } | { readonly id: string };
 
 const CLASSROOM = /^\/api\/classrooms\/([^/]+)/;
-const RECORDING = /^\/api\/recordings\/([^/]+)$/;
+/** Only a class's owner may change it. Anyone can read it from the store. */
+const CHANGE = /^\/api\/(?:recordings|classes)\/([^/]+)(?:\/link)?$/;
 
 /** Null for a request that any process can answer: a page, the list of recordings, a download. */
 export function nameIn({
@@ -23,7 +24,7 @@ export function nameIn({
       const code = parseRoomCode(isSocket ? typed : decodeURIComponent(typed));
       return code === null ? null : { code };
     }
-    const recording = method === 'DELETE' ? RECORDING.exec(pathname)?.[1] : undefined;
+    const recording = method === 'GET' || method === 'HEAD' ? undefined : CHANGE.exec(pathname)?.[1];
     return recording === undefined ? null : { id: classroomOf(decodeURIComponent(recording)) };
   } catch {
     return null;

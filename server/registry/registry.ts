@@ -166,6 +166,37 @@ export class Registry {
     this.#parts.log.info({ recording }, 'a recording was taken away');
   }
 
+  /** Deletes all of a class, and sends away whoever is in it. Throws AskAgain and StoreError. */
+  async removeClass(id: string): Promise<void> {
+    await this.#asOwner(id, async () => {
+      const classroom = this.classroomOf(id);
+      if (classroom !== undefined) {
+        classroom.sendAllAway('ended', () => undefined);
+        this.#open.delete(classroom.code);
+        await this.#close(classroom);
+      }
+      const isOwn = (recording: { readonly id: string }): boolean => classroomOf(recording.id) === id;
+      for (const aside of (await this.store.aside.list()).filter(isOwn))
+        await this.store.aside.remove(aside.id);
+      const recordings = (await this.store.list()).filter(isOwn);
+      for (const recording of recordings) {
+        // The classroom file goes last, so that its secret can finish a deletion that failed halfway.
+        await this.store.remove(recording.id, recording === recordings.at(-1));
+        this.damaged.forget(recording.id);
+      }
+      this.#codes.remove(id);
+    });
+    this.#parts.log.info({ classroom: id }, 'a class was deleted');
+  }
+
+  /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws AskAgain. */
+  edit<T>(id: string, change: (stored: StoredClassroom) => Promise<T>): Promise<T | null> {
+    return this.#asOwner(id, async () => {
+      const stored = this.classroomOf(id)?.stored ?? (await StoredClassroom.load(this.store, id));
+      return stored === null ? null : change(stored);
+    });
+  }
+
   /** Whether a classroom has recordings besides this one. */
   async #hasOthers(id: string, recording: string): Promise<boolean> {
     const stored = await StoredClassroom.load(this.store, id);

@@ -4,6 +4,7 @@ import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { Hello } from '../../shared/wire/events.ts';
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
+import { mayLookUp } from '../access/class-access.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/audience.ts';
 import { AskAgain, TooManyClassrooms } from '../registry/not-now.ts';
@@ -47,7 +48,7 @@ export async function admit(
   if (version.success && version.output.wire !== WIRE_VERSION) return refuse('reload');
   const hello = v.safeParse(Hello, auth);
   if (!hello.success) return refuse('not-allowed');
-  const classroom = await findClassroom(registry, guard, address, room);
+  const classroom = await findClassroom(registry, guard, address, room, proofIn(hello.output));
   if (classroom === 'draining') return { kind: 'draining' };
   if (typeof classroom === 'string') return refuse(classroom);
   // Pages of version 0.1 and programs say no engine. Those pages are only in classes of their own.
@@ -64,9 +65,13 @@ export async function admit(
       const { token, resume } = hello.output;
       if (token === null) return { kind: 'student', classroom, person: null, resume: null };
       if (classroom.stored.roster.isBlocked(token)) return { kind: 'blocked', classroom };
-      const person = classroom.find(token);
+      const person = classroom.stored.roster.find(token);
       // A token that is nobody's any more must not quietly become a newcomer: its browser should say so.
-      return person === null ? refuse('not-allowed') : { kind: 'student', classroom, person, resume };
+      if (person === null) return refuse('not-allowed');
+      const hadSeat = classroom.act.seatOf(person) !== null;
+      if (!(await classroom.arrive(person))) return { kind: 'draining' };
+      // A page that has been open since last week may be given another node.
+      return { kind: 'student', classroom, person, resume: hadSeat ? resume : null };
     }
   }
 }
@@ -76,20 +81,15 @@ async function findClassroom(
   guard: CodeGuard,
   address: string,
   room: unknown,
+  proof: string | null,
 ): Promise<Classroom | ConnectionRefusal | 'draining'> {
   const code = typeof room === 'string' ? parseRoomCode(room) : null;
+  if (code === null) return 'no-room';
   try {
-    if (code !== null && !guard.isOpen(address)) {
-      // Somebody who guesses codes waits, but a classroom that is going on stays open to its class behind the same
-      // address.
-      const known = registry.classrooms.find(
-        (classroom) => classroom.code === code && classroom.connected > 0,
-      );
-      if (known === undefined) return 'crowded';
-    }
-    const classroom = code === null ? null : await registry.find(code);
+    if (!(await mayLookUp({ registry, guard }, address, code, proof))) return 'crowded';
+    const classroom = await registry.find(code);
     if (classroom !== null) return classroom.ended ? 'ended' : classroom;
-    if (code !== null && (await registry.idOf(code)) !== undefined) return 'ended';
+    if ((await registry.idOf(code)) !== undefined) return 'ended';
   } catch (error) {
     if (error instanceof TooManyClassrooms) return 'crowded';
     if (error instanceof AskAgain || error instanceof StoreUnavailable) return 'draining';
@@ -97,8 +97,13 @@ async function findClassroom(
     if (error instanceof StoreError) return 'ended';
     throw error;
   }
-  await guard.failed(address);
+  await guard.failed(address, code);
   return 'no-room';
+}
+
+function proofIn(hello: Hello): string | null {
+  if (hello.role === 'screen') return null;
+  return hello.role === 'instructor' ? hello.secret : hello.token;
 }
 
 function refuse(code: ConnectionRefusal): Admission {

@@ -1,4 +1,5 @@
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
+import type { SignIn } from '../access/sign-in.ts';
 import { sleep } from '../clock.ts';
 import type { CodeGuard } from '../guard.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -12,6 +13,7 @@ import type { ClientConnection, Visitor } from './visitor.ts';
 export interface GatewayParts extends DispatchParts {
   readonly registry: Registry;
   readonly guard: CodeGuard;
+  readonly signIn: SignIn;
 }
 
 export type Admitted = Exclude<Admission, { kind: 'refused' }>;
@@ -87,7 +89,7 @@ export class Gateway {
     }
     const { kind: role, classroom } = admission;
     const person = admission.kind === 'student' ? admission.person : null;
-    const visitor: Visitor = { role, classroom, connection, person };
+    const visitor: Visitor = { role, classroom, connection, person, signIn: this.#parts.signIn };
     const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
     const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
     const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#parts);

@@ -85,12 +85,14 @@ export const HANDLERS: Handlers = {
     return { ok: true, secret: await visitor.classroom.rotate(visitor.connection) };
   },
 
-  kill({ classroom: { killServer } }) {
+  kill({ classroom: { killServer }, signIn }) {
     if (killServer === null)
       return refusal(
         'refused',
         'this server may not be killed: see KILLABLE in docs/operating/configuration.md',
       );
+    if (signIn.isRequired)
+      return refusal('not-allowed', 'Sign in with the instructor password to kill the server.');
     killServer();
     return { ok: true };
   },

@@ -1,4 +1,5 @@
 import type { Role } from '../../shared/wire/event.ts';
+import type { SignIn } from '../access/sign-in.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { Connection, PersonId } from '../clusters/seats/audience.ts';
 
@@ -10,6 +11,8 @@ export interface Visitor {
   readonly role: Role;
   readonly classroom: Classroom;
   readonly connection: ClientConnection;
+  /** For events that need the instructor password as well as a role. */
+  readonly signIn: SignIn;
   /** The student who has a seat; null for everybody else. */
   person: PersonId | null;
 }

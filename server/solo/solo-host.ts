@@ -69,9 +69,9 @@ export class SoloHost {
         return { close: () => Promise.resolve() };
       },
     });
-    const { registry, guard, library } = this.#service;
+    const { registry, guard, signIn, library } = this.#service;
     const alone = { owners: null, monitor: null, overload: () => null };
-    this.#api = createApi({ config, clock, log, registry, guard, library, ...alone });
+    this.#api = createApi({ config, clock, log, registry, guard, signIn, library, ...alone });
     this.#service.start();
     this.#start(request).then(
       (keys) => post({ kind: 'started', keys }),

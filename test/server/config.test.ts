@@ -14,6 +14,12 @@ test('without any setting the defaults hold', () => {
   ]);
 });
 
+test('instructors cannot exceed a retention period that the operator has set, unless that is allowed too', () => {
+  expect(readConfig({}).RETENTION_MAX_DAYS).toBe(180);
+  expect(readConfig({ RETENTION_DAYS: '7' }).RETENTION_MAX_DAYS).toBe(7);
+  expect(readConfig({ RETENTION_DAYS: '7', RETENTION_MAX_DAYS: '90' }).RETENTION_MAX_DAYS).toBe(90);
+});
+
 const wrong: readonly (readonly [key: string, value: string])[] = [
   ...['NaN', '64 kb', '-1', '1e3', '65536', '3000.5', ' 3000', '0x10', 'http', '٣'].map(
     (value) => ['PORT', value] as const,

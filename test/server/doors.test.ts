@@ -138,7 +138,7 @@ describe('who may say what', () => {
     const room = await openClass(url);
     const ana = await join(url, room.code);
     for (let i = 0; i < 5; i++) {
-      expect(await new BrowserLine(url, 'ZZZZZZ', studentHello()).refused()).toBe('no-room');
+      expect(await new BrowserLine(url, `ZZZZZ${i + 2}`, studentHello()).refused()).toBe('no-room');
     }
     expect(await new BrowserLine(url, 'ZZZZZZ', studentHello()).refused()).toBe('crowded');
     expect((await fetch(`${url}/api/classrooms/YYYYYY`)).status).toBe(429);

@@ -80,7 +80,7 @@ test('an old recording is set aside without names, can be moved back, and is del
   const third = await run(dated(0));
   await third.warned('were set aside');
   await third.stop();
-  await (await run(dated(8))).warned('are deleted');
+  await (await run(dated(8))).warned('deleted recordings that were set aside');
   expect([await recordingsIn(), await recordingsIn('set-aside')]).toEqual([[1], []]);
 });
 
@@ -88,7 +88,7 @@ test.each([400, -400])('a start with a date %i days off takes nothing', async (d
   const { recordingsIn, run } = await folderOf([1, 2, 20]);
   const wrong = dated(days);
   const { warned, url } = await run(wrong);
-  await warned('the date is far from that of the newest recording');
+  await warned('system date is far from that of the newest recording');
   // A class that is opened under the wrong date is no proof that it is right.
   await openClass(url);
   await wrong.pass(3 * HOUR);
@@ -99,7 +99,7 @@ test('after long holidays a date that goes on for a day is believed', async () =
   const { recordingsIn, run } = await folderOf([60, 70]);
   const clock = dated(0);
   const { warned } = await run(clock);
-  await warned('the date is far');
+  await warned('system date is far');
   await clock.pass(23 * HOUR);
   expect(await recordingsIn()).toEqual([0, 1]);
   await clock.pass(2 * HOUR);
@@ -117,16 +117,16 @@ test('what a wrong date has set aside comes back when the date is right', async 
   await wrong.stop();
   const clock = dated(0);
   const right = await run(clock);
-  await right.warned('the date is far');
+  await right.warned('system date is far');
   await clock.pass(25 * HOUR);
-  await right.warned('are back');
+  await right.warned('restored recordings');
   expect(await recordingsIn()).toEqual([0, 1]);
 });
 
 test('a class that was held under a date long past counts as of today', async () => {
   const { recordingsIn, run } = await folderOf([1, 400]);
   const { warned } = await run(dated(0));
-  await warned('a wrong date had made old count as of today');
+  await warned('reset the age of recordings written under a wrong system date');
   expect([await recordingsIn(), await recordingsIn('set-aside')]).toEqual([[0, 1], []]);
 });
 
@@ -146,7 +146,7 @@ test('with RETENTION_DAYS=0 a recording is deleted after an hour, names and all,
   const [, used] = rooms;
   await connectStudent(url, used!.code, used!.token);
   await clock.pass(11_000);
-  await warned('older than an hour were deleted');
+  await warned('deleted recordings older than an hour');
   expect(await recordingsIn()).toEqual([0, 1]);
   expect(
     (await readdir(folder)).filter((name) => name === 'set-aside' || name.includes(rooms[2]!.id)),

@@ -123,6 +123,8 @@ export class VirtualClass {
   /** What the server logged as an error. */
   readonly errors: unknown[] = [];
   clock: FakeClock;
+  /** Moves the date on, without running timers. */
+  hoursLater = 0;
   classroom: Classroom;
   #store;
   #registry: Registry;
@@ -249,6 +251,8 @@ export class VirtualClass {
   #start(): void {
     // The timers of the previous life stay behind on its clock.
     this.clock = new FakeClock();
+    const wall = this.clock.wall.bind(this.clock);
+    this.clock.wall = () => wall() + this.hoursLater * 3600_000;
     this.#store = openMemoryStore(this.medium);
     const log = { debug: nothing, info: nothing, warn: nothing, error: (...line) => this.errors.push(line) };
     const deps = {

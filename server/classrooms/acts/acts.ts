@@ -221,7 +221,7 @@ export class Acts {
   #deal(headers: readonly Header[], roles: readonly string[] | null): ReadonlyMap<PersonId, Place> {
     const { roster, seated } = this.#deps;
     const parts = seated();
-    const guests = roster.all.map((person): Guest => {
+    const guests = roster.present.map((person): Guest => {
       const { cluster, node } = roster.placeOf(person) ?? { cluster: '', node: '' };
       const at = parts.findIndex((part) => part.cluster.id === cluster);
       return {

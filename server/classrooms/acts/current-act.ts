@@ -40,7 +40,7 @@ export class CurrentAct {
     this.#background = new Background(deps.clock);
     this.#play(opened.map((one) => this.#open(one)));
     // A cluster that cannot be opened does not stop the others: its people join again.
-    for (const person of roster.all) {
+    for (const person of roster.present) {
       if (this.find(roster.placeOf(person)?.cluster) === null) roster.remove(person).catch(() => undefined);
     }
     this.#leave(

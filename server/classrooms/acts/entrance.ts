@@ -47,17 +47,56 @@ export class Entrance {
 
   /** Gives somebody a seat. Asked again with the same reference after a lost answer, it is the same seat. */
   join(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
-    const before = this.#underWay.get(ref) ?? Promise.resolve();
-    const joined = before.then(() => {
+    return this.#inTurn(ref, () => {
       const own = this.#findJoin(ref);
       return own === null ? this.#seat(connection, ref, asked) : this.#seatAgain(own, connection);
     });
-    const settled = joined.catch(() => undefined);
-    this.#underWay.set(ref, settled);
-    void settled.then(() => {
-      if (this.#underWay.get(ref) === settled) this.#underWay.delete(ref);
+  }
+
+  /** Seats a student who was absent, even if the class is locked or full. False if that fails for now. Throws StoreError. */
+  readmit(person: PersonId, now: number): Promise<boolean> {
+    return this.#inTurn(`returning ${person}`, async () => {
+      for (;;) {
+        this.#queued++;
+        while (this.#acts.isChanging) await this.#acts.settled();
+        this.#queued--;
+        if ((this.#partOf(person)?.grants.nodeOf(person) ?? null) !== null) return true;
+        const going = this.#seated().filter(({ cluster }) => !cluster.ended);
+        const last = this.#roster.placesOf(person).at(-1);
+        if (going.length === 0 || last === undefined) return false;
+        // Their marks in this act depend on what happened in their cluster, so they stay in it.
+        const own = going.find(({ cluster }) => cluster.id === last.cluster);
+        const free = own === undefined ? findFree(going) : findOwn(own, last.node);
+        const mayGrow = own === undefined && this.#history.current.overflow === 'grow';
+        if (free === null && mayGrow && (await this.#acts.grow(this.#queued + 1))) continue;
+        const seat = free ?? this.#leastCrowded(own === undefined ? going : [own]);
+        return this.#acts.seat(() => this.#giveAgain(seat, person, now));
+      }
     });
-    return joined;
+  }
+
+  /** Runs a task after earlier ones with the same key. */
+  #inTurn<T>(key: string, task: () => Promise<T>): Promise<T> {
+    const done = (this.#underWay.get(key) ?? Promise.resolve()).then(task);
+    const settled = done.catch(() => undefined);
+    this.#underWay.set(key, settled);
+    void settled.then(() => {
+      if (this.#underWay.get(key) === settled) this.#underWay.delete(key);
+    });
+    return done;
+  }
+
+  async #giveAgain(seat: Seat, person: PersonId, now: number): Promise<boolean> {
+    const { part, node, shares } = seat;
+    this.#giving.add(seat);
+    try {
+      const isGiven = await part.grants.giveAgain(person, node, now);
+      if (isGiven) part.roll.expect(person, node);
+      return isGiven;
+    } finally {
+      this.#giving.delete(seat);
+      if (!shares) part.seating.release(node);
+    }
   }
 
   async #seat(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
@@ -136,7 +175,7 @@ export class Entrance {
 
   /** The node where the fewest sit, in the emptiest cluster; those who are about to sit down count as well. */
   #leastCrowded(open: readonly SeatedCluster[]): Seat {
-    const places = this.#roster.all.map((person) => this.#roster.placeOf(person));
+    const places = this.#roster.present.map((person) => this.#roster.placeOf(person));
     const coming = [...this.#giving].map(({ part, node }) => ({ cluster: part.cluster.id, node }));
     const crowds = new Map<string, number>();
     for (const place of [...places, ...coming]) {
@@ -158,6 +197,11 @@ export class Entrance {
       a.crowd === b.crowd ? a.fill < b.fill : a.crowd < b.crowd;
     return seats.reduce((least, seat) => (isEmptier(seat, least) ? seat : least));
   }
+}
+
+function findOwn(part: SeatedCluster, preferred: NodeId): Seat | null {
+  const node = part.seating.reserveOwn(preferred);
+  return node === null ? null : { part, node, shares: false };
 }
 
 /** A bot's node in the cluster that has most of them. */

@@ -101,6 +101,12 @@ export class Roll {
     return taken;
   }
 
+  /** Frees the seat of someone whom the roster no longer has here. If they connected meanwhile, they must reconnect. */
+  async release(person: PersonId, node: NodeId): Promise<void> {
+    this.#clear(person, node, 'draining', 0);
+    await this.#grants.free(node);
+  }
+
   /** Everybody who sits at the cluster, node by node. */
   persons(): Person[] {
     const { seats, presence, sequencer } = this.#cluster;
@@ -146,9 +152,7 @@ export class Roll {
     const node = this.#roster.placeOf(person)?.node;
     if (node === undefined || this.#cluster.seats.has(person)) return;
     if (!(await this.#roster.removeUnconfirmed(person))) return;
-    // Whoever came while it was written down comes again, and hears that the seat is gone.
-    this.#clear(person, node, 'draining', 0);
-    await this.#grants.free(node);
+    await this.release(person, node);
   }
 
   #clear(person: PersonId, node: NodeId, reason: GoneReason | null, retryAfterMs?: number): void {

@@ -41,6 +41,18 @@ export class SeatGrants {
     return answer;
   }
 
+  /** Gives a seat to a student who was absent. False if it cannot be recorded, or they have left. Throws StoreError. */
+  async giveAgain(person: PersonId, node: NodeId, seenAt: number): Promise<boolean> {
+    await this.#roster.seatAgain(person, { cluster: this.#cluster, node }, seenAt);
+    if (!this.#roster.has(person)) return false;
+    const { ok } = await this.#sequencer.ask(
+      { kind: 'seat', node, by: 'student' },
+      { ref: null, durable: true },
+    );
+    if (!ok) await this.#roster.markAbsent([person]);
+    return ok;
+  }
+
   /** Takes a seat from its student. The caller lets go of the browser, and frees the seat. Throws StoreError. */
   async take(person: PersonId, blocked: boolean): Promise<Answer<object>> {
     const { refused } = this.#sequencer;
@@ -61,8 +73,11 @@ export class SeatGrants {
     this.freeUnclaimed();
     return this.#roster.at(this.#cluster).filter((person) => {
       if (this.nodeOf(person) !== null) return true;
-      // Nobody was told of this seat.
-      this.#roster.remove(person).catch(() => undefined);
+      // Nobody was told of this seat. A returning student stays in the class all the same.
+      const undone = this.#roster.isUnconfirmed(person)
+        ? this.#roster.remove(person)
+        : this.#roster.markAbsent([person]);
+      undone.catch(() => undefined);
       return false;
     });
   }

@@ -62,7 +62,7 @@ export class Unconfirmed {
     if (!this.#roster.isUnconfirmed(person)) return;
     this.#heard.add(person);
     try {
-      await this.#roster.confirm(person);
+      await this.#roster.confirm(person, Math.round(this.#clock.wall()));
       this.#heard.delete(person);
     } catch (error) {
       this.#wait(person);

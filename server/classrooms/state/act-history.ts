@@ -46,7 +46,7 @@ export class ActHistory {
   }
 
   /**
-   * Begins the next act in one write: everybody moves to their new place, and whoever has none has left. A poll that still
+   * Begins the next act in one write: everybody moves to their new place, and whoever has none is absent or has left. A poll that still
    * waits for its outcome stays on the screens, unless a lesson begins.
    */
   begin(
@@ -58,7 +58,8 @@ export class ActHistory {
     return this.#file.change((state) => {
       const students = [...state.students].flatMap(([person, student]): [PersonId, Student][] => {
         const place = places.get(person);
-        return place === undefined ? [] : [[person, { ...student, places: [...student.places, place] }]];
+        if (place === undefined) return student.absent === true ? [[person, student]] : [];
+        return [[person, { ...student, places: [...student.places, place] }]];
       });
       const isPresent = (person: PersonId): boolean => state.students.has(person);
       const shown = state.questions.asked[state.questions.shown ?? -1];

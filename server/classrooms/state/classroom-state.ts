@@ -17,6 +17,10 @@ export type Student = {
   readonly ref: string | null;
   /** Where they have sat, act by act. The last is their seat now. */
   readonly places: readonly Place[];
+  /** About when they were last connected, in milliseconds since 1970. */
+  readonly seenAt?: number;
+  /** They are still in the class, but have no seat until they return. */
+  readonly absent?: true | undefined;
 };
 
 /** The lesson of an act. `roles`: the nodes that get cards, the leading role first. */
@@ -48,6 +52,10 @@ export type ClassroomState = {
   readonly secret: string;
   /** Newer instructor secrets that nobody has used yet. */
   readonly offered: readonly string[];
+  /** What the instructor calls the class. */
+  readonly name?: string | null | undefined;
+  /** Days to keep the class after its last use, if the instructor has chosen. */
+  readonly keepDays?: number | null | undefined;
   readonly namesShown: boolean;
   /** The address at which students join, if the instructor has chosen one. */
   readonly joinUrl: string | null;

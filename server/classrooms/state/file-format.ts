@@ -18,12 +18,13 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
   const acts = file.acts.map(({ ref = null, results = null, lesson: label = null, ...act }): Act => {
     return { ...act, ref, results, lesson: label };
   });
-  const students = file.people.map(({ id: person, name, token, ref = null, places }): [PersonId, Student] => {
-    return [person, { name, skeleton: skeletonOf(name), token, ref, places }];
+  const students = file.people.map(({ id: person, name, ref = null, ...rest }): [PersonId, Student] => {
+    return [person, { name, skeleton: skeletonOf(name), ref, ...rest }];
   });
   return {
     ...{ code, secret, offered, namesShown, joinUrl, acts, lesson },
     ...(file.decisionSeconds === undefined ? {} : { decisionSeconds: file.decisionSeconds }),
+    ...detailsOf(file),
     questions: { asked, shown },
     students: new Map(students),
     blocked: new Set(file.blocked),
@@ -50,6 +51,7 @@ function contentOf(state: ClassroomState): Version3 {
     code,
     secret,
     ...(offered.length === 0 ? {} : { offered: [...offered] }),
+    ...detailsOf(state),
     namesShown,
     ...(joinUrl === null ? {} : { joinUrl }),
     ...(state.decisionSeconds === undefined ? {} : { decisionSeconds: state.decisionSeconds }),
@@ -63,14 +65,26 @@ function contentOf(state: ClassroomState): Version3 {
     asked: [...questions.asked],
     shown: questions.shown,
     lesson,
-    people: [...students].map(([id, { name, token, ref, places }]) => ({
+    people: [...students].map(([id, { name, token, ref, places, seenAt, absent }]) => ({
       id,
       name,
       token,
       ...(ref === null ? {} : { ref }),
       places: [...places],
+      ...(seenAt === undefined ? {} : { seenAt }),
+      ...(absent === undefined ? {} : { absent }),
     })),
     blocked: [...blocked],
+  };
+}
+
+function detailsOf({
+  name,
+  keepDays,
+}: Pick<ClassroomState, 'name' | 'keepDays'>): Pick<Version3, 'name' | 'keepDays'> {
+  return {
+    ...(typeof name === 'string' ? { name } : {}),
+    ...(typeof keepDays === 'number' ? { keepDays } : {}),
   };
 }
 

@@ -24,13 +24,11 @@ const COMMON = {
   blocked: v.array(Hash),
 };
 const PERSON = { name: v.string(), token: Hash, ref: v.optional(Hash) };
-const People = v.array(
-  v.strictObject({
-    id: PersonId,
-    ...PERSON,
-    places: v.pipe(v.array(v.strictObject({ cluster: RecordingId, node: Node })), v.minLength(1)),
-  }),
-);
+const Person = v.strictObject({
+  id: PersonId,
+  ...PERSON,
+  places: v.pipe(v.array(v.strictObject({ cluster: RecordingId, node: Node })), v.minLength(1)),
+});
 const ACT = {
   clusters: v.pipe(v.array(RecordingId), v.minLength(1)),
   overflow: Overflow,
@@ -61,7 +59,7 @@ const Version2 = v.strictObject({
     ),
   ),
   lesson: v.optional(v.strictObject({ lesson: Lesson, point: v.pipe(v.number(), v.minValue(-1)) })),
-  people: People,
+  people: v.array(Person),
 });
 export type Version2 = v.InferOutput<typeof Version2>;
 
@@ -81,9 +79,13 @@ const Version3 = v.strictObject({
   acts: v.pipe(v.array(v.strictObject({ ...ACT, lesson: v.optional(ActLesson) })), v.minLength(1)),
   asked: v.array(Asked),
   shown: v.nullable(Count),
+  name: v.optional(v.string()),
+  keepDays: v.optional(Count),
   decisionSeconds: v.optional(DecisionSeconds),
   lesson: v.nullable(LessonPosition),
-  people: People,
+  people: v.array(
+    v.strictObject({ ...Person.entries, seenAt: v.optional(Count), absent: v.optional(v.literal(true)) }),
+  ),
 });
 export type Version3 = v.InferOutput<typeof Version3>;
 

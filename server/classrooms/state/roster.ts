@@ -9,6 +9,8 @@ import type { ClassroomState, Place, Student } from './classroom-state.ts';
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
 
+const ANYWHERE = '';
+
 type Students = ClassroomState['students'];
 
 /** The students: who sits where under which name, and the token that proves it. */
@@ -29,8 +31,14 @@ export class Roster {
     return [...this.#students.keys()];
   }
 
+  /** Everyone who is not absent. */
+  get present(): readonly PersonId[] {
+    return this.#byPlace.get(ANYWHERE) ?? [];
+  }
+
+  /** How many are present. */
   get size(): number {
-    return this.#students.size;
+    return this.present.length;
   }
 
   /** How many browsers may not join again. */
@@ -44,9 +52,7 @@ export class Roster {
 
   /** Everybody who sits in a cluster, or at one of its nodes, in the order in which they joined. */
   at(cluster: string, node?: NodeId): readonly PersonId[] {
-    if (this.#index?.of !== this.#students)
-      this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
-    return this.#index.byPlace.get(node === undefined ? cluster : `${cluster} ${node}`) ?? [];
+    return this.#byPlace.get(node === undefined ? cluster : `${cluster} ${node}`) ?? [];
   }
 
   /** Where someone has sat, act by act; empty once they have left. */
@@ -58,8 +64,13 @@ export class Roster {
     return this.placesOf(person).map(({ cluster }) => cluster);
   }
 
+  /** Null for someone who is absent or has left. */
   placeOf(person: PersonId): Place | null {
-    return this.placesOf(person).at(-1) ?? null;
+    return this.#students.get(person)?.absent === true ? null : (this.placesOf(person).at(-1) ?? null);
+  }
+
+  seenAt(person: PersonId): number | null {
+    return this.#students.get(person)?.seenAt ?? null;
   }
 
   nameOf(person: PersonId): string | null {
@@ -101,7 +112,8 @@ export class Roster {
       const students = this.#draftOf(state);
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
       students.forEach((other, id) => {
-        if (other.ref === hashes.ref || (!shares && isAt(other, place))) students.delete(id);
+        if (other.ref === hashes.ref || (!shares && other.ref !== null && isAt(other, place)))
+          students.delete(id);
       });
       students.set(person, { ...freeName(wanted, students), ...hashes, places: [place] });
       return { ...state, students };
@@ -116,11 +128,27 @@ export class Roster {
     return renewed ? token : null;
   }
 
-  async confirm(person: PersonId): Promise<void> {
+  async confirm(person: PersonId, seenAt: number): Promise<void> {
     await this.#file.append((state) => {
       const student = state.students.get(person);
       if (student === undefined || student.ref === null) return state;
-      return { ...state, students: this.#draftOf(state).set(person, { ...student, ref: null }) };
+      return { ...state, students: this.#draftOf(state).set(person, { ...student, ref: null, seenAt }) };
+    });
+  }
+
+  markSeen(people: readonly PersonId[], seenAt: number): Promise<void> {
+    return this.#update(people, (student) => ({ ...student, seenAt }));
+  }
+
+  markAbsent(people: readonly PersonId[]): Promise<void> {
+    return this.#update(people, (student) => ({ ...student, absent: true }));
+  }
+
+  /** Seats someone who was absent. */
+  seatAgain(person: PersonId, place: Place, seenAt: number): Promise<void> {
+    return this.#update([person], (student) => {
+      const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
+      return { ...student, places, seenAt, absent: undefined };
     });
   }
 
@@ -165,6 +193,24 @@ export class Roster {
     return this.#file.state.students;
   }
 
+  get #byPlace(): ReadonlyMap<string, readonly PersonId[]> {
+    if (this.#index?.of !== this.#students)
+      this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
+    return this.#index.byPlace;
+  }
+
+  async #update(people: readonly PersonId[], update: (student: Student) => Student): Promise<void> {
+    if (people.length === 0) return;
+    await this.#file.append((state) => {
+      const students = this.#draftOf(state);
+      for (const person of people) {
+        const student = students.get(person);
+        if (student !== undefined) students.set(person, update(student));
+      }
+      return { ...state, students };
+    });
+  }
+
   /** The students, to be modified. Changes that share a write share one copy, which nobody sees before it is stored. */
   #draftOf({ students }: ClassroomState): Map<PersonId, Student> {
     return students === this.#students ? new Map(students) : (students as Map<PersonId, Student>);
@@ -196,9 +242,10 @@ export class Roster {
 
 function indexOf(students: Students): Map<string, PersonId[]> {
   const index = new Map<string, PersonId[]>();
-  for (const [person, { places }] of students) {
+  for (const [person, { places, absent }] of students) {
+    if (absent === true) continue;
     const { cluster = '', node = '' } = places.at(-1) ?? {};
-    for (const key of [cluster, `${cluster} ${node}`]) {
+    for (const key of [ANYWHERE, cluster, `${cluster} ${node}`]) {
       const people = index.get(key) ?? [];
       people.push(person);
       index.set(key, people);

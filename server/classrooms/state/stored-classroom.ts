@@ -3,6 +3,7 @@ import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { hashSecret, newSecret } from '../../secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
+import { ClassDetails } from './class-details.ts';
 import { ClassroomFile } from './classroom-file.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
@@ -15,6 +16,7 @@ import { WallSettings } from './wall-settings.ts';
 export class StoredClassroom {
   readonly roster: Roster;
   readonly keys: InstructorKeys;
+  readonly details: ClassDetails;
   readonly wall: WallSettings;
   readonly decisionLimit: DecisionLimit;
   readonly history: ActHistory;
@@ -26,6 +28,7 @@ export class StoredClassroom {
     this.#file = file;
     this.roster = new Roster(file);
     this.keys = new InstructorKeys(file);
+    this.details = new ClassDetails(file);
     this.wall = new WallSettings(file);
     this.decisionLimit = new DecisionLimit(file);
     this.history = new ActHistory(file);

@@ -26,6 +26,14 @@ export class Seating {
     return node;
   }
 
+  /** Like `reserve`, but `node` if that is free. */
+  reserveOwn(node: NodeId): NodeId | null {
+    if (this.#isTaken(node)) return this.reserve();
+    this.#reserved.add(node);
+    this.#order = this.#order.filter((other) => other !== node);
+    return node;
+  }
+
   /** The share of its nodes that nobody sits at, from 0 to 1. */
   get free(): number {
     if (this.#groups !== this.#fold.world.groups) this.#arrange();

@@ -43,7 +43,7 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
     },
     handle(_context, { param }) {
       const facts = LESSONS.find(({ id }) => id === param);
-      if (facts === undefined) throw new ApiError(404, 'not-found', 'there is no lesson with this name');
+      if (facts === undefined) throw new ApiError(404, 'not-found', 'There is no lesson with this ID.');
       return ok({ ...facts, words: english[facts.id] });
     },
   },

@@ -1,23 +1,23 @@
 import * as v from 'valibot';
-import { complaint } from '../../../shared/base/complaint.ts';
-import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
+import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
 import { Reference } from '../../../shared/engine/reference.ts';
+import { linksOf } from '../../access/console-link.ts';
 import { OpeningError } from '../../classrooms/setup/opening-error.ts';
 import { openingFrom, openingWithLesson } from '../../classrooms/setup/opening-form.ts';
 import { TooManyClassrooms } from '../../registry/not-now.ts';
 import { StoreError } from '../../stores/store.ts';
-import { addressesOf } from '../class-addresses.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
-import { noSuchRoom, tooManyGuesses } from '../errors.ts';
+import { guardedCode, unknownCode } from '../find-class.ts';
 import { loadLesson } from '../lesson-upload.ts';
 import { lookUp } from '../look-up.ts';
+import { readBody } from '../read-body.ts';
 import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
 
 export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
   {
     method: 'POST',
     path: '/api/classrooms',
-    access: 'anyone',
+    access: 'signed-in',
     doc: {
       request: [
         'Opens a classroom. To start with a lesson, send `{"lesson": "01-who-may-write"}`, or a whole lesson file in place of the ID. For free play, send these fields:',
@@ -90,10 +90,13 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
         ? openingFrom(body, config.MAX_NODES, clock.wall())
         : openingWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now()))
-      throw new ApiError(429, 'too-fast', 'too many classrooms were opened from this address: wait a while');
+      throw new ApiError(
+        429,
+        'too-fast',
+        'Too many classrooms were opened from this address. Try again later.',
+      );
     const { code, secret } = await registry.create(header, beginning);
-    const json = { code: formatRoomCode(code), id: header.id, secret, ...addressesOf(code, secret) };
-    return { status: 201, json };
+    return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
     if (error instanceof OpeningError) throw new ApiError(400, 'refused', error.message);
     if (error instanceof TooManyClassrooms) throw new ApiError(503, 'crowded', error.message);
@@ -102,17 +105,10 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
   }
 }
 
-async function describeClassroom(
-  { registry, guard }: ApiContext,
-  { param, address }: RouteRequest,
-): Promise<ApiResponse> {
-  if (!guard.isOpen(address)) throw tooManyGuesses();
-  const code = parseRoomCode(param);
-  const found = code === null ? null : await lookUp(registry, code);
-  if (code === null || found === null) {
-    await guard.failed(address);
-    throw noSuchRoom();
-  }
+async function describeClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
+  const code = await guardedCode(context, request);
+  const found = await lookUp(context.registry, code);
+  if (found === null) throw await unknownCode(context, request, code);
   const { classroom, recording, obstacle, acts } = found;
   if (classroom === null || classroom.ended)
     return ok({ code: formatRoomCode(code), open: false, ended: true, recording, obstacle, acts });
@@ -136,20 +132,11 @@ async function describeClassroom(
 }
 
 async function startLesson(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
-  const { registry, guard } = context;
-  const { param, address, bearer } = request;
-  const body = await request.readJson();
-  if (!guard.isOpen(address)) throw tooManyGuesses();
-  const code = parseRoomCode(param);
-  const classroom = code === null ? null : await registry.find(code);
-  if (classroom === null || bearer === null || !classroom.stored.keys.isInstructor(bearer)) {
-    await guard.failed(address);
-    throw new ApiError(403, 'not-allowed', "this needs a class that goes on, and its instructor's secret");
-  }
-  const given = v.safeParse(NextLesson, body);
-  if (!given.success) throw new ApiError(400, 'malformed', complaint(given.issues));
-  const lesson = await loadLesson(context, given.output.lesson, request.signal);
-  const answer = await classroom.giveLesson(lesson, given.output.ref);
+  const given = await readBody(request, NextLesson);
+  const classroom = await context.registry.find(await guardedCode(context, request));
+  if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
+  const lesson = await loadLesson(context, given.lesson, request.signal);
+  const answer = await classroom.giveLesson(lesson, given.ref);
   if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
   return { status: 201, json: { ok: true } };
 }

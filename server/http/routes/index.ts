@@ -1,15 +1,38 @@
 import type { ApiRoute } from '../context.ts';
 import { CATALOGUE_ROUTES } from './catalogue.ts';
+import { CLASS_ROUTES } from './classes.ts';
 import { CLASSROOM_ROUTES } from './classrooms.ts';
 import { MONITORING_ROUTES } from './monitoring.ts';
 import { RECORDING_ROUTES } from './recordings.ts';
 import { RESULT_ROUTES } from './results.ts';
+import { SIGN_IN_ROUTES } from './sign-in.ts';
+
+/** The routes as docs/reference/http.md groups them. */
+export const ROUTE_SECTIONS: readonly {
+  readonly title: string;
+  readonly intro?: string;
+  readonly routes: readonly ApiRoute[];
+}[] = [
+  { title: 'Signing in', routes: SIGN_IN_ROUTES },
+  { title: 'Catalogue', routes: CATALOGUE_ROUTES },
+  { title: 'Classrooms', routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES] },
+  {
+    title: 'Stored classes',
+    intro:
+      "Here `:id` is the `id` that opening the classroom returned. It is also the ID of the class's first recording.",
+    routes: CLASS_ROUTES,
+  },
+  {
+    title: 'Recordings',
+    intro: "Each cluster in each act has its own recording. Recordings do not include students' names.",
+    routes: RECORDING_ROUTES,
+  },
+  {
+    title: 'Monitoring',
+    intro: 'See also [Monitoring](../operating/monitoring.md).',
+    routes: MONITORING_ROUTES,
+  },
+];
 
 /** Every HTTP route apart from the pages. */
-export const ROUTES: readonly ApiRoute[] = [
-  ...CATALOGUE_ROUTES,
-  ...CLASSROOM_ROUTES,
-  ...RESULT_ROUTES,
-  ...RECORDING_ROUTES,
-  ...MONITORING_ROUTES,
-];
+export const ROUTES: readonly ApiRoute[] = ROUTE_SECTIONS.flatMap(({ routes }) => routes);

@@ -33,7 +33,7 @@ export const MONITORING_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
     path: '/metrics',
-    access: 'anyone',
+    access: 'signed-in',
     doc: { request: "Reports this server's metrics.", response: 'Returns the Prometheus text format.' },
     async handle(context) {
       const text = await monitorOf(context).metrics();

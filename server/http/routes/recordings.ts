@@ -1,31 +1,31 @@
 import { belongingOf } from '../../../shared/classroom/recording-id.ts';
 import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
-import { isoTime } from '../../clock.ts';
-import { isId } from '../../stores/recording-name.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
-import { tooManyGuesses } from '../errors.ts';
-import { classroomFileOf } from '../lesson-titles.ts';
+import { classById } from '../find-class.ts';
+import { describeRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
+import { newestFirst, pageOf } from '../paging.ts';
 import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
 
-const LISTED_MAX = 500;
+const PAGE_SIZE = 500;
 
 export const RECORDING_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
     path: '/api/recordings',
-    access: 'anyone',
+    access: 'signed-in',
     doc: {
-      request: 'Lists the newest 500 recordings. Older ones are still available by ID.',
+      request:
+        'Lists the recordings of all classes, most recently written first, in [pages](#paging) of 500.',
       response:
-        'Returns `{recordings}`. Each has `id`, `classroom`, `act`, `cluster`, `lesson` (`{id, title}` or `null`), `system`, `workload`, `nodes`, `opened`, `touched`, `bytes`, `live` and `damaged` (a message or `null`).',
+        'Returns `{recordings, next}`. Each has `id`, `classroom`, `act`, `cluster`, `lesson` (`{id, title}` or `null`), `system`, `workload`, `nodes`, `opened`, `touched`, `bytes`, `live` and `damaged` (a message or `null`).',
     },
     handle: listRecordings,
   },
   {
     method: 'GET',
     path: '/api/recordings/:id',
-    access: 'anyone',
+    access: 'member',
     doc: {
       request:
         'Downloads a recording, even while it is being written. If it is known to be damaged, you get the lines before the damage; add `?whole` for the entire file.',
@@ -37,7 +37,7 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
     path: '/api/recordings/:id/lesson',
-    access: 'anyone',
+    access: 'member',
     doc: {
       request: 'Says which lesson a recording belongs to.',
       response:
@@ -59,31 +59,15 @@ export const RECORDING_ROUTES: readonly ApiRoute[] = [
   },
 ];
 
-async function listRecordings({ registry, owners, headers, titles }: ApiContext): Promise<ApiResponse> {
-  const stored = await registry.store.list(LISTED_MAX);
-  const ids = stored.map(({ id }) => id);
-  const live = await liveAmong(ids, registry, owners);
-  const lessons = await titles.of(ids);
-  const recordings = [];
-  for (const { id, bytes, touched } of stored) {
-    const header = await headers.get(id);
-    if (header === null) continue;
-    const { system, workload, opened, nodes } = header;
-    recordings.push({
-      id,
-      ...belongingOf(id),
-      lesson: lessons.get(id) ?? null,
-      system,
-      workload,
-      opened,
-      nodes: nodes.length,
-      bytes,
-      touched: isoTime(touched),
-      live: live.has(id),
-      damaged: registry.damaged.get(id)?.message ?? null,
-    });
-  }
-  return ok({ recordings });
+async function listRecordings(context: ApiContext, { query }: RouteRequest): Promise<ApiResponse> {
+  const { registry, owners } = context;
+  const { items, next } = pageOf(await registry.store.list(), newestFirst, query, PAGE_SIZE);
+  const live = await liveAmong(
+    items.map(({ id }) => id),
+    registry,
+    owners,
+  );
+  return ok({ recordings: await describeRecordings(context, items, live), next });
 }
 
 async function downloadRecording(
@@ -93,7 +77,7 @@ async function downloadRecording(
   // If no line is valid, the whole file is sent so that the damage can be inspected.
   const valid = query.has('whole') ? 0 : (registry.damaged.get(id)?.bytes ?? 0);
   const found = await registry.store.read(id, valid === 0 ? null : valid);
-  if (found === undefined) throw new ApiError(404, 'not-found', 'there is no recording with this id');
+  if (found === undefined) throw new ApiError(404, 'not-found', 'There is no recording with this ID.');
   const headers = {
     'Content-Type': 'application/x-ndjson',
     'Content-Disposition': `attachment; filename="quorum-call-${id}.jsonl"`,
@@ -104,7 +88,7 @@ async function downloadRecording(
 
 async function describeLesson({ registry }: ApiContext, { param: id }: RouteRequest): Promise<ApiResponse> {
   const { act } = belongingOf(id);
-  const history = isId(id) ? (await classroomFileOf(registry, id))?.history : undefined;
+  const history = (await classById(registry, id))?.history;
   const label = history?.lessonOf(act) ?? null;
   const lesson: RecordedLesson | null = label && {
     id: label.id,
@@ -115,15 +99,9 @@ async function describeLesson({ registry }: ApiContext, { param: id }: RouteRequ
 }
 
 async function deleteRecording(
-  { registry, guard, headers }: ApiContext,
-  { param: id, address, bearer }: RouteRequest,
+  { registry, headers }: ApiContext,
+  { param: id }: RouteRequest,
 ): Promise<ApiResponse> {
-  if (!guard.isOpen(address)) throw tooManyGuesses();
-  const stored = isId(id) ? await classroomFileOf(registry, id) : null;
-  if (stored === null || bearer === null || !stored.keys.isInstructor(bearer)) {
-    await guard.failed(address);
-    throw new ApiError(403, 'not-allowed', "this needs the instructor's secret of that very classroom");
-  }
   await registry.remove(id);
   headers.forget(id);
   return { status: 204 };

@@ -1,11 +1,11 @@
-import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { endingView } from '../../classrooms/views/ending-view.ts';
 import { gradebookOf } from '../../classrooms/views/gradebook.ts';
 import { pastQuestions, type Asker } from '../../classrooms/views/past-questions.ts';
-import type { ApiContext, ApiRoute } from '../context.ts';
-import { noSuchRoom, tooManyGuesses } from '../errors.ts';
-import { ApiError, ok, type RouteRequest } from '../route.ts';
+import type { ApiRoute } from '../context.ts';
+import { noSuchRoom } from '../errors.ts';
+import { classByCode, wrongProof } from '../find-class.ts';
+import { ok } from '../route.ts';
 
 export const RESULT_ROUTES: readonly ApiRoute[] = [
   {
@@ -26,12 +26,11 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       errors: '403 `not-allowed` (the token is not from this classroom), 404 `no-room`',
     },
     async handle(context, request) {
-      const stored = await findStored(context, request);
+      const stored = await classByCode(context, request);
       if (stored === null) return ok({ questions: [] });
       const asker = askerOf(stored, request.bearer, request.query.has('names'));
       if (asker !== null) return ok({ questions: pastQuestions(stored, asker) });
-      await context.guard.failed(request.address);
-      throw new ApiError(403, 'not-allowed', 'this is no secret or seat of that very classroom');
+      throw await wrongProof(context, request, 'This secret or seat token does not belong to this class.');
     },
   },
   {
@@ -45,10 +44,9 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {
-      const stored = await findStored(context, request);
-      if (stored?.keys.isInstructor(request.bearer ?? '') === true) return ok(gradebookOf(stored));
-      await context.guard.failed(request.address);
-      throw new ApiError(403, 'not-allowed', "the gradebook needs this classroom's instructor secret");
+      const stored = await classByCode(context, request);
+      if (stored === null) throw noSuchRoom();
+      return ok(gradebookOf(stored));
     },
   },
   {
@@ -62,24 +60,11 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       errors: '404 `no-room`',
     },
     async handle(context, request) {
-      const stored = await findStored(context, request);
+      const stored = await classByCode(context, request);
       return ok(stored === null ? { lessons: [], podium: null } : endingView(stored, false));
     },
   },
 ];
-
-/** The class whose code is in the path; null if its file cannot be read. Throws ApiError. */
-async function findStored(
-  { registry, guard }: ApiContext,
-  { param, address }: RouteRequest,
-): Promise<StoredClassroom | null> {
-  if (!guard.isOpen(address)) throw tooManyGuesses();
-  const code = parseRoomCode(param);
-  const known = code === null ? undefined : await registry.storedOf(code);
-  if (known !== undefined) return known.stored;
-  await guard.failed(address);
-  throw noSuchRoom();
-}
 
 /** Null if the proof is not from this class. */
 function askerOf({ keys, roster }: StoredClassroom, proof: string | null, names: boolean): Asker | null {

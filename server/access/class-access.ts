@@ -1,0 +1,32 @@
+import type { RoomCode } from '../../shared/classroom/room-code.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import type { CodeGuard } from '../guard.ts';
+import type { Registry } from '../registry/registry.ts';
+
+/** Whether a proof is a class's instructor secret, one of its seat tokens, or neither. */
+export function roleIn(
+  stored: StoredClassroom | null,
+  proof: string | null,
+): 'instructor' | 'student' | null {
+  if (stored === null || proof === null) return null;
+  if (stored.keys.isInstructor(proof)) return 'instructor';
+  return stored.roster.find(proof) === null ? null : 'student';
+}
+
+/**
+ * Whether a client may be told what a room code stands for. A campus is often one IP address, so wrong codes from that
+ * address never block a class in progress, or anyone with a valid secret or seat token. Throws StoreError.
+ */
+export async function mayLookUp(
+  { registry, guard }: { readonly registry: Registry; readonly guard: CodeGuard },
+  address: string,
+  code: RoomCode,
+  proof: string | null,
+): Promise<boolean> {
+  if (guard.allows(address, code)) return true;
+  if (registry.classrooms.some((one) => one.code === code && one.connected > 0)) return true;
+  if (proof === null || roleIn((await registry.storedOf(code))?.stored ?? null, proof) === null) return false;
+  // The page's next requests about this class may carry no proof.
+  guard.exempt(address, code);
+  return true;
+}

@@ -1,0 +1,105 @@
+import { hmac } from '@noble/hashes/hmac.js';
+import { scrypt } from '@noble/hashes/scrypt.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Clock } from '../clock.ts';
+import { KeyedBuckets, TokenBucket } from '../limits.ts';
+import { hashSecret, isSecret } from '../secrets.ts';
+
+/** Lectern computers are shared, so a sign-in lasts one teaching day. */
+const TOKEN_LIFETIME_MS = 12 * 3600 * 1000;
+/** The dots set it apart from class secrets and seat tokens. */
+const TOKEN = /^signin\.(\d{1,12})\.[0-9a-f]{40}$/;
+const WRONG_PER_MINUTE = { oneAddress: 10, allAddresses: 100 };
+
+export type Verdict = 'accepted' | 'wrong' | 'too-fast';
+
+/**
+ * Checks INSTRUCTOR_PASSWORD, and issues tokens in its place. A token is an expiry time signed with a key derived from
+ * the password: every server with that password accepts it, and changing the password revokes it.
+ */
+export class SignIn {
+  readonly #clock: Clock;
+  readonly #secret: { readonly hash: string; readonly key: Uint8Array } | null;
+  /** Counted apart, so that browsers that send outdated seat tokens cannot lock the form. */
+  readonly #wrong: Readonly<Record<'form' | 'bearer', WrongPasswords>>;
+
+  constructor(password: string | undefined, clock: Clock) {
+    this.#clock = clock;
+    this.#wrong = { form: new WrongPasswords(clock), bearer: new WrongPasswords(clock) };
+    const normal = password?.normalize();
+    // A slow key derivation keeps a stolen token from revealing the password.
+    this.#secret =
+      normal === undefined
+        ? null
+        : {
+            hash: hashSecret(normal),
+            key: scrypt(normal, 'quorum-call sign-in', { N: 2 ** 14, r: 8, p: 1 }),
+          };
+  }
+
+  get isRequired(): boolean {
+    return this.#secret !== null;
+  }
+
+  /** A right password is refused too while the limit is reached, or the limit would not slow guessing. */
+  checkPassword(password: string, address: string, source: 'form' | 'bearer'): Verdict {
+    if (!this.#wrong[source].allows(address)) return 'too-fast';
+    if (this.#secret !== null && isSecret(password.normalize(), this.#secret.hash)) return 'accepted';
+    this.#wrong[source].count(address);
+    return 'wrong';
+  }
+
+  /** Checks a token or the password itself. Tokens cannot be guessed, so they are never rate-limited. */
+  checkBearer(bearer: string, address: string): Verdict {
+    if (!TOKEN.test(bearer)) return this.checkPassword(bearer, address, 'bearer');
+    return this.isValidToken(bearer) ? 'accepted' : 'wrong';
+  }
+
+  isValidToken(token: string): boolean {
+    const seconds = Number(TOKEN.exec(token)?.[1] ?? 0);
+    return (
+      this.isRequired &&
+      seconds * 1000 > this.#clock.wall() &&
+      isSecret(token, hashSecret(this.#sign(seconds)))
+    );
+  }
+
+  /** `expires`: in milliseconds since 1970. */
+  issueToken(): { readonly token: string; readonly expires: number } {
+    const seconds = Math.floor((this.#clock.wall() + TOKEN_LIFETIME_MS) / 1000);
+    return { token: this.#sign(seconds), expires: seconds * 1000 };
+  }
+
+  #sign(seconds: number): string {
+    if (this.#secret === null) throw new RangeError('tokens need a password');
+    const signature = bytesToHex(hmac(sha256, this.#secret.key, utf8ToBytes(String(seconds))));
+    return `signin.${seconds}.${signature.slice(0, 40)}`;
+  }
+}
+
+class WrongPasswords {
+  readonly #clock: Clock;
+  readonly #byAddress = new KeyedBuckets(WRONG_PER_MINUTE.oneAddress / 60, WRONG_PER_MINUTE.oneAddress);
+  readonly #total: TokenBucket;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#total = new TokenBucket(
+      WRONG_PER_MINUTE.allAddresses / 60,
+      WRONG_PER_MINUTE.allAddresses,
+      clock.now(),
+    );
+  }
+
+  allows(address: string): boolean {
+    const now = this.#clock.now();
+    return this.#byAddress.has(address, now) && this.#total.has(now);
+  }
+
+  count(address: string): void {
+    const now = this.#clock.now();
+    this.#byAddress.take(address, now);
+    this.#total.take(now);
+  }
+}

@@ -1,0 +1,21 @@
+import type { ClassroomFile } from './classroom-file.ts';
+import type { ClassroomState } from './classroom-state.ts';
+
+type Details = Pick<ClassroomState, 'name' | 'keepDays'>;
+
+/** What the instructor calls the class, and how long it is to be kept. */
+export class ClassDetails {
+  readonly #file: ClassroomFile;
+
+  constructor(file: ClassroomFile) {
+    this.#file = file;
+  }
+
+  get current(): Details {
+    return this.#file.state;
+  }
+
+  set(changes: Details): Promise<void> {
+    return this.#file.change((state) => ({ ...state, ...changes }));
+  }
+}

@@ -1,0 +1,55 @@
+import { unreachable } from '../../shared/base/assert.ts';
+import { roleIn } from '../access/class-access.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import type { ApiContext, ApiRoute } from './context.ts';
+import { noPassword, tooManyPasswords } from './errors.ts';
+import { classByCode, classById, wrongProof } from './find-class.ts';
+import { ApiError, type RouteRequest } from './route.ts';
+
+/** Enforces a route's `access`. `credential`: the bearer token as it was sent. Throws ApiError. */
+export async function authorize(
+  context: ApiContext,
+  route: ApiRoute,
+  request: RouteRequest,
+  credential: string | null,
+): Promise<void> {
+  const { signIn, registry } = context;
+  const requireSignIn = (message: string): void => {
+    const verdict = credential === null ? 'wrong' : signIn.checkBearer(credential, request.address);
+    if (verdict === 'too-fast') throw tooManyPasswords();
+    if (verdict === 'wrong') throw new ApiError(401, 'sign-in', message);
+  };
+  switch (route.access) {
+    case 'anyone':
+      return;
+    case 'signed-in':
+    case 'password':
+      if (signIn.isRequired) requireSignIn('Sign in with the instructor password to do this.');
+      else if (route.access === 'password') throw noPassword();
+      return;
+    case 'member':
+      if (signIn.isRequired && roleIn(await classById(registry, request.param), request.bearer) === null)
+        requireSignIn("This is only for the class's own students and for instructors who have signed in.");
+      return;
+    case 'instructor':
+      if (roleIn(await classOf(context, route, request), request.bearer) === 'instructor') return;
+      throw await wrongProof(context, request, "This needs the secret from the class's private link.");
+    default:
+      return unreachable(route.access);
+  }
+}
+
+/** Reading from an unknown code is 404. Changing an unknown class is refused like a wrong secret. */
+async function classOf(
+  context: ApiContext,
+  { method, path }: ApiRoute,
+  request: RouteRequest,
+): Promise<StoredClassroom | null> {
+  if (!path.includes(':code')) return classById(context.registry, request.param);
+  try {
+    return await classByCode(context, request);
+  } catch (error) {
+    if (method !== 'GET' && error instanceof ApiError && error.status === 404) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,69 @@
+import { belongingOf } from '../../shared/classroom/recording-id.ts';
+import type { ClassSummary, ListedRecording } from '../../shared/wire/class-list.ts';
+import { isoTime } from '../clock.ts';
+import { expiryOf, keptDays, retentionOf, type ClassUsage } from '../expiry.ts';
+import { StoreError, type StoredRecording } from '../stores/store.ts';
+import type { ApiContext } from './context.ts';
+import { classById } from './find-class.ts';
+import { liveAmong } from './live.ts';
+
+/** Recordings as lists show them. One without a readable header is left out. `live`: the IDs of those still running. */
+export async function describeRecordings(
+  { registry, headers, titles }: ApiContext,
+  stored: readonly StoredRecording[],
+  live: ReadonlySet<string>,
+): Promise<ListedRecording[]> {
+  const lessons = await titles.of(stored.map(({ id }) => id));
+  const recordings: ListedRecording[] = [];
+  for (const { id, bytes, touched } of stored) {
+    const header = await headers.get(id);
+    if (header === null) continue;
+    const { system, workload, opened, nodes } = header;
+    recordings.push({
+      id,
+      ...belongingOf(id),
+      lesson: lessons.get(id) ?? null,
+      system,
+      workload,
+      opened,
+      nodes: nodes.length,
+      bytes,
+      touched: isoTime(touched),
+      live: live.has(id),
+      damaged: registry.damaged.get(id)?.message ?? null,
+    });
+  }
+  return recordings;
+}
+
+/** A class as lists show it: without its room code or anyone's name. */
+export async function describeClass(context: ApiContext, usage: ClassUsage): Promise<ClassSummary> {
+  const { registry, owners, headers, config } = context;
+  const { id, touched, recordings } = usage;
+  const ids = recordings.map((recording) => recording.id);
+  const stored = await classById(registry, id).catch((error: unknown) => {
+    // One unreadable file must not hide the list.
+    if (error instanceof StoreError) return null;
+    throw error;
+  });
+  const header = await headers.get(ids.includes(id) ? id : (ids.at(-1) ?? id));
+  const policy = retentionOf(config);
+  const { name = null, keepDays = null } = stored?.details.current ?? {};
+  return {
+    id,
+    name,
+    opened: header?.opened ?? null,
+    touched: isoTime(touched),
+    expires: isoTime(expiryOf(touched, keepDays, policy)),
+    keepDays: keptDays(keepDays, policy),
+    keepDaysMin: policy.days,
+    keepDaysMax: policy.maxDays,
+    lessons: [...new Set(stored?.history.all.flatMap(({ lesson }) => lesson?.title ?? []))],
+    system: header?.system ?? null,
+    recordings: recordings.length,
+    latest: recordings.find((one) => one.touched === touched)?.id ?? id,
+    bytes: recordings.reduce((sum, { bytes }) => sum + bytes, 0),
+    live: (await liveAmong(ids, registry, owners)).size > 0,
+    damaged: ids.some((one) => registry.damaged.get(one) !== undefined),
+  };
+}

@@ -1,0 +1,207 @@
+import * as v from 'valibot';
+import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
+import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '../../../shared/wire/class-list.ts';
+import { Token } from '../../../shared/wire/event.ts';
+import { roleIn } from '../../access/class-access.ts';
+import { issueConsoleLink } from '../../access/console-link.ts';
+import { retentionOf, usageByClass, type ClassUsage } from '../../expiry.ts';
+import { classArchive } from '../class-archive.ts';
+import type { ApiContext, ApiRoute } from '../context.ts';
+import { noSuchClass } from '../errors.ts';
+import { classById } from '../find-class.ts';
+import { describeClass, describeRecordings } from '../listing.ts';
+import { liveAmong } from '../live.ts';
+import { inPlayingOrder, newestFirst, pageOf } from '../paging.ts';
+import { readBody } from '../read-body.ts';
+import { ApiError, ok, type ApiResponse, type RouteRequest } from '../route.ts';
+
+const CLASSES_PER_PAGE = 20;
+const RECORDINGS_PER_PAGE = 200;
+
+export const CLASS_ROUTES: readonly ApiRoute[] = [
+  {
+    method: 'GET',
+    path: '/api/classes',
+    access: 'signed-in',
+    doc: {
+      request: `Lists the stored classes, most recently used first, in [pages](#paging) of ${CLASSES_PER_PAGE}.`,
+      response: 'Returns `{classes, next}`, with each class as in the next route.',
+    },
+    async handle(context, { query }) {
+      const all = usageByClass(await context.registry.store.list());
+      const { items, next } = pageOf(all, newestFirst, query, CLASSES_PER_PAGE);
+      return ok({ classes: await Promise.all(items.map((usage) => describeClass(context, usage))), next });
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/classes/:id',
+    access: 'member',
+    doc: {
+      request: 'Describes a class, without its room code or the names of its students.',
+      response: [
+        '| Field | Meaning |',
+        '|---|---|',
+        '| `id`, `name` | Its ID, and the name that its instructor gave it or `null`. |',
+        '| `opened`, `touched`, `expires` | When it was opened and last used, and when it expires unless it is used again. |',
+        '| `keepDays`, `keepDaysMin`, `keepDaysMax` | How many days it is kept after its last use, and the range that this server allows. |',
+        '| `lessons`, `system` | The titles of its lessons, and the system that it began with. |',
+        '| `recordings`, `bytes`, `latest` | The number of its recordings, their total size, and the ID of the one written last. |',
+        '| `live`, `damaged` | Whether it is running, and whether a recording is known to be damaged. |',
+      ].join('\n'),
+      errors: '404 `not-found`',
+    },
+    handle: async (context, { param }) => ok(await describeClass(context, await usageOf(context, param))),
+  },
+  {
+    method: 'GET',
+    path: '/api/classes/:id/recordings',
+    access: 'member',
+    doc: {
+      request: `Lists a class's recordings by act and cluster, in [pages](#paging) of ${RECORDINGS_PER_PAGE}.`,
+      response: 'Returns `{recordings, next}`, as [`GET /api/recordings`](#get-apirecordings) does.',
+      errors: '404 `not-found`',
+    },
+    async handle(context, { param, query }) {
+      const { recordings } = await usageOf(context, param);
+      const { items, next } = pageOf(recordings, inPlayingOrder, query, RECORDINGS_PER_PAGE);
+      const live = await liveAmong(
+        recordings.map(({ id }) => id),
+        context.registry,
+        context.owners,
+      );
+      return ok({ recordings: await describeRecordings(context, items, live), next });
+    },
+  },
+  {
+    method: 'PATCH',
+    path: '/api/classes/:id',
+    access: 'instructor',
+    doc: {
+      request: `Names a class, or changes how long it is kept. Send \`name\` (up to ${CLASS_NAME_MAX} characters), \`keepDays\` or both. \`null\` restores the default.`,
+      response: 'Returns the class.',
+      errors: "400 `malformed`, 400 `refused` (`keepDays` is outside the server's range)",
+    },
+    handle: changeClass,
+  },
+  {
+    method: 'GET',
+    path: '/api/classes/:id/export',
+    access: 'instructor',
+    doc: {
+      request: 'Downloads a whole class, even while it is running.',
+      response:
+        "Returns a ZIP file with `class.json` (the class and its acts), `questions.json` and `gradebook.json` (both with students' names), and every recording in `recordings/`.",
+    },
+    handle: exportClass,
+  },
+  {
+    method: 'DELETE',
+    path: '/api/classes/:id',
+    access: 'instructor',
+    doc: {
+      request:
+        'Permanently deletes a class with all its recordings, names and votes. A running class is ended.',
+      response: 'Returns 204.',
+    },
+    async handle(context, { param }) {
+      const { id, recordings } = await usageOf(context, param);
+      await context.registry.removeClass(id);
+      for (const recording of recordings) context.headers.forget(recording.id);
+      return { status: 204 };
+    },
+  },
+  {
+    method: 'POST',
+    path: '/api/classes/:id/link',
+    access: 'password',
+    doc: {
+      request:
+        'Recovers a lost private link by issuing a new one. The old link stops working once a console connects with the new one.',
+      response: 'Returns 201 with `{code, id, secret, consoleUrl, screenUrl, joinUrl}`.',
+      errors: '403 `not-allowed` (the server has no password), 404 `not-found`',
+    },
+    async handle(context, { param }) {
+      const { id } = await usageOf(context, param);
+      const link = await context.registry.edit(id, issueConsoleLink);
+      if (link === null) throw noSuchClass();
+      context.log.warn({ classroom: id }, 'issued a new private link to a signed-in instructor');
+      return { status: 201, json: link };
+    },
+  },
+  {
+    method: 'POST',
+    path: '/api/classes/:id/membership',
+    access: 'anyone',
+    doc: {
+      request: `Finds out which of a client's secrets and seat tokens belongs to a class. Send \`{proofs}\`, a list of up to ${PROOFS_MAX}.`,
+      response:
+        'Returns `{membership: {role, proof, code}}`, where `role` is `instructor` or `student`. `membership` is `null` if none matches or the class does not exist.',
+    },
+    handle: findMembership,
+  },
+];
+
+const Changes = v.strictObject({
+  name: v.nullish(
+    v.pipe(
+      v.string(),
+      // One line, without the characters that reverse the text around it.
+      v.transform((name) => name.replace(/[\s\p{Cc}\u202A-\u202E\u2066-\u2069]+/gu, ' ').trim()),
+      v.maxLength(CLASS_NAME_MAX, `may have at most ${CLASS_NAME_MAX} characters`),
+      v.transform((name) => (name === '' ? null : name)),
+    ),
+  ),
+  keepDays: v.nullish(v.pipe(v.number(), v.integer('must be a whole number of days'))),
+});
+const Proofs = v.strictObject({ proofs: v.pipe(v.array(Token), v.maxLength(PROOFS_MAX)) });
+
+/** Throws ApiError if the class has no recordings. */
+async function usageOf({ registry }: ApiContext, id: string): Promise<ClassUsage> {
+  const usage = usageByClass(await registry.store.list()).find((one) => one.id === id);
+  if (usage === undefined) throw noSuchClass();
+  return usage;
+}
+
+async function changeClass(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
+  const changes = await readBody(request, Changes);
+  const { days, maxDays } = retentionOf(context.config);
+  const keepDays = changes.keepDays ?? days;
+  if (keepDays < days || keepDays > maxDays) {
+    const allowed =
+      maxDays > days
+        ? `keeps classes for ${days} to ${maxDays} days`
+        : 'does not allow keeping a class longer';
+    throw new ApiError(400, 'refused', `keepDays: this server ${allowed}.`);
+  }
+  const usage = await usageOf(context, request.param);
+  await context.registry.edit(usage.id, ({ details }) => details.set(changes));
+  return ok(await describeClass(context, usage));
+}
+
+async function exportClass(context: ApiContext, { param }: RouteRequest): Promise<ApiResponse> {
+  const usage = await usageOf(context, param);
+  const stored = await classById(context.registry, usage.id);
+  if (stored === null) throw noSuchClass();
+  const ids = usage.recordings.map(({ id }) => id).sort();
+  return {
+    status: 200,
+    headers: {
+      'Content-Type': 'application/zip',
+      'Content-Disposition': `attachment; filename="quorum-call-${usage.id}.zip"`,
+    },
+    stream: classArchive(context, stored, await describeClass(context, usage), ids),
+  };
+}
+
+async function findMembership({ registry }: ApiContext, request: RouteRequest): Promise<ApiResponse> {
+  const { proofs } = await readBody(request, Proofs);
+  const stored = await classById(registry, request.param);
+  const code = parseRoomCode(stored?.code ?? '');
+  const found = proofs.flatMap((proof): Membership[] => {
+    const role = roleIn(stored, proof);
+    return role === null || code === null ? [] : [{ role, proof, code: formatRoomCode(code) }];
+  });
+  // A teacher may also have joined the class as a student.
+  return ok({ membership: found.find(({ role }) => role === 'instructor') ?? found[0] ?? null });
+}

@@ -1,0 +1,42 @@
+import * as v from 'valibot';
+import { isoTime } from '../../clock.ts';
+import type { ApiRoute } from '../context.ts';
+import { noPassword, tooManyPasswords } from '../errors.ts';
+import { readBody } from '../read-body.ts';
+import { ApiError, ok } from '../route.ts';
+
+const Form = v.strictObject({ password: v.string('must be text') });
+
+export const SIGN_IN_ROUTES: readonly ApiRoute[] = [
+  {
+    method: 'GET',
+    path: '/api/sign-in',
+    access: 'anyone',
+    doc: {
+      request: 'Says whether this server has an instructor password.',
+      response: 'Returns `{required}`.',
+    },
+    handle: ({ signIn }) => ok({ required: signIn.isRequired }),
+  },
+  {
+    method: 'POST',
+    path: '/api/sign-in',
+    access: 'anyone',
+    doc: {
+      request: 'Exchanges the instructor password for a sign-in token. Send `{password}`.',
+      response:
+        'Returns `{token, expires}`. The token is valid for 12 hours on every server with the same password.',
+      errors:
+        '401 `sign-in` (a wrong password), 403 `not-allowed` (the server has no password), 429 `too-fast`',
+    },
+    async handle({ signIn }, request) {
+      const { password } = await readBody(request, Form);
+      if (!signIn.isRequired) throw noPassword();
+      const verdict = signIn.checkPassword(password, request.address, 'form');
+      if (verdict === 'too-fast') throw tooManyPasswords();
+      if (verdict === 'wrong') throw new ApiError(401, 'sign-in', 'That is not the instructor password.');
+      const { token, expires } = signIn.issueToken();
+      return ok({ token, expires: isoTime(expires) });
+    },
+  },
+];

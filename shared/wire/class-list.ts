@@ -1,0 +1,52 @@
+import * as v from 'valibot';
+
+export const CLASS_NAME_MAX = 80;
+/** Secrets and seat tokens in one membership request. */
+export const PROOFS_MAX = 100;
+
+/** A stored class, as the HTTP API lists it. Times are ISO 8601. */
+export const ClassSummary = v.object({
+  id: v.string(),
+  name: v.nullable(v.string()),
+  opened: v.nullable(v.string()),
+  touched: v.string(),
+  expires: v.string(),
+  keepDays: v.number(),
+  keepDaysMin: v.number(),
+  keepDaysMax: v.number(),
+  lessons: v.array(v.string()),
+  system: v.nullable(v.string()),
+  recordings: v.number(),
+  /** The ID of the recording that was written last. */
+  latest: v.string(),
+  bytes: v.number(),
+  live: v.boolean(),
+  damaged: v.boolean(),
+});
+export type ClassSummary = v.InferOutput<typeof ClassSummary>;
+
+export const ListedRecording = v.object({
+  id: v.string(),
+  /** The class's ID. Acts and their clusters count from 1. */
+  classroom: v.string(),
+  act: v.number(),
+  cluster: v.number(),
+  lesson: v.nullable(v.object({ id: v.string(), title: v.string() })),
+  system: v.string(),
+  workload: v.string(),
+  opened: v.nullable(v.string()),
+  touched: v.string(),
+  nodes: v.number(),
+  bytes: v.number(),
+  live: v.boolean(),
+  damaged: v.nullable(v.string()),
+});
+export type ListedRecording = v.InferOutput<typeof ListedRecording>;
+
+/** `proof`: the secret or seat token that shows it. */
+export const Membership = v.object({
+  role: v.picklist(['instructor', 'student']),
+  proof: v.string(),
+  code: v.string(),
+});
+export type Membership = v.InferOutput<typeof Membership>;

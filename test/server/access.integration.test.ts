@@ -1,0 +1,191 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test, vi } from 'vitest';
+import { banner } from '../../server/banner.ts';
+import { realClock } from '../../server/clock.ts';
+import { readConfig } from '../../server/config.ts';
+import { ROUTES } from '../../server/http/routes/index.ts';
+import { SignIn } from '../../server/access/sign-in.ts';
+import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { openSignedIn, PASSWORD, request } from '../support/api.ts';
+import { startApp } from '../support/app.ts';
+import {
+  BrowserLine,
+  connectInstructor,
+  connectStudent,
+  join,
+  newRef,
+  studentHello,
+} from '../support/browser-line.ts';
+import { FakeClock } from '../support/clock.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const LOCKED = { INSTRUCTOR_PASSWORD: PASSWORD };
+/** Time stands still for the rate limits, so no test depends on how fast it runs. */
+const frozen = { ...realClock, now: () => 0 };
+
+/** The table in the manual: for each route, the verdict for a visitor, student, instructor and signed-in caller. */
+const TABLE = readFileSync(new URL('../../docs/operating/access.md', import.meta.url), 'utf8')
+  .split('\n')
+  .filter((line) => /^\|.*\| (yes|no|open) \|$/.test(line))
+  .flatMap((line) => {
+    const [, , routes, ...verdicts] = line.split('|').map((cell) => cell.trim());
+    return [...routes.matchAll(/`(.*?)`/g)].map(([, route]) => ({ route, verdicts }));
+  });
+
+const BODIES = {
+  'POST /api/sign-in': { password: PASSWORD },
+  'POST /api/classrooms': { system: 'single-copy', nodes: 3 },
+  'POST /api/classrooms/:code/lesson': { lesson: 'no-such-lesson', ref: newRef() },
+  'POST /api/classes/:id/membership': { proofs: [] },
+  'PATCH /api/classes/:id': { name: 'Monday' },
+};
+
+describe('who can do what', () => {
+  test('the table in the manual has every route once', () => {
+    expect(TABLE.map(({ route }) => route).sort()).toEqual(
+      ROUTES.map((one) => `${one.method} ${one.path}`).sort(),
+    );
+  });
+
+  test.each([
+    ['with a password', true],
+    ['without a password', false],
+  ])('every route follows the table, %s', async (_, isLocked) => {
+    const env = { ...(isLocked ? LOCKED : {}), FAILED_CODES_PER_MINUTE: '1000' };
+    // Six seconds between requests keep the wrong proofs below the password limit.
+    let now = 0;
+    const { url } = await startApp({ env, clock: { ...realClock, now: () => realClock.now() + now } });
+    const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
+    const other = await openSignedIn(url);
+    const open = async () => {
+      const room = await openSignedIn(url);
+      const ana = await join(url, room.code);
+      ana.line.close();
+      return { ...room, token: ana.token };
+    };
+    let room = await open();
+    for (const { route, verdicts } of TABLE) {
+      if (!isLocked && route === 'POST /api/sign-in') continue;
+      const path = route
+        .replace('lessons/:id', 'lessons/01-who-may-write')
+        .replace(':code', room.code)
+        .replace(':id', room.id);
+      const [visitor, student, instructor, signedIn] = verdicts;
+      // /questions refuses a proof from another class, rather than silently leaving out the caller's own votes.
+      const callers = [
+        [null, visitor],
+        [room.token, student],
+      ];
+      if (!route.endsWith('/questions')) callers.push([other.secret, visitor]);
+      callers.push(
+        ...(isLocked
+          ? [
+              [token, signedIn],
+              [PASSWORD, signedIn],
+            ]
+          : [[PASSWORD, visitor]]),
+      );
+      // Last, because it may delete the class.
+      callers.push([room.secret, instructor]);
+      for (const [bearer, verdict] of callers) {
+        now += 6000;
+        const { status } = await request(url, path, bearer, BODIES[route]);
+        const isAllowed = verdict === 'yes' || (verdict === 'open' && !isLocked);
+        const allowed = route.endsWith(':code/lesson') ? [400] : [200, 201, 204];
+        expect(isAllowed ? allowed : [401, 403], `${route} with ${bearer}`).toContain(status);
+      }
+      if (route.startsWith('DELETE')) room = await open();
+    }
+  });
+
+  test('the start-up message says what is open', () => {
+    const started = { addresses: ['http://10.0.0.2:3000'], port: 3000, where: 'data', isTerminal: false };
+    expect(banner({ ...started, hasPassword: false })).toMatch(
+      /^Anyone .* open classes .* INSTRUCTOR_PASSWORD/m,
+    );
+    expect(banner({ ...started, hasPassword: true })).not.toContain('Anyone');
+  });
+});
+
+describe('signing in', () => {
+  test('a token is valid on servers with the same password, for 12 hours, and cannot be extended', async () => {
+    const clock = new FakeClock();
+    const { token } = new SignIn(PASSWORD, clock).issueToken();
+    const peer = new SignIn(PASSWORD, clock);
+    expect(new SignIn('a changed password', clock).isValidToken(token)).toBe(false);
+    expect(new SignIn(undefined, clock).isValidToken(token)).toBe(false);
+    expect(peer.isValidToken(token.replace(/\.1/, '.2'))).toBe(false);
+    await clock.pass(11 * 3600_000);
+    expect(peer.isValidToken(token)).toBe(true);
+    await clock.pass(3600_000);
+    expect(peer.isValidToken(token)).toBe(false);
+  });
+
+  test('wrong passwords are limited, while existing sign-ins keep working', async () => {
+    const { url, journal } = await startApp({ env: LOCKED, clock: frozen });
+    const signIn = (password) => request(url, 'POST /api/sign-in', null, { password });
+    const { token } = (await signIn(PASSWORD)).body;
+    for (const attempt of [(one) => request(url, 'GET /metrics', one), signIn]) {
+      const statuses = [];
+      for (let i = 0; i < 11; i++) statuses.push((await attempt(`mistyped ${i}`)).status);
+      expect(statuses).toEqual([...Array(10).fill(401), 429]);
+      expect((await attempt(PASSWORD)).status).toBe(429);
+    }
+    expect((await request(url, 'GET /metrics', token)).status).toBe(200);
+    expect((await signIn(7)).status).toBe(400);
+    expect(journal.join('')).not.toMatch(/horse|mistyped/);
+  });
+
+  test('a short password stops the start, without being printed', () => {
+    expect(() => readConfig({ INSTRUCTOR_PASSWORD: 'tiny' })).toThrow(/^INSTRUCTOR_PASSWORD: (?!.*tiny)/);
+  });
+
+  test('a recovered link opens the console, and then the lost one does not', async () => {
+    const { url } = await startApp({ env: LOCKED });
+    const room = await openSignedIn(url);
+    const { body: link } = await request(url, `POST /api/classes/${room.id}/link`, PASSWORD);
+    expect(link.consoleUrl).toBe(`/console/${room.code}#${link.secret}`);
+    const lost = await connectInstructor(url, room.code, room.secret);
+    await connectInstructor(url, room.code, link.secret);
+    await lost.next('gone');
+    const hello = { wire: WIRE_VERSION, role: 'instructor', secret: room.secret };
+    expect(await new BrowserLine(url, room.code, hello).refused()).toBe('not-allowed');
+    expect((await request(url, 'POST /api/classes/2020-01-01-aaaaaaaa/link', PASSWORD)).status).toBe(404);
+  });
+});
+
+describe('wrong room codes from a shared address', () => {
+  const env = { FAILED_CODES_PER_MINUTE: '3' };
+
+  test('many phones with one expired code are one guess, and each is told that it does not exist', async () => {
+    const { url } = await startApp({ env, clock: frozen });
+    const phones = Array.from({ length: 20 }, () => new BrowserLine(url, 'ZZZZZZ', studentHello()).refused());
+    expect(new Set(await Promise.all(phones))).toEqual(new Set(['no-room']));
+    expect((await request(url, 'GET /api/classrooms/YYYYYY')).status).toBe(404);
+  });
+
+  test('valid secrets and seat tokens pass at the limit, and nothing else shows whether a code exists', async () => {
+    const first = await startApp();
+    const rooms = [];
+    for (let i = 0; i < 4; i++) rooms.push(await openSignedIn(first.url));
+    const { token } = await join(first.url, rooms[0].code);
+    await first.stop();
+    const { url } = await startApp({ env, folder: first.folder, clock: frozen });
+    for (const code of ['ZZZZZ2', 'ZZZZZ3', 'ZZZZZ4']) await request(url, `GET /api/classrooms/${code}`);
+
+    for (const code of ['ZZZZZ5', rooms[0].code]) {
+      expect((await request(url, `GET /api/classrooms/${code}`)).status).toBe(429);
+      expect((await request(url, `GET /api/classrooms/${code}/gradebook`, rooms[1].secret)).status).toBe(429);
+      expect(await new BrowserLine(url, code, studentHello('x'.repeat(22))).refused()).toBe('crowded');
+    }
+    expect(await new BrowserLine(url, 'ZZZZZ2', studentHello()).refused()).toBe('no-room');
+
+    await connectStudent(url, rooms[0].code, token);
+    await connectInstructor(url, rooms[1].code, rooms[1].secret);
+    const { code, secret } = rooms[2];
+    expect((await request(url, `GET /api/classrooms/${code}/questions`, secret)).status).toBe(200);
+    expect((await request(url, `GET /api/classrooms/${code}/ending`)).status).toBe(200);
+    expect((await request(url, `DELETE /api/recordings/${rooms[3].id}`, rooms[3].secret)).status).toBe(204);
+  });
+});

@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { VirtualClass, type Screen } from './virtual-class.ts';
+
+const HOUR = 3600_000;
+const LESSON = '01-who-may-write';
+
+/** Restarts the server some hours later. Only the teacher and the wall reconnect. */
+async function later(room: VirtualClass, hours: number): Promise<void> {
+  for (const student of room.students) student.disconnect();
+  room.hoursLater += hours;
+  await room.restart('stop');
+  await room.pass(500);
+}
+
+async function comeBack(room: VirtualClass, student: Screen): Promise<void> {
+  expect(await room.settle(room.classroom.arrive(student.person))).toBe(true);
+  student.connect(room.classroom);
+  await room.pass(500);
+}
+
+const takenNodes = ({ classroom }: VirtualClass): number =>
+  classroom.clusters
+    .flatMap(({ sequencer }) => Object.values(sequencer.fold.class.seats))
+    .filter(({ by }) => by === 'student').length;
+
+const placeOf = (room: VirtualClass, { person }: Screen) => room.classroom.stored.roster.placeOf(person);
+
+test('next week, only those who come take seats and are counted, and everyone keeps their marks', async () => {
+  const room = await VirtualClass.open(LESSON, 12);
+  const [ana, ben, cleo] = room.students;
+  expect(room.classroom.clusters.length).toBeGreaterThan(1);
+  await room.playTo('predict', 'question');
+  await room.vote(cleo, 0);
+  await room.playTo('apply');
+  const marks = gradebookOf(room.classroom.stored);
+  expect(marks.students[2].marks[0]).not.toBeNull();
+  const place = placeOf(room, ben);
+
+  await later(room, 7 * 24);
+  expect(takenNodes(room)).toBe(0);
+  await comeBack(room, ben);
+  await comeBack(room, ana);
+  expect(placeOf(room, ben)).toEqual(place);
+
+  await room.give(LESSON);
+  expect([room.classroom.clusters.length, takenNodes(room)]).toEqual([1, 2]);
+  await room.playTo('predict', 'question');
+  await room.vote(ana, 0);
+  await room.pass(500);
+  expect(room.wall.question.answered).toEqual({ count: 1, of: 2 });
+
+  await comeBack(room, cleo);
+  expect(await room.vote(cleo, 0)).toEqual({ ok: true });
+  await room.pass(500);
+  expect(room.wall.question.answered).toEqual({ count: 2, of: 3 });
+  expect(gradebookOf(room.classroom.stored)).toEqual(marks);
+  expect(room.errors).toEqual([]);
+});
+
+test('a phone that sleeps through a lecture keeps its seat, until the class has gone on for hours without it', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 3 } }, 2);
+  await later(room, 2);
+  expect(takenNodes(room)).toBe(2);
+  await comeBack(room, room.students[0]);
+  room.students[0].disconnect();
+  room.teacher.disconnect();
+  room.wall.disconnect();
+  await room.pass(61_000);
+  room.hoursLater += 2;
+  await room.pass(HOUR / 10);
+  expect(room.students.map((student) => placeOf(room, student) !== null)).toEqual([true, false]);
+  expect(takenNodes(room)).toBe(1);
+});
+
+test('a returning student gets in although the class is full and locked, once for two connections', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+  const [ana] = room.students;
+  await later(room, 24);
+  await room.join();
+  await room.join();
+  await room.settle(
+    room.teacher.send('command', { ref: 'lock-the-class', command: { kind: 'lock', locked: true } }),
+  );
+  const twice = Promise.all([room.classroom.arrive(ana.person), room.classroom.arrive(ana.person)]);
+  expect(await room.settle(twice)).toEqual([true, true]);
+  expect(room.classroom.stored.roster.size).toBe(3);
+  expect(room.classroom.stored.roster.placesOf(ana.person)).toHaveLength(1);
+  expect(room.classroom.act.seatOf(ana.person)).not.toBeNull();
+});
+
+test('a crash while a student is being seated again does not cost them their place in the class', async () => {
+  const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
+  const [ana] = room.students;
+  const place = placeOf(room, ana);
+  await later(room, 24);
+  // The classroom file has the seat, and the recording does not.
+  await room.settle(room.classroom.stored.roster.seatAgain(ana.person, place, room.clock.wall()));
+  await room.restart('kill');
+  await room.pass(500);
+  await comeBack(room, ana);
+  expect([placeOf(room, ana), takenNodes(room)]).toEqual([place, 1]);
+});

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import { unreachable } from '../../shared/base/assert.ts';
+  import SignIn from './access/SignIn.svelte';
   import { common, pages } from './ui/words.ts';
   import type { Route } from './ui/router.ts';
   import { router } from './ui/router.svelte.ts';
@@ -41,7 +42,7 @@
         return show(`interview ${code}`, { code }, (await import('./lessons/Interview.svelte')).default);
       }
       case 'recordings':
-        return show('recordings', {}, (await import('./replay/Recordings.svelte')).default);
+        return show('recordings', {}, (await import('./replay/list/Recordings.svelte')).default);
       case 'check':
         return show('check', {}, (await import('./check/Check.svelte')).default);
       case 'lesson': {
@@ -84,6 +85,7 @@
   </Page>
 {/await}
 
+<SignIn />
 <Toasts />
 <LiveRegion />
 

@@ -151,6 +151,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   expect(gradebook).toContain('Ana,2,2,1,2,1,1\r\nBen,2,2,1,1,0,1\r\n');
 
   const replay = await opened.page('/recordings', LAPTOP);
+  await replay.locator('li', { hasText: words.title }).getByRole('link', { name: 'Details' }).first().click();
   await replay
     .locator('.row', { hasText: `1. ${words.title}` })
     .getByRole('link', { name: 'Replay' })

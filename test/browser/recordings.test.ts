@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
@@ -9,27 +10,44 @@ const DESK = { viewport: { width: 1280, height: 800 } };
 describe('the pages around a class', () => {
   const stage = new Stage();
 
-  test('a recording is deleted with its key, and by nobody else', async () => {
+  test('after class, the private link lets another computer name, export and delete it; others cannot', async () => {
     const opened = await stage.open({ system: 'etcd', nodes: 3 });
-    const { id } = opened.room;
-    const teacher = await opened.console();
-    const line = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
+    const { id, code, secret, consoleUrl } = opened.room;
+    const line = await connectInstructor(opened.origin, code, secret);
     await line.ask('command', { ref: newRef(), command: { kind: 'end' } });
-    await teacher.goto(`${opened.origin}/recordings`);
+
+    // A browser that has taught many other classes.
+    const teacher = await opened.page(consoleUrl, DESK, (context) =>
+      context.addInitScript(() => {
+        for (let i = 0; i < 150; i++)
+          localStorage.setItem(`quorum-call:instructor:X${i}`, `${i}`.padEnd(43, 'x'));
+      }),
+    );
+    await teacher.waitForURL((url) => url.hash === '');
+    await teacher.getByRole('link', { name: 'Results, export and deletion' }).click();
+    await teacher.getByLabel('Class name').fill('CS 425');
+    await teacher.getByLabel('Keep after its last use').selectOption('90 days');
+    await teacher.getByRole('button', { name: 'Save' }).click();
+    await teacher.getByRole('heading', { name: 'CS 425' }).waitFor();
     await expectAccessible(teacher);
+    const saved = teacher.waitForEvent('download');
+    await teacher.getByRole('button', { name: 'Export everything (ZIP)' }).click();
+    expect(Object.keys(unzipSync(readFileSync(await (await saved).path())))).toContain(
+      `recordings/${id}.jsonl`,
+    );
+
     const stranger = await opened.page('/recordings', DESK);
-    for (const [page, text] of [
-      [stranger, /key/i],
-      [teacher, new RegExp(id)],
-    ] as const) {
-      await page.getByRole('button', { name: new RegExp(`^Delete.*${id}`) }).click();
-      await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-      await page.getByRole('status').filter({ hasText: text }).waitFor();
-    }
-    expect((await fetch(`http://127.0.0.1:${stage.server.port}/api/recordings/${id}`)).status).toBe(404);
-    await teacher.reload();
-    await teacher.getByRole('heading', { level: 1 }).waitFor();
-    expect(await teacher.getByText(id).count()).toBe(0);
+    await stranger.getByRole('link', { name: 'Details: CS 425' }).click();
+    await stranger.getByText('Is this your class?').waitFor();
+    expect(await stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
+    await stranger.goBack();
+    await stranger.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
+
+    await teacher.getByRole('button', { name: 'Delete class' }).click();
+    await teacher.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+    await teacher.getByRole('status').filter({ hasText: 'CS 425 was deleted' }).waitFor();
+    expect((await fetch(`${opened.origin}/api/recordings/${id}`)).status).toBe(404);
+    expect(opened.complaints).toEqual([]);
     await opened.close();
   });
 

@@ -1,10 +1,14 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
+  import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+  import RecoverLink from '../access/RecoverLink.svelte';
+  import { classIdOf } from '../net/classes.ts';
   import { consoleWords } from './words.ts';
   import ClassSummary from '../live/ClassSummary.svelte';
   import type { ClosedClass } from '../net/status.ts';
   import { common } from '../ui/words.ts';
-  import { pathOf } from '../ui/router.ts';
+  import { classPath, pathOf } from '../ui/router.ts';
+  import { isSolo } from '../ui/site.ts';
   import { readKey } from '../net/instructor-key.ts';
   import Button from '../ui/Button.svelte';
   import Field from '../ui/Field.svelte';
@@ -76,12 +80,14 @@
         />
         <Button type="submit" tone="primary" wide>{words.pasteButton}</Button>
       </form>
+      <RecoverLink classId={() => classIdOf(code)} onrecovered={({ secret }) => onkey(secret)} />
     {/if}
     {#if why === 'reload'}<Button tone="primary" wide onclick={() => location.reload()}
         >{words.reloadButton}</Button
       >{/if}
     {#if replay !== null}
       <Button href={pathOf({ name: 'replay', id: replay })} tone="primary" wide>{words.replay}</Button>
+      {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{words.manage}</Button>{/if}
     {:else if why === 'ended' || why === 'no-room'}
       <Button href={pathOf({ name: 'recordings' })} wide>{words.recordings}</Button>
     {/if}

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { classroomOf } from '../../../shared/classroom/recording-id.ts';
   import { consoleWords } from './words.ts';
   import Refused from './Refused.svelte';
-  import { pathOf } from '../ui/router.ts';
+  import { classPath, pathOf } from '../ui/router.ts';
+  import { isSolo } from '../ui/site.ts';
   import type { Desk } from './desk.svelte.ts';
   import Button from '../ui/Button.svelte';
   import CopyText from '../ui/CopyText.svelte';
@@ -48,6 +50,9 @@
     <Button tone="danger" onclick={rotate}>{words.rotate}</Button>
     <Refused commands={desk.commands} control="rotate" />
   </section>
+  {#if !isSolo}<section>
+      <Button href={classPath(classroomOf(desk.recording))} target="_blank">{words.manage}</Button>
+    </section>{/if}
   <section><ThemeSwitch /></section>
 </Dialog>
 

@@ -23,6 +23,7 @@ export const consoleWords = {
     wrong: 'The instructor key in this link is wrong or out of date. Open the most recent private link.',
     noRoomTitle: (code: string): string => `No room with code ${code}`,
     noRoom: 'Check the code. If this was your class, find it under Recordings, which shows what is missing.',
+    manage: 'Results, export and deletion',
     endedTitle: 'This class has ended',
     ended: 'Its recording can be replayed.',
     /** `id`: of its recording, where the server could say. */
@@ -103,6 +104,7 @@ export const consoleWords = {
     title: 'Links and keys',
     join: 'For students',
     screen: 'For the wall',
+    manage: 'Name, keep or export this class',
     privateTitle: 'Your private console link',
     privateWarning: 'Anybody with this link has full control of the class. Don’t show it on the wall.',
     shown: 'The link is shown only once in this browser. Change the key to get a new one.',

@@ -3,8 +3,12 @@ const KEPT_MS = 60_000;
 
 /** Hands a text to the person as a file. */
 export function saveText(name: string, type: string, text: string): void {
+  saveBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
+}
+
+export function saveBlob(name: string, blob: Blob): void {
   const link = document.createElement('a');
-  const url = URL.createObjectURL(new Blob([text], { type: `${type};charset=utf-8` }));
+  const url = URL.createObjectURL(blob);
   link.href = url;
   link.download = name;
   document.body.append(link);

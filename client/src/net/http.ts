@@ -3,7 +3,10 @@ import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { Obstacle } from '../../../shared/wire/obstacle.ts';
 import type { ClosedClass } from './status.ts';
+import { readReply } from './reply.ts';
 import { apiFetch } from './transport.ts';
+
+export { HttpError } from './reply.ts';
 
 const KnobBase = {
   name: v.string(),
@@ -71,12 +74,6 @@ const Described = v.object({
   // A newer server may name an obstacle that this page does not know.
   obstacle: v.fallback(v.nullish(Obstacle, null), null),
 });
-const Failure = v.object({ error: v.object({ code: v.string(), message: v.string() }) });
-
-/** The server said no, or nothing. `message` is the server's own sentence, which names the field. */
-export class HttpError extends Error {
-  override readonly name = 'HttpError';
-}
 
 /** Systems and workloads that a class can choose. */
 export function fetchOffer(): Promise<Offer> {
@@ -107,20 +104,11 @@ export async function describeClosed(code: string): Promise<ClosedClass | null> 
   }
 }
 
-export async function call<T>(
+/** Throws HttpError. */
+export function call<T>(
   path: string,
   schema: v.GenericSchema<unknown, T>,
   request?: RequestInit,
 ): Promise<T> {
-  let body: unknown;
-  try {
-    const response = await apiFetch(path, request);
-    body = await response.json();
-  } catch {
-    throw new HttpError('');
-  }
-  const parsed = v.safeParse(schema, body);
-  if (parsed.success) return parsed.output;
-  const failure = v.safeParse(Failure, body);
-  throw new HttpError(failure.success ? failure.output.error.message : '');
+  return readReply(apiFetch(path, request), schema);
 }

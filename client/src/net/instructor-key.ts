@@ -1,5 +1,14 @@
 import { pathOf } from '../ui/router.ts';
-import { recall, remember } from '../ui/storage.ts';
+import { recall, recallAll, remember } from '../ui/storage.ts';
+
+const PREFIX = 'instructor:';
+/** Secrets that this page has used, by room code, for browsers that store nothing. */
+const used = new Map<string, string>();
+
+/** Every instructor secret that this browser has. */
+export function knownSecrets(): string[] {
+  return [...new Set([...used.values(), ...recallAll(PREFIX).map(({ text }) => text)])];
+}
 
 /** The instructor's secret of one classroom, as this browser keeps it. */
 export class InstructorKey {
@@ -24,6 +33,7 @@ export class InstructorKey {
 
   /** False if this browser stores nothing. */
   store(secret: string): boolean {
+    used.set(this.#code, secret);
     remember(this.#name, secret);
     return recall(this.#name) === secret;
   }
@@ -43,7 +53,7 @@ export class InstructorKey {
   }
 
   get #name(): string {
-    return `instructor:${this.#code}`;
+    return PREFIX + this.#code;
   }
 
   get #keptName(): string {

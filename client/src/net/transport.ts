@@ -37,7 +37,19 @@ export function localTransport(): LocalTransport | null {
   return local;
 }
 
-/** Every call of the HTTP API goes through here. `path` starts with `/api/`. */
+let send = sendRequest;
+
+/** Puts `wrapper` between `apiFetch` and `sendRequest`, on pages where an instructor can sign in. */
+export function wrapRequests(wrapper: typeof sendRequest): void {
+  send = wrapper;
+}
+
+/** Calls the HTTP API. `path` starts with `/api/`. */
 export function apiFetch(path: string, request?: RequestInit): Promise<Response> {
+  return send(path, request);
+}
+
+/** Every call of the HTTP API ends here. It is sent as it is, and never asks for a password. */
+export function sendRequest(path: string, request?: RequestInit): Promise<Response> {
   return local === null ? fetch(serverPath(path), request) : local.fetch(path, request);
 }

@@ -4,11 +4,11 @@ import { readBrought } from '../../../shared/recording/brought.ts';
 import type { Damage } from '../../../shared/recording/read.ts';
 import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { bringEngine } from '../net/engine-for.ts';
+import { fetchOfClass } from '../net/membership.ts';
 import { fetchRecordedLesson } from '../net/recordings.ts';
 import { readRecordingFile } from '../ui/read-file.ts';
 import { replayWords as words } from './words.ts';
 import { ReplayRun } from './replay-run.svelte.ts';
-import { apiFetch } from '../net/transport.ts';
 
 /** An opened recording: the part of it that can be played, its damage in words, and what an editor did to it. */
 export type Opened = {
@@ -51,7 +51,8 @@ export async function openText(text: string, isClean = true): Promise<Opened> {
 export async function openStored(id: string): Promise<Opened> {
   try {
     // With its damage, which the replay tells of.
-    const response = await apiFetch(`/api/recordings/${encodeURIComponent(id)}?whole`);
+    const response = await fetchOfClass(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);
+    if (response.status === 401) return { run: null, complaint: words.notYours };
     if (!response.ok)
       return { run: null, complaint: response.status === 404 ? words.notFound : words.unreachable };
     const [opened, lesson] = await Promise.all([openText(await response.text()), fetchRecordedLesson(id)]);

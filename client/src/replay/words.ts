@@ -9,6 +9,8 @@ export const replayWords = {
   pageTitle: (id: string): string => `Replay ${id} · Quorum Call`,
   loading: 'Loading the recording…',
   notFound: 'There is no recording with this name on this server.',
+  notYours:
+    'This recording is only for the students of its class and for instructors. Open it in the browser that you joined with, or reload this page to sign in.',
   unreachable: 'Couldn’t load the recording. Check your connection, then try again.',
   tooNew: (why: string): string => `This recording can’t be played here: ${why}.`,
 
@@ -75,24 +77,4 @@ export const replayWords = {
   columns: { at: 'At', node: 'Node', what: 'Operation', outcome: 'Outcome', took: 'Latency' },
 
   recordings: 'Recordings',
-  none: 'There are no recordings on this server yet.',
-  listFailed: 'The list could not be loaded.',
-  open: 'Replay',
-  download: 'Download',
-  remove: 'Delete',
-  removeNamed: (id: string): string => `Delete ${id}`,
-  removeAsk: (id: string): string => `Delete ${id} for good?`,
-  removed: (id: string): string => `${id} was deleted.`,
-  removeRefused: 'Not deleted: this browser does not have the instructor key of that classroom.',
-  live: 'still being written',
-  size: (bytes: number): string =>
-    bytes < 1e6 ? `${Math.ceil(bytes / 1000)} kB` : `${(bytes / 1e6).toFixed(1)} MB`,
-  nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
-  acts: (count: number): string => counted(count, { one: 'act', other: 'acts' }),
-  clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
-  act: (number: number): string => `Act ${number}`,
-  lesson: (act: number, title: string): string => `${act}. ${title}`,
-  cluster: (number: number): string => `Cluster ${number}`,
-  allClasses: 'Recordings of all classes',
-  noneOfClass: 'This class has no recordings on this server any more.',
 } as const;

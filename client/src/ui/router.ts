@@ -62,6 +62,11 @@ export function routePathIn({ pathname, search }: Pick<URL, 'pathname' | 'search
   return serverPath(/^\?at=([^?&]*)/.exec(search)?.[1] ?? '/');
 }
 
+/** The page of one stored class. */
+export function classPath(id: string): string {
+  return `${pathOf({ name: 'recordings' })}?class=${encodeURIComponent(id)}`;
+}
+
 function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {
   switch (route.name) {
     case 'home':

@@ -1,16 +1,19 @@
 <script lang="ts">
-  import { currentEngine } from '../../../shared/engine/engines.ts';
-  import type { Listed } from '../net/recordings.ts';
-  import Button from '../ui/Button.svelte';
-  import { pathOf } from '../ui/router.ts';
-  import { common } from '../ui/words.ts';
-  import { replayWords as words } from './words.ts';
-  import { serverPath } from '../ui/server-path.ts';
+  import { currentEngine } from '../../../../shared/engine/engines.ts';
+  import type { ListedRecording } from '../../../../shared/wire/class-list.ts';
+  import { problemOf } from '../../access/problem.ts';
+  import { saveBlob } from '../../judge/save.ts';
+  import { downloadRecording } from '../../net/recordings.ts';
+  import Button from '../../ui/Button.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { toasts } from '../../ui/toast-list.svelte.ts';
+  import { common } from '../../ui/words.ts';
+  import { listWords as words } from './words.ts';
 
   /** One recording: what was played, and what can be done with it. */
   type Props = {
-    readonly recording: Listed;
-    /** When it was, or which act or cluster of its class. */
+    readonly recording: ListedRecording;
+    /** Its act and cluster. */
     readonly title: string;
     /** Null where it cannot be deleted now. */
     readonly ondelete: (() => void) | null;
@@ -26,6 +29,15 @@
       words.size(recording.bytes),
     ].join(' · '),
   );
+
+  /** A plain link could not carry the proof that a server with a password needs. */
+  async function download(): Promise<void> {
+    try {
+      saveBlob(`quorum-call-${recording.id}.jsonl`, await downloadRecording(recording.id));
+    } catch (error) {
+      toasts.show(problemOf(error), 'fail');
+    }
+  }
 </script>
 
 <div class="row">
@@ -36,10 +48,8 @@
     {#if recording.damaged !== null}<p class="damaged">{common.stuck}: {recording.damaged}</p>{/if}
   </div>
   <div class="do">
-    <Button tone="primary" href={pathOf({ name: 'replay', id: recording.id })}>{words.open}</Button>
-    <a class="download" href={serverPath(`/api/recordings/${encodeURIComponent(recording.id)}`)} download>
-      {words.download}
-    </a>
+    <Button tone="primary" href={pathOf({ name: 'replay', id: recording.id })}>{words.replay}</Button>
+    <Button tone="quiet" onclick={download}>{words.download}</Button>
     {#if ondelete !== null}
       <Button tone="quiet" aria-label={words.removeNamed(recording.id)} onclick={ondelete}>
         {words.remove}
@@ -73,12 +83,5 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-3);
-  }
-  .download {
-    display: inline-grid;
-    place-items: center;
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    font-weight: 600;
   }
 </style>

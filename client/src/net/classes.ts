@@ -1,0 +1,63 @@
+import * as v from 'valibot';
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { ClassSummary, ListedRecording } from '../../../shared/wire/class-list.ts';
+import { call } from './http.ts';
+import { fetchOfClass } from './membership.ts';
+import { expectOk, readReply, withJson } from './reply.ts';
+import { fetchWith } from './sign-in.ts';
+
+const Next = v.nullable(v.string());
+const Classes = v.object({ classes: v.array(ClassSummary), next: Next });
+const Recordings = v.object({ recordings: v.array(ListedRecording), next: Next });
+const Room = v.object({ classroom: v.nullish(v.string()), recording: v.nullable(v.string()) });
+const Link = v.object({ code: v.string(), secret: v.string() });
+
+/** `next`: the cursor of the following page, if there is one. */
+export type Page<T> = { readonly items: readonly T[]; readonly next: string | null };
+
+const urlOf = (id: string): string => `/api/classes/${encodeURIComponent(id)}`;
+const queryOf = (after: string | null): string =>
+  after === null ? '' : `?after=${encodeURIComponent(after)}`;
+
+// Every function here throws HttpError.
+
+export async function listClasses(after: string | null): Promise<Page<ClassSummary>> {
+  const { classes, next } = await call(`/api/classes${queryOf(after)}`, Classes);
+  return { items: classes, next };
+}
+
+export function fetchClass(id: string): Promise<ClassSummary> {
+  return readReply(fetchOfClass(id, urlOf(id), true), ClassSummary);
+}
+
+export async function listRecordingsOf(id: string, after: string | null): Promise<Page<ListedRecording>> {
+  const sent = fetchOfClass(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
+  const { recordings, next } = await readReply(sent, Recordings);
+  return { items: recordings, next };
+}
+
+export function changeClass(
+  id: string,
+  secret: string,
+  changes: Partial<Pick<ClassSummary, 'name' | 'keepDays'>>,
+): Promise<ClassSummary> {
+  return readReply(fetchWith(secret, urlOf(id), withJson('PATCH', changes)), ClassSummary);
+}
+
+export function exportClass(id: string, secret: string): Promise<Blob> {
+  return expectOk(fetchWith(secret, `${urlOf(id)}/export`));
+}
+
+export async function deleteClass(id: string, secret: string): Promise<void> {
+  await expectOk(fetchWith(secret, urlOf(id), { method: 'DELETE' }));
+}
+
+export async function classIdOf(code: string): Promise<string> {
+  const { classroom, recording } = await call(`/api/classrooms/${encodeURIComponent(code)}`, Room);
+  return classroomOf(classroom ?? recording ?? '');
+}
+
+/** Asks for the instructor password if necessary. */
+export function recoverLink(id: string): Promise<v.InferOutput<typeof Link>> {
+  return call(`${urlOf(id)}/link`, Link, { method: 'POST' });
+}

@@ -1,0 +1,43 @@
+import * as v from 'valibot';
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { Membership, PROOFS_MAX } from '../../../shared/wire/class-list.ts';
+import { Token } from '../../../shared/wire/event.ts';
+import { recallAll } from '../ui/storage.ts';
+import { call } from './http.ts';
+import { knownSecrets } from './instructor-key.ts';
+import { withJson } from './reply.ts';
+import { askToSignIn, fetchWith, needsSignIn, signInToken } from './sign-in.ts';
+
+const Reply = v.object({ membership: v.nullable(Membership) });
+
+/**
+ * Whether this browser teaches or attends the class with this ID or recording. The browser keeps secrets and seat tokens
+ * by room code, so the server says which one fits. Throws HttpError.
+ */
+export async function findMembership(id: string): Promise<Membership | null> {
+  const path = `/api/classes/${encodeURIComponent(classroomOf(id))}/membership`;
+  const all = [...knownSecrets(), ...recallAll('seat:').map(({ text }) => text)].filter((one) =>
+    v.is(Token, one),
+  );
+  for (let at = 0; at < all.length; at += PROOFS_MAX) {
+    const { membership } = await call(
+      path,
+      Reply,
+      withJson('POST', { proofs: all.slice(at, at + PROOFS_MAX) }),
+    );
+    if (membership !== null) return membership;
+  }
+  return null;
+}
+
+/**
+ * Reads something that belongs to a class, with whatever proof the server needs. `mayPrompt`: whether to show the
+ * sign-in form if this browser has none. Rejects if the server cannot be reached.
+ */
+export async function fetchOfClass(id: string, path: string, mayPrompt: boolean): Promise<Response> {
+  const response = await fetchWith(signInToken(), path);
+  if (!needsSignIn(response)) return response;
+  const membership = await findMembership(id);
+  if (membership !== null) return fetchWith(membership.proof, path);
+  return mayPrompt && (await askToSignIn()) ? fetchWith(signInToken(), path) : response;
+}

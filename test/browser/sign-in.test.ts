@@ -1,0 +1,63 @@
+import type { Page } from 'playwright-core';
+import { describe, expect, test } from 'vitest';
+import { openSignedIn, PASSWORD } from '../support/api.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { join } from '../support/browser-line.ts';
+import { Stage } from '../support/browser.ts';
+
+const DESK = { viewport: { width: 1366, height: 768 } };
+
+async function signIn(page: Page, password = PASSWORD): Promise<void> {
+  await page.getByLabel('Instructor password').fill(password);
+  await page.keyboard.press('Enter');
+}
+
+describe('a server with an instructor password', () => {
+  const stage = new Stage({ INSTRUCTOR_PASSWORD: PASSWORD });
+  const open = async () => stage.enter(await openSignedIn(`http://127.0.0.1:${stage.server.port}`));
+
+  test('the list asks for the password, says when it is wrong, and remembers a sign-in until signing out', async () => {
+    const opened = await open();
+    const page = await opened.page('/recordings', DESK);
+    await signIn(page, 'not the password');
+    await page.getByRole('alert').filter({ hasText: 'not the instructor password' }).waitFor();
+    await expectAccessible(page);
+    await signIn(page);
+    await page.getByRole('link', { name: /^Details/ }).waitFor();
+    await page.reload();
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.goto(`${opened.origin}/recordings`);
+    await page.getByLabel('Instructor password').press('Escape');
+    await page.getByRole('button', { name: 'Try again' }).waitFor();
+    await opened.close();
+  });
+
+  test('a student replays their own class without a password, and a stranger cannot', async () => {
+    const opened = await open();
+    const { id, code } = opened.room;
+    const { token, line } = await join(opened.origin, code);
+    line.close();
+    const student = await opened.page(`/recordings?class=${id}`, DESK, (context) =>
+      context.addInitScript(
+        ([key, value]) => localStorage.setItem(key, value),
+        [`quorum-call:seat:${code.replace('-', '')}`, token],
+      ),
+    );
+    await student.getByRole('link', { name: 'Replay' }).click();
+    await student.getByText('As seen by').waitFor();
+    const stranger = await opened.page(`/replay/${id}`, DESK);
+    await stranger.getByLabel('Instructor password').press('Escape');
+    await stranger.getByText('only for the students of its class').waitFor();
+    await opened.close();
+  });
+
+  test('a teacher without the private link signs in and gets the console back', async () => {
+    const opened = await open();
+    const page = await opened.page(`/console/${opened.room.code}`, DESK);
+    await page.getByRole('button', { name: 'Recover the private link' }).click();
+    await page.getByRole('button', { name: 'Create a new link' }).click();
+    await signIn(page);
+    await page.getByRole('button', { name: 'Save your private link' }).first().waitFor();
+    await opened.close();
+  });
+});

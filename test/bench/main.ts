@@ -11,7 +11,7 @@ import { onRedis } from './on-redis.ts';
 import { picture } from './picture.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
-import { restart } from './restart.ts';
+import { restart, restartMany } from './restart.ts';
 import { spacetime } from './spacetime.ts';
 
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
@@ -27,6 +27,7 @@ const BENCHES: readonly Bench[] = [
   acts,
   arrivals,
   restart,
+  restartMany,
   onRedis,
   picture,
   spacetime,

@@ -18,20 +18,19 @@ type Case = {
   readonly runsMs: readonly number[];
 };
 
-const CASES: readonly Case[] = [
-  { classes: 1, students: 300, others: 0, runsMs: [60_000, 7000, 12_000, 18_000, 25_000] },
-  { classes: 20, students: 10, others: 0, runsMs: [20_000] },
-  { classes: 1, students: 30, others: 500, runsMs: [5000] },
-];
-
 export const restart: Bench = {
   name: 'restart',
-  text: 'A server with etcd classes is killed and restarted; clients reconnect as the page does',
-  async run() {
-    const rows: Row[] = [];
-    for (const one of CASES) rows.push(...(await measure(one)));
-    return rows;
-  },
+  text: 'A server with one large etcd cluster is killed and restarted five times; clients reconnect as the page does',
+  run: () => measure({ classes: 1, students: 300, others: 0, runsMs: [25_000, 7000, 12_000, 18_000, 9000] }),
+};
+
+export const restartMany: Bench = {
+  name: 'restart-many',
+  text: 'A server with many etcd classes, or many stored recordings, is killed and restarted',
+  run: async () => [
+    ...(await measure({ classes: 20, students: 10, others: 0, runsMs: [20_000] })),
+    ...(await measure({ classes: 1, students: 30, others: 500, runsMs: [5000] })),
+  ],
 };
 
 function measure({ classes, students, others, runsMs }: Case): Promise<Row[]> {

@@ -220,6 +220,17 @@ test('a tile says in words what its colour says, and is a button', async () => {
   expect(onopen).toHaveBeenCalledWith(clusters[1]?.id);
 });
 
+test('the wall shows a readable sample of 200 clusters, and the totals of all', () => {
+  const clusters = Array.from({ length: 200 }, (_, i) =>
+    cluster(i + 1, i < 150 ? {} : { writes: writes({ lost: 1 }) }),
+  );
+  const place = { code: 'K7M-2QD', url: 'http://a.test/j/K7M2QD', address: 'a.test', isNew: false };
+  render(Clusters, { clusters, students: 1000, ...place, onopen: vi.fn() });
+  expect(screen.getAllByRole('button', { name: /^Cluster / })).toHaveLength(20);
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('50 clusters');
+  expect(screen.getByRole('complementary').textContent).toContain('20 of 200 clusters');
+});
+
 test('a lesson has the wall from its first slide, and J shows how to join until the next one', () => {
   const { wall, lines } = open();
   const line = lines[0]?.connection;

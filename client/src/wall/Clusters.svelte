@@ -20,22 +20,26 @@
   };
   let { clusters, students, code, url, address, isNew, onopen }: Props = $props();
 
+  /** More tiles than `fit` cannot be read from the back. Then the wall shows a `sample`, and the totals of all. */
+  const TILES = { fit: 36, sample: 20 };
+
+  const shown = $derived(clusters.length > TILES.fit ? clusters.slice(0, TILES.sample) : clusters);
   let width = $state(1000);
   let height = $state(600);
   const isMixed = $derived(new Set(clusters.map(({ system }) => system)).size > 1);
   /** So many columns that tiles are a little wider than high: words need the width. */
   const columns = $derived.by(() => {
-    const ideal = Math.round(Math.sqrt((clusters.length * width) / height / 1.4));
-    const rows = Math.ceil(clusters.length / Math.max(1, Math.min(ideal, clusters.length)));
-    return Math.ceil(clusters.length / rows);
+    const ideal = Math.round(Math.sqrt((shown.length * width) / height / 1.4));
+    const rows = Math.ceil(shown.length / Math.max(1, Math.min(ideal, shown.length)));
+    return Math.ceil(shown.length / rows);
   });
 </script>
 
 <div class="clusters">
   <Totals {clusters} told={totalsOf(clusters)} />
   <main bind:clientWidth={width} bind:clientHeight={height}>
-    <ul style:--columns={columns} class={{ small: clusters.length > 20 }}>
-      {#each clusters as cluster, index (cluster.id)}
+    <ul style:--columns={columns} class={{ small: shown.length > 20 }}>
+      {#each shown as cluster, index (cluster.id)}
         <li>
           <Tile
             {cluster}
@@ -48,7 +52,11 @@
     </ul>
   </main>
   <aside>
-    <p>{words.clusters(clusters.length)}<br />{words.students(students)}</p>
+    <p>
+      {shown.length < clusters.length
+        ? words.someClusters(shown.length, clusters.length)
+        : words.clusters(clusters.length)}<br />{words.students(students)}
+    </p>
     {#if !isSolo}<JoinCorner {code} {url} {address} {isNew} />{/if}
   </aside>
 </div>

@@ -58,6 +58,7 @@ export const wallWords = {
   moreSides: (count: number): string => counted(count, { one: 'more side', other: 'more sides' }),
 
   students: (count: number): string => counted(count, { one: 'student', other: 'students' }),
+  someClusters: (shown: number, of: number): string => `${shown} of ${of} clusters`,
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
   cluster: (number: number): string => `Cluster ${number}`,
   clusterOf: (number: number, of: number): string => `Cluster ${number} of ${of}`,

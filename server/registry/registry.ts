@@ -286,10 +286,7 @@ export class Registry {
     if (stored.history.current.results !== null) return null;
     const opened: Opened[] = [];
     try {
-      for (const cluster of stored.history.current.clusters) {
-        const one = await this.#reopener.open(cluster, pause, () => this.#makeRoom());
-        if (one !== null) opened.push(one);
-      }
+      await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
       if (opened.length === 0) {
         // The class has ended, but a crash may have come before its results were stored.
         await restoreResults(stored.history, true, this.store, new Background(this.#parts.clock));

@@ -6,6 +6,9 @@ import { StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
 
+/** Recordings of one class that are opened side by side, so that their waits for the store overlap. */
+const AT_ONCE = 16;
+
 /** Opens recordings to go on with them: at their bookmark, or at their beginning where that cannot be used. */
 export class Reopener {
   readonly #store: Store;
@@ -18,11 +21,27 @@ export class Reopener {
     this.#log = log;
   }
 
+  /** Adds those that can be resumed to `opened`, in order. Throws as `#open` does; the caller closes what was added. */
+  async openAll(
+    ids: readonly string[],
+    opened: Opened[],
+    pause: Pause,
+    makeRoom: () => Promise<void>,
+  ): Promise<void> {
+    for (let from = 0; from < ids.length; from += AT_ONCE) {
+      const group = ids.slice(from, from + AT_ONCE).map((id) => this.#open(id, pause, makeRoom));
+      const results = await Promise.allSettled(group);
+      for (const result of results)
+        if (result.status === 'fulfilled' && result.value !== null) opened.push(result.value);
+      await Promise.all(group);
+    }
+  }
+
   /**
    * Null for one that has ended, or that cannot be gone on with; why is known then. `makeRoom`: called before one that
    * goes on is brought into memory. Throws what `pause` throws, and TooManyClassrooms.
    */
-  async open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<Opened | null> {
+  async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<Opened | null> {
     if (await this.#damaged.isLasting(id)) return null;
     try {
       const bookmark = await loadBookmark(this.#store, id, pause);

@@ -22,12 +22,38 @@ export interface SocketParts {
 
 /** Longest message from a browser; the largest sensible command has some 2 kB. */
 const MESSAGE_MAX = 16_384;
+/** How long a browser may wait for its class to be reopened. */
+const ADMISSION_MAX_MS = 20_000;
 
 /** Makes the Socket.IO server. */
 export type Listen = (options: Partial<ServerOptions>) => Server;
 
 export function listenOn(http: HttpServer): Listen {
-  return (options) => new Server(http, options);
+  return (options) => {
+    const io = new Server(http, options);
+    // Packets that leave together share one system call. A view is several events, and a lecture has a thousand views.
+    io.engine.on('flush', (line: Line) => line.request.socket.cork());
+    io.engine.on('drain', (line: Line) => line.request.socket.uncork());
+    extendTimeoutAfterHello(io);
+    return io;
+  };
+}
+
+/**
+ * Socket.IO's `connectTimeout` also cuts off browsers that have said hello and wait for their class to be reopened. They
+ * would all connect again, and slow the reopening further.
+ */
+function extendTimeoutAfterHello(io: Server): void {
+  const extended = new WeakSet<object>();
+  io.use((socket, next) => {
+    const client = socket.client as unknown as { connectTimeout?: NodeJS.Timeout };
+    if (client.connectTimeout !== undefined && !extended.has(client)) {
+      extended.add(client);
+      clearTimeout(client.connectTimeout);
+      client.connectTimeout = setTimeout(() => socket.conn.close(), ADMISSION_MAX_MS);
+    }
+    next();
+  });
 }
 
 export function socketTransport(listen: Listen, parts: SocketParts): Transport {

@@ -19,6 +19,7 @@ import { HANDLERS, type Handlers } from './sockets/handlers.ts';
 import { createService } from './service.ts';
 import { listenOn, socketTransport } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
+import { TickScheduler } from './tick-scheduler.ts';
 
 /** Everything a server is made of that touches the world outside. */
 export interface AppParts {
@@ -51,6 +52,8 @@ export interface App {
 
 /** A join storm of a thousand must not be turned away by the operating system; its own default is 511. */
 const BACKLOG = 2048;
+/** A lecture of 1,000 browsers, each with six connections for its page and one for its class. */
+const CONNECTIONS_MAX = 10_000;
 /** Time for browsers to take their last word. */
 const GOODBYE_MS = 1000;
 
@@ -63,9 +66,11 @@ export async function createApp(parts: AppParts): Promise<App> {
   http.headersTimeout = 10_000;
   http.requestTimeout = 15_000;
   http.maxHeadersCount = 64;
-  http.maxConnections = 5000;
+  http.maxConnections = CONNECTIONS_MAX;
+  const ticks = new TickScheduler(clock);
   const lines = new Set<Socket>();
   http.on('connection', (line) => {
+    ticks.connectionArrived();
     lines.add(line);
     line.once('close', () => lines.delete(line));
   });
@@ -81,7 +86,7 @@ export async function createApp(parts: AppParts): Promise<App> {
   const isOwnHost = ownHosts(config);
   const service = createService({
     config,
-    clock,
+    clock: ticks,
     log,
     store,
     sharing,

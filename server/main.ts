@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { createApp, type App } from './app.ts';
 import { banner } from './banner.ts';
 import { realClock } from './clock.ts';
@@ -23,6 +24,8 @@ try {
 }
 
 async function start(): Promise<void> {
+  // On a machine with much memory, V8 otherwise lets the heap grow to four times what is in use before it collects.
+  setFlagsFromString('--heap-growing-percent=40');
   const config = readConfig(process.env);
   const log = createLog(config.LOG_LEVEL);
   // One classroom's fault stops that classroom. An error that reaches this place leaves the process in an unknown

@@ -91,6 +91,8 @@ const Environment = v.object({
   TRUSTED_PROXIES: Whole(0, 0, 10),
   /** Larger clusters fold slower than a laptop can show them at real pace. */
   MAX_NODES: Whole(300, 1, 1000),
+  /** In all clusters of a class together. Small clusters cost far less per node than one large one. */
+  MAX_CLASS_NODES: Whole(1200, 1, 2000),
   /** Classrooms in memory at once; each holds a world. */
   MAX_CLASSROOMS: Whole(200, 1, 10_000),
   /** A school is one address: generous, against scripts only. */
@@ -132,6 +134,8 @@ export function readConfig(environment: Readonly<Record<string, string | undefin
   }
   // An operator who has chosen a retention period must opt in to longer ones.
   if (given['RETENTION_DAYS'] !== undefined) given['RETENTION_MAX_DAYS'] ??= given['RETENTION_DAYS'];
+  // Where it is set, MAX_NODES has always limited the whole class as well.
+  if (given['MAX_NODES'] !== undefined) given['MAX_CLASS_NODES'] ??= given['MAX_NODES'];
   const result = v.safeParse(Environment, given);
   if (result.success) return result.output;
   const [issue] = result.issues;

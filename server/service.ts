@@ -71,7 +71,7 @@ export function createService(parts: ServiceParts): Service {
       joinUrls: parts.joinUrls,
       serverName: () => parts.sharing?.name ?? null,
       killServer: config.KILLABLE === 'yes' && parts.sharing !== null ? () => platform.crash() : null,
-      nodesMax: config.MAX_NODES,
+      nodesMax: { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES },
       library,
       store,
     },

@@ -10,7 +10,7 @@ export interface ClassroomDeps extends ClusterParts {
   readonly serverName: () => string | null;
   /** Ends this server as a crash would; null where instructors may not. */
   readonly killServer: (() => void) | null;
-  /** Nodes that one classroom may have at a time. */
-  readonly nodesMax: number;
+  /** Nodes that one cluster may have, and all clusters of an act together. */
+  readonly nodesMax: { readonly cluster: number; readonly classroom: number };
   readonly library: LessonLibrary;
 }

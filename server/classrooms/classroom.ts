@@ -112,7 +112,7 @@ export class Classroom {
     this.#tallies = new Tallies(roster, clock);
     this.#screens = new Screens(() => this.#viewSources(), this.#onlookers, clock);
     this.act = new CurrentAct(stored, opened, deps, {
-      isAttended: () => this.connected > 0,
+      isAttended: () => this.#onlookers.size > 0 || clusters().some(({ connected }) => connected > 0),
       decisionLimitMs: () => stored.decisionLimit.ms,
       applied: (one, entries) => this.#applied(one, entries),
       healthChanged: () => this.#screens.publishAll(),
@@ -162,7 +162,9 @@ export class Classroom {
   /** How many people may come at once: a node for each, or as many as the server takes where others find a place. */
   get crowdMax(): number {
     const nodes = this.clusters.reduce((sum, { size }) => sum + size, 0);
-    return this.stored.history.current.overflow === 'refuse' ? nodes : Math.max(nodes, this.#deps.nodesMax);
+    return this.stored.history.current.overflow === 'refuse'
+      ? nodes
+      : Math.max(nodes, this.#deps.nodesMax.classroom);
   }
 
   /** The newest engine that runs a cluster here. */

@@ -256,7 +256,14 @@ export class VirtualClass {
     this.#store = openMemoryStore(this.medium);
     const log = { debug: nothing, info: nothing, warn: nothing, error: (...line) => this.errors.push(line) };
     const deps = {
-      ...{ clock: this.clock, log, store: this.#store, library, nodesMax: 300, killServer: null },
+      ...{
+        clock: this.clock,
+        log,
+        store: this.#store,
+        library,
+        nodesMax: { cluster: 300, classroom: 1200 },
+        killServer: null,
+      },
       gauge: { appended: nothing, synced: nothing, recorded: nothing, disagreed: nothing, resumed: nothing },
       settings: { awayAfterMs: 5000, lossAfterMs: 5000, unconfirmedAfterMs: 30_000, idleAfterMs: 60_000 },
       joinUrls: (code) => [`http://192.168.1.2:3000/j/${code}`],

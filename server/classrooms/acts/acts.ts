@@ -33,8 +33,8 @@ export interface ActsDeps {
   readonly lesson: LessonProgress;
   readonly store: Store;
   readonly clock: Clock;
-  /** Nodes that all clusters of an act may have together. */
-  readonly nodesMax: number;
+  /** Nodes that one cluster may have, and all clusters of an act together. */
+  readonly nodesMax: { readonly cluster: number; readonly classroom: number };
   /** The clusters that are played now. */
   readonly seated: () => readonly SeatedCluster[];
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
@@ -131,7 +131,7 @@ export class Acts {
         const form = forms[i % forms.length];
         if (form === undefined) break;
         const id = laterRecording({ classroom: this.#deps.id, act, cluster: i + 1 });
-        const header = headerOf(form, nodesMax, clock.wall(), { id, seed });
+        const header = headerOf(form, nodesMax.cluster, clock.wall(), { id, seed });
         const refused = this.#refuse([...headers, header]);
         // Whoever finds no node in as many clusters as may be shares one.
         if (refused !== null && i >= forms.length) break;
@@ -202,7 +202,7 @@ export class Acts {
 
   /** Why an act may not have these clusters; null when it may. */
   #refuse(headers: readonly Header[]): string | null {
-    const { nodesMax } = this.#deps;
+    const nodesMax = this.#deps.nodesMax.classroom;
     const nodes = headers.reduce((sum, header) => sum + header.nodes.length, 0);
     if (nodes > nodesMax) return `nodes: ${nodes} in total exceeds this server's limit of ${nodesMax}`;
     return headers.length > CLUSTERS_MAX ? `forms: at most ${CLUSTERS_MAX} clusters can run at a time` : null;

@@ -6,7 +6,9 @@ import { CLUSTERS_MAX, type ClusterNews, type Overflow } from '../../../../share
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import type { Chosen, Start } from '../../opening/draft.svelte.ts';
 
+/** The server's defaults for one cluster, and for all clusters together. */
 const NODES_MAX = 300;
+const CLASS_NODES_MAX = 1200;
 const GROUPS_MAX = 26;
 
 type News = ServerPayload<'classroom'>;
@@ -68,7 +70,7 @@ export function outlookOf(
   let nodes = sizes.reduce((sum, size) => sum + size, 0);
   while (overflow === 'grow' && nodes < people && sizes.length < CLUSTERS_MAX) {
     const next = sizes[sizes.length % Math.max(1, forms.length)] ?? 0;
-    if (next === 0 || nodes + next > NODES_MAX) break;
+    if (next === 0 || nodes + next > CLASS_NODES_MAX) break;
     sizes.push(next);
     nodes += next;
   }

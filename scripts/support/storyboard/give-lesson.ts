@@ -41,7 +41,7 @@ export async function* giveLesson(
   }
 }
 
-function isOver({ view: { slide, notes } }: SimulatedClass): boolean {
+export function isOver({ view: { slide, notes } }: SimulatedClass): boolean {
   const { content } = slide;
   const isPlaying = 'isPlaying' in content && content.isPlaying;
   const isReplaying = content.kind === 'debrief' && content.report === null;

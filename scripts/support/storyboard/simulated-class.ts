@@ -9,7 +9,12 @@ import type { ClientEventName, ClientPayload, ServerPayload } from '../../../sha
 import type { SlideCue } from '../../../shared/wire/slides.ts';
 import type { Server } from './server.ts';
 
-type Room = { readonly code: string; readonly secret: string; readonly screenUrl: string };
+type Room = {
+  readonly code: string;
+  readonly secret: string;
+  readonly screenUrl: string;
+  readonly consoleUrl: string;
+};
 type Reply = { readonly ok: boolean; readonly message?: string; readonly node?: string };
 type Student = { readonly socket: Socket; readonly node: string };
 

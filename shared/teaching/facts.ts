@@ -42,7 +42,8 @@ const JUDGED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'los
 
 function objectsWithin(value: unknown): object[] {
   if (typeof value !== 'object' || value === null) return [];
-  return [value, ...Object.values(value).flatMap(objectsWithin)];
+  const members = keysOf(value).map((name) => (value as Readonly<Table<unknown>>)[name]);
+  return [value, ...members.flatMap(objectsWithin)];
 }
 
 /** Whether any fact or measure within a value, such as a question or a slide, needs the judge. */

@@ -39,7 +39,7 @@ export function banner({ addresses, port, where, hasPassword, isTerminal }: Star
     lines.push(
       '',
       'Only this machine can reach these addresses. Connect to a network, and unset HOST or set it to 0.0.0.0.',
-      'In a container, set PUBLIC_URL to the address of the machine that it runs on.',
+      "In a container, set PUBLIC_URL to the host's address. In WSL 2, turn on mirrored networking.",
     );
   }
   return lines.join('\n');

@@ -80,8 +80,9 @@ export function createService(parts: ServiceParts): Service {
   );
   parts.sharing?.owners.listen({
     taken: () => undefined,
-    lost: (why) => log.warn({ why }, 'a class is given up: another process goes on with it'),
-    dismissed: () => log.warn('the owner of a class was not there, and its class was taken'),
+    lost: (why) =>
+      log.warn({ why }, 'lost the lease for a class; it resumes on the next server that opens it'),
+    dismissed: () => log.warn('the owner of a class is not responding; revoked its lease'),
     mustLeave: (id) => void registry.giveUp(id),
   });
   let trouble: string | null = null;

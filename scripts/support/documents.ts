@@ -1,4 +1,5 @@
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { cliText } from './cli-text.ts';
 import { httpText } from './http-text.ts';
 import { readKnownDifferences, readMeasurements } from './measured/folder.ts';
 import { measuredText } from './measured/measured-text.ts';
@@ -26,6 +27,7 @@ export function documents(before: (name: string) => string): ReadonlyMap<string,
   const measured = new Set([...measurements.values()].map(({ script }) => script.system));
   return new Map([
     ['http.md', httpText()],
+    ['cli.md', cliText()],
     ['wire.md', wireText()],
     ['scenarios.md', scenariosText()],
     ['systems.md', systemsText(played)],

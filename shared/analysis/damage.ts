@@ -1,18 +1,21 @@
-import { canonical } from '../base/json.ts';
-import { keysOf, lookUp } from '../base/table.ts';
-import type { Command } from '../engine/command.ts';
-import type { Fold, World } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
-import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import type { NodeId } from '../sim/operation.ts';
+
+export const DAMAGE_KINDS = [
+  'double booking',
+  'copies differ',
+  'money made or lost',
+  'overdraft',
+  'two leaders',
+] as const;
 
 /** Harm that a run with decisions by hand has done, whether or not any client has seen it. */
 export type Damage = {
   /** The same in every run that does the same harm. */
   readonly id: string;
-  readonly kind: 'double-booking' | 'diverged' | 'money' | 'overdraft' | 'two-leaders';
-  /** The seat, key, account or term; null for `money`, which concerns all accounts. */
+  readonly kind: (typeof DAMAGE_KINDS)[number];
+  /** The seat, key, account or term; null for money made or lost, which concerns all accounts. */
   readonly key: string | null;
-  /** For `money` the change of the total, for `overdraft` the balance; otherwise null. */
+  /** The money made (or lost, if negative), or an overdrawn balance; otherwise null. */
   readonly amount: number | null;
   /** When it was done, or the end of the run for harm to the final state. Virtual milliseconds. */
   readonly at: number;
@@ -21,133 +24,18 @@ export type Damage = {
   readonly operations: readonly string[];
 };
 
-/** The box office's score. A customer who is still waiting, or whose node crashed, counts as neither. */
-export type Sales = { readonly served: number; readonly refused: number; readonly soldTwice: number };
-
-/** Time for a repaired cluster to catch up: at least one step, and more while harm remains. Virtual milliseconds. */
-const RECOVERY_STEP = 5000;
-const RECOVERY_MAX = 30_000;
-
-/**
- * The damage of a run so far. Copies and balances are judged on a copy of the run in which every fault is repaired and the
- * rule decides from here on, so that what is only waiting for a heal does not count.
- */
-export function* damageOf(fold: Fold): Generator<void, Damage[]> {
-  const { world, now } = fold;
-  const found = [...doubleBookings(world.operations), ...twoLeaders(world)];
-  const repaired = repair(fold);
-  let lasting: Damage[];
-  do {
-    yield;
-    repaired.advance(repaired.now + RECOVERY_STEP);
-    lasting = [...divergedCopies(repaired, now), ...wrongBalances(repaired, now)];
-  } while (lasting.length > 0 && repaired.now < now + RECOVERY_MAX);
-  return [...found.sort((a, b) => a.at - b.at), ...lasting];
-}
-
-export function salesOf({ world: { operations } }: Fold): Sales {
-  const customers = operations.filter(({ kind }) => kind === 'reserve');
-  return {
-    served: customers.filter((customer) => customer.class === 'ok').length,
-    refused: customers.filter((customer) => customer.class === 'fail').length,
-    soldTwice: doubleBookings(operations).length,
-  };
-}
-
-function damage(kind: Damage['kind'], key: string | null, at: number, more: Partial<Damage>): Damage {
-  const id = key === null ? kind : `${kind}/${key}`;
-  return { id, kind, key, at, amount: null, nodes: [], operations: [], ...more };
-}
-
-/** One for each seat that two customers were given with no cancellation in between. */
-function doubleBookings(operations: readonly OperationRecord[]): Damage[] {
-  const sales = operations.filter(({ kind, class: outcome }) => kind === 'reserve' && outcome === 'ok');
-  sales.sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
-  const changes = operations.filter(
-    ({ kind, class: outcome }) => (kind === 'delete' || kind === 'write') && outcome !== 'fail',
-  );
-  const latest = new Map<string, OperationRecord>();
-  const found = new Map<string, Damage>();
-  for (const second of sales) {
-    const { key } = second;
-    const first = latest.get(key);
-    latest.set(key, second);
-    if (first === undefined || first.value === second.value || found.has(key)) continue;
-    const at = second.returned ?? 0;
-    const isBetween = (change: OperationRecord): boolean =>
-      change.key === key &&
-      change.invoked <= at &&
-      (change.class === 'info' || (change.returned ?? 0) >= first.invoked);
-    if (changes.some(isBetween)) continue;
-    const shown = { nodes: [first.node, second.node], operations: [first.id, second.id] };
-    found.set(key, damage('double-booking', key, at, shown));
+/** One sentence on what is wrong. */
+export function describeDamage({ kind, key, amount }: Pick<Damage, 'kind' | 'key' | 'amount'>): string {
+  switch (kind) {
+    case 'double booking':
+      return `${key} was sold twice.`;
+    case 'copies differ':
+      return `The copies of ${key} differ for good.`;
+    case 'money made or lost':
+      return `${Math.abs(amount ?? 0)} ${(amount ?? 0) > 0 ? 'appeared from nowhere' : 'vanished'}.`;
+    case 'overdraft':
+      return `${key} is overdrawn by ${-(amount ?? 0)}.`;
+    case 'two leaders':
+      return `Term ${key} had two leaders.`;
   }
-  return [...found.values()];
-}
-
-function twoLeaders({ leaders }: World): Damage[] {
-  return leaders.flatMap(({ at, node, term }, index) => {
-    const before = leaders.slice(0, index).filter((other) => other.term === term);
-    const [first] = before;
-    if (term === null || first === undefined || before.length > 1 || first.node === node) return [];
-    return [damage('two-leaders', String(term), at, { nodes: [first.node, node] })];
-  });
-}
-
-/** A copy of the run with every link and node working. */
-function repair(fold: Fold): Fold {
-  const copy = foldOf(fold.header, fold.save());
-  const apply = (command: Command): void =>
-    copy.apply({ seq: copy.seq + 1, at: copy.now, command, ref: null });
-  const { world } = copy;
-  for (let fault = world.faults.at(-1); fault !== undefined; fault = world.faults.at(-1)) {
-    apply({ kind: 'undo', fault: fault.id });
-  }
-  for (const node of world.nodes) {
-    if (world.node(node).paused) apply({ kind: 'resume', node });
-    if (!world.node(node).up) apply({ kind: 'restart', node });
-  }
-  return copy;
-}
-
-/** Keys of which members hold different values. `nodes`: those that differ from the most common value. */
-function divergedCopies({ world, plan }: Fold, at: number): Damage[] {
-  // Where each key has its own place there are no copies to compare.
-  if (plan.system.placement !== undefined) return [];
-  const views = world.nodes
-    .map((node) => ({ node, ...world.view(node) }))
-    .filter(({ role }) => role !== 'spare');
-  const keys = [...new Set(views.flatMap(({ data }) => keysOf(data)))].sort();
-  return keys.flatMap((key) => {
-    const holders = new Map<string, NodeId[]>();
-    for (const { node, data } of views) {
-      const value = canonical(lookUp(data, key)?.values ?? []);
-      holders.set(value, [...(holders.get(value) ?? []), node]);
-    }
-    const [, ...others] = [...holders.values()].sort((a, b) => b.length - a.length);
-    return others.length === 0 ? [] : [damage('diverged', key, at, { nodes: others.flat() })];
-  });
-}
-
-/** In a system with transfers of its own: the total of the accounts that nothing but transfers has changed. */
-function wrongBalances({ world, plan }: Fold, at: number): Damage[] {
-  const opening = plan.knobs['openingBalance'];
-  if (typeof opening !== 'number') return [];
-  const transfers = world.operations.filter(({ kind }) => kind === 'transfer');
-  const names = [...new Set(transfers.flatMap(({ key, to }) => [key, to ?? key]))].sort();
-  const isWritten = ({ kind, key }: OperationRecord): boolean =>
-    kind !== 'transfer' && kind !== 'read' && names.includes(key);
-  if (world.operations.some(isWritten)) return [];
-  const accounts = names.map((key) => {
-    const nodes = plan.system.placement?.(key, world.nodes, plan.knobs) ?? world.nodes;
-    const [stored] = nodes.flatMap((node) => lookUp(world.view(node).data, key)?.values ?? []);
-    return { key, nodes, balance: typeof stored === 'number' ? stored : opening };
-  });
-  const amount = accounts.reduce((sum, { balance }) => sum + balance - opening, 0);
-  return [
-    ...(amount === 0 ? [] : [damage('money', null, at, { amount })]),
-    ...accounts
-      .filter(({ balance }) => balance < 0)
-      .map(({ key, nodes, balance }) => damage('overdraft', key, at, { amount: balance, nodes })),
-  ];
 }

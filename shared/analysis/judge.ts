@@ -17,6 +17,7 @@ import {
 } from '../checker/scorecard.ts';
 import { servedAs, type Served } from '../checker/served.ts';
 import { deed } from '../checker/story.ts';
+import { describeDamage, type Damage } from './damage.ts';
 import { cutsOf } from './observation.ts';
 import type { Header } from '../engine/header.ts';
 import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';
@@ -30,6 +31,8 @@ export type JudgedRun = {
   readonly groups: readonly { readonly name: string; readonly nodes: readonly NodeId[] }[];
   /** The values that replicas hold of each key; null while the run goes on, when nothing is lost for good. */
   readonly held: Readonly<Table<readonly Json[]>> | null;
+  /** What decisions by hand have done to the replicas, which no history shows. */
+  readonly damage?: readonly Damage[];
 };
 
 /** The verdict of one model on a run. Operations are named by their ids. */
@@ -43,7 +46,13 @@ export type Verdict = {
   readonly witness: readonly string[];
 };
 
-export const MISHAP_KINDS = [...ANOMALY_KINDS, 'concurrent values'] as const;
+export const MISHAP_KINDS = [
+  ...ANOMALY_KINDS,
+  'concurrent values',
+  'two leaders',
+  'copies differ',
+  'overdraft',
+] as const;
 
 /** Something that went wrong, in plain words. `at`: when it could first be known, virtual milliseconds. */
 export type Mishap = {
@@ -163,6 +172,16 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
       return { kind: 'lost acknowledged write', at: write.ret, story, operations: [idOf(write)] };
     }),
     ...concurrentValues(operations),
+    ...(run.damage ?? [])
+      .filter(({ kind }) => !told.some((anomaly) => anomaly.kind === kind))
+      .map((damage): Mishap => {
+        return {
+          kind: damage.kind,
+          at: damage.at,
+          story: describeDamage(damage),
+          operations: damage.operations,
+        };
+      }),
   ];
   return {
     mishaps: firstOfEach(mishaps),

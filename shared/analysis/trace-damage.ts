@@ -1,101 +1,140 @@
 import type { Entry } from '../engine/command.ts';
 import type { Fold, State } from '../engine/door.ts';
 import { foldOf } from '../engine/engines.ts';
-import type { Recording } from '../recording/recording.ts';
+import type { Header } from '../engine/header.ts';
 import type { Move } from '../sim/decision.ts';
 import { known } from '../systems/decisions.ts';
-import { damageOf, salesOf, type Damage, type Sales } from './damage.ts';
+import type { Damage } from './damage.ts';
+import { damageOf } from './find-damage.ts';
 
-export type TracedDamage = Damage & {
+export type Finding = Damage & {
   /** The move that caused it. Null: it would have happened if every node had followed the rule. */
   readonly move: Move | null;
-  /** The moment to replay: `move`, or else the rule's decision that led to it, if one can be named. */
+  /** The decision to replay: `move`, or else the one by the rule that led to it, if one can be named. */
   readonly moment: Move | null;
 };
 
-/** What the decisions of a run came to. */
-export type Trace = {
-  /** Every decision of every node, in order. */
-  readonly moves: readonly Move[];
-  readonly damage: readonly TracedDamage[];
-  readonly sales: Sales;
-};
-
 /** The longest stretch of a replay between two yields, virtual milliseconds. */
-const SLICE = 2000;
+const SLICE = 500;
+const MONEY = 'money made or lost';
 
-/** A choice against the rule, with the run just before it. */
-type Departure = {
-  readonly index: number;
-  readonly node: string;
-  readonly id: string;
-  readonly state: State;
-};
+/** A choice against the rule: its place among the entries, and the run just before it. */
+type Departure = { readonly index: number; readonly state: State };
+
+/** A move against the rule, and the damage that the run would have had if the rule had taken over just before it. */
+type Branch = { readonly move: Move; readonly damage: readonly Damage[] };
 
 /**
- * Finds the damage of a run and the cause of each piece. For each choice against the rule, latest first, the run is
- * replayed up to just before it and the rule finishes it; the first replay that avoids a piece of damage names its cause.
- * Yields often, so that a server can do other work.
+ * Finds the damage that a run did from `since` to `end`, and the cause of each piece. For each choice against the rule,
+ * latest first, the run is replayed up to just before it and the rule finishes it; the first replay that avoids a piece of
+ * damage names its cause. Yields often, so that a server can do other work.
  */
 export function* traceDamage(
-  { header, entries }: { readonly header: Recording['header']; readonly entries: readonly Entry[] },
+  { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
-): Generator<void, Trace> {
+  since = 0,
+): Generator<void, Finding[]> {
   const played = entries.filter(({ at }) => at <= end);
+  const first = played.filter(({ at }) => at < since).length;
   const fold = foldOf(header);
+  for (const entry of played.slice(0, first)) yield* play(fold, entry);
+  yield* advance(fold, since);
+  const old = yield* damageOf(fold);
   const departures: Departure[] = [];
-  for (const [index, entry] of played.entries()) {
+  for (const [offset, entry] of played.slice(first).entries()) {
     yield* advance(fold, entry.at);
     const { command } = entry;
     if (command.kind === 'decide' && fold.world.decision?.(command.node)?.rule !== command.option) {
-      departures.push({ index, node: command.node, id: command.decision, state: fold.save() });
+      departures.push({ index: first + offset, state: fold.save() });
     }
-    fold.apply(entry);
+    yield* play(fold, entry);
   }
   yield* advance(fold, end);
 
-  const moves = fold.world.moves ?? [];
-  const damage = yield* damageOf(fold);
+  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= since);
+  const all = yield* damageOf(fold);
+  const fresh = all.filter(({ id, kind }) => kind !== MONEY && !old.some((other) => other.id === id));
   const causes = new Map<string, Move>();
-  for (const { index, node, id, state } of departures.reverse()) {
-    const chosenAt = played[index]?.at ?? 0;
-    // A choice is lost if its node crashes before the decision closes.
-    const move = moves.find((each) => each.node === node && each.id === id && each.at >= chosenAt);
-    const open = damage.filter((each) => !causes.has(each.id) && each.at >= chosenAt);
-    if (move?.by !== 'hand' || open.length === 0) continue;
-    const left = yield* finishByRule(foldOf(header, state), played.slice(index), end);
-    for (const each of open) if (!left.some((other) => other.id === each.id)) causes.set(each.id, move);
+  const branches: Branch[] = [];
+  for (const { index, state } of departures.reverse()) {
+    const move = moveOf(played[index], moves);
+    if (move === undefined) continue;
+    const open = fresh.filter(({ id, at }) => !causes.has(id) && at >= move.opened);
+    if (open.length === 0 && transactionOf(move) === null) continue;
+    const damage = yield* finishByRule(foldOf(header, state), played.slice(index), end);
+    branches.unshift({ move, damage });
+    for (const { id } of open) if (!damage.some((other) => other.id === id)) causes.set(id, move);
   }
-  const traced = damage.map((each): TracedDamage => {
-    const move = causes.get(each.id) ?? null;
-    return { ...each, move, moment: move ?? momentByRule(each, moves) };
+  const traced = fresh.map((damage) => ({ ...damage, move: causes.get(damage.id) ?? null }));
+  return [...traced, ...traceMoney(old, branches, all, end)].map((finding) => {
+    return { ...finding, moment: finding.move ?? momentByRule(finding, moves) };
   });
-  return { moves, damage: traced, sales: salesOf(fold) };
+}
+
+/** The move that a choice became. There is none if its node crashed before the decision closed. */
+export function moveOf(choice: Entry | undefined, moves: readonly Move[]): Move | undefined {
+  if (choice?.command.kind !== 'decide') return undefined;
+  const { node, decision } = choice.command;
+  return moves.find(
+    (move) => move.node === node && move.id === decision && move.opened <= choice.at && choice.at < move.at,
+  );
+}
+
+/**
+ * Splits the change in the total by transaction, because one mistake can hide another in a sum. A transaction's share is
+ * what its moves changed; what the rule would have done without any of them is the rule's.
+ */
+function traceMoney(
+  old: readonly Damage[],
+  branches: readonly Branch[],
+  all: readonly Damage[],
+  at: number,
+): Omit<Finding, 'moment'>[] {
+  const totalOf = (damage: readonly Damage[]): number =>
+    damage.find(({ kind }) => kind === MONEY)?.amount ?? 0;
+  const shares = new Map<string, { amount: number; move: Move | null }>();
+  shares.set('rule', { amount: totalOf(branches[0]?.damage ?? all) - totalOf(old), move: null });
+  branches.forEach(({ move, damage }, index) => {
+    const change = totalOf(branches[index + 1]?.damage ?? all) - totalOf(damage);
+    const name = transactionOf(move) ?? '';
+    if (change !== 0) shares.set(name, { amount: (shares.get(name)?.amount ?? 0) + change, move });
+  });
+  return [...shares]
+    .filter(([, { amount }]) => amount !== 0)
+    .map(([name, share]) => {
+      return { id: `${MONEY}/${name}`, kind: MONEY, key: null, at, nodes: [], operations: [], ...share };
+    });
+}
+
+function transactionOf({ facts: { transaction } }: Move): string | null {
+  return typeof transaction === 'string' ? transaction : null;
 }
 
 /** Plays the rest of a run without anybody's choices. */
 function* finishByRule(fold: Fold, entries: readonly Entry[], end: number): Generator<void, Damage[]> {
-  for (const entry of entries) {
-    if (entry.command.kind === 'decide') continue;
-    yield* advance(fold, entry.at);
-    // A restart, say, of a node that only the choice made crash.
-    if (fold.refuse(entry.command) === null) fold.apply({ ...entry, seq: fold.seq + 1 });
-  }
+  for (const entry of entries) if (entry.command.kind !== 'decide') yield* play(fold, entry);
   yield* advance(fold, end);
   return yield* damageOf(fold);
 }
 
+function* play(fold: Fold, entry: Entry): Generator<void> {
+  yield* advance(fold, entry.at);
+  // A restart, say, of a node that only a choice made crash.
+  if (fold.refuse(entry.command) === null) fold.apply({ ...entry, seq: fold.seq + 1 });
+}
+
 function* advance(fold: Fold, until: number): Generator<void> {
-  do {
+  while (fold.now < until) {
     fold.advance(Math.min(until, fold.now + SLICE));
     yield;
-  } while (fold.now < until);
+  }
+  fold.advance(until);
 }
 
 /** Of a double booking the sale that had the fewest nodes behind it; of wrong balances the first guess. */
 function momentByRule({ kind, key, at }: Damage, moves: readonly Move[]): Move | null {
-  if (kind === 'money') return moves.find((move) => move.kind === 'doubt' && move.option !== 'wait') ?? null;
-  if (kind !== 'double-booking') return null;
+  if (kind === MONEY) return moves.find((move) => move.kind === 'doubt' && move.option !== 'wait') ?? null;
+  if (kind !== 'double booking') return null;
   const sales = moves.flatMap((move) => {
     const decision = known(move);
     const isSale = decision.kind === 'serve' && move.option === 'sell' && decision.facts.seat === key;

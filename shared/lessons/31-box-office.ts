@@ -53,7 +53,7 @@ function playAndDebrief(round: number): Slides {
   const from = startOf(round);
   return [
     { kind: 'scene', id: `round-${round}`, until: from + SELLING_MS, hidden: true },
-    { kind: 'debrief', id: `debrief-${round}`, from, damage: ['double-booking'] },
+    { kind: 'debrief', id: `debrief-${round}`, from, damage: ['double booking'] },
     { kind: 'moment', id: `moment-${round}`, otherwise: 'refuse' },
   ];
 }

@@ -30,6 +30,8 @@ import { cableIsMended } from './28-cable-is-mended.ts';
 import { breakThePromise } from './29-break-the-promise.ts';
 import { allThree } from './30-all-three.ts';
 import { boxOffice } from './31-box-office.ts';
+import { commitByHand } from './32-commit-by-hand.ts';
+import { electionByHand } from './33-election-by-hand.ts';
 
 /** Every lesson that comes with the product, in the order in which they build on each other. */
 export const LESSONS: readonly LessonFacts[] = [
@@ -64,4 +66,6 @@ export const LESSONS: readonly LessonFacts[] = [
   cableIsMended,
   breakThePromise,
   allThree,
+  commitByHand,
+  electionByHand,
 ];

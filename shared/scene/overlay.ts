@@ -11,6 +11,7 @@ export type NodeDetail = {
 } & Partial<Pick<SceneNode, 'label' | 'role' | 'holdings'>>;
 
 export type RequestDetail = {
+  readonly label?: string;
   readonly notes?: readonly Note[];
   readonly meter?: Meter | null;
   readonly anomaly?: string | null;

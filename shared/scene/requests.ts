@@ -82,7 +82,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     const request: SceneRequest = {
       id,
       sender: subject.label(node),
-      label: storyLabel ?? defaultLabel(subject, operation),
+      label: storyLabel ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',
       ...fateOf(operation),

@@ -7,6 +7,7 @@ import type { Overlay } from './overlay.ts';
 import { requestsOf } from './requests.ts';
 import { Subject } from './subject.ts';
 import type { View } from './view.ts';
+import { accounts } from './views/accounts.ts';
 import { availability } from './views/availability.ts';
 import { clocks } from './views/clocks.ts';
 import { copies } from './views/copies.ts';
@@ -18,6 +19,7 @@ import { quorum } from './views/quorum.ts';
 import { replies } from './views/replies.ts';
 import { seats } from './views/seats.ts';
 import { siblings } from './views/siblings.ts';
+import { votes } from './views/votes.ts';
 import { sceneWords as words } from './words.ts';
 
 export type { Scene, SceneOptions };
@@ -38,6 +40,8 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   availability,
   latency,
   seats,
+  accounts,
+  votes,
 };
 
 /** The picture of a cluster as it stands. It does not change the fold. */

@@ -34,6 +34,10 @@ export const VIEW_KINDS = [
   'latency',
   /** Each node's sales and refusals; after a heal, who has the seats that were sold twice in each node's copy. */
   'seats',
+  /** Two-phase commit by hand: every account, the total, and each guess beside the coordinator's decision. */
+  'accounts',
+  /** A Raft election by hand: whom each node voted for, and each candidate's votes. */
+  'votes',
 ] as const;
 
 /** Selects what a picture explains. */

@@ -115,6 +115,24 @@ export const sceneWords = {
     blocked: 'account is locked',
     inDoubt: 'Prepared nodes keep their locks until they learn the decision',
   },
+  accounts: {
+    pays: (payer: string, payee: string, amount: string): string => `${payer} pays ${payee} ${amount}`,
+    overdrawn: 'overdrawn',
+    total: (sum: number): string => `Total ${sum}: correct`,
+    wrongTotal: (sum: number, opening: number): string => `Total ${sum}, should be ${opening}`,
+    unsettled: 'A locked account waits for the coordinator’s decision',
+    waited: 'waited',
+    guessed: (option: string): string => `guessed ${option}`,
+    decided: (node: string, option: string): string => `${node} chose ${option}`,
+  },
+  votes: {
+    candidate: 'candidate',
+    itself: 'itself',
+    votedFor: (names: readonly string[]): string => `voted for ${names.join(' and ')}`,
+    noLeader: 'No leader',
+    leaders: (names: readonly string[], term: number): string =>
+      `${names.join(' and ')} ${names.length === 1 ? 'leads' : 'both lead'} term ${term}`,
+  },
   replies: {
     requestLost: 'request lost',
     replyLost: 'arrived, reply lost',

@@ -105,6 +105,8 @@ export const ClusterCommand = v.variant('kind', [
   }),
   /** Moves a node's clock by so much, once. */
   v.strictObject({ kind: v.literal('jump'), node: Name, by: Offset }),
+  /** Fires a node's election timer now, which otherwise goes off at a random moment. */
+  v.strictObject({ kind: v.literal('timeout'), node: Name }),
   /** Makes or replaces a named set of nodes. */
   v.strictObject({ kind: v.literal('group'), name: Name, nodes: v.pipe(v.array(Name), v.maxLength(1000)) }),
   /** Takes a node out of every group and into this one, which is made if need be. */

@@ -212,6 +212,8 @@ export interface Protocol<P extends Shape = Shape> {
   readonly connections: boolean;
   /** Absent where each message stands alone, and a cut loses it. */
   readonly streams?: StreamsOf<P>;
+  /** The timer that the command `timeout` fires, where a person can start an election. */
+  readonly electionTimer?: P['timer'];
   /** The state before `start`: fresh when `durable` is null, recovered otherwise. `durable` may be kept. */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
   step(state: P['state'], input: Input<P>, ambient: Ambient): Effects<P>;

@@ -3,13 +3,17 @@ import { LEADER, type ClusterCommand, type Side } from './command.ts';
 import type { OpenDecision } from './decision.ts';
 import type { Fault } from './faults.ts';
 import { isAboutNode, type NodeId, type OperationRequest } from './operation.ts';
+import type { Protocol } from './protocol.ts';
 import { refuseShape } from './shapes.ts';
 import { unreachable } from '../base/assert.ts';
 import type { Table } from '../base/table.ts';
 
 /** The facts that a command is checked against. */
 interface Situation {
-  readonly setup: { readonly nodes: readonly NodeId[] };
+  readonly setup: {
+    readonly nodes: readonly NodeId[];
+    readonly protocol: Pick<Protocol, 'name' | 'electionTimer'>;
+  };
   readonly groups: Readonly<Table<NodeId[]>>;
   readonly faults: readonly Fault[];
   decision(id: NodeId): OpenDecision | null;
@@ -67,6 +71,8 @@ export function refuse(world: Situation, command: ClusterCommand): string | null
         unknownNode(world, 'node', command.node) ??
         (isUp(world, command.node) ? null : `node: ${command.node} is down`)
       );
+    case 'timeout':
+      return unknownNode(world, 'node', command.node) ?? refuseTimeout(world, command.node);
     case 'group':
       return unknownAmong(world, 'nodes', command.nodes);
     case 'move':
@@ -102,6 +108,13 @@ function refuseChoice(
 function refuseCrash(world: Situation, { node, only }: ClusterCommand & { kind: 'crash' }): string | null {
   const { up, hasClient } = world.node(node);
   return up || (hasClient === true && only === undefined) ? null : `node: ${node} is down already`;
+}
+
+function refuseTimeout(world: Situation, node: NodeId): string | null {
+  const { name, electionTimer } = world.setup.protocol;
+  if (electionTimer === undefined) return `node: ${name} has no election timer to fire`;
+  if (!isUp(world, node)) return `node: ${node} is down`;
+  return world.node(node).paused ? `node: ${node} is paused` : null;
 }
 
 function refusePause(world: Situation, node: NodeId): string | null {

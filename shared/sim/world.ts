@@ -219,6 +219,11 @@ export class World {
       case 'jump':
         cluster.input(cluster.slot(command.node), { kind: 'jump', by: command.by });
         return;
+      case 'timeout': {
+        const timer = this.setup.protocol.electionTimer ?? '';
+        cluster.input(cluster.slot(command.node), { kind: 'timer', owner: 'replica', timer });
+        return;
+      }
       default:
         cluster.applyToLinks(command, () => this.leader);
         if (cluster.network.isPartitioned) this.#wholeSince = null;

@@ -99,6 +99,7 @@ function commandOf(
     }
     case 'restart':
     case 'resume':
+    case 'timeout':
       return { kind: step.do, node: nodeOf(step.node, place, cluster) };
     case 'skew': {
       const drift = step.drift === undefined ? {} : { drift: step.drift };

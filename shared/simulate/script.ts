@@ -105,6 +105,7 @@ export const Step = v.variant('do', [
     disk: v.optional(v.picklist(['kept', 'lost'])),
     only: v.optional(StoppedPart),
   }),
+  v.strictObject({ ...done('timeout'), node: Name }),
   v.strictObject({ ...done('restart'), node: Name }),
   v.strictObject({ ...done('pause'), node: Name, only: v.optional(StoppedPart) }),
   v.strictObject({ ...done('resume'), node: Name }),

@@ -1,5 +1,4 @@
-import { damageOf } from '../analysis/damage.ts';
-import { traceDamage, type TracedDamage as Traced } from '../analysis/trace-damage.ts';
+import { traceDamage, type Finding } from '../analysis/trace-damage.ts';
 import { keysOf } from '../base/table.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Fold } from '../engine/door.ts';
@@ -49,7 +48,11 @@ export function* debriefOf(plan: LessonPlan, index: number, played: Played): Gen
   const count = (outcome: 'ok' | 'fail'): number =>
     requests.filter((request) => request.returned !== null && request.class === outcome).length;
   const moves = (fold.world.moves ?? []).filter(({ at }) => at >= picture.since);
-  const found = yield* traceRound(played, picture.since, until);
+  const found = yield* traceDamage(
+    { ...played, entries: played.entries.filter(({ at }) => at < until) },
+    until,
+    picture.since,
+  );
   const counted = found.filter(({ kind }) => spec.damage?.includes(kind) ?? true);
   const damage = counted.sort((a, b) => (a.move?.at ?? until) - (b.move?.at ?? until));
   return {
@@ -81,17 +84,7 @@ export function* playTo({ header, entries }: Played, until: number): Generator<v
   return fold;
 }
 
-/** The damage that is new since a time. */
-function* traceRound(played: Played, since: number, until: number): Generator<void, Traced[]> {
-  const old = yield* damageOf(yield* playTo(played, since));
-  const { damage } = yield* traceDamage(
-    { ...played, entries: played.entries.filter(({ at }) => at < until) },
-    until,
-  );
-  return damage.filter(({ id, amount }) => !old.some((one) => one.id === id && one.amount === amount));
-}
-
-function seenDamage({ kind, key, amount }: Traced): SeenDamage {
+function seenDamage({ kind, key, amount }: Finding): SeenDamage {
   return { kind, key, amount };
 }
 
@@ -103,11 +96,14 @@ function isAbout({ facts }: Move, key: string): boolean {
   return keysOf(facts).some((name) => facts[name] === key);
 }
 
-function consequences(move: Move, damage: readonly Traced[]): { caused: SeenDamage[]; nearby: SeenDamage[] } {
+function consequences(
+  move: Move,
+  damage: readonly Finding[],
+): { caused: SeenDamage[]; nearby: SeenDamage[] } {
   // The trace has replayed the run by itself, so its moves are other objects.
-  const isCause = ({ move: cause }: Traced): boolean =>
+  const isCause = ({ move: cause }: Finding): boolean =>
     cause?.node === move.node && cause.id === move.id && cause.at === move.at;
-  const those = (isIn: (one: Traced) => boolean): SeenDamage[] => damage.filter(isIn).map(seenDamage);
+  const those = (isIn: (one: Finding) => boolean): SeenDamage[] => damage.filter(isIn).map(seenDamage);
   return {
     caused: those(isCause),
     nearby: those((one) => !isCause(one) && one.key !== null && isAbout(move, one.key)),
@@ -119,7 +115,7 @@ function* momentOf(
   [debrief, ...later]: readonly PlannedSlide[],
   played: Played,
   moves: readonly Move[],
-  damage: readonly Traced[],
+  damage: readonly Finding[],
   requests: readonly OperationRecord[],
 ): Generator<void, Debrief['moment']> {
   const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};

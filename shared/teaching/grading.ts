@@ -1,3 +1,5 @@
+import type { Damage } from '../analysis/damage.ts';
+import { damageOf } from '../analysis/find-damage.ts';
 import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
@@ -88,9 +90,12 @@ function gather(
   // A live cluster goes on while it is judged.
   const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(fold)];
   const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
+  const finding = damageOf(fold);
+  let damage: Damage[] | undefined;
   let examination: Examination | null = null;
   function* examined(): Generator<void, Examination> {
-    const run = { header, operations, stretches, groups, held };
+    damage ??= yield* finding;
+    const run = { header, operations, stretches, groups, held, damage };
     return (examination ??= yield* examine(run, { availability: null, window: null }));
   }
   const evidence: Evidence = {

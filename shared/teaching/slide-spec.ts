@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Damage } from '../analysis/damage.ts';
+import { DAMAGE_KINDS } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
 import { Name } from '../sim/operation.ts';
 import { Fact } from './fact.ts';
@@ -10,14 +10,6 @@ const CHECKS_MAX = 4;
 const PLOTTED_RUNS_MAX = 2;
 const CAPTION_MAX = 160;
 const LABEL_MAX = 40;
-
-const DAMAGE_KINDS: readonly Damage['kind'][] = [
-  'double-booking',
-  'diverged',
-  'money',
-  'overdraft',
-  'two-leaders',
-];
 
 const Id = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,30}$/, 'must be lower-case letters, digits and hyphens'));
 const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

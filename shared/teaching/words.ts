@@ -49,6 +49,8 @@ export function stepCaption(command: Command): string {
       return `${command.node} freezes.`;
     case 'resume':
       return `${command.node} wakes up.`;
+    case 'timeout':
+      return `The election timer of ${command.node} fires.`;
     case 'skew':
     case 'jump':
       return `The clock of ${command.node} changes.`;

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { atOnce } from '../../shared/base/pieces.ts';
-import { damageOf } from '../../shared/analysis/damage.ts';
+import { damageOf } from '../../shared/analysis/find-damage.ts';
 import { currentEngine, foldOf } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';

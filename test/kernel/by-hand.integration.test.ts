@@ -41,7 +41,7 @@ describe.each(Object.keys(OPTIONS))('%s by hand', { timeout: 120_000 }, (system)
     for (let seed = 1; seed <= 40 && traced.length === 0; seed++) {
       const { fold, entries, damage } = playByHand(system, seed, 'wild');
       if (damage.length === 0 || fold.plan.knobs.prefers === 'availability') continue;
-      traced.push(...atOnce(traceDamage({ header: fold.header, entries }, fold.now)).damage);
+      traced.push(...atOnce(traceDamage({ header: fold.header, entries }, fold.now)));
     }
     expect(traced).not.toEqual([]);
     for (const { move } of traced) expect(move.option).not.toBe(move.rule);

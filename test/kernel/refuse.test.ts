@@ -47,6 +47,12 @@ const refused: readonly (readonly [ClusterCommand, string])[] = [
   [{ kind: 'skew', node: 'n3', offset: 1 }, 'node: n3 is down'],
   [{ kind: 'jump', node: 'n9', by: 1 }, 'node: there is no node n9'],
   [{ kind: 'jump', node: 'n3', by: 1 }, 'node: n3 is down'],
+  [{ kind: 'decide', node: 'n9', decision: 'vote', option: 'deny' }, 'node: there is no node n9'],
+  [
+    { kind: 'decide', node: 'n1', decision: 'vote', option: 'deny' },
+    'decision: vote is not open at n1; it has no open decision',
+  ],
+  [{ kind: 'timeout', node: 'n9' }, 'node: there is no node n9'],
   [{ kind: 'group', name: 'west', nodes: ['n1', 'n9'] }, 'nodes: there is no node n9'],
   [{ kind: 'move', node: 'n9', group: 'east' }, 'node: there is no node n9'],
 ];

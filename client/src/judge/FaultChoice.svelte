@@ -27,7 +27,8 @@
 
 <ul>
   {#each entries as entry (entry.seq)}
-    {@const text = describeCommand(entry.command)}
+    {@const deed = describeCommand(entry.command)}
+    {@const text = entry.command.kind === 'decide' ? words.choiceAt(deed, entry.at) : deed}
     {@const isOut = change.without.includes(entry.seq)}
     <li class={{ out: isOut }}>
       <label>
@@ -38,7 +39,7 @@
         />
         <span>{entry.at < change.from ? words.endsThen(text) : text}</span>
       </label>
-      {#if entry.at >= change.from}<input
+      {#if entry.at >= change.from && entry.command.kind !== 'decide'}<input
           type="number"
           min={change.from / 1000}
           max={end / 1000}

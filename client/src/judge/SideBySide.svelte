@@ -17,7 +17,7 @@
     return (texts[0] ?? []).map(([name, was], index) => ({ name, was, now: texts[1]?.[index]?.[1] ?? '' }));
   });
 
-  function textsOf({ scorecard, verdicts }: RunJudgement): [name: string, text: string][] {
+  function textsOf({ scorecard, verdicts, mishaps }: RunJudgement): [name: string, text: string][] {
     const { everybody: tally, withoutQuorum, splitBrain, conflicts } = scorecard;
     const models = verdicts.map(({ consistency, verdict, at }): [string, string] => [
       words.consistencies[consistency],
@@ -39,6 +39,9 @@
       [words.splitBrain, words.times(timeOf(splitBrain), splitBrain.length)],
       [words.longestDivergence, duration(scorecard.longestDivergence)],
       [words.conflicts, words.conflictsText(conflicts.opened, conflicts.merged)],
+      ...(original.findings === undefined
+        ? []
+        : [[words.mishaps, String(mishaps.length)] as [string, string]]),
       ...models,
     ];
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { moveOf } from '../../../shared/analysis/trace-damage.ts';
   import type { Entry } from '../../../shared/engine/command.ts';
   import type { Fold } from '../../../shared/engine/door.ts';
   import { NO_CHANGE, type Change } from '../../../shared/recording/what-if.ts';
@@ -29,7 +30,7 @@
 
   const FAULTS: readonly Entry['command']['kind'][] = [
     ...(['cut', 'isolate', 'shape', 'sever', 'link', 'heal'] as const),
-    ...(['crash', 'restart', 'pause', 'resume', 'skew', 'jump'] as const),
+    ...(['crash', 'restart', 'pause', 'resume', 'skew', 'jump', 'timeout'] as const),
   ];
 
   let change: Change = $state.raw(NO_CHANGE);
@@ -43,9 +44,19 @@
     if (fold === null) return [];
     return new FaultList().read(fold, script.entries).flatMap(({ made }) => made ?? []);
   });
+  /** Choices against the rule: leaving one out lets the rule decide. */
+  const departures = $derived.by((): readonly Entry[] => {
+    const choices = script.entries.filter(({ command }) => command.kind === 'decide');
+    const moves = choices.length === 0 ? [] : (foldAt(script.until)?.world.moves ?? []);
+    return choices.filter((choice) => {
+      const move = moveOf(choice, moves);
+      return move !== undefined && move.option !== move.rule;
+    });
+  });
   const faults = $derived([
     ...standing,
     ...script.entries.filter(({ at: time, command }) => time >= change.from && FAULTS.includes(command.kind)),
+    ...departures.filter(({ at: time }) => time >= change.from),
   ]);
   const knobs = $derived(
     (systems.find(({ id }) => id === system)?.knobs ?? []).map((knob) =>

@@ -1,3 +1,7 @@
+import { atOnce } from '../../../shared/base/pieces.ts';
+import { damageOf } from '../../../shared/analysis/find-damage.ts';
+import { traceDamage, type Finding } from '../../../shared/analysis/trace-damage.ts';
+import { kindsByHand } from '../../../shared/systems/system.ts';
 import { keysOf } from '../../../shared/base/table.ts';
 import type { Promises, Stretch } from '../../../shared/checker/scorecard.ts';
 import { judge, type JudgedRun, type RunJudgement } from '../../../shared/analysis/judge.ts';
@@ -14,6 +18,8 @@ export type Judged = {
   readonly judgement: RunJudgement;
   readonly operations: readonly OperationRecord[];
   readonly stretches: readonly Stretch[];
+  /** For a finished run with decisions by hand: its damage, traced to the moves. */
+  readonly findings?: readonly Finding[];
   /** For a live class, the time up to which all models were checked, or null. Absent for a finished run. */
   readonly asOf?: number | null;
 };
@@ -22,13 +28,23 @@ export function judgeScript(script: Script, promises: Promises, progress: (share
   const { fold, observation } = observe(script, script.until, progress);
   const { stretches } = observation;
   const judgement = judge(runOf(fold, stretches), promises);
-  return { judgement, operations: fold.world.operations, stretches };
+  const isByHand = kindsByHand(fold.plan.knobs).length > 0;
+  const traced = isByHand ? { findings: atOnce(traceDamage(script, script.until)) } : {};
+  return { judgement, operations: fold.world.operations, stretches, ...traced };
 }
 
 /** A finished run, ready to be judged. */
 export function runOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun {
   const { header, world } = fold;
-  return { header, operations: world.operations, stretches, groups: groupsIn(fold), held: heldBy(fold) };
+  const damage = atOnce(damageOf(fold));
+  return {
+    header,
+    operations: world.operations,
+    stretches,
+    groups: groupsIn(fold),
+    held: heldBy(fold),
+    damage,
+  };
 }
 
 /** Groups as they are now, those without members left out. */

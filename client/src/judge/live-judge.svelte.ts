@@ -1,3 +1,5 @@
+import { damageOf } from '../../../shared/analysis/find-damage.ts';
+import { atOnce } from '../../../shared/base/pieces.ts';
 import { heldBy, Observation } from '../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
@@ -7,6 +9,9 @@ import type { LiveNews } from './live-run.ts';
 import { groupsIn } from './judged-run.ts';
 import { promisesOf } from './promises.ts';
 import { joinStretches, Recollection } from './recollection.svelte.ts';
+
+/** Finding the damage of decisions by hand runs a copy of the cluster, on the thread that draws. */
+const DAMAGE_NODES_MAX = 9;
 
 /** A page that had to catch up with more than this has missed something. Virtual milliseconds. */
 const MISSED_MS = 1000;
@@ -111,6 +116,7 @@ class Told {
       stretches: { from, of: stretches.slice(from) },
       groups: groupsIn(fold),
       held: fold.class.ended ? heldBy(fold) : null,
+      damage: fold.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageOf(fold)) : [],
     };
   }
 }

@@ -142,7 +142,9 @@ function ask(
   isCompared: boolean,
 ): Asked {
   const fault = Math.min(...stood.map((stretches) => firstFault(script.entries, stretches)));
-  if (fault === Infinity) return { script, change, bots: null, fault };
+  // Further requests would change which decisions come up, and the recorded choices would not fit them.
+  const hasChoices = script.entries.some(({ command }) => command.kind === 'decide');
+  if (fault === Infinity || hasChoices) return { script, change, bots: null, fault };
   const { entries, asked, numbers } = withBots(script.entries, stood, change.from);
   const number = (seq: number): number => numbers.get(seq) ?? seq;
   const played = isCompared ? entries.map((entry) => plain(entry, change.from)) : [...entries];

@@ -2,6 +2,9 @@ import type { Consistency } from '../../../shared/checker/check.ts';
 import type { Kept } from '../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../shared/checker/served.ts';
 import type { Mishap, Verdict } from '../../../shared/analysis/judge.ts';
+import type { Finding } from '../../../shared/analysis/trace-damage.ts';
+import type { Move } from '../../../shared/sim/decision.ts';
+import { moveText } from '../run/decision-words.ts';
 import { outcomeWords } from '../run/operation-words.ts';
 import { clockTime, counted, duration } from '../ui/format.ts';
 
@@ -85,8 +88,17 @@ export const judgeWords = {
     'money made or lost': 'Money created or lost',
     'resurrected delete': 'Deleted data came back',
     'diverged replicas': 'Replicas diverged',
+    'two leaders': 'Two leaders in one term',
+    'copies differ': 'Copies differ',
+    overdraft: 'Overdraft',
     'concurrent values': 'Conflicting values',
   } satisfies Record<Mishap['kind'], string>,
+
+  damage: 'Decisions by hand',
+  noDamage: 'No decision did any damage.',
+  cause: ({ move }: Finding): string =>
+    move === null ? 'It would also have happened if every node had followed the rule.' : moveText(move),
+  replayMove: ({ node, opened }: Move): string => `See what ${node} saw at ${clockTime(opened)}`,
 
   scorecard: 'Scorecard',
   bySide: 'By side',
@@ -177,6 +189,7 @@ export const judgeWords = {
   asRecorded: (title: string): string => `${title}, as recorded`,
   knobs: 'Settings',
   faults: 'Leave out',
+  choiceAt: (text: string, at: number): string => `${text}, at ${clockTime(at)}`,
   faultTime: (text: string): string => `${text}: time in seconds`,
   run: 'Run it again',
   original: 'Original',

@@ -2,6 +2,8 @@
   import { keysOf } from '../../../shared/base/table.ts';
   import type { Knowledge } from './knowledge.ts';
   import { clusterWords } from '../cluster/words.ts';
+  import { wordDecision } from '../run/decision-words.ts';
+  import DecisionFacts from '../run/DecisionFacts.svelte';
   import { valueText } from '../run/operation-words.ts';
   import { replayWords as words } from './words.ts';
 
@@ -21,6 +23,11 @@
   {#if !knowledge.up}
     <p>{words.down}</p>
   {:else}
+    {#if knowledge.decision !== null}
+      {@const { title, facts } = wordDecision(knowledge.decision, knowledge.node)}
+      <h3>{title}</h3>
+      <DecisionFacts {facts} />
+    {/if}
     <dl>
       <div>
         <dt>{words.role}</dt>

@@ -13,6 +13,7 @@
   import { onDestroy, onMount } from 'svelte';
   import { planOf } from '../../../shared/engine/engines.ts';
   import MakeLesson from '../editor/from-run/MakeLesson.svelte';
+  import type { Move } from '../../../shared/sim/decision.ts';
   import { revealFor } from '../judge/fates.ts';
   import { Judging } from '../judge/judging.svelte.ts';
   import { promisedIn } from '../judge/promises.ts';
@@ -25,6 +26,7 @@
   import Button from '../ui/Button.svelte';
   import Files from '../report/Files.svelte';
   import JudgePanel from '../judge/JudgePanel.svelte';
+  import DamageList from '../judge/DamageList.svelte';
   import Reveal from '../judge/Reveal.svelte';
   import WhatIf from '../judge/WhatIf.svelte';
 
@@ -40,6 +42,12 @@
   });
   onDestroy(() => judging.stop());
 
+  function replay({ node, opened }: Move): void {
+    run.playing = false;
+    run.seenBy = node;
+    run.seek(opened);
+  }
+
   const revealed = $derived(
     run.seenBy === null || judging.judged === null
       ? null
@@ -50,6 +58,10 @@
 {#if tab === 'judge'}
   <JudgePanel {judging} at={run.at} end={run.end} onseek={(at) => run.seek(at)} onpromise={null}>
     {#snippet first()}
+      {#if judging.judged?.findings !== undefined}
+        <h3>{words.damage}</h3>
+        <DamageList findings={judging.judged.findings} onreplay={replay} />
+      {/if}
       {#if revealed !== null && run.seenBy !== null}
         <h3>{words.reveal(run.seenBy)}</h3>
         <Reveal node={run.seenBy} {revealed} onseek={(at) => run.seek(at)} />

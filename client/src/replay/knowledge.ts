@@ -1,4 +1,5 @@
 import type { Fold } from '../../../shared/engine/door.ts';
+import type { OpenDecision } from '../../../shared/sim/decision.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../shared/sim/protocol.ts';
 import type { Hearing } from './hearing.ts';
@@ -12,6 +13,7 @@ export type Knowledge = {
   readonly node: NodeId;
   readonly up: boolean;
   readonly view: ReplicaView;
+  readonly decision: OpenDecision | null;
   /** Those heard from lately first. */
   readonly heard: readonly Heard[];
   /** The cluster as this node could draw it. */
@@ -44,6 +46,7 @@ export function knowledgeOf(
     node,
     up: world.node(node).up,
     view,
+    decision: world.decision?.(node) ?? null,
     heard: [...heard].sort((a, b) => (a.ago ?? Infinity) - (b.ago ?? Infinity)),
     // Links are what a node cannot see: it only notices silence.
     picture: { ...truth, nodes, bundles: [] },

@@ -1,3 +1,4 @@
+import { describeDamage } from '../../../shared/analysis/damage.ts';
 import { planOf } from '../../../shared/engine/engines.ts';
 import { scenesFor } from '../../../shared/teaching/captions.ts';
 import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
@@ -56,6 +57,7 @@ ${list(
   ),
   words.noMishaps,
 )}
+${damageSection(judged)}
 ${figures.length === 0 ? '' : `<h2>${words.keyMinutes}</h2>\n${figures.map(figure).join('\n')}`}
 <h2>${words.moments}</h2>
 ${momentList(moments)}
@@ -67,6 +69,14 @@ ${replay === null ? '' : enclosed(replay, lesson)}
 </body>
 </html>
 `;
+}
+
+function damageSection({ findings }: ReportContent['judged']): string {
+  if (findings === undefined) return '';
+  const lines = findings.map(
+    (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(words.cause(finding))}`,
+  );
+  return `<h2>${words.damage}</h2>\n${list(lines, words.noDamage)}`;
 }
 
 function lessonSteps(lesson: RecordedLesson | null, { entries, until }: ReportContent['script']): string {

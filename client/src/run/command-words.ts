@@ -37,6 +37,8 @@ export function describeCommand(command: Command): string {
       return `Clock of ${command.node} is off by ${command.offset} ms${driftText(command.drift)}`;
     case 'jump':
       return `Clock of ${command.node} jumped by ${command.by} ms`;
+    case 'timeout':
+      return `Election timeout at ${command.node}`;
     case 'group':
       return `Group ${command.name}: ${command.nodes.join(' ')}`;
     case 'move':

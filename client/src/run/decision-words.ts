@@ -8,7 +8,7 @@ import type {
   FactsOf,
   OptionOf,
 } from '../../../shared/systems/decisions.ts';
-import type { SeenDamage, SeenDecision } from '../../../shared/teaching/decision-view.ts';
+import type { SeenDecision } from '../../../shared/teaching/decision-view.ts';
 import { counted, LOCALE } from '../ui/format.ts';
 
 /** One thing that a node knows. `lead` is set in bold. */
@@ -164,12 +164,16 @@ const KINDS: {
   }),
   outcome: (facts, self) => ({
     title: 'You are the coordinator. Commit the transfer?',
-    facts: votes(facts, self),
+    facts: [
+      ...votes({ ...facts, silent: [] }, self),
+      // The first no ends the vote, and the other one may still be on its way.
+      ...about('unknown', facts.silent, self, ['hasn’t', 'haven’t'], 'voted yet.'),
+    ],
     options: {
       commit: { button: 'Commit', deed: 'committed', effect: 'The participants were told to commit.' },
       abort: { button: 'Abort', deed: 'aborted', effect: 'The participants were told to abort.' },
     },
-    knowing: withVotes(facts),
+    knowing: facts.no.length > 0 ? `after a no from ${lists.format(facts.no)}` : withVotes(facts),
   }),
   doubt: ({ accounts, coordinator, blocked }) => ({
     title: 'You voted yes, and have heard no outcome.',
@@ -181,7 +185,7 @@ const KINDS: {
         : [
             {
               tone: 'no',
-              lead: counted(blocked, { one: 'request', other: 'requests' }),
+              lead: counted(blocked, { one: 'request is', other: 'requests are' }),
               text: 'waiting for the lock.',
             } as const,
           ]),
@@ -227,19 +231,11 @@ const KINDS: {
     title: `You are a candidate in term ${facts.term}. Do you lead?`,
     facts: votes(facts, self),
     options: {
-      lead: { button: 'Become leader', deed: 'became leader', effect: `It led term ${facts.term}.` },
+      lead: { button: 'Become leader', deed: 'became leader', effect: `The node led term ${facts.term}.` },
       decline: { button: 'Don’t lead', deed: 'did not lead', effect: 'Another election was needed.' },
     },
     knowing: withVotes(facts),
   }),
-};
-
-const DAMAGE: Readonly<Record<SeenDamage['kind'], (key: string, amount: number) => string>> = {
-  'double-booking': (seat) => `${seat} was sold twice.`,
-  diverged: (key) => `The copies of ${key} differ for good.`,
-  money: (_, amount) => (amount > 0 ? `${amount} appeared from nowhere.` : `${-amount} vanished.`),
-  overdraft: (account, balance) => `${account} is overdrawn by ${-balance}.`,
-  'two-leaders': (term) => `Term ${term} had two leaders.`,
 };
 
 /** A decision as its node's student reads it. */
@@ -252,6 +248,8 @@ export function wordDecision(
   return { ...words, option: (name) => lookUp(options, name) ?? impossible(`${kind} has no option ${name}`) };
 }
 
-export function damageText({ kind, key, amount }: SeenDamage): string {
-  return DAMAGE[kind](key ?? '', amount ?? 0);
+/** `n1 sold 2A after hearing from 2 of 5 nodes.` */
+export function moveText(move: SeenDecision & { readonly node: NodeId; readonly option: string }): string {
+  const { option, knowing } = wordDecision(move, move.node);
+  return `${move.node} ${option(move.option).deed} ${knowing}.`;
 }

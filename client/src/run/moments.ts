@@ -64,6 +64,7 @@ export function momentsOf(entries: readonly Entry[]): Moment[] {
         return [{ at, sign: 'fault', node: nodeOf(command), text: describeCommand(command) }];
       case 'restart':
       case 'resume':
+      case 'timeout':
       case 'move':
       case 'presence':
       case 'group':

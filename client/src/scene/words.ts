@@ -19,6 +19,8 @@ export const pictureWords = {
     availability: 'Availability',
     latency: 'Latency',
     seats: 'Seats sold',
+    accounts: 'Accounts and guesses',
+    votes: 'Votes by hand',
   } satisfies Record<ViewChoice, string>,
 
   noCopy: 'no copy',

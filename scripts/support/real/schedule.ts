@@ -68,6 +68,9 @@ function momentOf(at: number, command: ClusterCommand, place: string, { steps }:
     case 'pause':
     case 'resume':
       return { at, do: 'process', command };
+    case 'timeout':
+    case 'decide':
+      throw new MeasurementError(`${place}.do: a real node times out and decides by itself`);
     case 'link':
     case 'skew':
     case 'jump':

@@ -29,6 +29,8 @@ import { cableIsMended } from './28-cable-is-mended.ts';
 import { breakThePromise } from './29-break-the-promise.ts';
 import { allThree } from './30-all-three.ts';
 import { boxOffice } from './31-box-office.ts';
+import { commitByHand } from './32-commit-by-hand.ts';
+import { electionByHand } from './33-election-by-hand.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 
 /** The lessons in English, by their names. A translation is another such folder. */
@@ -64,4 +66,6 @@ export const english: Readonly<Record<string, LessonWords>> = {
   '29-break-the-promise': breakThePromise,
   '30-all-three': allThree,
   '31-box-office': boxOffice,
+  '32-commit-by-hand': commitByHand,
+  '33-election-by-hand': electionByHand,
 };

@@ -16,7 +16,12 @@ type VoteReply = Extract<TermMessage, { kind: 'pre-vote-reply' | 'vote-reply' }>
 /** A tick without leadership: when the randomized timeout has passed, this node stands for election. */
 export function tickElection(turn: Turn): void {
   const { state } = turn;
-  if (++state.elapsed < state.timeout || !isVoter(state, state.self) || !isMember(state)) return;
+  if (++state.elapsed >= state.timeout) timeOutElection(turn);
+}
+
+export function timeOutElection(turn: Turn): void {
+  const { state } = turn;
+  if (!isVoter(state, state.self) || !isMember(state)) return;
   state.elapsed = 0;
   if (state.role === 'candidate' && claims(turn, 'timeout')) becomeLeader(turn);
   else campaign(turn, state.preVote ? 'pre-candidate' : 'candidate');

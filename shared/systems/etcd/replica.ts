@@ -3,7 +3,7 @@ import { below } from '../../base/random.ts';
 import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { beginBootstrap, endBootstrap } from './bootstrap.ts';
 import { describeMessage, describeState, view } from './describe.ts';
-import { becomeFollower, tickElection } from './election.ts';
+import { becomeFollower, tickElection, timeOutElection } from './election.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
 import { expireLeases } from './leases.ts';
 import { Panic } from './panic.ts';
@@ -42,6 +42,7 @@ export const raft: Protocol<Raft> = {
     beat: () => ({ first: 500, every: 1667 }),
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
+  electionTimer: 'election',
   init,
   step,
   mayDecide,
@@ -137,7 +138,8 @@ const handlers: Handlers<Raft, Turn> = {
 };
 
 function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): boolean {
-  if (input.kind === 'timer') return role === 'candidate' && elapsed + 1 >= timeout;
+  if (input.kind === 'timer')
+    return role === 'candidate' && (input.timer === 'election' || elapsed + 1 >= timeout);
   return input.kind === 'message' && (input.message.kind === 'vote' || input.message.kind === 'vote-reply');
 }
 
@@ -167,6 +169,9 @@ function onTimer(turn: Turn, timer: RaftTimer): void {
   switch (timer) {
     case 'tick':
       tick(turn);
+      return;
+    case 'election':
+      if (turn.state.role !== 'leader' && turn.state.isBootstrapping !== true) timeOutElection(turn);
       return;
     case 'bootstrap':
       endBootstrap(turn);

@@ -34,7 +34,14 @@ export type RaftKnobs = {
 };
 
 export type RaftTimer =
-  'tick' | 'bootstrap' | 'publish' | 'stop' | 'read-retry' | 'read-timeout' | `request-${number}`;
+  | 'tick'
+  | 'election'
+  | 'bootstrap'
+  | 'publish'
+  | 'stop'
+  | 'read-retry'
+  | 'read-timeout'
+  | `request-${number}`;
 
 /** `pre-candidate` asks whether it could win; `candidate` stands for election in a term of its own. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

@@ -127,6 +127,7 @@ function translate(command: Command, select: (side: Side) => Selector): Step[] {
       return command.oneWay ? [there] : [there, { ...there, from: to, to: from }];
     }
     case 'decide':
+    case 'timeout':
     case 'shape':
     case 'sever':
     case 'isolate':

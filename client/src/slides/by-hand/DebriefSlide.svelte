@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { damageText } from '../../run/decision-words.ts';
+  import { describeDamage } from '../../../../shared/analysis/damage.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Headline from '../Headline.svelte';
@@ -45,7 +45,7 @@
         <ul>
           {#each report.damage.slice(0, LINES_MAX) as damage, i (i)}
             <li>
-              <b>{damageText(damage)}</b>
+              <b>{describeDamage(damage)}</b>
               {damage.move === null ? words.byRule : words.move(damage.move)}
               {#if i === LINES_MAX - 1 && report.damage.length > LINES_MAX}
                 <small>{words.moreDamage(report.damage.length - LINES_MAX)}</small>

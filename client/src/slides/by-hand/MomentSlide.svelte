@@ -1,6 +1,7 @@
 <script lang="ts">
   import DecisionFacts from '../../run/DecisionFacts.svelte';
-  import { damageText, wordDecision } from '../../run/decision-words.ts';
+  import { describeDamage } from '../../../../shared/analysis/damage.ts';
+  import { wordDecision } from '../../run/decision-words.ts';
   import Caption from '../Caption.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
@@ -15,7 +16,7 @@
   const outcome = $derived.by(() => {
     if (moment === null || text === null) return null;
     const { move, damage } = moment;
-    return `${words.move(move)} ${damage === null ? text.option(move.option).effect : damageText(damage)}`;
+    return `${words.move(move)} ${damage === null ? text.option(move.option).effect : describeDamage(damage)}`;
   });
 </script>
 

@@ -1,6 +1,6 @@
-import type { RoundScore, ScoreLabels, SeenMove } from '../../../../shared/teaching/decision-view.ts';
+import type { RoundScore, ScoreLabels } from '../../../../shared/teaching/decision-view.ts';
 import type { ShownCluster } from '../../../../shared/teaching/slide.ts';
-import { wordDecision } from '../../run/decision-words.ts';
+import { moveText } from '../../run/decision-words.ts';
 import { counted } from '../../ui/format.ts';
 
 /** Text on the slides about decisions by hand. They name nodes, never people. */
@@ -18,10 +18,7 @@ export const roundWords = {
   inClass: (count: number): string => `${count} in the class`,
   noDamage: ({ fail }: RoundScore, labels: ScoreLabels): string =>
     fail === 0 ? 'Nothing broke.' : `Nothing broke, but there was a price. ${labels.fail}: ${fail}.`,
-  move: (move: SeenMove): string => {
-    const { option, knowing } = wordDecision(move, move.node);
-    return `${move.node} ${option(move.option).deed} ${knowing}.`;
-  },
+  move: moveText,
   byRule: 'The rule would have done that too.',
   moreDamage: (count: number): string => `and ${count} more`,
 

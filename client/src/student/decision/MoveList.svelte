@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { OwnRound } from '../../../../shared/teaching/decision-view.ts';
-  import { damageText, wordDecision } from '../../run/decision-words.ts';
+  import { describeDamage } from '../../../../shared/analysis/damage.ts';
+  import { wordDecision } from '../../run/decision-words.ts';
   import { turnWords as t } from './words.ts';
 
   /** A node's moves. Those that did no damage all look alike: none of them is right or wrong. */
@@ -13,8 +14,8 @@
     {@const text = wordDecision(move, move.node)}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
       <b>{t.did(move.by === 'student' ? t.you : t.rule, text.option(move.option).deed)}</b>
-      {#each move.caused as damage, j (j)}<p class="damage">{t.caused(damageText(damage))}</p>{/each}
-      {#each move.nearby as damage, j (j)}<p>{t.nearby(damageText(damage))}</p>{/each}
+      {#each move.caused as damage, j (j)}<p class="damage">{t.caused(describeDamage(damage))}</p>{/each}
+      {#each move.nearby as damage, j (j)}<p>{t.nearby(describeDamage(damage))}</p>{/each}
       {#if move.caused.length + move.nearby.length === 0}<p>{text.option(move.option).effect}</p>{/if}
     </li>
   {:else}

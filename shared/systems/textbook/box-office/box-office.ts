@@ -49,6 +49,6 @@ export const boxOffice: RunnableSystem = {
       return { state: 'serving', leader: null, text: 'These nodes sell seats.' };
     }
     const text = 'No majority: by the rule these nodes refuse to sell. Reads and other writes still work.';
-    return { state: 'partly', leader: null, text };
+    return { state: 'no-quorum', leader: null, text };
   },
 };

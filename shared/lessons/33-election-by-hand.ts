@@ -1,0 +1,135 @@
+import { DEFAULT_NETWORK } from '../engine/header.ts';
+import type { Fact } from '../teaching/fact.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
+
+type Steps = LessonFacts['script']['steps'];
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const [FIRST, SECOND, THIRD, END] = [2000, 4000, 8000, 15_000];
+
+/**
+ * Two candidates in one term. One voter hears `second` first and the other two hear `first` first, so that one double vote
+ * gives both a majority. The link between the candidates is slow, or the winner would reach the other before its votes did.
+ */
+function race(start: number, first: string, second: string, supporter: string): Steps {
+  const others = NODES.filter((node) => ![first, second, supporter].includes(node));
+  const links: [from: string, to: string[], delay: number][] = [
+    [first, [supporter], 60],
+    [second, others, 60],
+    [first, [second], 400],
+    [second, [first], 400],
+  ];
+  return [
+    ...links.map(([from, to, delay]) => ({ at: start, do: 'link' as const, from, to, delay })),
+    ...[first, second].map((node) => ({ at: start + 100, do: 'timeout' as const, node })),
+    { at: start + 1200, do: 'link', from: NODES, to: NODES, delay: DEFAULT_NETWORK.delay },
+  ];
+}
+
+function writes(at: number, key: string, ...sent: [node: string, value: string][]): Steps {
+  return sent.map(([node, value], index) => ({ at: at + 300 * index, do: 'write', node, key, value }));
+}
+
+const WRITES_AT = 2000;
+const demonstration = [
+  ...race(0, 'n1', 'n5', 'n4'),
+  ...writes(WRITES_AT, 'colour', ['n1', 'red'], ['n5', 'blue']),
+];
+
+const confirmed = (count: number): Fact => ({ ops: { kind: 'write', class: 'ok' }, count, run: 'double' });
+const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
+const oneLeader: Fact = { not: { mishap: 'two leaders' } };
+const agree: Fact = { held: 'colour', distinct: 1 };
+
+export const electionByHand: LessonFacts = {
+  id: '33-election-by-hand',
+  minutes: 15,
+  script: {
+    seed: 1,
+    system: 'etcd',
+    // Elections start only where the script says so: nobody times out by itself before the lesson is over.
+    knobs: { byHand: true, preVote: false, checkQuorum: false, heartbeatMs: 500, electionMs: 20_000 },
+    nodes: 5,
+    until: END,
+    steps: [
+      { at: 500, do: 'timeout', node: 'n3' },
+      ...race(FIRST, 'n1', 'n5', 'n4'),
+      ...race(SECOND, 'n2', 'n4', 'n5'),
+      ...writes(SECOND + WRITES_AT, 'colour', ['n2', 'red'], ['n4', 'blue']),
+      { at: THIRD, do: 'cut', between: [NODES.slice(0, 2), NODES.slice(2)] },
+      { at: THIRD + 100, do: 'timeout', node: 'n1' },
+      { at: THIRD + 100, do: 'timeout', node: 'n5' },
+      { at: THIRD + 1000, do: 'timeout', node: 'n1' },
+      { at: THIRD + 1000, do: 'timeout', node: 'n5' },
+      ...writes(THIRD + 1500, 'fruit', ['n1', 'apple'], ['n5', 'pear']),
+    ],
+  },
+  runs: {
+    double: {
+      until: 4000,
+      steps: [...demonstration, { at: 0, do: 'decide', node: 'n3', decision: 'vote/1/n5', option: 'grant' }],
+    },
+    single: { until: 4000, steps: demonstration },
+  },
+  view: { kind: 'votes' },
+  slides: [
+    { kind: 'scene', id: 'practice', until: FIRST, focus: [] },
+    { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
+    { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], focus: [] },
+    { kind: 'moment', id: 'moment-1', otherwise: 'deny' },
+    { kind: 'question', preview: [] },
+    { kind: 'scene', id: 'round-2', until: THIRD, hidden: true },
+    { kind: 'debrief', id: 'debrief-2', from: SECOND, focus: [] },
+    { kind: 'scene', id: 'round-3', until: END, hidden: true },
+    {
+      kind: 'debrief',
+      id: 'debrief-3',
+      from: THIRD,
+      damage: ['two leaders'],
+      view: { kind: 'votes', keys: ['fruit'] },
+      focus: [],
+    },
+    { kind: 'moment', id: 'moment-3', otherwise: 'decline' },
+    {
+      kind: 'scene',
+      id: 'double-vote',
+      run: 'double',
+      until: WRITES_AT,
+      focus: ['n3'],
+      when: { mishap: 'two leaders' },
+    },
+    {
+      kind: 'scene',
+      id: 'double-write',
+      run: 'double',
+      until: 4000,
+      when: { all: [{ ops: { kind: 'write' }, are: { class: 'ok' } }, { not: agree }] },
+    },
+    {
+      kind: 'scene',
+      id: 'single-vote',
+      run: 'single',
+      until: 4000,
+      focus: ['n3'],
+      when: { all: [oneLeader, agree] },
+    },
+    {
+      kind: 'compare',
+      id: 'compare',
+      runs: ['double', 'single'],
+      checks: [
+        { id: 'leaders', when: oneLeader },
+        { id: 'copies', when: agree },
+      ],
+    },
+    { kind: 'result', at: SECOND, focus: [] },
+  ],
+  choices: [
+    confirmed(0),
+    confirmed(1),
+    { all: [confirmed(2), { held: 'colour', distinct: 1, run: 'double' }] },
+    splitBrain,
+  ],
+  expected: 3,
+  apply: { expected: 1 },
+};

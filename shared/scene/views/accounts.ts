@@ -1,0 +1,72 @@
+import { accountsOf, type Account } from '../../analysis/balances.ts';
+import { lookUp } from '../../base/table.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { Holding, Note } from '../model.ts';
+import type { Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { shownValues } from '../values.ts';
+import { sceneWords } from '../words.ts';
+import { locks } from './locks.ts';
+
+const words = sceneWords.accounts;
+const ACCOUNTS_PER_NODE = 2;
+
+/** Two-phase commit by hand: every account and their total, and each guess beside what the coordinator had decided. */
+export function accounts(subject: Subject): Overlay {
+  const all = accountsOf(subject.fold);
+  if (all.length === 0) return locks(subject);
+  const reads = subject.history.filter(
+    ({ kind, invoked }) => kind === 'read' && invoked >= subject.options.since,
+  );
+  const isLocked = ({ node, key }: Account): boolean =>
+    lookUp(subject.view(node).data, key)?.version.startsWith('locked') === true;
+  const holdingOf = (account: Account): Holding => {
+    const { key, balance } = account;
+    const tag: Note | null = isLocked(account)
+      ? { text: sceneWords.locks.locked, tone: 'bad', icon: 'lock' }
+      : balance < 0
+        ? { text: words.overdrawn, tone: 'bad' }
+        : null;
+    const values = shownValues(subject, key, [balance]).map((value) => ({ ...value, tag }));
+    return { key, label: subject.label(key), values, isChanged: false, was: null };
+  };
+  const sum = (part: 'opening' | 'balance'): number => all.reduce((total, each) => total + each[part], 0);
+  const total: Note = all.some(isLocked)
+    ? { text: words.unsettled, tone: 'plain' }
+    : sum('balance') === sum('opening')
+      ? { text: words.total(sum('balance')), tone: 'good' }
+      : { text: words.wrongTotal(sum('balance'), sum('opening')), tone: 'bad' };
+  return {
+    hidesLoad: reads.length > 0,
+    node: (node) => ({
+      holdings: all
+        .filter((account) => account.node === node)
+        .slice(0, ACCOUNTS_PER_NODE)
+        .map(holdingOf),
+      notes: doubtAt(subject, node),
+    }),
+    // It is drawn at the coordinator, which need not hold either account.
+    request: ({ key, to, value }) =>
+      to === undefined ? {} : { label: words.pays(subject.label(key), subject.label(to), String(value)) },
+    summary: [total],
+  };
+}
+
+/** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
+function doubtAt({ fold, options }: Subject, node: NodeId): Note[] {
+  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= options.since);
+  const doubts = moves.filter(({ kind }) => kind === 'doubt');
+  const doubt = doubts.findLast((move) => move.node === node);
+  if (doubt === undefined || doubt.facts['coordinator'] !== doubts.at(-1)?.facts['coordinator']) return [];
+  const decided = moves.find(
+    ({ kind, facts }) => kind === 'outcome' && facts['transaction'] === doubt.facts['transaction'],
+  );
+  const isWrong = decided !== undefined && decided.option !== doubt.option;
+  const own: Note =
+    doubt.option === 'wait'
+      ? { text: words.waited, tone: 'warning' }
+      : { text: words.guessed(doubt.option), tone: isWrong ? 'bad' : 'plain' };
+  return decided === undefined
+    ? [own]
+    : [own, { text: words.decided(decided.node, decided.option), tone: 'plain', isDetail: true }];
+}

@@ -1,0 +1,71 @@
+import type { NodeId } from '../../sim/operation.ts';
+import { known } from '../../systems/decisions.ts';
+import type { Meter, Note } from '../model.ts';
+import type { NodeDetail, Overlay } from '../overlay.ts';
+import type { Subject } from '../subject.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.votes;
+
+type Ballot = { readonly term: number; readonly voter: NodeId; readonly candidate: NodeId };
+
+/** A Raft election by hand: whom each node voted for in its term, and each candidate's votes against the majority. */
+export function votes(subject: Subject): Overlay {
+  const { nodes } = subject.fold.world;
+  const ballots = ballotsOf(subject);
+  const need = Math.floor(nodes.length / 2) + 1;
+  const hasData = subject.keys.some((key) =>
+    [...subject.copies(key).values()].some(({ values }) => values.length > 0),
+  );
+
+  const detailOf = (node: NodeId): NodeDetail => {
+    const { role, term } = subject.view(node);
+    const inTerm = ballots.filter((ballot) => ballot.term === term);
+    const chosen = inTerm.filter(({ voter }) => voter === node).map(({ candidate }) => candidate);
+    const have = inTerm.filter(({ candidate }) => candidate === node).length;
+    const text = sceneWords.locks.votes(have, nodes.length);
+    const tone = have >= need ? 'good' : role === 'leader' ? 'bad' : 'plain';
+    const meter: Meter = { kind: 'count', have, need, of: nodes.length, text, tone };
+    const names = chosen.map((candidate) => (candidate === node ? words.itself : subject.label(candidate)));
+    const voted: Note = { text: words.votedFor(names), tone: chosen.length > 1 ? 'bad' : 'plain' };
+    return {
+      ...(role === 'candidate' ? { role: words.candidate } : {}),
+      ...(hasData ? {} : { holdings: [] }),
+      notes: chosen.length === 0 ? [] : [voted],
+      meter: have === 0 ? null : meter,
+    };
+  };
+  const majority: Note = {
+    text: sceneWords.quorum.majority(need, nodes.length),
+    tone: 'plain',
+    isDetail: true,
+  };
+  return { node: detailOf, summary: [...leadersOf(subject), majority] };
+}
+
+/** The votes that were granted, and each candidate's own. */
+function ballotsOf({ fold, views }: Subject): Ballot[] {
+  const ballots = new Map<string, Ballot>();
+  const cast = (term: number, voter: NodeId, candidate: NodeId): void =>
+    void ballots.set(`${term} ${voter} ${candidate}`, { term, voter, candidate });
+  for (const move of (fold.world.moves ?? []).map(known)) {
+    if (move.kind !== 'vote') continue;
+    const { term, candidate } = move.facts;
+    cast(term, candidate, candidate);
+    if (move.option === 'grant') cast(term, move.node, candidate);
+  }
+  for (const [node, { role, term }] of views) {
+    if (term !== null && (role === 'candidate' || role === 'leader')) cast(term, node, node);
+  }
+  return [...ballots.values()];
+}
+
+function leadersOf(subject: Subject): Note[] {
+  const leaders = subject.fold.world.nodes.filter(
+    (node) => subject.isRunning(node) && subject.view(node).role === 'leader',
+  );
+  const term = Math.max(0, ...leaders.map((node) => subject.view(node).term ?? 0));
+  const names = leaders.filter((node) => subject.view(node).term === term).map((node) => subject.label(node));
+  if (names.length === 0) return [{ text: words.noLeader, tone: 'warning' }];
+  return [{ text: words.leaders(names, term), tone: names.length > 1 ? 'bad' : 'good' }];
+}

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { recordingText } from '../../client/src/judge/recording-text.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+
+test('one press leads from a finding to what the node saw, and What if leaves the choice out', async () => {
+  const until = 5000;
+  const run = compileScript({
+    ...{ system: 'box-office', workload: 'seats', knobs: { byHand: true }, seed: 1, nodes: 3, until },
+    steps: [
+      { at: 0, do: 'isolate', node: 'n1' },
+      { at: 1000, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },
+      { at: 1200, do: 'reserve', node: 'n2', key: '2A', value: 'Ben' },
+      { at: 0, do: 'decide', node: 'n1', option: 'sell' },
+      { at: 3000, do: 'heal' },
+    ],
+  });
+  const context = await stage.browser.newContext({ viewport: { width: 1440, height: 900 } });
+  const page = await context.newPage();
+  await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
+  const buffer = Buffer.from(recordingText({ ...run, until }));
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'run.jsonl', mimeType: 'application/x-ndjson', buffer });
+  await page.getByRole('radio', { name: 'Judge' }).check();
+  await page.getByText('2A was sold twice. n1 sold 2A after hearing from 1 of 3 nodes.').waitFor();
+  await page.getByRole('button', { name: /^See what n1 saw/ }).click();
+  await page.getByRole('heading', { name: 'Ada wants seat 2A.' }).waitFor();
+  await page.getByText('n2 and n3 don’t answer.').waitFor();
+  await expectAccessible(page);
+
+  await page.getByRole('radio', { name: 'What if…' }).check();
+  await page.getByRole('checkbox', { name: /^n1 chooses: sell/ }).check();
+  await page.getByRole('button', { name: 'Run it again' }).click();
+  expect(await page.getByRole('row', { name: /^Anomalies/ }).innerText()).toMatch(/[1-9]\s+0$/);
+  await context.close();
+});

@@ -67,7 +67,7 @@ test('a round hides the partition, and its debrief traces the damage to the move
   });
   await room.cue({ kind: 'wall', clusters: [room.classroom.clusters[0].id] });
   expect(room.wall.slide.content.moment).toMatchObject({
-    move: { node: 'n1', option: 'refuse' },
+    move: { node: 'n2', option: 'refuse' },
     damage: null,
   });
 

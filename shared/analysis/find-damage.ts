@@ -13,16 +13,20 @@ const RECOVERY_STEP = 5000;
 const RECOVERY_MAX = 30_000;
 
 /**
- * The damage of a run so far; none without decisions by hand.
+ * The damage of a run so far.
  * Copies and balances are judged on a copy of the run in which every fault is repaired and the
  * rule decides from here on, so that what is only waiting for a heal does not count.
  */
 export function damageOf(fold: Fold): Generator<void, Damage[]> {
-  const { world, plan } = fold;
-  if (kindsByHand(plan.knobs).length === 0) return withLastingDamage([], null);
+  const { world } = fold;
   // Taken now, because a live run goes on while the generator waits.
   const found = [...doubleBookings(world.operations), ...twoLeaders(world)].sort((a, b) => a.at - b.at);
   return withLastingDamage(found, repair(fold));
+}
+
+/** The same for the judge, whose findings on runs without decisions by hand come from their history alone. */
+export function damageByHand(fold: Fold): Generator<void, Damage[]> {
+  return kindsByHand(fold.plan.knobs).length === 0 ? withLastingDamage([], null) : damageOf(fold);
 }
 
 function* withLastingDamage(found: Damage[], repaired: Fold | null): Generator<void, Damage[]> {

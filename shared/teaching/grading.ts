@@ -1,5 +1,5 @@
 import type { Damage } from '../analysis/damage.ts';
-import { damageOf } from '../analysis/find-damage.ts';
+import { damageByHand } from '../analysis/find-damage.ts';
 import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
@@ -90,7 +90,7 @@ function gather(
   // A live cluster goes on while it is judged.
   const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(fold)];
   const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
-  const finding = damageOf(fold);
+  const finding = damageByHand(fold);
   let damage: Damage[] | undefined;
   let examination: Examination | null = null;
   function* examined(): Generator<void, Examination> {

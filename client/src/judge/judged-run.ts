@@ -1,5 +1,5 @@
 import { atOnce } from '../../../shared/base/pieces.ts';
-import { damageOf } from '../../../shared/analysis/find-damage.ts';
+import { damageByHand } from '../../../shared/analysis/find-damage.ts';
 import { traceDamage, type Finding } from '../../../shared/analysis/trace-damage.ts';
 import { kindsByHand } from '../../../shared/systems/system.ts';
 import { keysOf } from '../../../shared/base/table.ts';
@@ -36,7 +36,7 @@ export function judgeScript(script: Script, promises: Promises, progress: (share
 /** A finished run, ready to be judged. */
 export function runOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun {
   const { header, world } = fold;
-  const damage = atOnce(damageOf(fold));
+  const damage = atOnce(damageByHand(fold));
   return {
     header,
     operations: world.operations,

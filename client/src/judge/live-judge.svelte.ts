@@ -1,4 +1,4 @@
-import { damageOf } from '../../../shared/analysis/find-damage.ts';
+import { damageByHand } from '../../../shared/analysis/find-damage.ts';
 import { atOnce } from '../../../shared/base/pieces.ts';
 import { heldBy, Observation } from '../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../shared/analysis/situation.ts';
@@ -116,7 +116,7 @@ class Told {
       stretches: { from, of: stretches.slice(from) },
       groups: groupsIn(fold),
       held: fold.class.ended ? heldBy(fold) : null,
-      damage: fold.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageOf(fold)) : [],
+      damage: fold.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageByHand(fold)) : [],
     };
   }
 }

@@ -60,7 +60,7 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
     // Never from a cache: a page older than the last build would ask for assets that are gone.
     return (_request, response, next) => void (files.send(response, file, ASK_AGAIN) || next());
   };
-  router.get('/pane.html', allowOwnFrames);
+  router.get(/^\/pane\.html$/, allowOwnFrames);
   router.use((request, response, next) => {
     (request.path.startsWith('/assets/') ? assets : others)(request, response, next);
   });

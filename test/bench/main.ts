@@ -12,6 +12,8 @@ import { picture } from './picture.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
+import { restart } from './restart.ts';
+import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
 
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
@@ -31,6 +33,7 @@ const BENCHES: readonly Bench[] = [
   onRedis,
   picture,
   spacetime,
+  solo,
 ];
 
 /** npm run --silent bench -- [NAME…] [--json] */

@@ -27,7 +27,7 @@ import {
   TERM,
 } from '../client/slide-support.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { launchBrowser } from '../support/browser.ts';
+import { launchBrowser } from '../support/chromium.ts';
 
 type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> } | { ending: Ending };
 

@@ -3,14 +3,9 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import {
-  chromium,
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  type Page,
-} from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
+import { launchBrowser } from './chromium.ts';
 
 /** A real server process, started as `npm start` starts it. */
 export class ServerProcess {
@@ -75,23 +70,6 @@ export class ServerProcess {
     await gone;
     this.#process = null;
   }
-}
-
-/** Chromium without a screen; `classroom.test` is this machine under a name that is not localhost. */
-export async function launchBrowser(): Promise<Browser> {
-  return chromium.launch({
-    executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
-    args: [
-      '--no-sandbox',
-      '--disable-gpu',
-      '--disable-quic',
-      '--no-first-run',
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-      '--host-resolver-rules=MAP classroom.test 127.0.0.1',
-    ],
-  });
 }
 
 /** A server and a browser for a file of tests: there before the first of them, ended after the last. */

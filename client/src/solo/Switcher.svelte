@@ -12,6 +12,12 @@
   };
   let { rack, stage, isFirstPhoneOnly, wantsPhone = $bindable() }: Props = $props();
 
+  const phones = $derived(
+    rack.statuses
+      .flatMap((status, phone) => (status === null ? [] : [{ phone, label: status.label }]))
+      .sort((a, b) => a.label.localeCompare(b.label, undefined, { numeric: true })),
+  );
+
   function show(phone: number): void {
     rack.show(phone);
     wantsPhone = true;
@@ -24,15 +30,15 @@
   {:else}
     <button type="button" aria-pressed={!wantsPhone} onclick={() => (wantsPhone = false)}>{stage}</button>
   {/if}
-  {#each rack.statuses as status, phone (phone)}
-    {#if status !== null && (phone === 0 || !isFirstPhoneOnly)}
+  {#each phones as { phone, label } (phone)}
+    {#if phone === 0 || !isFirstPhoneOnly}
       <button
         type="button"
         aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
         onclick={() => show(phone)}
       >
         {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t.waitedFor}></i>{/if}
-        <bdi>{status.label}</bdi>
+        <bdi>{label}</bdi>
       </button>
     {/if}
   {/each}

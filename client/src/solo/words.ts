@@ -27,9 +27,9 @@ export const soloWords = {
     running: 'Running…',
     endGoal: 'I’m done: show the result',
     finish: 'Finish',
-    open: { turn: 'Your turn: go to your node', vote: 'Answer the question', goal: 'Try it at your nodes' },
+    open: { turn: 'Take your turn', vote: 'Answer the question', goal: 'Try it at your nodes' },
     hint: {
-      turn: 'Your turn: tap on the phone',
+      turn: 'Tap the button on the phone',
       vote: 'Answer on the phone',
       goal: 'Send requests from the phones to reach the goal',
     },

@@ -1,0 +1,69 @@
+import type { Browser } from 'playwright-core';
+import { launchBrowser } from '../support/chromium.ts';
+import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
+import type { Bench, Row } from './report.ts';
+
+/** The lesson with the most phones. */
+const LESSON = '05-both-said-yes';
+const RUNS = 5;
+
+const VIEWS = [
+  { name: 'Try it alone', query: `lesson=${LESSON}`, viewport: { width: 1366, height: 768 }, phones: 2 },
+  { name: 'homework', query: `homework&lesson=${LESSON}`, viewport: { width: 390, height: 844 }, phones: 1 },
+];
+
+/** A lesson from the exported site, in a browser that has never seen it. */
+export const solo: Bench = {
+  name: 'solo',
+  text: 'A lesson from the exported site, with an empty cache, in Chromium without a graphics card',
+  async run() {
+    const [site, browser] = [await hostExportedSite(), await launchBrowser()];
+    try {
+      const rows: Row[] = [];
+      for (const view of VIEWS) {
+        const runs = [];
+        for (let run = 0; run < RUNS; run++) runs.push(await visit(browser, site, view));
+        const times = runs.map(({ ms }) => Math.round(ms)).sort((a, b) => a - b);
+        const { bytes, files } = runs[0];
+        rows.push(
+          {
+            figure: `${view.name}: interactive after`,
+            value: times[Math.floor(RUNS / 2)],
+            unit: 'ms',
+            note: `median of ${RUNS}, from ${times[0]} to ${times.at(-1)}; first slide shown, phones in view joined; target 2,000`,
+          },
+          {
+            figure: `${view.name}: downloaded`,
+            value: Math.round(bytes / 1000),
+            unit: 'kB',
+            note: `gzip, ${files} files; target 1,000`,
+          },
+        );
+      }
+      return rows;
+    } finally {
+      await browser.close();
+      site.close();
+    }
+  },
+};
+
+async function visit(
+  browser: Browser,
+  site: StaticHost,
+  { query, viewport, phones }: (typeof VIEWS)[number],
+) {
+  const context = await browser.newContext({ viewport });
+  const page = await context.newPage();
+  site.sent.length = 0;
+  await page.goto(`${site.url}solo.html?${query}`, { waitUntil: 'commit' });
+  const ready = await page.waitForFunction(
+    `document.querySelector('[data-kind=scene]') && document.querySelectorAll('nav button bdi').length >= ${phones} && performance.now()`,
+    null,
+    { polling: 20 },
+  );
+  const ms = Number(await ready.jsonValue());
+  await page.waitForLoadState('networkidle');
+  await context.close();
+  return { ms, bytes: site.sent.reduce((sum, { bytes }) => sum + bytes, 0), files: site.sent.length };
+}

@@ -1,0 +1,156 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { BrowserContextOptions, FrameLocator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { PHONE, Stage } from '../support/browser.ts';
+import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
+
+const LESSON = '05-both-said-yes';
+const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
+
+const stage = new Stage();
+let site: StaticHost;
+const complaints: string[] = [];
+
+beforeAll(async () => void (site = await hostExportedSite()));
+afterAll(() => site.close());
+afterEach(async () => {
+  for (const context of stage.browser.contexts()) await context.close();
+  expect([...complaints.splice(0), ...site.missing.splice(0)]).toEqual([]);
+});
+
+async function newPage(options: BrowserContextOptions): Promise<Page> {
+  const context = await stage.browser.newContext(options);
+  context.setDefaultTimeout(90_000);
+  context.on('weberror', (error) => complaints.push(error.error().message));
+  context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+  return context.newPage();
+}
+
+type Shell = Page | FrameLocator;
+const wall = (shell: Shell) => shell.getByRole('region', { name: 'Wall' });
+const waitedFor = (shell: Shell) => shell.locator('iframe.waited-for:visible').first();
+const primary = (shell: Shell) => shell.locator('footer button').last();
+const turn = (shell: Shell) => waitedFor(shell).contentFrame().getByRole('region', { name: 'Your turn' });
+
+/** Does what the page asks for, choosing the first answer, until `isDone`. */
+async function play(shell: Shell, isDone: () => Promise<boolean>): Promise<void> {
+  const step = async (): Promise<boolean> => {
+    await primary(shell).waitFor();
+    if (await isDone()) return true;
+    const target = (await waitedFor(shell).count())
+      ? waitedFor(shell).contentFrame().locator('main section button, main li button').first()
+      : primary(shell).filter({ hasNotText: /without|Finish/ });
+    // The page may move on between looking and pressing.
+    await target.click({ timeout: 1000 }).catch(() => undefined);
+    return false;
+  };
+  await expect.poll(step, { timeout: 240_000, interval: 150 }).toBe(true);
+}
+
+test('homework embedded from the exported site survives a reload in mid-step, and reaches the teacher', async () => {
+  const page = await newPage(PHONE);
+  const course = `http://127.0.0.1:${site.port}/course`;
+  const frame = `<iframe src="${site.url}solo.html?homework&lesson=${LESSON}" width="370" height="800"></iframe>`;
+  await page.route(course, (route) =>
+    route.fulfill({ contentType: 'text/html', body: `<link rel="icon" href="data:,">${frame}` }),
+  );
+  // A fulfilled page counts as public, and Chromium keeps those from loopback addresses.
+  await page.context().grantPermissions(['local-network-access']);
+  await page.goto(course);
+  const shell = page.frameLocator('iframe');
+
+  await play(
+    shell,
+    async () =>
+      (await shell.getByText('Run', { exact: true }).count()) > 0 && (await waitedFor(shell).count()) > 0,
+  );
+  const card = await turn(shell).innerText();
+  const slide = await shell.locator('[data-slide]').getAttribute('data-slide');
+  await page.reload();
+  await shell.getByRole('button', { name: 'Take your turn' }).click();
+  expect(await turn(shell).innerText()).toBe(card);
+  expect(await shell.locator('[data-slide]').getAttribute('data-slide')).toBe(slide);
+  expect(await shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
+
+  await play(shell, async () => (await primary(shell).innerText()) === 'Finish');
+  await primary(shell).click();
+  await shell.getByText('1 of 1 lesson finished').waitFor();
+  await shell.getByRole('button', { name: 'Save result file' }).click();
+  await shell.getByText('Enter your name').waitFor();
+  await shell.getByLabel('Your name').fill('Zoë');
+  const download = page.waitForEvent('download');
+  await shell.getByRole('button', { name: 'Save result file' }).click();
+  const file = await (await download).path();
+  const [prediction] = JSON.parse(readFileSync(file, 'utf8')).lessons[0].questions;
+  expect(prediction).toMatchObject({ answer: 'Green everywhere', isRight: false });
+
+  await page.goto(`${site.url}solo.html?results`);
+  await page.getByLabel('Choose files').setInputFiles([file, 'package.json']);
+  await page.getByRole('row', { name: /Zoë 1 \d of 2 Wrong Green everywhere/ }).waitFor();
+  await page.getByText('package.json: It is not a result file.').waitFor();
+});
+
+test('a second tab waits until it is asked to take over, and then has the same step', async () => {
+  const first = await newPage(LAPTOP);
+  await first.goto(`${site.url}solo.html?lesson=${LESSON}`);
+  await play(first, async () => (await waitedFor(first).count()) > 0);
+  const card = await turn(first).innerText();
+
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  await second.getByRole('heading', { name: 'This is open in another tab' }).waitFor();
+  expect(await wall(first).isVisible()).toBe(true);
+  await second.getByRole('button', { name: 'Use it here' }).click();
+  await first.getByRole('heading', { name: 'This is open in another tab' }).waitFor();
+  expect(await turn(second).innerText()).toBe(card);
+});
+
+test.each([
+  [
+    'blocks storage',
+    `for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } })`,
+  ],
+  [
+    'storage is full',
+    `IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }`,
+  ],
+])('a browser that says "%s" still plays the lesson', async (message, script) => {
+  const page = await newPage(PHONE);
+  await page.addInitScript(script);
+  await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
+  await page.getByRole('alert').filter({ hasText: message }).waitFor();
+  await play(page, async () => (await waitedFor(page).count()) > 0);
+  expect(await turn(page).innerText()).toContain('Write red');
+});
+
+test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {
+  const page = await newPage(LAPTOP);
+  const origin = `http://127.0.0.1:${stage.server.port}`;
+  const stored = readdirSync(stage.server.dataDir, { recursive: true });
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  await page.goto(`${origin}/solo.html?free`);
+  const screen = page.frameLocator('main iframe');
+  await screen.getByRole('button', { name: /^Cut/ }).first().click();
+  for (const [phone, colour] of [
+    [1, 'red'],
+    [2, 'green'],
+  ] as const) {
+    const frame = page.frameLocator(`[title="Phone ${phone}"]`);
+    await frame.getByText(colour, { exact: true }).last().click();
+    await frame.getByRole('button', { name: /^Write/ }).click();
+    await frame.getByRole('region', { name: 'Data on your node' }).getByText(colour).waitFor();
+  }
+  await screen.getByRole('link', { name: 'Replay' }).click();
+  await screen.getByRole('slider').first().waitFor();
+  await page.getByRole('button', { name: 'Back to the console' }).click();
+  await screen.getByRole('button', { name: /^Heal/ }).first().waitFor();
+
+  expect(asked.filter((url) => /\/api\/|socket\.io/.test(url))).toEqual([]);
+  expect(readdirSync(stage.server.dataDir, { recursive: true })).toEqual(stored);
+  const framers = async (path: string) =>
+    /frame-ancestors '(\w+)'/.exec((await fetch(origin + path)).headers.get('content-security-policy'))[1];
+  expect(await Promise.all(['/console/ABC', '/solo.html', '/pane.html', '/pane.html/'].map(framers))).toEqual(
+    ['none', 'none', 'self', 'none'],
+  );
+});

@@ -95,6 +95,11 @@ export class Cluster {
     });
   }
 
+  /** False when the class gives students as long as they like, for cards as for decisions. */
+  get hasTimeLimit(): boolean {
+    return this.#host.decisionLimitMs() !== null;
+  }
+
   /** The id of its recording. */
   get id(): string {
     return this.sequencer.fold.header.id;

@@ -5,6 +5,7 @@ const PHONES_MAX = 5;
 
 /** How many phones one person needs to play every card of a lesson. The class seats the lesson's roles first. */
 export function phonesFor(plan: LessonPlan, nodes: number): number {
-  // The way to a goal may lead through any node.
-  return Math.min(PHONES_MAX, plan.lesson.goal === undefined ? rolesOf(plan).length : nodes);
+  // Any node may have a decision to make, or lie on the way to a goal.
+  const needsAll = plan.isByHand || plan.lesson.goal !== undefined;
+  return Math.min(PHONES_MAX, needsAll ? nodes : rolesOf(plan).length);
 }

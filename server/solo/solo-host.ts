@@ -126,6 +126,15 @@ export class SoloHost {
       await demand(phone, 'confirm', {});
     }
     const keys = { code, secret: opened.secret, tokens };
+    // One person works at their own pace: no bot may take over a card or a decision.
+    const teacher = new LocalClient();
+    await teacher.connect(this.#gateway, code, {
+      wire: WIRE_VERSION,
+      role: 'instructor',
+      secret: keys.secret,
+    });
+    await demand(teacher, 'cue', { ref: newSecret(16), cue: { kind: 'decision-limit', seconds: null } });
+    teacher.close();
     await this.#files.write(KEYS_FILE, JSON.stringify(keys));
     return keys;
   }

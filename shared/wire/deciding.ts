@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Count, type ServerEvent } from './event.ts';
 
-/** Seconds that a student has for a decision; null: no limit. */
+/** Seconds that a student has for a decision. Null: no limit, and then none for a lesson's cards either. */
 export const DecisionSeconds = v.nullable(
   v.pipe(v.number(), v.safeInteger(), v.minValue(5), v.maxValue(600)),
 );

@@ -12,7 +12,6 @@ import { picture } from './picture.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
-import { restart } from './restart.ts';
 import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
 

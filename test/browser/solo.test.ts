@@ -137,14 +137,16 @@ test('free play on the product’s server shows a split brain and its replay, an
     [2, 'green'],
   ] as const) {
     const frame = page.frameLocator(`[title="Phone ${phone}"]`);
-    await frame.getByText(colour, { exact: true }).last().click();
+    await frame.getByRole('radio', { name: colour }).check({ force: true });
     await frame.getByRole('button', { name: /^Write/ }).click();
-    await frame.getByRole('region', { name: 'Data on your node' }).getByText(colour).waitFor();
+    await frame.getByRole('region', { name: 'Data on your node' }).getByText(colour).first().waitFor();
   }
   await screen.getByRole('link', { name: 'Replay' }).click();
   await screen.getByRole('slider').first().waitFor();
   await page.getByRole('button', { name: 'Back to the console' }).click();
-  await screen.getByRole('button', { name: /^Heal/ }).first().waitFor();
+  await screen.getByRole('button', { name: 'Make this a lesson' }).click();
+  await screen.getByText('Open in the editor').click();
+  await page.getByRole('link', { name: 'Try it alone' }).waitFor();
 
   expect(asked.filter((url) => /\/api\/|socket\.io/.test(url))).toEqual([]);
   expect(readdirSync(stage.server.dataDir, { recursive: true })).toEqual(stored);

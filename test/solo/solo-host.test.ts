@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { platform } from '../../server/platform/browser.ts';
 import { platform as native } from '../../server/platform/node.ts';
 import { readRecording } from '../../shared/recording/read.ts';
+import { CARD_TIMEOUT_MS } from '../../shared/teaching/next-action.ts';
 import { SoloTab } from './solo-tab.ts';
 
 const LESSON = { lesson: '05-both-said-yes' };
@@ -20,6 +21,14 @@ test('a reload in the middle of a scene resumes at the same card, with the vote'
   const { classroom } = JSON.parse(await second.get(`/api/classrooms/${second.keys.code}`));
   expect(readRecording(await second.get(`/api/recordings/${classroom}`)).damage).toBeNull();
   expect(second.errors).toEqual([]);
+});
+
+test('a card waits for as long as the student needs', async () => {
+  const tab = await SoloTab.open(LESSON);
+  await tab.play(0, () => tab.cards.length > 0);
+  const { cards } = tab;
+  await tab.clock.pass(2 * CARD_TIMEOUT_MS);
+  expect(tab.cards).toEqual(cards);
 });
 
 test('a class whose opening was interrupted is opened again', async () => {

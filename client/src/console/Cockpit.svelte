@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { isSolo } from '../ui/site.ts';
   import { consoleWords } from './words.ts';
   import MomentBanner from './MomentBanner.svelte';
   import SituationStrip from './SituationStrip.svelte';
@@ -68,7 +69,9 @@
     {#if poll !== null}<QuestionBar classroom={desk.classroom} question={poll} />{/if}
     <MomentBanner {desk} />
     <!-- The list is for a first lesson, and several clusters need the room. -->
-    {#if lesson === null && !desk.classroom.isMany}<Checklist checklist={desk.classroom.checklist} />{/if}
+    {#if lesson === null && !desk.classroom.isMany && !isSolo}<Checklist
+        checklist={desk.classroom.checklist}
+      />{/if}
   </div>
   <section class="essentials" aria-label={consoleWords.essentials.title}>
     <Essentials {desk} {controls} {shortcuts} />

@@ -29,7 +29,7 @@ export const soloWords = {
     finish: 'Finish',
     open: { turn: 'Take your turn', vote: 'Answer the question', goal: 'Try it at your nodes' },
     hint: {
-      turn: 'Tap the button on the phone',
+      turn: 'Tap a button on the phone',
       vote: 'Answer on the phone',
       goal: 'Send requests from the phones to reach the goal',
     },

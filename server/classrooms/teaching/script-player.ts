@@ -49,7 +49,7 @@ export class ScriptPlayer {
   #action: Action | null = null;
   /** The slide that `#action` is about. */
   #slide = -1;
-  #waiting: { readonly step: number; since: number } | null = null;
+  #waiting: { readonly step: number; readonly since: number; isSkipped: boolean } | null = null;
   /** Steps that a student or the player itself has sent, and that are not recorded yet. */
   readonly #inFlight = new Set<number>();
   #isBusy = false;
@@ -118,7 +118,7 @@ export class ScriptPlayer {
   /** Bots play the cards that are waiting, and make the open decisions. */
   skipCards(): void {
     this.cluster.decisions?.skip();
-    if (this.#waiting !== null) this.#waiting.since -= CARD_TIMEOUT_MS;
+    if (this.#waiting !== null) this.#waiting.isSkipped = true;
     this.update();
   }
 
@@ -150,15 +150,22 @@ export class ScriptPlayer {
             progress,
             isAttended: (node) =>
               fold.class.seats[node]?.by === 'student' && fold.class.seats[node].is === 'here',
-            waitedMs: this.#waiting?.step === batch ? clock.now() - this.#waiting.since : 0,
+            waitedMs: this.#waitedMs(batch),
           });
     if (action.kind === 'wait' && this.#waiting?.step !== batch)
-      this.#waiting = { step: batch, since: clock.now() };
+      this.#waiting = { step: batch, since: clock.now(), isSkipped: false };
     const isNews = this.#slide !== reached || describe(action) !== describe(this.#action);
     this.#action = action;
     this.#slide = reached;
     this.#carryOut(action, progress);
     if (isNews) onChange();
+  }
+
+  /** The time that counts against the cards of a batch. */
+  #waitedMs(batch: number): number {
+    if (this.#waiting?.step !== batch) return 0;
+    if (this.#waiting.isSkipped) return CARD_TIMEOUT_MS;
+    return this.cluster.hasTimeLimit ? this.#deps.clock.now() - this.#waiting.since : 0;
   }
 
   /** The first of the steps that share the time of the next one. */

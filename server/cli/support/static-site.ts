@@ -59,8 +59,9 @@ function checkTarget(folder: string): void {
     );
 }
 
+/** The manual's pages, in a folder of their own, are static already. */
 function isPage(file: string): boolean {
-  return file.endsWith('.html');
+  return file.endsWith('.html') && path.dirname(file) === '.';
 }
 
 /** `client/src/ui/site.ts` reads the mark on the html element. */

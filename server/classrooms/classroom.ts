@@ -281,7 +281,7 @@ export class Classroom {
   /** Has a console or wall look at another cluster. */
   look(connection: Connection, cluster: string | null): Answer<object> {
     if (cluster !== null && this.act.find(cluster) === null)
-      return refusal('refused', `cluster: ${cluster} is not played now`);
+      return refusal('refused', `cluster: ${cluster} is not part of the current act`);
     this.#onlookers.look(connection, this.#shownTo(cluster), cluster);
     this.#screens.publishAll();
     return { ok: true };
@@ -293,8 +293,7 @@ export class Classroom {
     try {
       return await this.#carryOut(cue, ref);
     } catch (error) {
-      if (error instanceof Cancelled)
-        return refusal('refused', 'the lesson or the class was closed meanwhile');
+      if (error instanceof Cancelled) return refusal('refused', 'the lesson or the class has been closed');
       throw error;
     } finally {
       this.#screens.publishAll();

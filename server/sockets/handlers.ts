@@ -17,7 +17,7 @@ const NO_SEAT = refusal('no-seat', 'take a seat first');
 
 export const HANDLERS: Handlers = {
   async join(visitor, { ref, name }) {
-    if (visitor.person !== null) return refusal('refused', 'you have a seat already');
+    if (visitor.person !== null) return refusal('refused', 'you already have a seat');
     const joined = await visitor.classroom.join(visitor.connection, ref, name);
     if (!joined.ok) return joined;
     const { person, ...answer } = joined;
@@ -103,7 +103,7 @@ export const HANDLERS: Handlers = {
   },
 
   async everywhere(visitor, { ref, command }) {
-    if (command.kind === 'undo') return refusal('refused', 'kind: undo is for one cluster');
+    if (command.kind === 'undo') return refusal('refused', 'kind: undo applies to one cluster only');
     return visitor.classroom.everywhere(command, ref);
   },
 

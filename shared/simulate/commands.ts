@@ -30,10 +30,10 @@ function causeOf(step: Step & { do: 'cause' }, place: string, cluster: ScriptedC
   const { cause, between, from, to } = step;
   const isBetween = CAUSES_BETWEEN.includes(cause);
   if (isBetween && between === undefined && (from === undefined || to === undefined)) {
-    throw new ScriptError(`${place}.between: is missing, for the ${cause} lies between two places`);
+    throw new ScriptError(`${place}.between: is required, because ${cause} affects two places`);
   }
   const here = from ?? between?.[0];
-  if (here === undefined) throw new ScriptError(`${place}.from: is missing, where the ${cause} is`);
+  if (here === undefined) throw new ScriptError(`${place}.from: is required, to say where ${cause} happens`);
   const there = to ?? between?.[1] ?? here;
   const { off } = cluster.standingBefore(step);
   return commandsOfCause(cause, {
@@ -183,7 +183,9 @@ function linksOf(step: Step & { do: 'cut' | 'heal' }, place: string, cluster: Sc
   const { between, from, to } = step;
   if (between !== undefined) {
     if (from !== undefined || to !== undefined) {
-      throw new ScriptError(`${place}.${from === undefined ? 'to' : 'from'}: does not go with between`);
+      throw new ScriptError(
+        `${place}.${from === undefined ? 'to' : 'from'}: cannot be combined with between`,
+      );
     }
     const [left = [], right = []] = between;
     return {

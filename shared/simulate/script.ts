@@ -22,8 +22,8 @@ const Whole = (min: number, max: number) => {
 };
 const Fraction = v.pipe(
   v.number(),
-  v.minValue(0, 'must be a share from 0 to 1'),
-  v.maxValue(1, 'must be a share from 0 to 1'),
+  v.minValue(0, 'must be a probability from 0 to 1'),
+  v.maxValue(1, 'must be a probability from 0 to 1'),
 );
 const Instant = Whole(0, UNTIL_MAX);
 const Delay = Whole(0, 600_000);

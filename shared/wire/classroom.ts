@@ -105,7 +105,7 @@ const CLASSROOM_EVENTS = {
       schema: v.strictObject({ ref: Reference, cue: Cue }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Begins the next act with the same people, says what becomes of those who find no free node, or chooses what the wall shows.',
+      text: 'Starts the next act with the same students, sets what happens to students who find no free node, or chooses what the wall shows.',
     },
     everywhere: {
       roles: ['instructor'],
@@ -119,14 +119,14 @@ const CLASSROOM_EVENTS = {
         Refusal,
       ]),
       limit: { perSecond: 10, burst: 30 },
-      text: 'Gives a command to every cluster of the act. Refused when none of them takes it. `undo` names a fault by its number in one cluster, and is for `command` alone.',
+      text: 'Sends a command to every cluster of the act. Refused if none of them accepts it. `undo` identifies a fault by its number within one cluster, so it works only with `command`.',
     },
     look: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ cluster: v.nullable(RecordingId) }),
       reply: Reply({}),
       limit: { perSecond: 5, burst: 10 },
-      text: 'Looks at another cluster of the act, or with null at the one that the wall shows first. Then comes its `recording`.',
+      text: "Switches to another cluster of the act or, with null, to the first one on the wall. That cluster's `recording` follows.",
     },
   },
   server: {
@@ -138,7 +138,7 @@ const CLASSROOM_EVENTS = {
     owner: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ name: v.string(), killable: v.boolean() }),
-      text: 'Which server has the class, where several share their classes, and whether its instructors may `kill` it. Another name tells that it was taken over.',
+      text: 'The server that owns the class, when several servers share classes, and whether instructors may `kill` it. A new name means that the class has failed over.',
     },
     classroom: {
       roles: ['instructor', 'screen'],
@@ -162,7 +162,7 @@ const CLASSROOM_EVENTS = {
         past: v.array(v.array(ActResult)),
         ended: v.boolean(),
       }),
-      text: 'What the classroom plays, whole, at most four times a second.',
+      text: "The full state of the classroom's acts and clusters, at most four times a second.",
     },
   },
 } as const satisfies Contract;

@@ -29,21 +29,21 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({ ref: Reference, name: v.nullable(PersonName) }),
       reply: Reply({ token: Token, node: Name, name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: 'Takes a seat: the node of a bot. The answer has the token that keeps the seat; after a lost one, ask again with the same reference and get the same seat.',
+      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat.",
     },
     confirm: {
       roles: ['student'],
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: 'Says that the token is stored. Until then the seat of a browser that is lost is kept for half a minute only.',
+      text: 'Confirms that the token is stored. Until then, a disconnected browser keeps its seat for only 30 seconds.',
     },
     operate: {
       roles: ['student'],
       schema: v.strictObject({ ref: Reference, request: Request }),
       reply: Recorded,
       limit: STUDENT,
-      text: "Asks an operation at one's own node. Before the answer comes an `operation` with its id; its outcome comes with the node's inputs. `seq` is always 0: how much the whole class asks is not a student's to know.",
+      text: "Sends a request to the student's own node. An `operation` event with its id precedes the reply; the outcome arrives with the node's inputs. `seq` is always 0, so that students cannot see how many requests the class sends.",
     },
     ...DECISION_EVENTS.client,
     answer: {
@@ -51,7 +51,7 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({ question: Count, choice: Count }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Answers the question of that number, by the place of the choice from 0. The last answer counts.',
+      text: 'Answers the question with that number, by the zero-based index of the choice. The last answer counts.',
     },
     rename: {
       roles: ['student'],
@@ -65,21 +65,21 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: "Gives up the student's seat for good. A bot takes it.",
+      text: "Gives up the student's seat permanently. A bot takes over.",
     },
     digest: {
       roles: ['student'],
       schema: v.strictObject({ inputs: Count, digest: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)) }),
       reply: Reply({ agrees: v.boolean() }),
       limit: STUDENT,
-      text: "Reports the digest of the node as this browser computed it, after a frame that asked for it. If the server's digest differs, it sends the seat anew.",
+      text: "Reports the node's digest as computed by this browser, after a frame that requested it. If the server's digest differs, it resends the seat.",
     },
   },
   server: {
     engine: {
       roles: ['student'],
       schema: v.strictObject({ engine: Count }),
-      text: 'The engine that runs the `seat` which follows, as the header of a recording names it. A page that has another one loads it.',
+      text: "The engine for the `seat` that follows, as named in a recording's header. A page with a different engine loads this one.",
     },
     seat: {
       roles: ['student'],
@@ -95,7 +95,7 @@ export const STUDENT_EVENTS = {
         mirror: Deep<PackedSeat>(),
         class: ClassNews,
       }),
-      text: "The student's own node, whole: replaces whatever the browser had.",
+      text: "The full state of the student's own node. Replaces whatever the browser had.",
     },
     frame: {
       roles: ['student'],
@@ -109,17 +109,17 @@ export const STUDENT_EVENTS = {
         /** Asks for a `digest` after these inputs. */
         report: v.boolean(),
       }),
-      text: "Inputs of the student's own node since the last frame, flat (see below).",
+      text: "The inputs of the student's own node since the last frame, in the flat encoding (see below).",
     },
     operation: {
       roles: ['student'],
       schema: v.strictObject({ ref: Reference, id: v.string() }),
-      text: "Names the operation of the student's node that an `operate` became. A paused node takes it when it goes on.",
+      text: "Identifies the operation that an `operate` started at the student's node. A paused node receives it when it resumes.",
     },
     moment: {
       roles: ['student'],
       schema: v.strictObject({ at: v.nullable(Count), mirror: v.nullable(Deep<PackedSeat>()) }),
-      text: "The moment of the past that the instructor shows: the student's own node as it was then, and nothing else. Null: the present.",
+      text: "The past moment that the instructor is showing: only the student's own node, as it was then. Null returns to the present.",
     },
     part: {
       roles: ['student'],
@@ -131,17 +131,17 @@ export const STUDENT_EVENTS = {
         /** Other students at the same node. */
         sharing: Count,
       }),
-      text: "The student's place in what the classroom plays. That of a new act comes before its `seat`.",
+      text: "The student's place in the current act. For a new act, it is sent before `seat`.",
     },
     question: QUESTION_EVENT,
     card: {
       roles: ['student'],
       schema: v.strictObject({ request: v.nullable(Request) }),
-      text: 'What the lesson wants this student to ask now, as an `operate` of just this request; null: nothing any more.',
+      text: 'The request that the lesson wants this student to send now, with an `operate` of exactly this request; null when there is none.',
     },
     activity: ACTIVITY_EVENT,
     ...DECISION_EVENTS.server,
-    class: { roles: ['student'], schema: ClassNews, text: 'The state of the class, whole.' },
+    class: { roles: ['student'], schema: ClassNews, text: 'The full state of the class.' },
     gone: GONE,
   },
 } as const satisfies Contract;

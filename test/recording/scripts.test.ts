@@ -261,11 +261,17 @@ describe('what is wrong is named', () => {
     [{ at: 1, do: 'cut', between: ['left'] }, 'steps[1].between: must have two sides'],
     [{ at: 1, do: 'cut', between: ['left', 'west'] }, 'steps[1].between[1]: there is no group west'],
     [{ at: 1, do: 'cut', between: ['left', ['n2', 'n9']] }, 'steps[1].between[1][1]: there is no node n9'],
-    [{ at: 1, do: 'cut', between: ['left', 'right'], to: 'n1' }, 'steps[1].to: does not go with between'],
+    [
+      { at: 1, do: 'cut', between: ['left', 'right'], to: 'n1' },
+      'steps[1].to: cannot be combined with between',
+    ],
     [{ at: 1, do: 'cut', from: 'left' }, 'steps[1].to: is missing'],
     [{ at: 1, do: 'heal', to: 'left' }, 'steps[1].from: is missing'],
     [{ at: 1, do: 'link', from: 'n1', to: 'n2' }, 'steps[1]: a link needs at least one of delay'],
-    [{ at: 1, do: 'link', from: 'n1', to: 'n2', loss: 2 }, 'steps[1].loss: must be a share from 0 to 1'],
+    [
+      { at: 1, do: 'link', from: 'n1', to: 'n2', loss: 2 },
+      'steps[1].loss: must be a probability from 0 to 1',
+    ],
     [{ at: 1, do: 'skew', node: 'n1' }, 'steps[1].offset: is missing'],
     [{ at: 7, do: 'restart', node: 'n1' }, 'steps[1].node: n1 is up already, at 7'],
     [

@@ -97,8 +97,8 @@ export function codeIn(text: string): string | null {
 /** Why a file cannot be parsed, as a sentence without its subject. */
 export function faultIn(text: string): string {
   return v.safeParse(Newer, splitFile(text).base).success
-    ? 'was written by a newer version: start that one again'
-    : 'is damaged: put back a copy';
+    ? 'was written by a newer version: run that version again'
+    : 'is damaged: restore it from a backup';
 }
 
 type Split = { readonly base: unknown; readonly changes: readonly string[] };

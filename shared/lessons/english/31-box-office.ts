@@ -26,7 +26,7 @@ export const boxOffice: LessonWords = {
   decides:
     'Two runs by bots with the same customers. Those that need a majority refused free seats; those that sell unless a node objects sold seats twice.',
   explains:
-    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. Refusing keeps the data consistent, but turns customers away. Selling keeps the service available, but some seats go twice. No rule escapes that choice.',
+    'A node that hears nothing cannot tell whether the seat is free or has just been sold on the other side. Refusing keeps the data consistent, but turns customers away. Selling keeps the service available, but some seats are sold twice. No rule escapes that choice.',
   hint: 'Neither selling nor refusing is a mistake: ask which cost a cinema, an airline and a bank would rather pay. A cluster that served many customers without a double sale was lucky, since the nodes that sold had no way of knowing.',
   interview: 'Your booking service loses contact with half of its replicas. Should it keep selling?',
   answer:
@@ -83,7 +83,7 @@ export const boxOffice: LessonWords = {
       say: 'Take two minutes. Your phone shows your cluster’s number; if you don’t sit together, we agree on a rule as a class. Also agree who keeps a seat that was sold twice. The next step starts the round.',
     },
     'round-2': {
-      caption: 'Round 2: follow the rule you agreed on. Can you reach every customer without a double sale?',
+      caption: 'Round 2: follow the rule you agreed on. Can you serve every customer without a double sale?',
       say: 'No more talking. Stick to your rule, even when it hurts.',
     },
     'debrief-2': {
@@ -139,7 +139,7 @@ export const boxOffice: LessonWords = {
   },
   apply: {
     question:
-      'A cash machine loses its link to the bank, but still pays out up to 100. What has the bank chosen?',
+      'A cash machine loses its link to the bank, but still pays out up to €100. What has the bank chosen?',
     choices: [
       'Consistency: no account can be overdrawn',
       'Availability, with a limit on the damage',

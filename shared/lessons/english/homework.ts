@@ -7,10 +7,10 @@ export const homework: readonly string[] = [
   'Choose W and R for five copies, one of which may be lost.',
   'Lose a like with only two people.',
   'Describe a payment that can safely be sent twice.',
-  'Get an old answer from each of the three, or say why you cannot.',
+  'Get a stale read from each of the three, or say why you cannot.',
   'Read reports of three real outages. Who noticed, and for how long?',
-  'Set prices for refused and for double orders, and choose a system.',
+  'Set prices for refused and duplicate orders, and choose a system.',
   'Break the lock with a pause of your own.',
-  'Find a cause of partitions that lesson 26 does not have.',
+  'Find a cause of partitions that lesson 26 does not cover.',
   'Make a lesson of your own. The class plays the best ones.',
 ];

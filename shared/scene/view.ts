@@ -46,7 +46,7 @@ export const View = v.strictObject({
   /** The keys to draw. Default: those that requests have named. */
   keys: v.optional(v.pipe(v.array(Name), v.minLength(1), v.maxLength(3))),
   /** For `availability`: the promised share of successful requests. */
-  target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a probability from 0 to 1'))),
+  target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
   /** For `availability`: count requests from this script time on. Default: the whole run. */
   from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** For `availability`: count the requests of these nodes only. Default: all. */

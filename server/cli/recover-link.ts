@@ -35,7 +35,7 @@ const Link = v.object({ code: v.string(), id: v.string(), secret: v.string(), co
 
 await runProgram(MANUAL, (args) => {
   const { values, wanted } = readArguments(args);
-  if (values.server !== undefined) return askServer(values.server.replace(/\/+$/, ''), wanted);
+  if (values.server !== undefined) return askServer(values.server.replace(/\/$/, ''), wanted);
   const use = { role: 'source', folderAccess: wanted === undefined ? 'unlocked' : 'locked' } as const;
   return reportingStoreErrors(() =>
     withPlace(storeLocation(values), use, (place) => changeStore(place, wanted)),
@@ -78,7 +78,7 @@ async function changeStore(place: Place, wanted: string | undefined): Promise<ob
       return stored && issueConsoleLink(stored);
     }));
   if (!link) throw new ProgramError(1, `There is no class ${wanted}. Leave it out to list the classes.`);
-  return withOrigin(process.env['PUBLIC_URL']?.replace(/\/+$/, '') ?? '', link);
+  return withOrigin(process.env['PUBLIC_URL']?.replace(/\/$/, '') ?? '', link);
 }
 
 async function askServer(server: string, wanted: string | undefined): Promise<object> {

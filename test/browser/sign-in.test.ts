@@ -29,6 +29,7 @@ describe('a server with an instructor password', () => {
     await page.goto(`${opened.origin}/recordings`);
     await page.getByLabel('Instructor password').press('Escape');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
+    expect(await page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
     await opened.close();
   });
 

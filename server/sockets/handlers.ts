@@ -85,13 +85,13 @@ export const HANDLERS: Handlers = {
     return { ok: true, secret: await visitor.classroom.rotate(visitor.connection) };
   },
 
-  kill({ classroom: { killServer }, signIn }) {
+  kill({ classroom: { killServer }, signIn }, payload) {
     if (killServer === null)
       return refusal(
         'refused',
         'this server may not be killed: see KILLABLE in docs/operating/configuration.md',
       );
-    if (signIn.isRequired)
+    if (signIn.isRequired && !signIn.isValidToken(payload.signIn ?? ''))
       return refusal('not-allowed', 'Sign in with the instructor password to kill the server.');
     killServer();
     return { ok: true };

@@ -112,10 +112,10 @@ export const WATCH_EVENTS = {
     },
     kill: {
       roles: ['instructor'],
-      schema: v.strictObject({}),
+      schema: v.strictObject({ signIn: v.optional(v.pipe(v.string(), v.maxLength(100))) }),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 1 },
-      text: 'Kills the server that owns the class, as a crash would. Refused unless `owner` reported `killable`. There is no reply on success: the connection drops and another server takes over the class.',
+      text: 'Kills the server that owns the class, as a crash would. Refused unless `owner` reported `killable`. There is no reply on success: the connection drops and another server takes over the class. If the server has `INSTRUCTOR_PASSWORD`, `signIn` must be a token from `POST /api/sign-in`.',
     },
   },
   server: {

@@ -58,7 +58,8 @@ describe('a server with an instructor password', () => {
     await page.getByRole('button', { name: 'Recover the private link' }).click();
     await page.getByRole('button', { name: 'Create a new link' }).click();
     await signIn(page);
-    await page.getByRole('button', { name: 'Save your private link' }).first().waitFor();
+    await page.getByRole('button', { name: 'I have saved it' }).waitFor();
+    expect(await page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
     await opened.close();
   });
 });

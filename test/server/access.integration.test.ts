@@ -4,6 +4,7 @@ import { banner } from '../../server/banner.ts';
 import { realClock } from '../../server/clock.ts';
 import { readConfig } from '../../server/config.ts';
 import { ROUTES } from '../../server/http/routes/index.ts';
+import { HANDLERS } from '../../server/sockets/handlers.ts';
 import { SignIn } from '../../server/access/sign-in.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { openSignedIn, PASSWORD, request } from '../support/api.ts';
@@ -97,6 +98,27 @@ describe('who can do what', () => {
       }
       if (route.startsWith('DELETE')) room = await open();
     }
+  });
+
+  test('kill needs a sign-in token as well as the secret', async () => {
+    const killServer = vi.fn();
+    const handlers = {
+      ...HANDLERS,
+      kill: (visitor, payload) => HANDLERS.kill({ ...visitor, classroom: { killServer } }, payload),
+    };
+    const { url } = await startApp({ env: LOCKED, handlers });
+    const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
+    const room = await openSignedIn(url);
+    const kill = async (payload) =>
+      (await connectInstructor(url, room.code, room.secret)).ask('kill', payload);
+    expect(await kill({})).toMatchObject({ code: 'not-allowed' });
+    expect(await kill({ signIn: room.secret })).toMatchObject({ code: 'not-allowed' });
+    expect(await (await join(url, room.code)).line.raw('kill', { signIn: token })).toMatchObject({
+      code: 'not-allowed',
+    });
+    expect(killServer).not.toHaveBeenCalled();
+    expect(await kill({ signIn: token })).toEqual({ ok: true });
+    expect(killServer).toHaveBeenCalledOnce();
   });
 
   test('the start-up message says what is open', () => {

@@ -3,6 +3,7 @@ import type { ClientPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
 import type { Answer, Connection } from '../net/connection.ts';
 import { newReference } from '../net/reference.ts';
+import { askToSignIn, signInToken } from '../net/sign-in.ts';
 import { Standings, type Outcome } from './standings.svelte.ts';
 import { actWords } from './acts/words.ts';
 
@@ -71,7 +72,12 @@ export class Commands extends Standings {
   /** Kills the server that has the class. No answer is the sign that it is dead. */
   async killServer(control: string): Promise<boolean> {
     return this.settle(control, async () => {
-      const answer = await this.#connection.ask('kill', {});
+      const kill = () => {
+        const signIn = signInToken();
+        return this.#connection.ask('kill', signIn === null ? {} : { signIn });
+      };
+      let answer = await kill();
+      if (!answer.ok && answer.code === 'not-allowed' && (await askToSignIn())) answer = await kill();
       return answer.ok || answer.code !== 'no-answer' ? answer : { ok: true };
     });
   }

@@ -57,12 +57,11 @@ async function visit(
   const page = await context.newPage();
   site.sent.length = 0;
   await page.goto(`${site.url}solo.html?${query}`, { waitUntil: 'commit' });
-  const ready = await page.waitForFunction(
-    `document.querySelector('[data-kind=scene]') && document.querySelectorAll('nav button bdi').length >= ${phones} && performance.now()`,
-    null,
-    { polling: 20 },
-  );
-  const ms = Number(await ready.jsonValue());
+  // As text: this file is compiled without the names of a browser.
+  const ms = await page.evaluate<number>(`new Promise((resolve) => setInterval(() => {
+    const joined = document.querySelectorAll('nav button bdi').length;
+    if (document.querySelector('[data-kind=scene]') && joined >= ${phones}) resolve(performance.now());
+  }, 20))`);
   await page.waitForLoadState('networkidle');
   await context.close();
   return { ms, bytes: site.sent.reduce((sum, { bytes }) => sum + bytes, 0), files: site.sent.length };

@@ -146,7 +146,8 @@ test('free play on the product’s server shows a split brain and its replay, an
   await page.getByRole('button', { name: 'Back to the console' }).click();
   await screen.getByRole('button', { name: 'Make this a lesson' }).click();
   await screen.getByText('Open in the editor').click();
-  await page.getByRole('link', { name: 'Try it alone' }).waitFor();
+  await page.waitForURL(/\/editor/);
+  await page.getByText('Try it alone').first().waitFor();
 
   expect(asked.filter((url) => /\/api\/|socket\.io/.test(url))).toEqual([]);
   expect(readdirSync(stage.server.dataDir, { recursive: true })).toEqual(stored);

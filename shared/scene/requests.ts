@@ -19,7 +19,9 @@ const REQUESTS_MAX = 6;
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 const SLOW = 5000;
-const TIMED_OUT = /(?<!lock wait )time[d ]*out|deadline|no answer/i;
+const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
+/** A refusal despite its name. Not a lookbehind in the pattern above, which Safari cannot parse before 16.4. */
+const LOCK_TIMEOUT = /lock wait time[d ]*out/gi;
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
@@ -129,7 +131,8 @@ function fateOf(operation: OperationRecord): Pick<SceneRequest, 'fate' | 'outcom
     if (kind === 'read') return { fate: 'ok', outcome: words.got };
     return { fate: 'ok', outcome: returned - invoked < SLOW ? words.ok : words.okAfter(returned - invoked) };
   }
-  if (TIMED_OUT.test(error ?? '')) return { fate: 'unanswered', outcome: words.unanswered };
+  if (TIMED_OUT.test((error ?? '').replace(LOCK_TIMEOUT, '')))
+    return { fate: 'unanswered', outcome: words.unanswered };
   return operation.class === 'info'
     ? { fate: 'unanswered', outcome: words.unknown }
     : { fate: 'refused', outcome: words.refused };

@@ -4,6 +4,7 @@ import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
 import { classes } from './classes.ts';
 import { classroom } from './classroom.ts';
+import { decisions } from './decisions.ts';
 import { kernel } from './kernel.ts';
 import { lecture } from './lecture.ts';
 import { longRuns } from './long-runs.ts';
@@ -26,6 +27,7 @@ const BENCHES: readonly Bench[] = [
   classes,
   checkpoints,
   acts,
+  decisions,
   arrivals,
   restart,
   restartMany,

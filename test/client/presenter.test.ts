@@ -293,29 +293,21 @@ describe.each([
 });
 
 test('a class in free play can be given a lesson, which opens in the presenter view', async () => {
-  const offered = {
-    id: '05-x',
-    minutes: 7,
-    title: 'Conflicts',
-    interview: '',
-    answer: '',
-    system: '',
-    nodes: 5,
-  };
   const posted: unknown[] = [];
   vi.stubGlobal('fetch', (path: string, request?: RequestInit) => {
     if (request?.method === 'POST') posted.push([path, request.headers, JSON.parse(request.body as string)]);
-    return Promise.resolve({ json: () => Promise.resolve({ ok: true, lessons: [offered] }) });
+    return Promise.resolve({ json: () => Promise.resolve({ ok: true }) });
   });
   await press('All controls');
   connection.say('slide', { slide: null, notes: null });
   flushSync();
   await press('Lessons');
+  await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
-  await press(/Conflicts/, dialog());
+  await press(/^5 Writing on both sides/, dialog());
   await vi.advanceTimersByTimeAsync(0);
   expect(posted).toMatchObject([
-    [`/api/classrooms/${CODE}/lesson`, { Authorization: `Bearer ${SECRET}` }, { lesson: '05-x' }],
+    [`/api/classrooms/${CODE}/lesson`, { Authorization: `Bearer ${SECRET}` }, { lesson: '05-both-said-yes' }],
   ]);
   show(LOBBY, { act: 2 });
   expect(button('All controls')).toBeDefined();

@@ -47,6 +47,8 @@ const refused: readonly (readonly [ClusterCommand, string])[] = [
   [{ kind: 'skew', node: 'n3', offset: 1 }, 'node: n3 is down'],
   [{ kind: 'jump', node: 'n9', by: 1 }, 'node: there is no node n9'],
   [{ kind: 'jump', node: 'n3', by: 1 }, 'node: n3 is down'],
+  [{ kind: 'timeout', node: 'n9' }, 'node: there is no node n9'],
+  [{ kind: 'timeout', node: 'n1' }, 'node: toy has no election timer to fire'],
   [{ kind: 'decide', node: 'n9', decision: 'vote', option: 'deny' }, 'node: there is no node n9'],
   [
     { kind: 'decide', node: 'n1', decision: 'vote', option: 'deny' },

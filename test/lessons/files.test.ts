@@ -17,7 +17,7 @@ const REFUSED = {
   'mishap-misspelt.json': 'lesson.choices[0].mishap: there is no mishap "stale-read", only stale read, lost',
   'number-without-of.json': 'lesson.number.of: is missing',
   'run-impossible-step.json': 'lesson.runs.other.steps[0].node: n1 is up already',
-  'run-unknown-system.json': 'lesson.runs.other.system: there is no system etdc; there is etcd',
+  'run-unknown-system.json': 'lesson.runs.other.system: there is no system etdc; choose from etcd',
   'share-in-per-cent.json': 'lesson.choices[0].min: a share is from 0 to 1, not 90',
   'two-choices-true.json': 'lesson.choices: 0 and 1 both come true',
 };

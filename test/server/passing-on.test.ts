@@ -215,10 +215,11 @@ test('wrong secrets count for the browser that tries them, not for the server be
   const { apps } = await startTogether(2, { FAILED_CODES_PER_MINUTE: '3', TRUSTED_PROXIES: '1' });
   const [first, second] = apps as [TestApp, TestApp];
   const room = await openClassAt(first.url);
+  let guesses = 0;
   const guess = (browser: string) =>
     fetch(`${second.url}/api/classrooms/${room.code}/lesson`, {
       method: 'POST',
-      headers: { 'x-forwarded-for': browser, authorization: 'Bearer wrong' },
+      headers: { 'x-forwarded-for': browser, authorization: `Bearer wrong-${guesses++}` },
     });
   for (let i = 0; i < 3; i++) expect((await guess('10.0.0.1')).status).toBe(403);
   expect((await guess('10.0.0.1')).status).toBe(429);

@@ -42,7 +42,7 @@ test('an exported site says why nobody can join, and its editor shares a draft a
     await page.close();
     host.close();
   });
-  page.setDefaultTimeout(90_000);
+  page.context().setDefaultTimeout(90_000);
   await page.goto(host.url);
   await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
   const preview = page.getByRole('link', { name: /^4 .*Preview$/ });

@@ -164,4 +164,14 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     ['CAP theorem', 'Consistency', 'Availability'],
     [1, 5],
   ),
+  '32-commit-by-hand': guide(
+    'weigh the options of a participant whose coordinator has gone silent',
+    ['Transactions', 'Atomic commit'],
+    [20],
+  ),
+  '33-election-by-hand': guide(
+    'explain what each of Raft’s voting rules protects against',
+    ['Leader election', 'Quorum'],
+    [1],
+  ),
 };

@@ -127,6 +127,10 @@ class Line implements Redis {
     });
     await within(connected, patienceMs + CONNECT_WITHIN_MS, () => this.#failure);
     this.#patientUntil = Infinity;
+    // Redis accepts a connection without a password, and refuses only its commands.
+    await within(this.#client.ping(), CONNECT_WITHIN_MS, () => this.#failure).catch((error: unknown) => {
+      if (this.isRefusal(error) && error.message.startsWith('NOAUTH')) throw error;
+    });
   }
 
   async send(command: readonly (string | Buffer)[], withinMs = this.#answerWithinMs): Promise<Reply> {

@@ -33,8 +33,8 @@ test('a storyboard has the real wall at every slide, and a refused file does not
 });
 
 test('a lesson number that does not exist is refused before anything starts', () => {
-  expect(storyboard('31', '--out', 'unused')).toMatchObject({
+  expect(storyboard('99', '--out', 'unused')).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('There is no lesson 31.') as string,
+    stderr: expect.stringContaining('There is no lesson 99.') as string,
   });
 });

@@ -237,7 +237,10 @@ describe('what is wrong is named', () => {
     ],
     [{ at: 1, do: 'transfer', node: 'n1', key: 'a', to: 'b', value: 5 }, '; the workload bank has it'],
     [{ at: 1, do: 'cut' }, 'steps[1].between: is missing'],
-    [{ at: 1, do: 'cause', cause: 'dns-failure' }, 'steps[1].from: is required, to say where dns-failure happens'],
+    [
+      { at: 1, do: 'cause', cause: 'dns-failure' },
+      'steps[1].from: is required, to say where dns-failure happens',
+    ],
     [
       { at: 1, do: 'cause', cause: 'congestion', from: 'left' },
       'steps[1].between: is required, because congestion affects two places',

@@ -32,7 +32,9 @@ test('a server on Redis that is killed comes back with its class, and with what 
   const line = await connectRedis(redis.url);
   onTestFinished(() => line.close());
   const keys = (await line.send(['KEYS', '*'])) as Buffer[];
-  expect(keys.map(String).sort()).toEqual(
+  // The pages' files are there for other servers during a rolling update.
+  const stored = keys.map(String).filter((key) => !key.startsWith('quorum-call:asset:'));
+  expect(stored.sort()).toEqual(
     [
       'codes',
       'sizes',

@@ -120,7 +120,7 @@ function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises
       promises.break('P6', `a class stopped: ${health.message}`);
     // Once a lesson has started over, latecomers may share a node.
     if (stored.history.number > 1) continue;
-    const nodes = stored.roster.all.map((person) => JSON.stringify(stored.roster.placeOf(person)));
+    const nodes = stored.roster.present.map((person) => JSON.stringify(stored.roster.placeOf(person)));
     if (new Set(nodes).size !== nodes.length) promises.break('P5', 'two people sit at one node');
   }
 }

@@ -20,7 +20,7 @@ export function connectPresenter(
   const on: Connection['on'] = (event, handler) =>
     plain.on(event, (payload) => {
       handler(
-        event === 'slide' ? (forOnePerson(payload as SlideEvent, isHomework) as typeof payload) : payload,
+        event === 'slide' ? (forOnePerson(payload, isHomework) as typeof payload) : payload,
       );
     });
   const connection = Object.create(plain, { on: { value: on } }) as Connection;

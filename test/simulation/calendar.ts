@@ -33,10 +33,10 @@ export class Calendar {
     this.isTermBegin = false;
     if (this.#fate(12) === 0) {
       this.#wrongBy = this.#fate(2) === 0 ? WRONG_MS : -WRONG_MS;
-      machine.changeDate(this.#wrongBy);
+      this.#change(this.#wrongBy);
       machine.saw('a start with a wrong date');
     } else if (this.#isLong && this.#isEveryClassUsed()) {
-      machine.changeDate(HOLIDAYS_MS);
+      this.#change(HOLIDAYS_MS);
       this.#holidaysUntil = machine.date;
       this.isTermBegin = true;
       machine.saw('holidays');
@@ -45,8 +45,14 @@ export class Calendar {
 
   /** Somebody sets the date. */
   setRight(): void {
-    this.#parts.machine.changeDate(-this.#wrongBy);
+    this.#change(-this.#wrongBy);
     this.#wrongBy = 0;
+  }
+
+  #change(ms: number): void {
+    const { machine, promises } = this.#parts;
+    machine.changeDate(ms);
+    if (ms > 0) for (const room of promises.rooms) room.mayHaveAbsences = true;
   }
 
   /** Whether every class that goes on was written to since the last holidays: none of them may get old. */

@@ -14,7 +14,8 @@ import { FOLDER, type Trouble } from './server.ts';
  *    commands of the instructor.
  * P2 A reference is at most once in a recording, and asked again it has the same answer.
  * P3 An entry that was shown is never another one, and time that was shown does not go back.
- * P4 A student with a confirmed seat gets that seat and no other, until the instructor takes it.
+ * P4 A student with a confirmed seat gets that seat and no other, until the instructor takes it or the student has
+ *    been absent for hours.
  * P5 A taken seat has one owner, and an owner one seat.
  * P6 A class stops only by a disk that lost something, and no error is logged without a fault of the disk.
  * P7 Every browser and every wall computes what the server has.

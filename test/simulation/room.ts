@@ -14,6 +14,10 @@ export class Room {
   readonly #acknowledged = new Map<string, Acknowledged>();
   /** Operations by the reference that they were asked with. */
   readonly #operations = new Map<string, { readonly act: number; readonly id: string }>();
+  /** The date has leapt forward, so the seats of those who were not there may have been freed. */
+  mayHaveAbsences = false;
+  /** The server has freed such a seat. Whoever returns gets any node, and shares one if none is free. */
+  hasHadAbsences = false;
   /** Somebody has asked for the class to end. */
   mayHaveEnded = false;
   /** The instructor has asked for another secret. */

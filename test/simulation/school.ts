@@ -180,7 +180,8 @@ export class School {
           ? (person.node ?? [])
           : [],
       );
-      if (act === 1 && new Set(owners).size < owners.length)
+      const mayShare = act > 1 || promises.rooms.some((room) => room.id === id && room.hasHadAbsences);
+      if (!mayShare && new Set(owners).size < owners.length)
         promises.break('P5', `${id}: two people sit at one of ${owners.join()}`);
       for (const [node, seat] of Object.entries(cluster.sequencer.fold.class.seats)) {
         const isOwned = owners.includes(node);

@@ -114,12 +114,14 @@ function habitsOf(seed: number): DiskHabits {
 
 /** After everything that happens: nobody has two seats, no seat two people, and no class stops without a reason. */
 function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises): void {
-  for (const { cluster, stored } of server?.service.registry.classrooms ?? []) {
+  for (const { id, cluster, stored } of server?.service.registry.classrooms ?? []) {
     const { health } = cluster.sequencer;
     if (health.kind === 'stopped' && !disk.troubles.hasLost)
       promises.break('P6', `a class stopped: ${health.message}`);
+    const room = promises.rooms.find((one) => one.id === id);
+    if (room?.mayHaveAbsences && stored.roster.size < stored.roster.all.length) room.hasHadAbsences = true;
     // Once a lesson has started over, latecomers may share a node.
-    if (stored.history.number > 1) continue;
+    if (stored.history.number > 1 || room?.hasHadAbsences) continue;
     const nodes = stored.roster.present.map((person) => JSON.stringify(stored.roster.placeOf(person)));
     if (new Set(nodes).size !== nodes.length) promises.break('P5', 'two people sit at one node');
   }

@@ -116,7 +116,11 @@ export class Student extends Person {
 
   /** Whether nobody can have taken the seat away, with or without a word. */
   get #isSure(): boolean {
-    const askedAway = this.room.askedAway.get(this.#node ?? '') ?? -Infinity;
+    const { askedAway: times, hasHadAbsences } = this.room;
+    // After an absence, a student may have been given a node of which they have not heard yet.
+    const askedAway = hasHadAbsences
+      ? Math.max(...times.values())
+      : (times.get(this.#node ?? '') ?? -Infinity);
     return !this.#isLeaving && this.#sureSince !== null && this.#sureSince > askedAway + WISH_MS;
   }
 
@@ -161,7 +165,10 @@ export class Student extends Person {
     const mirror = nodeOf(seat);
     this.#running = { run: seat.run, mirror };
     const { id } = mirror.node;
-    if (this.#node !== null && id !== this.#node) {
+    if (this.#node !== null && id !== this.#node && this.room.hasHadAbsences) {
+      this.world.machine.saw('another seat after an absence');
+      this.#node = id;
+    } else if (this.#node !== null && id !== this.#node) {
       this.world.promises.break('P4', `${this.name} sits at ${this.#node} and was given ${id}`);
     }
   }

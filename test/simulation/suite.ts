@@ -37,6 +37,7 @@ const MUST_SEE = [
   'a whole class compared',
   'a write that was cut short',
   'a write without its beginning',
+  'another seat after an absence',
   'an old recording deleted',
   'an old recording set aside',
   'an operation lost with the power, as documented',

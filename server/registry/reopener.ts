@@ -2,7 +2,7 @@ import { bringEngine } from '../engines.ts';
 import { describeError, type Log } from '../log.ts';
 import { loadBookmark, type Bookmark } from '../clusters/recording/bookmark.ts';
 import { CannotOpen, continueRecording, type Opened } from '../clusters/opening.ts';
-import { StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
+import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
 
@@ -21,7 +21,7 @@ export class Reopener {
     this.#log = log;
   }
 
-  /** Adds those that can be resumed to `opened`, in order. Throws as `#open` does; the caller closes what was added. */
+  /** Adds those that can be resumed to `opened`, in order. Throws StoreError, and as `#open` does; the caller closes what was added. */
   async openAll(
     ids: readonly string[],
     opened: Opened[],
@@ -35,6 +35,12 @@ export class Reopener {
         if (result.status === 'fulfilled' && result.value !== null) opened.push(result.value);
       await Promise.all(group);
     }
+    // A class that resumes without a cluster drops its students, which a passing disk error must not cause.
+    const missing = ids.filter((id) => !opened.some(({ fold }) => fold.header.id === id));
+    const unwritable = missing
+      .map((id) => this.#damaged.get(id))
+      .find((why) => why?.obstacle.kind === 'unwritable');
+    if (opened.length > 0 && unwritable !== undefined) throw new StoreError('unwritable', unwritable.message);
   }
 
   /**

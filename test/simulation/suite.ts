@@ -67,7 +67,8 @@ const RUNS_TOGETHER = 12;
  * else. New ones are the business of `npm run fuzz`; any change of the server makes other runs of these as well.
  */
 export const CI_SEEDS = {
-  firstHalf: inStretches(1, RUNS / 2, RUNS_TOGETHER),
+  // The classes of the first half are shorter, so it needs one more stretch to meet the demand.
+  firstHalf: [...inStretches(1, RUNS / 2, RUNS_TOGETHER), { first: RUNS + 1, count: RUNS_TOGETHER }],
   secondHalf: inStretches(1 + RUNS / 2, RUNS / 2, RUNS_TOGETHER),
 };
 

@@ -19,9 +19,7 @@ export function connectPresenter(
   }));
   const on: Connection['on'] = (event, handler) =>
     plain.on(event, (payload) => {
-      handler(
-        event === 'slide' ? (forOnePerson(payload, isHomework) as typeof payload) : payload,
-      );
+      handler(event === 'slide' ? forOnePerson(payload as SlideEvent, isHomework) : payload);
     });
   const connection = Object.create(plain, { on: { value: on } }) as Connection;
   const classroom = new ConsoleClassroom(code, connection);

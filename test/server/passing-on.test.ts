@@ -219,7 +219,7 @@ test('wrong secrets count for the browser that tries them, not for the server be
   const guess = (browser: string) =>
     fetch(`${second.url}/api/classrooms/${room.code}/lesson`, {
       method: 'POST',
-      headers: { 'x-forwarded-for': browser, authorization: `Bearer wrong-${guesses++}` },
+      headers: { 'x-forwarded-for': browser, authorization: `Bearer ${String(guesses++).repeat(30)}` },
     });
   for (let i = 0; i < 3; i++) expect((await guess('10.0.0.1')).status).toBe(403);
   expect((await guess('10.0.0.1')).status).toBe(429);

@@ -38,7 +38,7 @@ export class DecisionGate {
     return this.#fold.header.nodes.filter((node) => this.isSittingOut(node));
   }
 
-  /** Whether time stands still for a decision. */
+  /** Whether time is paused for a decision. */
   get isWaiting(): boolean {
     return this.stopAt <= this.#fold.now;
   }

@@ -53,7 +53,7 @@ export class SoloClass {
   }
 
   startOver(): void {
-    void this.#start('anew');
+    void this.#start('start-over');
   }
 
   close(): void {
@@ -62,7 +62,7 @@ export class SoloClass {
     this.#takeovers.close();
   }
 
-  async #start(how: 'if-free' | 'take' | 'anew'): Promise<void> {
+  async #start(how: 'if-free' | 'take' | 'start-over'): Promise<void> {
     this.#stop({ kind: 'starting' });
     // Its script loads while the database is read.
     const worker = new Worker(new URL('../../../server/solo/worker.ts', import.meta.url), { type: 'module' });
@@ -72,7 +72,7 @@ export class SoloClass {
     worker.onerror = () => isCurrent() && this.#stop({ kind: 'failed' });
     if (how !== 'if-free') this.#tab.take();
     else if (!(await this.#tab.takeIfFree())) return this.#stop({ kind: 'elsewhere' });
-    const stored = await this.#load(how === 'anew');
+    const stored = await this.#load(how === 'start-over');
     if (!isCurrent()) return stored?.database.close();
     this.storage = stored === null ? 'blocked' : 'saved';
     if (stored !== null) {

@@ -9,13 +9,13 @@ import { measure } from './support/real/measure.ts';
 
 const USAGE = `Usage: npm run measure -- [--runs N] [--into FOLDER] SCRIPT.json…
 
-Plays scripts on real servers of this machine, in a network of their own, and says where the simulator answers differently.
-SCRIPT.json is a script as for npm run simulate, or a file of test/measured/ to be measured again.
+Runs scripts against real servers in an isolated local network and reports where the simulator's responses differ.
+SCRIPT.json is a script as for npm run simulate, or a file from test/measured/ to measure again.
 
-  --runs N        how often each script is played (default 3)
-  --into FOLDER   writes the answers to FOLDER/SYSTEM/SCRIPT.json, in the form of test/measured/
+  --runs N        how many times to run each script (default 3)
+  --into FOLDER   write the responses to FOLDER/SYSTEM/SCRIPT.json, in the format of test/measured/
 
-Needs Linux, root, and the servers of the script's system. It says what is missing.
+Needs Linux, root, and the servers of the script's system. Missing requirements are reported.
 `;
 
 /** npm run measure: plays scripts on real servers, and holds the simulator against them. */

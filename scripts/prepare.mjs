@@ -111,7 +111,7 @@ export function builtProgram(file) {
 }
 
 export function build() {
-  console.error('Building page and server …');
+  console.error('Building the client and the server …');
   // Taken before the build: what is edited meanwhile makes the build stale, not the stamp wrong.
   const stamp = sourcesStamp();
   keepEarlierAssets();

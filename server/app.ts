@@ -119,7 +119,7 @@ export async function createApp(parts: AppParts): Promise<App> {
   if (front !== null)
     metrics.show(
       'passed_on',
-      'Requests and connections passed on to the owners of their classes',
+      'Requests and connections forwarded to the server that owns the class',
       () => front.passing,
     );
   const base = config.PUBLIC_URL === undefined ? '' : new URL(config.PUBLIC_URL).pathname.replace(/\/$/, '');
@@ -135,7 +135,7 @@ export async function createApp(parts: AppParts): Promise<App> {
       return trouble === null ? { ok: true, ...owned } : { ok: false, reason: trouble, ...owned };
     },
     readiness() {
-      const reason = registry.isDraining ? 'the server is about to stop' : service.storeTrouble;
+      const reason = registry.isDraining ? 'the server is shutting down' : service.storeTrouble;
       return { ready: reason === null, server: sharing?.name, reason };
     },
     metrics: () => metrics.text(),

@@ -59,10 +59,10 @@ export function createMetrics(): ServerMetrics {
   gauge('nodes', 'Simulated nodes in memory', () => clusters().reduce((sum, { size }) => sum + size, 0));
   gauge(
     'event_loop_lag_p99_milliseconds',
-    'Lateness of the event loop, 99th percentile of the last 5 s',
+    'Event loop lag, 99th percentile over the last 5 s',
     () => recentLag,
   );
-  gauge('resident_memory_bytes', 'Memory of the process', () => process.memoryUsage.rss());
+  gauge('resident_memory_bytes', 'Resident memory of the process', () => process.memoryUsage.rss());
 
   const sockets = new Gauge({
     name: 'quorum_call_sockets',
@@ -70,28 +70,25 @@ export function createMetrics(): ServerMetrics {
     labelNames: ['role'],
     registers,
   });
-  const handled = histogram('answer_seconds', 'Time from an event to its answer');
+  const handled = histogram('answer_seconds', 'Time to handle a socket event');
   const appended = histogram('append_seconds', 'Time to write a batch of lines to a recording');
-  const synced = histogram('sync_seconds', 'Time to bring written lines to the disk');
+  const synced = histogram('sync_seconds', 'Time to flush a recording to disk');
   const entries = counter('entries_total', 'Entries recorded');
-  const events = counter('events_total', 'Events from browsers that were handled', ['event']);
+  const events = counter('events_total', 'Socket events handled', ['event']);
   const refusals = counter('refusals_total', 'Requests refused, by code', ['code']);
-  const failures = counter('handler_failures_total', 'Handlers that threw', ['event']);
+  const failures = counter('handler_failures_total', 'Socket event handlers that threw an exception', [
+    'event',
+  ]);
   const turnedAway = counter('connections_refused_total', 'Connections refused, by code', ['code']);
   const messages = counter('messages_sent_total', 'Messages to browsers, by event', ['event']);
   const written = counter('sent_characters_total', 'Characters sent to browsers');
-  const gone = counter('sent_away_total', 'Browsers sent away, by reason', ['reason']);
-  const cut = counter(
-    'slow_browsers_cut_total',
-    'Browsers disconnected because they did not read what was sent',
-  );
+  const gone = counter('sent_away_total', 'Browsers disconnected by the server, by reason', ['reason']);
+  const cut = counter('slow_browsers_cut_total', 'Browsers disconnected for reading too slowly');
   const disagreements = counter(
     'digests_disagreeing_total',
-    'Browsers whose node differed from that on the server',
+    'Node state mismatches between a browser and the server',
   );
-  const resumes = counter('resumes_total', 'Seats given back to a returning browser, by how it was done', [
-    'how',
-  ]);
+  const resumes = counter('resumes_total', 'Seats resumed after a reconnect, by method', ['how']);
 
   return {
     classroom: {
@@ -120,11 +117,14 @@ export function createMetrics(): ServerMetrics {
     show: gauge,
     watchOwners(owners) {
       gauge('classes_owned', 'Classes that this process serves', () => owners.size);
-      const age = 'Time since Redis last heard that they are here';
+      const age = 'Time since the leases were last renewed in Redis';
       gauge('renewal_age_seconds', age, () => owners.ageMs / 1000);
-      const taken = counter('classes_taken_total', 'Classes taken, new or from others');
-      const lost = counter('classes_given_up_total', 'Classes given up, by reason', ['why']);
-      const dismissed = counter('owners_dismissed_total', 'Owners found gone before their time was over');
+      const taken = counter('classes_taken_total', 'Class leases acquired');
+      const lost = counter('classes_given_up_total', 'Class leases released or lost, by reason', ['why']);
+      const dismissed = counter(
+        'owners_dismissed_total',
+        'Leases revoked from unresponsive servers before they expired',
+      );
       owners.listen({
         taken: () => taken.inc(),
         lost: (why) => lost.inc({ why }),

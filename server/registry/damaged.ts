@@ -54,7 +54,7 @@ export class DamagedRecordings {
   async add(id: string, why: Damaged): Promise<void> {
     const { message } = why;
     if (this.#known.get(id)?.message !== message) {
-      this.#log.error({ recording: id, message }, 'a recording cannot be gone on with and stays as it is');
+      this.#log.error({ recording: id, message }, 'cannot resume recording; file left unchanged');
     }
     const stamp = await this.#store.stamp(id);
     if (this.#known.size < REMEMBERED_MAX || this.#known.has(id)) this.#known.set(id, { ...why, stamp });
@@ -71,7 +71,7 @@ export class DamagedRecordings {
       if (people !== null) return people;
       const fault = await ClassroomFile.faultOf(this.#store, id);
       if (fault === null && !isClass && !(await this.#isUnfinished(id))) {
-        this.#log.info({ recording: id }, 'a recording has no list of people: it can be replayed only');
+        this.#log.info({ recording: id }, 'recording has no people file; it can be replayed but not resumed');
       } else {
         const message = `${id}.people.json ${fault ?? 'is missing: put it back'}`;
         await this.add(id, { bytes: null, message, obstacle: { kind: 'people' } });

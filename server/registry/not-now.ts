@@ -12,7 +12,7 @@ export class AskAgain extends Error {
 export class Draining extends AskAgain {
   override readonly name = 'Draining';
   constructor() {
-    super('the server is about to stop: try again in a moment');
+    super('the server is shutting down: try again in a moment');
   }
 }
 

@@ -73,7 +73,7 @@ export class Registry {
   /** Begins to look for the codes of the classes that are there. Each is opened when somebody comes for it. */
   start(): void {
     this.#codes.read().catch((error: unknown) => {
-      this.#parts.log.error(describeError(error), 'the codes of the classes could not be read');
+      this.#parts.log.error(describeError(error), 'cannot read the room codes of stored classes');
     });
   }
 
@@ -88,7 +88,7 @@ export class Registry {
         // Shared, it is opened where its people come to, so that none of them has to be passed on.
         if (this.#isShared) await opened.log.close();
         else this.#open.set(code, new Classroom(stored, [opened], this.#parts));
-        this.#parts.log.info({ recording: header.id, system: header.system }, 'a classroom was opened');
+        this.#parts.log.info({ recording: header.id, system: header.system }, 'opened a classroom');
         return { code, secret };
       });
     } catch (error) {
@@ -163,7 +163,7 @@ export class Registry {
       if (isLast) this.#codes.remove(id);
       this.damaged.forget(recording);
     });
-    this.#parts.log.info({ recording }, 'a recording was taken away');
+    this.#parts.log.info({ recording }, 'deleted a recording');
   }
 
   /** Deletes all of a class, and sends away whoever is in it. Throws AskAgain and StoreError. */
@@ -186,7 +186,7 @@ export class Registry {
       }
       this.#codes.remove(id);
     });
-    this.#parts.log.info({ classroom: id }, 'a class was deleted');
+    this.#parts.log.info({ classroom: id }, 'deleted a class');
   }
 
   /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws AskAgain. */
@@ -327,7 +327,7 @@ export class Registry {
       await classroom.close();
     } catch (error) {
       const reason = error instanceof StoreError ? error.message : describeError(error).error;
-      this.#parts.log.error({ recording: classroom.id, reason }, 'a recording could not be closed properly');
+      this.#parts.log.error({ recording: classroom.id, reason }, 'failed to close a recording');
     }
   }
 }

@@ -54,12 +54,12 @@ export class Reopener {
       if (bookmark !== null) return await this.#openFrom(id, bookmark, pause, makeRoom);
       this.#log.info(
         { recording: id },
-        'a recording has no bookmark of this version, and is folded at length',
+        'no restart snapshot from this version; replaying the recording instead',
       );
     } catch (error) {
       if (error instanceof TooManyClassrooms || error instanceof StoreUnavailable) throw error;
       await pause();
-      this.#log.warn({ recording: id, ...describeError(error) }, 'a bookmark was passed over');
+      this.#log.warn({ recording: id, ...describeError(error) }, 'ignored an unusable restart snapshot');
     }
     return this.#openFrom(id, null, pause, makeRoom);
   }
@@ -76,8 +76,9 @@ export class Reopener {
     const { damage, recording } = found.reading;
     const bookmark = found.whole ? null : marked;
     try {
-      if (bookmark !== marked) this.#log.warn({ recording: id }, 'a bookmark of lines that are not there');
-      if (damage !== null) this.#log.warn({ recording: id, damage }, 'a recording was damaged');
+      if (bookmark !== marked)
+        this.#log.warn({ recording: id }, 'restart snapshot does not match the recording');
+      if (damage !== null) this.#log.warn({ recording: id, damage }, 'found damage in a recording');
       if (recording !== null && recording.entries.at(-1)?.command.kind === 'end') {
         await found.log?.close();
         return null;
@@ -103,7 +104,7 @@ export class Reopener {
     const { seq, at } = wrongCheckpoint;
     this.#log.warn(
       { recording: id, seq, at },
-      'a checkpoint does not agree with the entries and was passed over',
+      'ignored a checkpoint that does not match the recorded entries',
     );
   }
 }

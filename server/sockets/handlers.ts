@@ -62,7 +62,7 @@ export const HANDLERS: Handlers = {
 
   async step(visitor, { by }) {
     const cluster = clusterOf(visitor);
-    if (!cluster.sequencer.fold.class.held) return refusal('refused', 'nothing is held');
+    if (!cluster.sequencer.fold.class.held) return refusal('refused', 'time is not paused');
     return { ok: true, now: await cluster.step(by) };
   },
 
@@ -89,7 +89,7 @@ export const HANDLERS: Handlers = {
     if (killServer === null)
       return refusal(
         'refused',
-        'this server may not be killed: see KILLABLE in docs/operating/configuration.md',
+        'killing this server is disabled: see KILLABLE in docs/operating/configuration.md',
       );
     if (signIn.isRequired && !signIn.isValidToken(payload.signIn ?? ''))
       return refusal('not-allowed', 'Sign in with the instructor password to kill the server.');

@@ -30,7 +30,7 @@ export function describeDamage({ kind, key, amount }: Pick<Damage, 'kind' | 'key
     case 'double booking':
       return `${key} was sold twice.`;
     case 'copies differ':
-      return `The copies of ${key} differ for good.`;
+      return `The copies of ${key} have diverged permanently.`;
     case 'money made or lost':
       return `${Math.abs(amount ?? 0)} ${(amount ?? 0) > 0 ? 'appeared from nowhere' : 'vanished'}.`;
     case 'overdraft':

@@ -44,33 +44,33 @@ export function difference(before: unknown, after: unknown): Delta {
  * RangeError when the delta does not fit or is none, as one from a damaged or hostile file may not be.
  */
 export function patch(before: unknown, delta: Delta): unknown {
-  if (!isRecord(delta)) throw new RangeError('a delta is no delta');
+  if (!isRecord(delta)) throw new RangeError('invalid delta: expected an object');
   switch (delta.is) {
     case 'keep':
       return before;
     case 'value':
-      if (delta.value === undefined) throw new RangeError('a delta has no value');
+      if (delta.value === undefined) throw new RangeError('invalid delta: the value is missing');
       return delta.value;
     case 'members':
       return changeMembers(before, delta);
     case 'items':
       return changeItems(before, delta);
     case 'ditto':
-      throw new RangeError('a delta repeats what is not there');
+      throw new RangeError('invalid delta: there is no previous change to repeat');
     default:
-      throw new RangeError('a delta of an unknown kind');
+      throw new RangeError('invalid delta: unknown kind');
   }
 }
 
 function changeMembers(before: unknown, delta: Delta & { is: 'members' }): unknown {
   const { set = {}, change: changes = {}, drop = [] } = delta;
-  if (!isRecord(before)) throw new RangeError('a delta of members does not fit what it changes');
+  if (!isRecord(before)) throw new RangeError('invalid delta: the target is not an object');
   if (!isRecord(set) || !isRecord(changes) || !Array.isArray(drop)) {
-    throw new RangeError('a delta of members has a part that is none');
+    throw new RangeError('invalid delta: malformed set, change or drop');
   }
   const after = copyOf(before);
   for (const key of drop) {
-    if (typeof key !== 'string') throw new RangeError('a delta drops something that is no member');
+    if (typeof key !== 'string') throw new RangeError('invalid delta: a dropped key is not a string');
     delete after[key];
   }
   for (const key of unorderedKeysOf(set)) after[demandName(key)] = set[key];
@@ -91,20 +91,20 @@ function changeMembers(before: unknown, delta: Delta & { is: 'members' }): unkno
 
 function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
   const { length, change: changes = [], tail = [] } = delta;
-  if (!Array.isArray(before)) throw new RangeError('a delta of items does not fit what it changes');
+  if (!Array.isArray(before)) throw new RangeError('invalid delta: the target is not an array');
   if (!Array.isArray(changes) || !Array.isArray(tail)) {
-    throw new RangeError('a delta of items has a part that is none');
+    throw new RangeError('invalid delta: malformed change or tail');
   }
   const kept = Math.min(before.length, length);
   if (!Number.isSafeInteger(length) || length < 0 || length !== kept + tail.length) {
-    throw new RangeError('a delta has too few items or too many');
+    throw new RangeError('invalid delta: wrong array length');
   }
   const after: unknown[] = before.slice(0, kept);
   let previous: Delta | undefined;
   for (const pair of changes as readonly unknown[]) {
     const [index, item] = Array.isArray(pair) ? (pair as [unknown, Delta]) : [];
     if (typeof index !== 'number' || item === undefined || !Object.hasOwn(after, index)) {
-      throw new RangeError('a delta changes an item that is not there');
+      throw new RangeError('invalid delta: array index out of range');
     }
     previous = spellOut(item, previous);
     after[index] = patch(after[index], previous);
@@ -114,7 +114,7 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
 }
 
 function demandName(key: string): string {
-  if (key in Object.prototype) throw new RangeError(`a delta names member ${key}`);
+  if (key in Object.prototype) throw new RangeError(`invalid delta: reserved key ${key}`);
   return key;
 }
 

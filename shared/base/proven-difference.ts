@@ -76,5 +76,5 @@ function* ofMembers(
 }
 
 function fail(): never {
-  throw new DeltaError('a delta leads to another value than it was made of');
+  throw new DeltaError('applying the delta does not reproduce the value');
 }

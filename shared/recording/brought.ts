@@ -90,7 +90,7 @@ function causeOf({ line, code, message }: Damage, { recording }: Reading, lines:
   const before = recording?.entries.at(-1)?.seq ?? 0;
   const seq = seqIn(own);
   if (seq === null) return message;
-  const said = 'does not follow from the line before it';
+  const said = 'breaks the hash chain';
   if (seq === before + 2) return `${said}: entry ${before + 1} is missing`;
   if (seq > before + 2) return `${said}: entries ${before + 1} to ${seq - 1} are missing`;
   if (seq < before) return `${said}: it belongs earlier in the file`;

@@ -102,7 +102,7 @@ export function decodeLine(text: string, previous: string): { readonly line: Lin
     demandReadableVersion(text);
     throw new LineError(
       'chain',
-      'does not follow from the line before it: one of them was changed, or one is missing',
+      'breaks the hash chain: it or the previous line was changed, or a line is missing',
     );
   }
   const parsed = parseJson(content);

@@ -41,7 +41,7 @@ export function roundsOf({ slides }: LessonPlan, upTo: number): { index: number;
 /** Replays a run for the debrief at `index`, yielding often. */
 export function* debriefOf(plan: LessonPlan, index: number, played: Played): Generator<void, Debrief> {
   const slide = plan.slides[index];
-  if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is no debrief`);
+  if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is not a debrief`);
   const { spec, until, picture } = slide;
   const fold = yield* playTo(played, until);
   const requests = dataOperations(fold.world.operations).filter(({ invoked }) => invoked >= picture.since);

@@ -94,7 +94,7 @@ export const Lesson = v.pipe(
     v.check(
       ({ choices, expected = 0 }) =>
         choices === undefined || (Number.isInteger(expected) && expected < choices.length),
-      'must be the place of a choice, from 0',
+      'must be the index of a choice, counting from 0',
     ),
     ['expected'],
   ),

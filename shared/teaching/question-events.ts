@@ -117,7 +117,7 @@ function change(
     case 'again':
       if (isGoal) return { refusal: 'nobody votes on a goal' };
       if (asked.is !== 'closed') return { refusal: 'close the question first' };
-      if (asked.votes.length > 1) return { refusal: 'there was a second vote already' };
+      if (asked.votes.length > 1) return { refusal: 'there has already been a second vote' };
       return { ...asked, is: 'open', votes: [...asked.votes, {}] };
     case 'grade':
       return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };

@@ -45,7 +45,7 @@ test('a link that comes and goes is cut and healed each time', () => {
 test('what only the simulator can play is refused with its place', () => {
   const refusal = (step, more) => () => scheduleOf(script([step], more));
   expect(refusal({ do: 'skew', at: 1, node: 'n1', offset: 5 })).toThrow(
-    /^steps\[0\]: slow links and wrong clocks/,
+    /^steps\[0\]: slow links and clock skew/,
   );
   expect(refusal({ do: 'cut', at: 1, from: ['n1'], to: ['n2'], traffic: 'clients' })).toThrow(
     /^steps\[0\]\.traffic: /,

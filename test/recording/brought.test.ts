@@ -25,7 +25,7 @@ describe('a recording that an editor saved again', () => {
   });
 
   const third = lines.findIndex((line) => line.includes('"seq":3') && line.includes('"entry"'));
-  const said = 'does not follow from the line before it';
+  const said = 'breaks the hash chain';
 
   test.each([
     [

@@ -87,7 +87,7 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
     for (const option of [[], ['--verify']]) {
       const { status, stdout, stderr } = run('replay', file('changed.jsonl'), ...option);
       expect([status, stdout]).toEqual([1, '']);
-      expect(stderr).toContain('line 2, after entry 0: does not follow from the line before it');
+      expect(stderr).toContain('line 2, after entry 0: breaks the hash chain');
     }
     writeFileSync(file('saved.jsonl'), `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`);
     expect(run('replay', file('saved.jsonl'), '--verify')).toMatchObject({

@@ -58,7 +58,7 @@ test('copies that only wait for a heal are no damage; those that a merge left di
     causes(traced('box-office', 'seats', [...contested, ...merge], { prefers: 'availability' })),
   ).toEqual([
     ['2A was sold twice.', null],
-    ['The copies of 2A differ for good.', 'n3 mine'],
+    ['The copies of 2A have diverged permanently.', 'n3 mine'],
   ]);
 });
 

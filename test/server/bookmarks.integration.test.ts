@@ -208,16 +208,16 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
 
   test.each<[string, string | null, (folder: string, id: string, other: string) => Promise<void>]>([
     ['none is wrong', null, () => Promise.resolve()],
-    ['missing', 'has no bookmark of this version', (folder, id) => fs.rm(bookmarkOf(folder, id))],
+    ['missing', 'no restart snapshot from this version', (folder, id) => fs.rm(bookmarkOf(folder, id))],
     [
       'torn',
-      'a bookmark was passed over',
+      'ignored an unusable restart snapshot',
       async (folder, id) =>
         truncate(bookmarkOf(folder, id), Math.floor((await fs.stat(bookmarkOf(folder, id))).size / 2)),
     ],
     [
       'one bit changed',
-      'a bookmark was passed over',
+      'ignored an unusable restart snapshot',
       async (folder, id) => {
         const bytes = await readFile(bookmarkOf(folder, id));
         const at = bytes.indexOf('colour');
@@ -227,7 +227,7 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     ],
     [
       'by another program',
-      'has no bookmark of this version',
+      'no restart snapshot from this version',
       async (folder, id) => {
         const text = await readFile(bookmarkOf(folder, id), 'utf8');
         await writeFile(bookmarkOf(folder, id), text.replace(/"program":"./, '"program":"x'));
@@ -235,7 +235,7 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     ],
     [
       'of another class',
-      'a bookmark of lines that are not there',
+      'restart snapshot does not match the recording',
       (folder, id, other) => fs.copyFile(bookmarkOf(folder, other), bookmarkOf(folder, id)),
     ],
     [
@@ -263,13 +263,13 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     const back = await connectStudent(second.url, room.code, ana.token);
     expect((await back.next('seat')).mirror.ledger.operations).toHaveLength(1);
     expect(await back.ask('operate', { ref, request })).toEqual(answer);
-    const said = second.journal.filter((line) => line.includes('bookmark'));
+    const said = second.journal.filter((line) => line.includes('restart snapshot'));
     expect(said).toHaveLength(expected === null ? 0 : 1);
     if (expected !== null) expect(said[0]).toContain(expected);
     // At the end there is one again, of the class as it is now.
     await second.stop();
     const third = await startApp({ folder: first.folder });
     await connectStudent(third.url, room.code, ana.token);
-    expect(third.journal.filter((line) => line.includes('bookmark'))).toEqual([]);
+    expect(third.journal.filter((line) => line.includes('restart snapshot'))).toEqual([]);
   });
 });

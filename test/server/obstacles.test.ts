@@ -151,7 +151,7 @@ test('a class that has ended and has no people file is nobody’s trouble', asyn
   await first.stop();
   await rm(people(one()));
   const app = await startApp({ folder });
-  await until('it was looked at', () => app.journal.join('').includes('it can be replayed only'));
+  await until('it was looked at', () => app.journal.join('').includes('can be replayed but not resumed'));
   expect(await listed(app, one())).toMatchObject({ damaged: null });
 });
 
@@ -167,7 +167,7 @@ test.each([{ system: 'etcd', nodes: 5 }, { lesson: '27-across-the-world' }])(
     await first.stop();
     await rm(people(begun));
     const app = await startApp({ folder });
-    await until('it was looked at', () => app.journal.join('').includes('it can be replayed only'));
+    await until('it was looked at', () => app.journal.join('').includes('can be replayed but not resumed'));
     expect(await listed(app, begun)).toMatchObject({ damaged: null });
   },
 );

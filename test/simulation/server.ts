@@ -50,7 +50,7 @@ export async function startServer(parts: {
   const log = {
     debug: nothing,
     info: (_: object, message: string) => {
-      if (message.includes('no bookmark')) machine.saw('reopened without a bookmark');
+      if (message.includes('no restart snapshot')) machine.saw('reopened without a bookmark');
     },
     warn: tell('warn'),
     error: tell('error'),

@@ -20,6 +20,6 @@ export async function buildEngine(): Promise<string> {
   });
   const [output] = Array.isArray(built) ? built : [];
   const [chunk, ...others] = output?.output ?? [];
-  if (chunk?.type !== 'chunk' || others.length > 0) throw new Error('an engine is to be one file');
+  if (chunk?.type !== 'chunk' || others.length > 0) throw new Error('an engine must build to a single file');
   return chunk.code;
 }

@@ -46,7 +46,8 @@ class Writer {
     const name = declaration.name.text;
     const known = this.#written.get(name);
     if (known?.from === declaration) return;
-    if (known !== undefined) throw new Error(`two types of the door are called ${name}: rename one`);
+    if (known !== undefined)
+      throw new Error(`two types in the engine interface are called ${name}: rename one`);
     const isComputed = ts.isTypeAliasDeclaration(declaration) && asksValues(declaration.type);
     this.#written.set(name, { from: declaration, text: '' });
     const text = isComputed

@@ -74,7 +74,8 @@ export function parseMeasurement(text: string): Measurement {
   const steps = parsed.steps.flatMap((step, index): MeasuredStep[] => {
     const { answers } = script.steps[index] ?? {};
     if (answers === undefined) return [];
-    if (!isAsked(step)) throw new MeasurementError(`steps[${index}].answers: nobody answers to ${step.do}`);
+    if (!isAsked(step))
+      throw new MeasurementError(`steps[${index}].answers: a ${step.do} step has no response`);
     return [{ step, answers }];
   });
   return { source: measured, script: parsed, steps };

@@ -11,9 +11,7 @@ const DATABASE = 'db';
 
 export const couchdb: RealSystem = {
   id: 'couchdb',
-  programs: [
-    { name: 'couchdb', notInDebian: 'conda-forge has it, and so have its makers, couchdb.apache.org' },
-  ],
+  programs: [{ name: 'couchdb', notInDebian: 'install it from conda-forge or couchdb.apache.org' }],
   kinds: ['read', 'write', 'delete', 'sync'],
   knobs: ['mode', 'q', 'n', 'neighbours', 'replication', 'direction'],
   source() {

@@ -61,12 +61,11 @@ export async function measure(
 }
 
 function demandMachine({ programs }: RealSystem): void {
-  if (process.platform !== 'linux')
-    throw new MeasurementError('only Linux has the network namespaces that this needs');
+  if (process.platform !== 'linux') throw new MeasurementError('measuring needs Linux network namespaces');
   const missing = [...ALWAYS, ...programs].filter(({ name }) => !isInstalled(name));
   if (missing.length > 0) throw new MeasurementError(howToInstall(missing));
   if (process.getuid?.() !== 0)
-    throw new MeasurementError('only root may make network namespaces: run it with sudo');
+    throw new MeasurementError('creating network namespaces needs root: run this with sudo');
 }
 
 function howToInstall(missing: readonly Program[]): string {

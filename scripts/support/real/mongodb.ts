@@ -18,7 +18,7 @@ export const mongodb: RealSystem = {
   programs: [
     {
       name: 'mongod',
-      notInDebian: 'conda-forge has it as mongodb, and its makers, mongodb.com, as mongodb-org-server',
+      notInDebian: 'install mongodb from conda-forge, or mongodb-org-server from mongodb.com',
     },
   ],
   kinds: ['read', 'write', 'delete', 'increment', 'append', 'add', 'remove', 'cas'],

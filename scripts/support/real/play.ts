@@ -73,7 +73,7 @@ async function formCluster(
   } catch (error) {
     // Why a cluster does not come up is what its servers say.
     const reason = error instanceof Error ? error.message : String(error);
-    throw new MeasurementError(`${reason}. The servers said:\n${servers.lastWords()}`, { cause: error });
+    throw new MeasurementError(`${reason}. Server output:\n${servers.lastWords()}`, { cause: error });
   }
   return { hosts, servers, cluster };
 }

@@ -52,7 +52,7 @@ export function run(place: Place, command: readonly string[], input = '', limit 
 export async function mustRun(place: Place, command: readonly string[], input = ''): Promise<string> {
   const { code, out, err } = await run(place, command, input);
   if (code === 0) return out;
-  throw new Error(`${command.join(' ')}: ${(err || out).trim() || `ended with ${code}`}`);
+  throw new Error(`${command.join(' ')}: ${(err || out).trim() || `exited with ${code}`}`);
 }
 
 /** Resolves when a process has ended. */
@@ -78,5 +78,5 @@ export async function until<T>(what: string, ask: () => Promise<T | null>): Prom
     const answer = await ask();
     if (answer !== null) return answer;
   }
-  throw new Error(`${what}: not within two minutes`);
+  throw new Error(`${what}: timed out after two minutes`);
 }

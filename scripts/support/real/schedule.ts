@@ -74,9 +74,10 @@ function momentOf(at: number, command: ClusterCommand, place: string, { steps }:
     case 'link':
     case 'skew':
     case 'jump':
-      throw new MeasurementError(`${place}: slow links and wrong clocks cannot be measured`);
+      throw new MeasurementError(`${place}: slow links and clock skew cannot be measured`);
     default:
-      if ('traffic' in command) throw new MeasurementError(`${place}.traffic: a real cut stops all traffic`);
+      if ('traffic' in command)
+        throw new MeasurementError(`${place}.traffic: a real partition blocks all traffic`);
       return null;
   }
 }

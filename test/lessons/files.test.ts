@@ -67,7 +67,7 @@ test.each([
   [{ ...bare, expected: 0, words }, 'lesson.choices: there must be either choices, a number or a goal'],
   [{ ...ofGoal, choices }, 'lesson.choices: there must be either choices, a number or a goal'],
   [{ ...EXAMPLE, words }, 'lesson.words.choices: there must be one for each of the choices'],
-  [{ ...EXAMPLE, expected: 3 }, 'lesson.expected: must be the place of a choice, from 0'],
+  [{ ...EXAMPLE, expected: 3 }, 'lesson.expected: must be the index of a choice, counting from 0'],
   [{ ...EXAMPLE, expected: 0 }, 'lesson.expected: is 0, but choice 1 comes true'],
   [{ ...ofGoal, expected: 0 }, 'lesson.expected: must be given, but not for a goal'],
   [{ ...ofGoal, goal: { mishap: 'stale' } }, 'lesson.goal.mishap: there is no mishap "stale"'],

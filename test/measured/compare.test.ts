@@ -75,7 +75,7 @@ test('a file that is wrong is refused with the place', () => {
     }
   };
   expect(refusal((file) => (file.script.steps[1].answers = []))).toBe(
-    'steps[1].answers: nobody answers to pause',
+    'steps[1].answers: a pause step has no response',
   );
   expect(refusal((file) => delete file.measured.on)).toMatch(/^measured\.on: /);
   expect(refusal((file) => (file.script.steps[0].answers[0].took = -1))).toMatch(

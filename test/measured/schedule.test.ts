@@ -68,10 +68,10 @@ test.runIf(process.platform === 'linux')(
         /^ip, nft, .*etcd, etcdctl: not installed\. On Debian: apt-get install iproute2 .*etcd-server etcd-client$/,
       );
       await expect(measure(script([], { system: 'couchdb' }), 1, () => {})).rejects.toThrow(
-        /, couchdb: not installed\. On Debian: apt-get install [^.]*util-linux\. couchdb is not in Debian: conda-forge has it/,
+        /, couchdb: not installed\. On Debian: apt-get install [^.]*util-linux\. couchdb is not in Debian: install it from conda-forge/,
       );
       await expect(measure(script([], { system: 'mongodb' }), 1, () => {})).rejects.toThrow(
-        /, mongod: not installed\. .*\. mongod is not in Debian: conda-forge has it as mongodb/,
+        /, mongod: not installed\. .*\. mongod is not in Debian: install mongodb from conda-forge/,
       );
     } finally {
       vi.unstubAllEnvs();

@@ -16,6 +16,7 @@ const ui = ['test/client/**/*.test.ts'];
 const uiIntegration = ['test/client/**/*.integration.test.ts'];
 const superseded = ['test/engines/superseded/**/*.test.ts'];
 
+const uiOptions = { environment: 'happy-dom', setupFiles: ['./test/support/ui-timeouts.ts'] };
 const uiPlugins = () => [svelte(), svelteTesting(), loaders()];
 
 export default defineConfig({
@@ -57,12 +58,12 @@ export default defineConfig({
       {
         extends: true,
         plugins: uiPlugins(),
-        test: { name: 'ui', include: ui, exclude: uiIntegration, environment: 'happy-dom' },
+        test: { name: 'ui', include: ui, exclude: uiIntegration, ...uiOptions },
       },
       {
         extends: true,
         plugins: uiPlugins(),
-        test: { name: 'ui-integration', include: uiIntegration, environment: 'happy-dom' },
+        test: { name: 'ui-integration', include: uiIntegration, ...uiOptions },
       },
       {
         extends: true,

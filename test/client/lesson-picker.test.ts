@@ -4,8 +4,6 @@ import LessonPicker from '../../client/src/lessons/LessonPicker.svelte';
 import { readLessonFile } from '../../client/src/lessons/lesson-file.ts';
 import { HttpError } from '../../client/src/net/http.ts';
 
-/** Drawing all the cards can outlast the default wait on a busy machine. */
-const PATIENT = { timeout: 120_000 };
 const file = (content: BlobPart): File => new File([content], 'mine.json');
 
 afterEach(cleanup);
@@ -36,9 +34,9 @@ test('progress and the server’s refusal appear beside the file chooser', async
   render(LessonPicker, { start });
   const input = screen.getByLabelText('Open a lesson file…');
   await fireEvent.change(input, { target: { files: [file('{"id":"mine"}')] } });
-  expect((await screen.findByRole('status', {}, PATIENT)).textContent).toContain('Checking mine.json');
+  expect((await screen.findByRole('status')).textContent).toContain('Checking mine.json');
   refuse(new HttpError('lesson.minutes: is missing'));
-  const alert = await screen.findByRole('alert', {}, PATIENT);
+  const alert = await screen.findByRole('alert');
   expect(alert.textContent).toBe('Couldn’t open mine.json: lesson.minutes: is missing');
   expect(alert.previousElementSibling).toBe(input.closest('label'));
   expect(start).toHaveBeenCalledExactlyOnceWith({ id: 'mine' }, 'mine.json');
@@ -47,11 +45,11 @@ test('progress and the server’s refusal appear beside the file chooser', async
 test('a built-in lesson is opened once, its failure is shown at it, and the list gives no answer away', async () => {
   const start = vi.fn(() => Promise.reject(new HttpError('')));
   render(LessonPicker, { start });
-  const lesson = await screen.findByRole('button', { name: /^5 Writing on both sides/ }, PATIENT);
+  const lesson = await screen.findByRole('button', { name: /^5 Writing on both sides/ });
   expect(document.body.innerHTML).not.toMatch(/Blue wins|later timestamp/);
   lesson.click();
   lesson.click();
-  const alert = await screen.findByRole('alert', {}, PATIENT);
+  const alert = await screen.findByRole('alert');
   expect(alert.textContent).toContain('Couldn’t reach the server');
   expect(alert.closest('li')).toBe(lesson.closest('li'));
   expect(start).toHaveBeenCalledOnce();

@@ -8,9 +8,6 @@ import type { RunnableSystem, System } from '../../shared/systems/system.ts';
 import { findWorkload, WORKLOADS } from '../../shared/workloads/index.ts';
 import type { Workload } from '../../shared/workloads/workload.ts';
 
-/** The code of options is loaded when they are opened. */
-const PATIENTLY = { timeout: 60_000 };
-
 afterEach(cleanup);
 
 function systemCalled(id: string): RunnableSystem {
@@ -132,7 +129,7 @@ test('in the shop what can be done, and with what, follows the part', async () =
 test('options of every kind are set and taken back, and a wrong one is refused by its name', async () => {
   const asked = show('key-value', systemCalled('redis-cluster'));
   await press(/^Options/);
-  await fireEvent.click(await screen.findByRole('checkbox', { name: 'wait' }, PATIENTLY));
+  await fireEvent.click(await screen.findByRole('checkbox', { name: 'wait' }));
   await fireEvent.change(screen.getByRole('spinbutton', { name: 'replicas' }), { target: { value: '2' } });
   await send(/^Write/);
   expect(asked.at(-1)?.options).toMatchObject({ wait: { replicas: 2 } });
@@ -149,7 +146,7 @@ test('an option without a default is absent until it is chosen; each part has th
   const system = systemCalled('cassandra');
   const asked = show('key-value', system);
   await press(/^Options/);
-  await fireEvent.change(await screen.findByRole('textbox', { name: 'if' }, PATIENTLY), {
+  await fireEvent.change(await screen.findByRole('textbox', { name: 'if' }), {
     target: { value: 'EXISTS' },
   });
   await send(/^Write/);

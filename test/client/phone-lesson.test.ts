@@ -149,7 +149,7 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
   await phone.activity({});
   expect(within(screen.getByRole('list', { name: 'You hear from' })).getByText(peer)).toBeDefined();
   phone.connection.say('class', news({ pacePerMille: 10_000 }));
-  await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000), { timeout: 60_000 });
+  await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000));
   await phone.activity({ isPaused: true });
   await new Promise((resolve) => setTimeout(resolve, 500));
   expect(student.seat.clock.now).toBe(3000);

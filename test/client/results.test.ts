@@ -36,7 +36,7 @@ test('every act has its system by name, what became of its writes, and the way t
   });
   render(Results, { acts: [[result({})], [next]] });
   // Titles are in the files of the systems, which take their time to come.
-  await screen.findByText('Cassandra', {}, { timeout: 60_000 });
+  await screen.findByText('Cassandra');
   const [first, , , , , second] = screen.getAllByRole('listitem');
   expect(textOf(first)).toBe('Act 1 etcd (Raft) Key–value Replay 9 ok 7 fail 0 info 0 lost');
   expect(textOf(second)).toBe(

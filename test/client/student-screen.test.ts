@@ -151,18 +151,11 @@ test('the end of the class leaves the screen readable, with the way to the repla
   connection.become({ kind: 'gone', reason: 'ended' });
   await tick();
   expect(student.phase).toBe('seated');
-  await vi.waitFor(
-    () => {
-      const link = screen.getByRole('link', { name: 'Watch the replay' });
-      expect(link.getAttribute('href')).toBe('/replay/2026-01-01-abcdefgh?node=n2');
-    },
-    { timeout: 60_000 },
-  );
-  const summary = await screen.findByRole(
-    'region',
-    { name: 'What happened to the writes' },
-    { timeout: 60_000 },
-  );
+  await vi.waitFor(() => {
+    const link = screen.getByRole('link', { name: 'Watch the replay' });
+    expect(link.getAttribute('href')).toBe('/replay/2026-01-01-abcdefgh?node=n2');
+  });
+  const summary = await screen.findByRole('region', { name: 'What happened to the writes' });
   expect(within(summary).getByText('2').parentElement?.textContent).toMatch(/2\s*info/);
   vi.unstubAllGlobals();
   expect(screen.queryByRole('button', { name: 'Write' })).toBeNull();

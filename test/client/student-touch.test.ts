@@ -74,7 +74,7 @@ test('a pause keeps what somebody was typing, and where', async () => {
 
 test('a word of the field is explained where it stands', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'committed' }));
-  await screen.findByText(/committed once a majority of the nodes has it/, {}, { timeout: 60_000 });
+  await screen.findByText(/committed once a majority of the nodes has it/);
 });
 
 test('a cut and its end are said once each', async () => {

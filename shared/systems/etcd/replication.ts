@@ -68,7 +68,7 @@ export function onAppendReply(turn: Turn, from: NodeId, peer: Peer, index: numbe
   peer.next = peer.mode === 'probe' ? index + 1 : Math.max(peer.next, index + 1);
   peer.mode = 'replicate';
   peer.paused = false;
-  if (index > turn.state.commit && commitByCounting(turn)) {
+  if (index > turn.state.commit && mayCompleteMajority(turn.state) && commitByCounting(turn)) {
     releaseEarlyReads(turn);
     broadcastAppend(turn);
   }
@@ -150,11 +150,25 @@ export function commitByCounting(turn: Turn): boolean {
 
 /** True if a majority's logs reach beyond the commit index. Most answers to an append come before that or after. */
 function isNewsToMajority(state: RaftState): boolean {
-  let reached = state.log.length > state.commit ? 1 : 0;
+  let ahead = 0;
   for (const other of state.others) {
-    if ((peerOf(state, other)?.match ?? 0) > state.commit) reached++;
+    if ((peerOf(state, other)?.match ?? 0) > state.commit) ahead++;
   }
-  return reached >= state.quorum;
+  followersAhead.set(state, ahead);
+  return ahead + (state.log.length > state.commit ? 1 : 0) >= state.quorum;
+}
+
+/**
+ * An upper bound on the followers whose logs reach beyond the commit index. It is no part of the state: it only skips
+ * counts that must fail, which would otherwise make each write quadratic in the size of the cluster.
+ */
+const followersAhead = new WeakMap<RaftState, number>();
+
+/** To be called for each reply that takes a follower beyond the commit index. */
+function mayCompleteMajority(state: RaftState): boolean {
+  const bound = (followersAhead.get(state) ?? state.others.length) + 1;
+  followersAhead.set(state, bound);
+  return bound + 1 >= state.quorum;
 }
 
 /** The highest index that a majority's logs, the leader's among them, are known to reach. */

@@ -20,6 +20,8 @@ type Shown = { readonly index: number; readonly asked: Asked };
 /** Students with the same grade and answer share one view, until the question changes. */
 const studentViews = new WeakMap<Asked, Map<ClusterGrade | undefined, Map<number | null, QuestionView>>>();
 
+const revealedCounts = new WeakMap<Asked, number[][]>();
+
 /** The votes of a question that count, and how many have answered in this round, of how many. */
 export function turnout(asked: Asked, roster: Roster): { votes: Asked['votes']; count: number; of: number } {
   const votes = countedVotes(asked, (person) => roster.has(person));
@@ -27,13 +29,8 @@ export function turnout(asked: Asked, roster: Roster): { votes: Asked['votes']; 
   return { votes, count, of: Math.max(count, roster.size) };
 }
 
-/** Before the reveal, nothing in a student's view depends on others. `counts`: computed once for all students. */
-export function studentQuestion(
-  shown: Shown,
-  person: PersonId,
-  roster: Roster,
-  counts: () => number[][],
-): QuestionView {
+/** Before the reveal, nothing in a student's view depends on others. */
+export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {
   const { asked } = shown;
   const clusters = roster.clustersOf(person);
   const own = gradeFor(asked, clusters);
@@ -50,10 +47,17 @@ export function studentQuestion(
     mine,
     isRight: is === 'graded' ? isAnswerRight(asked, mine, clusters) : null,
     answered: null,
-    counts: isRevealed(asked) ? counts() : null,
+    counts: isRevealed(asked) ? sharedCounts(asked) : null,
   };
   studentViews.set(asked, byGrade.set(own, byAnswer.set(mine, view)));
   return view;
+}
+
+/** Counted once, or a lecture that reconnects would count every vote for every student. */
+function sharedCounts(asked: Asked): number[][] {
+  const counts = revealedCounts.get(asked) ?? countsOf(asked.question, asked.votes);
+  revealedCounts.set(asked, counts);
+  return counts;
 }
 
 /** The instructor sees the counts before they are revealed. */

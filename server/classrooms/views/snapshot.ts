@@ -1,6 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Card } from '../../../shared/teaching/plan.ts';
-import { countsOf } from '../../../shared/teaching/question-results.ts';
 import type { Slide } from '../../../shared/teaching/slide.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
@@ -37,10 +36,6 @@ export interface ViewSources {
 /** The views of a classroom at one moment. They alone decide who may see what. Shared parts are computed once, on demand. */
 export class Snapshot {
   readonly #sources: ViewSources;
-  readonly #counts = once(() => {
-    const { shown } = this.#sources.stored.questions;
-    return shown === null ? [] : countsOf(shown.asked.question, shown.asked.votes);
-  });
   readonly #slide = once(() => this.#computeSlide());
   readonly #ending = once(() => endingView(this.#sources.stored, this.#sources.isPodiumShown));
   readonly #classroom = once(() => this.#computeClassroom());
@@ -68,9 +63,7 @@ export class Snapshot {
         clusters: clusters.length,
         sharing: Math.max(0, roster.at(id, node).length - 1),
       }),
-      message('question', {
-        question: shown === null ? null : studentQuestion(shown, person, roster, this.#counts),
-      }),
+      questionMessage(shown === null ? null : studentQuestion(shown, person, roster)),
       cardMessage(isFirst ? (player?.cardAt(node) ?? null) : null),
       message('activity', {
         activity:
@@ -182,6 +175,16 @@ export class Snapshot {
       return [{ person, name: roster.nameOf(person) ?? '', ...place }];
     });
   }
+}
+
+/** Students share question views, so each is serialized once. */
+const questionMessages = new WeakMap<object, Message>();
+
+function questionMessage(question: ServerPayload<'question'>['question']): Message {
+  if (question === null) return message('question', { question });
+  const known = questionMessages.get(question) ?? message('question', { question });
+  questionMessages.set(question, known);
+  return known;
 }
 
 /** The same request may be dealt twice in a row, and is then a new card. */

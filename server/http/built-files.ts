@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { RequestHandler, Response } from 'express';
 
-type BuiltFile = { readonly bytes: Buffer; readonly etag: string };
+type BuiltFile = { readonly bytes: Buffer; etag?: string };
 
 /** As browsers like them best. The build writes both beside each text file. */
 const PACKED = [
@@ -27,8 +27,7 @@ export class BuiltFiles {
     for (const file of filesBelow(folder)) {
       const stored = readFileSync(path.join(folder, file));
       const bytes = file.endsWith('.html') ? Buffer.from(edit(stored.toString())) : stored;
-      const etag = `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 22)}"`;
-      this.#files.set(`/${file.split(path.sep).join('/')}`, { bytes, etag });
+      this.#files.set(`/${file.split(path.sep).join('/')}`, { bytes });
     }
   }
 
@@ -59,8 +58,10 @@ export class BuiltFiles {
     if (packed.some((one) => one.file !== undefined)) response.vary('Accept-Encoding');
     const best = packed.find((one) => one.file !== undefined && response.req.acceptsEncodings(one.encoding));
     if (best !== undefined) response.set('Content-Encoding', best.encoding);
-    const { bytes, etag } = best?.file ?? plain;
-    response.set('ETag', etag).send(bytes);
+    const sent = best?.file ?? plain;
+    // Hashed on first use: hashing every file would delay each restart.
+    sent.etag ??= `"${createHash('sha256').update(sent.bytes).digest('base64url').slice(0, 22)}"`;
+    response.set('ETag', sent.etag).send(sent.bytes);
     return true;
   }
 }

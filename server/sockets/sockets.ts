@@ -11,6 +11,7 @@ import { SocketConnection } from './connection.ts';
 import { Doorway, type WaitingLine } from './doorway.ts';
 import type { Admitted, Gateway, Transport } from './gateway.ts';
 import type { SocketGauge } from './gauge.ts';
+import { jsonParser } from './json-parser.ts';
 
 export interface SocketParts {
   readonly config: Config;
@@ -73,6 +74,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
     cors: { origin: allowed },
     // WebSocket first; polling is for school networks that let nothing else through.
     transports: ['websocket', 'polling'],
+    parser: jsonParser,
     serveClient: false,
     allowEIO3: false,
     maxHttpBufferSize: MESSAGE_MAX,

@@ -254,6 +254,14 @@ describe.each([
     if (view !== null) await press(view);
   });
 
+  test('the menu opens the teacher’s guide in a new tab', async () => {
+    show({});
+    await press(menu);
+    const link = within(dialog()).getByRole('link', { name: 'Teacher’s guide' });
+    expect(link.getAttribute('href')).toBe('/manual/teaching/first-class.html');
+    expect(link.getAttribute('target')).toBe('_blank');
+  });
+
   test.each([
     ['Restart lesson', 'Restart', 'restart'],
     ['Free play', 'Start free play', 'free-play'],

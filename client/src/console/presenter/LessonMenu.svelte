@@ -3,6 +3,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { pathOf } from '../../ui/router.ts';
   import type { ConsoleClassroom, Overlay, View } from '../console-classroom.svelte.ts';
+  import { serverPath } from '../../ui/server-path.ts';
   import { isSolo } from '../../ui/site.ts';
   import { presenterWords as t } from './words.ts';
 
@@ -49,6 +50,7 @@
       <Button href={pathOf({ name: 'interview', code })} target="_blank">{t.menu.interview}</Button>
       {#if !isLinkSaved}{@render opens('private-link', t.menu.privateLink)}{/if}
     {/if}
+    <Button href={serverPath('/manual/teaching/first-class.html')} target="_blank">{t.menu.guide}</Button>
     {@render opens('end', t.menu.end)}
   </div>
 </Dialog>

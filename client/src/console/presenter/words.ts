@@ -116,6 +116,7 @@ export const presenterWords = {
     join: 'Show the join code',
     privateLink: 'Save your private link',
     interview: 'Interview questions',
+    guide: 'Teacher’s guide',
     end: 'End class',
   },
   anotherText: 'Students stay in the class; nobody has to join again.',

@@ -11,8 +11,9 @@ const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../.
 const lessonsPage = read('teaching/lessons.md');
 const claimsPage = read('teaching/claims.md');
 const numberOf = (id: string) => Number.parseInt(id, 10);
-/** A lesson as the page calls it: "1 who may write". */
-const nameOf = (id: string) => `${numberOf(id)} ${id.slice(3).replaceAll('-', ' ')}`;
+const titleOf = (id: string) => english[id]?.title ?? '';
+/** A lesson as the start page calls it: "2 Choosing a cluster size". */
+const nameOf = (id: string) => `${numberOf(id)} ${titleOf(id)}`;
 const cellsOf = (line: string) =>
   line
     .split('|')
@@ -20,21 +21,19 @@ const cellsOf = (line: string) =>
     .map((cell) => cell.trim());
 
 describe('docs/teaching/lessons.md', () => {
-  test('has every lesson with its question and its minutes', () => {
-    const rows = lessonsPage.split('\n').map((line) => cellsOf(line).slice(0, 3).join(' | ').toLowerCase());
+  test('has every lesson with its number, title and minutes', () => {
+    const rows = lessonsPage.split('\n').map((line) => cellsOf(line).slice(0, 3).join(' | '));
     for (const { id, minutes } of LESSONS) {
-      expect(rows).toContain(`${nameOf(id)} | ${english[id]?.title ?? ''} | ${minutes}`.toLowerCase());
+      expect(rows).toContain(`${numberOf(id)} | ${titleOf(id)} | ${minutes}`);
     }
   });
 
-  test('has every lesson once in the semester, and calls lessons by their names', () => {
+  test('has every lesson once in the semester, and calls lessons by their titles', () => {
     const names = LESSONS.map(({ id }) => nameOf(id));
     const [, courses = ''] = /## Three courses\n(.*?)\n## /s.exec(lessonsPage) ?? [];
     const named = (text: string) =>
-      [...text.matchAll(/(?:^|[:·|]) (\d+ [\w ]+?)(?= ·| \||\.)/gm)].map(([, name = '']) =>
-        name.toLowerCase(),
-      );
-    const semester = named(courses.slice(courses.indexOf('| week')));
+      [...text.matchAll(/[:·|] (\d+ [^·|\n]+?)(?= ·| \||\.$)/gm)].map(([, name = '']) => name);
+    const semester = named(courses.slice(courses.indexOf('| Week')));
     expect(semester.toSorted()).toEqual(names.toSorted());
     expect(named(courses).filter((name) => !names.includes(name))).toEqual([]);
   });
@@ -49,7 +48,7 @@ describe('docs/teaching/lessons.md', () => {
     const weeks = lessonsPage
       .split('\n')
       .map(cellsOf)
-      .filter(([week = '']) => /^\d+$/.test(week));
+      .filter((cells) => cells.length === 3 && /^\d+$/.test(cells[0] ?? ''));
     expect(weeks.map(([, lessons = '']) => numbersIn(lessons))).toEqual(SEMESTER);
     // The page links to what the sentence names.
     expect(weeks.map(([, , text = '']) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1'))).toEqual(homework);

@@ -34,9 +34,9 @@ export const lessonsWords = {
   topics: {
     byHand: 'You are the node',
     cut: 'What a network partition does',
-    quorums: 'What “enough copies” means',
+    quorums: 'Quorums and consistency',
     products: 'Products, money and locks',
-    network: 'The network, and the day after',
+    network: 'Network faults and recovery',
   },
   minutes: (least: number, most: number): string =>
     least === most ? `${least} minutes` : `${least} to ${most} minutes`,

@@ -10,21 +10,67 @@ export type Told = { readonly id: string; readonly played: Played };
 /** A system as it was asked for, and its behaviour in every scenario. */
 export type PlayedSystem = { readonly subject: Subject; readonly told: readonly Told[] };
 
-const HEAD = ['', 'client', 'read at 1 s', 'write at 1 s', 'fate', 'read at 90 s', 'write at 90 s', 'fate'];
+/** A table cell. `result` is its text without the latencies, which vary with the network's jitter. */
+type Cell = { readonly text: string; readonly result: string; readonly latencies: readonly number[] };
 
-/** The answers to every client of every scenario, and the errors that the table numbers. */
+/** One client's read, write and fate, 1 s and 90 s after the fault. */
+type Row = { readonly client: string } & Readonly<Record<When, readonly Cell[]>>;
+
+const COLUMNS = ['read', 'write', 'fate'];
+const HEAD = ['', 'client', 'read at 1 s', 'write at 1 s', 'fate', 'changes at 90 s'];
+
+/** Two latencies count as the same if they differ by at most the larger of these. */
+export const LATENCY_TOLERANCE = { ms: 15, percent: 10 };
+
+/** What every client saw in every scenario, and the errors that the table numbers. */
 export function scenarioTable(told: readonly Told[]): string {
   const errors: string[] = [];
-  const lines = told.flatMap(({ id, played }) =>
-    played.witnesses.map((witness, index) => [
-      index === 0 ? id : '',
-      witness.client.name,
-      ...cellsOf(witness, played, 'soon', errors),
-      ...cellsOf(witness, played, 'late', errors),
+  const groups: { ids: string[]; rows: readonly Row[] }[] = [];
+  for (const { id, played } of told) {
+    const rows = played.witnesses.map((witness) => ({
+      client: witness.client.name,
+      soon: cellsOf(witness, played, 'soon', errors),
+      late: cellsOf(witness, played, 'late', errors),
+    }));
+    const previous = groups.at(-1);
+    if (previous !== undefined && allMatch(previous.rows, rows, isSameRow)) previous.ids.push(id);
+    else groups.push({ ids: [id], rows });
+  }
+  const lines = groups.flatMap(({ ids, rows }) =>
+    rows.map((row, index) => [
+      index === 0 ? ids.join(', ') : '',
+      row.client,
+      ...row.soon.map(({ text }) => text),
+      changesText(row),
     ]),
   );
   const legend = errors.map((error, index) => `${index + 1}. \`${error}\``).join('\n');
   return `${markdownTable(HEAD, lines)}\n\n${legend}`.trim();
+}
+
+function changesText({ soon, late }: Row): string {
+  const changes = late.flatMap((cell, index) => {
+    const earlier = soon[index];
+    return earlier !== undefined && isSameCell(earlier, cell) ? [] : [`${COLUMNS[index]}: ${cell.text}`];
+  });
+  return changes.length === 0 ? 'none' : changes.join('; ');
+}
+
+function isSameRow(a: Row, b: Row): boolean {
+  return a.client === b.client && allMatch([...a.soon, ...a.late], [...b.soon, ...b.late], isSameCell);
+}
+
+function isSameCell(a: Cell, b: Cell): boolean {
+  return a.result === b.result && allMatch(a.latencies, b.latencies, isSameLatency);
+}
+
+function isSameLatency(a: number, b: number): boolean {
+  const { ms, percent } = LATENCY_TOLERANCE;
+  return a === b || Math.abs(a - b) <= Math.max(ms, (Math.min(a, b) * percent) / 100);
+}
+
+function allMatch<T>(a: readonly T[], b: readonly T[], matches: (a: T, b: T) => boolean): boolean {
+  return a.length === b.length && a.every((item, index) => b[index] !== undefined && matches(item, b[index]));
 }
 
 /** In a few signs: of how many clients a write was acknowledged soon → late, and the worst that became of one. */
@@ -43,18 +89,26 @@ export function summaryCell({ played }: Told): string {
   return worst === undefined ? count : `${count} ${fateText(worst)}`;
 }
 
-function cellsOf(witness: Witness, played: Played, when: When, errors: string[]): string[] {
+function cellsOf(witness: Witness, played: Played, when: When, errors: string[]): Cell[] {
   const asked: Asked = witness[when];
   const { read, alone, shared } = asked;
-  const writes = [outcomeText(alone.write, errors), outcomeText(shared.write, errors)];
-  const slower = tookOf(alone.write) >= tookOf(shared.write) ? 0 : 1;
+  const slower = tookOf(alone.write) >= tookOf(shared.write) ? alone.write : shared.write;
   const isAlike = answerOf(alone.write, errors) === answerOf(shared.write, errors);
-  const then = [fateAlone(alone), fateShared(played, asked, when)].map(fateText);
+  const fates = [fateAlone(alone), fateShared(played, asked, when)].map(fateText);
+  const fate = [...new Set(fates)].join(' / ');
   return [
-    `${outcomeText(read, errors)}${isOld(played, asked, when) ? ' **stale**' : ''}`,
-    isAlike ? (writes[slower] ?? '') : writes.join(' / '),
-    [...new Set(then)].join(' / '),
+    requestCell([read], isOld(played, asked, when) ? ' **stale**' : '', errors),
+    requestCell(isAlike ? [slower] : [alone.write, shared.write], '', errors),
+    { text: fate, result: fate, latencies: [] },
   ];
+}
+
+function requestCell(records: readonly OperationRecord[], note: string, errors: string[]): Cell {
+  return {
+    text: records.map((record) => outcomeText(record, errors)).join(' / ') + note,
+    result: records.map((record) => answerOf(record, errors)).join(' / ') + note,
+    latencies: records.map(tookOf),
+  };
 }
 
 function outcomeText(record: OperationRecord, errors: string[]): string {

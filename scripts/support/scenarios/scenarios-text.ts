@@ -1,4 +1,5 @@
 import { markdownTable } from '../markdown.ts';
+import { LATENCY_TOLERANCE } from './scenario-table.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 /** docs/reference/scenarios.md: the scenarios, and how to read the tables that they fill. */
@@ -14,5 +15,36 @@ export function scenariosText(): string {
   ].join('\n\n')}\n`;
 }
 
-const HOW_TO_READ =
-  "**The decider** is the leader. In Redis Cluster and HBase it is the server that owns the keys. In ring systems it is the first node in the keys' preference list, and the other owners come next. Redis Cluster uses three masters and three replicas instead of five nodes, placed so that no master is on the same side as its own replica. With three or four nodes, all are masters.\n\n## How a scenario runs\n\n1. A cluster with default settings stabilises. Link latency is 10 to 15 ms, and all times are virtual.\n2. The fault is injected.\n3. Clients send requests 1 s and 90 s after the fault, in turn and 600 ms apart. Each reads a shared key, and 450 ms later writes both that key and a private key.\n4. The fault ends when every request has been answered, or after 400 s.\n5. A minute later, every client reads every key.\n\n## How to read a table\n\nA request's cell has three parts:\n\n- the outcome: *ok* (definitely took effect), *fail* (definitely did not) or *info* (unknown)\n- the number of the error in the list below the table, where `KEY` stands for the key and `TIME` for a write's timestamp\n- the latency\n\n**stale** marks a read that began after another client's newer write had been acknowledged.\n\nA slash separates two writes with different outcomes: first the private key, then the shared one. The *fate* column says what happened to the writes, as read after the fault ended:\n\n| fate | meaning |\n| --- | --- |\n| *kept* | The write is still there. |\n| *overwritten* | A later or concurrent write replaced it. |\n| **in conflict** | Several values are kept as siblings, or a losing revision is kept. |\n| **dropped** | The write was acknowledged, but a write acknowledged before it won. In a system that does not order writes, the winner may also come from a client that had just read a stale value and could not know of this write. |\n| **lost** | The write was acknowledged, but neither it nor any other acknowledged write is there. |\n| *happened*, *unseen* | A write with outcome info took effect, or was never read. |\n| – | The write failed and was never read. |";
+const HOW_TO_READ = `**The decider** is the leader. In Redis Cluster and HBase it is the server that owns the keys. In ring systems it is the first node in the keys' preference list, and the other owners come next. Redis Cluster uses three masters and three replicas instead of five nodes, placed so that no master is on the same side as its own replica. With three or four nodes, all are masters.
+
+## How a scenario runs
+
+1. A cluster with default settings stabilises. Link latency is 10 to 15 ms, and all times are virtual.
+2. The fault is injected.
+3. Clients send requests 1 s and 90 s after the fault, in turn and 600 ms apart. Each reads a shared key, and 450 ms later writes both that key and a private key.
+4. The fault ends when every request has been answered, or after 400 s.
+5. A minute later, every client reads every key.
+
+## How to read a table
+
+Each row is one client, named after the node or side that it is on. It shows the requests sent 1 s after the fault, and then only what was different at 90 s. Consecutive scenarios with the same results share their rows. Latencies within ${LATENCY_TOLERANCE.ms} ms or ${LATENCY_TOLERANCE.percent} % of each other count as the same.
+
+A request's cell has three parts:
+
+- the outcome: *ok* (definitely took effect), *fail* (definitely did not) or *info* (unknown)
+- the number of the error in the list below the table, where \`KEY\` stands for the key and \`TIME\` for a write's timestamp
+- the latency
+
+**stale** marks a read that began after another client's newer write had been acknowledged.
+
+A slash separates two writes with different outcomes: first the private key, then the shared one. The *fate* column says what happened to the writes, as read after the fault ended:
+
+| fate | meaning |
+| --- | --- |
+| *kept* | The write is still there. |
+| *overwritten* | A later or concurrent write replaced it. |
+| **in conflict** | Several values are kept as siblings, or a losing revision is kept. |
+| **dropped** | The write was acknowledged, but a write acknowledged before it won. In a system that does not order writes, the winner may also come from a client that had just read a stale value and could not know of this write. |
+| **lost** | The write was acknowledged, but neither it nor any other acknowledged write is there. |
+| *happened*, *unseen* | A write with outcome info took effect, or was never read. |
+| – | The write failed and was never read. |`;

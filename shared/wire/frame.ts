@@ -5,29 +5,29 @@ import type { Body, NodeInput, Owner } from '../sim/node.ts';
 import type { SeatInput } from '../sim/timeline.ts';
 
 /**
- * Inputs of a node as one flat array, the busiest thing on the wire: for each input its time, its draw, a
- * code and then what the code says.
+ * A node's inputs make up most of the traffic, so they are sent as one flat array. Each input is its time,
+ * its random number, a code, and the fields that the table lists for that code.
  *
  * | code | input | followed by |
  * |---|---|---|
  * | 0 | start | |
- * | 1 | arrival of a message | sender, number, message |
- * | 2 | arrival of a request | sender, number, id, request |
- * | 3 | arrival of a reply | sender, number, id, reply |
- * | 4 | arrival: connection reset | sender, number |
- * | 5 | timer of the replica | timer |
- * | 6 | timer of the driver | timer |
+ * | 1 | message received | sender, number, message |
+ * | 2 | request received | sender, number, id, request |
+ * | 3 | reply received | sender, number, id, reply |
+ * | 4 | connection reset | sender, number |
+ * | 5 | replica timer | timer |
+ * | 6 | driver timer | timer |
  * | 7 | operation | request |
  * | 8 | crash | `kept` or `lost` |
  * | 9 | pause | |
  * | 10 | resume | |
  * | 11 | clock skew | offset |
  * | 12 | clock skew with drift | offset, drift |
- * | 13 | clock jump | by how much |
+ * | 13 | clock jump | amount |
  * | 14 | connection between replicas closed | from, number, lane |
- * | 15 | pause of the server alone | |
- * | 16 | crash of the server alone | `kept` or `lost` |
- * | 17 | arrival: connection to a server reset, whose node's clients go on | sender, number |
+ * | 15 | pause of the server only | |
+ * | 16 | crash of the server only | `kept` or `lost` |
+ * | 17 | connection reset by a server whose clients keep running | sender, number |
  * | 18 | choice for the open decision | option |
  */
 export type FlatInputs = readonly unknown[];

@@ -57,6 +57,8 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await stage.server.start();
     await writeBefore(before, 'orange');
     for (const page of [grace, barbara]) await holds(page, 'orange');
+    // The console drops commands until it has reconnected, and only then can it show this write.
+    await desk.getByText('colour = orange').first().waitFor();
     await desk.getByText('3 of 5 here').waitFor();
     await desk.getByRole('button', { name: /^Pause all/ }).click();
     await wall.getByText('EYES UP').waitFor();

@@ -36,10 +36,15 @@ const turn = (shell: Shell) => waitedFor(shell).contentFrame().getByRole('region
 async function play(shell: Shell, isDone: () => Promise<boolean>): Promise<void> {
   const step = async (): Promise<boolean> => {
     await primary(shell).waitFor();
+    // Read before `isDone`, so that a card which arrives between the two is not tapped.
+    const isWaiting = (await waitedFor(shell).count()) > 0;
     if (await isDone()) return true;
-    const target = (await waitedFor(shell).count())
+    // A click on a disabled button would wait for it, and press it whatever its label has become.
+    const target = isWaiting
       ? waitedFor(shell).contentFrame().locator('main section button, main li button').first()
-      : primary(shell).filter({ hasNotText: /without|Finish/ });
+      : primary(shell)
+          .and(shell.locator('[aria-disabled=false]'))
+          .filter({ hasNotText: /without|Finish/ });
     // The page may move on between looking and pressing.
     await target.click({ timeout: 1000 }).catch(() => undefined);
     return false;

@@ -69,7 +69,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await wall
       .getByText(/CONFLICTS? *1|1 CONFLICT/)
       .first()
-      .waitFor({ timeout: 30_000 });
+      .waitFor();
     await expectAccessible(wall);
     await operate(studentIn('A'), 'Read');
     await latestOperation(studentIn('A'), /read cart.*ok/s);

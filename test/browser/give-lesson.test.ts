@@ -34,6 +34,17 @@ async function fromMenu(desk: Page, item: string): Promise<void> {
   await button(desk.getByRole('dialog'), item).click();
 }
 
+/** The page times the second click: two clicks sent from here can be a second apart on a busy machine. */
+async function doubleClick(target: Locator): Promise<void> {
+  await target.click({ trial: true });
+  await target.evaluate(async (element: HTMLElement) => {
+    const pause = new Promise((resolve) => setTimeout(resolve, 200));
+    element.click();
+    await pause;
+    element.click();
+  });
+}
+
 /** Everything in view that can be pressed or typed into. */
 function countControls(page: Page): Promise<number> {
   return page
@@ -75,10 +86,10 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   const [ana, ben] = phones as [Page, Page];
   await expectAccessible(desk);
 
-  await button(desk, 'Start the lesson').dblclick({ delay: 100 });
+  await doubleClick(button(desk, 'Start the lesson'));
   await wall.getByRole('img', { name: /^Step 1 of/ }).waitFor();
   let cards = await playUntil(desk, phones, /ask the question/);
-  await nextButton(desk).dblclick({ delay: 100 });
+  await doubleClick(nextButton(desk));
   await wall.getByText('0 of 2 answered').waitFor();
   await button(desk, 'Close the vote and run it').click();
   await desk.getByText('Nobody has voted. Close the vote anyway?').waitFor();

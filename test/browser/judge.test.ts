@@ -6,6 +6,8 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { Stage } from '../support/browser.ts';
 
+const PATIENTLY = { timeout: 30_000 };
+
 type Command = ClientPayload<'command'>['command'];
 
 /** The judge and the diagram, on runs of systems that break what they might have promised and of one that does not. */
@@ -65,7 +67,7 @@ describe('the judge', () => {
       .click();
     const diagram = page.getByRole('region', { name: 'Space-time diagram' });
     await expect
-      .poll(() => span(diagram))
+      .poll(() => span(diagram), PATIENTLY)
       .toSatisfy(([from, until]: [number, number]) => from < 7 && until > 7);
   });
 
@@ -85,9 +87,9 @@ describe('the judge', () => {
     await diagram.getByText('Loading this part').waitFor({ state: 'detached' });
     const [from, until] = await span(diagram);
     await page.keyboard.press('+');
-    await expect.poll(async () => length(await span(diagram))).toBeLessThan(until - from);
+    await expect.poll(async () => length(await span(diagram)), PATIENTLY).toBeLessThan(until - from);
     await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(async () => (await span(diagram))[0]).toBeGreaterThan(from);
+    await expect.poll(async () => (await span(diagram))[0], PATIENTLY).toBeGreaterThan(from);
     await diagram.getByRole('searchbox').fill('colour = blue');
     await diagram.getByText('1 found').waitFor();
     await page.keyboard.press('Enter');
@@ -95,14 +97,16 @@ describe('the judge', () => {
       .getByText(/write colour = blue/)
       .first()
       .waitFor();
-    await expect.poll(() => span(diagram)).toSatisfy(([a, z]: [number, number]) => a < 6.5 && z > 6.5);
+    await expect
+      .poll(() => span(diagram), PATIENTLY)
+      .toSatisfy(([a, z]: [number, number]) => a < 6.5 && z > 6.5);
     await diagram.getByRole('searchbox').fill('');
     await stands.focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('p');
     const cone = diagram.getByRole('button', { name: 'Past and future' });
-    await expect.poll(() => cone.getAttribute('aria-pressed')).toBe('true');
+    await expect.poll(() => cone.getAttribute('aria-pressed'), PATIENTLY).toBe('true');
     await expectAccessible(page);
     await diagram.getByRole('checkbox', { name: 'Table' }).check();
     const table = diagram.getByRole('table');
@@ -138,8 +142,7 @@ describe('the judge', () => {
     const line = await connectInstructor(origin, room.code, room.secret);
     const give = async (command: Command): Promise<void> => {
       expect(await line.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
-      const heard = line.all('clock').at(-1)?.now ?? 0;
-      await line.next('clock', ({ now }) => now > heard);
+      if (command.kind !== 'end') await line.timePasses(300);
     };
     const write = (node: string, value: string): Command => {
       return { kind: 'operate', node, operation: { kind: 'write', key: 'colour', value } };

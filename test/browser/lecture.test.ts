@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { type BrowserClass, operate, Stage } from '../support/browser.ts';
+import { type BrowserClass, latestOperation, operate, Stage } from '../support/browser.ts';
 import { connectInstructor, newRef, type BrowserLine } from '../support/browser-line.ts';
 
 /** A lecture: one classroom, several clusters, one cut for all of them. */
@@ -30,6 +30,7 @@ describe('a lecture in several clusters', () => {
     await late.getByText('All nodes are taken').waitFor();
     await expectAccessible(late);
     await operate(phone, 'Write', 'red');
+    await latestOperation(phone, /red.*ok/s);
 
     const forms = Array.from({ length: 4 }, () => ({ system: 'cassandra', nodes: 4 }));
     const act = { kind: 'act', forms, overflow: 'refuse' } as const;

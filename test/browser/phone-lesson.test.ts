@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { latestOperation, operate, PHONE, Stage } from '../support/browser.ts';
+import { latestOperation, operate, PHONE, QUICK_DISCONNECT, Stage } from '../support/browser.ts';
 
-const stage = new Stage();
+const stage = new Stage(QUICK_DISCONNECT);
 
 test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
   const room = await stage.open({ lesson: '05-both-said-yes' });

@@ -52,7 +52,7 @@ describe('a saved report', () => {
     const before = await scrubber.getAttribute('aria-valuetext');
     await report.keyboard.press('ArrowRight');
     await report.keyboard.press('ArrowRight');
-    await expect.poll(() => scrubber.getAttribute('aria-valuetext')).not.toBe(before);
+    await expect.poll(() => scrubber.getAttribute('aria-valuetext'), { timeout: 30_000 }).not.toBe(before);
     await report.getByRole('radio', { name: 'Diagram' }).check();
     await report.getByRole('application', { name: 'Space-time diagram' }).waitFor();
     await report.getByText('All recorded digests match.').waitFor();

@@ -1,10 +1,18 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { type BrowserClass, join, latestOperation, nodeOf, operate, Stage } from '../support/browser.ts';
+import {
+  type BrowserClass,
+  join,
+  latestOperation,
+  nodeOf,
+  operate,
+  QUICK_DISCONNECT,
+  Stage,
+} from '../support/browser.ts';
 
 /** Everybody is back in their seat and nothing is lost, whatever happens to a browser, its network or the server. */
 describe('staying joined', () => {
-  const stage = new Stage();
+  const stage = new Stage(QUICK_DISCONNECT);
   let lesson: BrowserClass;
 
   beforeEach(async () => {
@@ -38,11 +46,12 @@ describe('staying joined', () => {
     const desk = await lesson.console();
     const page = await lesson.student('Ada');
     const other = await lesson.student('Grace');
+    await desk.getByText('2 of 3 here').waitFor();
     const session = await page.context().newCDPSession(page);
     await session.send('Debugger.enable');
     await session.send('Debugger.pause');
     // The server must really have lost it, or this would prove nothing.
-    await desk.getByText('1 of 3 here').waitFor({ timeout: 20_000 });
+    await desk.getByText('1 of 3 here').waitFor();
     await operate(other, 'Write', 'gold');
     await latestOperation(other, /gold.*ok/s);
     await session.send('Debugger.resume');
@@ -150,6 +159,7 @@ describe('staying joined', () => {
     await data(page, 'red');
     await operate(page, 'Write', 'green');
     await latestOperation(page, /green.*ok/s);
+    await desk.getByText('colour = green').first().waitFor();
     await desk.getByText('1 of 3 here').waitFor();
     await desk
       .getByRole('button', { name: /^n1.*Ada/ })

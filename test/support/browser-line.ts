@@ -66,6 +66,13 @@ export class BrowserLine {
     return (await this.#find(event, fits as (payload: unknown) => boolean, from)) as ServerPayload<E>;
   }
 
+  /** Waits until so much virtual time has passed in the cluster that this console or wall watches. */
+  async timePasses(ms: number): Promise<void> {
+    const from = this.heard.length;
+    const start = await this.next('clock', () => true, from);
+    await this.next('clock', ({ now }) => now >= start.now + ms, from);
+  }
+
   /** Why the connection was refused. */
   refused(): Promise<string> {
     return this.#find('*refused', () => true, 0) as Promise<string>;

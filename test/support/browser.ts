@@ -35,7 +35,8 @@ export class ServerProcess {
         // Several browsers beside the server on two cores make it late through no fault of its own.
         LAG_MAX_MS: '600000',
         PING_INTERVAL_MS: '3000',
-        PING_TIMEOUT_MS: '3000',
+        // A busy page must not lose its connection, and with it the next command.
+        PING_TIMEOUT_MS: '20000',
         ...this.#env,
       },
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -71,6 +72,9 @@ export class ServerProcess {
     this.#process = null;
   }
 }
+
+/** Server settings for tests that wait until a silent connection is given up. */
+export const QUICK_DISCONNECT = { PING_TIMEOUT_MS: '3000' };
 
 /** A server and a browser for a file of tests: there before the first of them, ended after the last. */
 export class Stage {
@@ -248,5 +252,5 @@ export async function latestOperation(page: Page, text: RegExp): Promise<void> {
     .getByRole('listitem')
     .first()
     .filter({ hasText: text })
-    .waitFor({ timeout: 20_000 });
+    .waitFor();
 }

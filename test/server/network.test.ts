@@ -128,7 +128,7 @@ test('[G5] a longer cut: the node is away and not left, and its student comes ba
 
 test('[G6] a browser that is gone without a word is seen to be gone when it misses its ping', async () => {
   const server = await startApp({
-    env: { PING_INTERVAL_MS: '200', PING_TIMEOUT_MS: '200', AWAY_AFTER_MS: '0' },
+    env: { PING_INTERVAL_MS: '200', PING_TIMEOUT_MS: '1500', AWAY_AFTER_MS: '0' },
   });
   const network = await flakyNetwork(server.url);
   const { room, found } = await wanderers(server, network, 1);

@@ -43,7 +43,7 @@ test('after class students are told their own answers, the instructor both votes
   await ana.line.ask('answer', { question: 1, choice: 1 });
   await teacher.ask('cue', cue('close'));
   await ana.line.ask('operate', write('red'));
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  await teacher.timePasses(300);
   await teacher.ask('cue', cue('grade'));
   await teacher.ask('cue', cue('dismiss'));
   await teacher.ask('command', { ref: newRef(), command: { kind: 'end' } });
@@ -105,7 +105,7 @@ test('a number is right within its range, and a goal is reached when the class h
   await ben.line.ask('answer', { question: 1, choice: 9 });
   await teacher.ask('cue', cue('close'));
   for (const value of ['red', 'green']) await ana.line.ask('operate', write(value));
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  await teacher.timePasses(300);
   await teacher.ask('cue', cue('grade'));
   const graded = await ana.line.next('question', (news) => news.question?.is === 'graded');
   expect(graded.question).toMatchObject({
@@ -119,7 +119,7 @@ test('a number is right within its range, and a goal is reached when the class h
 
   const read = { ref: newRef(), request: { kind: 'read', key: 'colour' } } as const;
   expect((await ana.line.ask('operate', read)).ok).toBe(true);
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  await teacher.timePasses(300);
   // What has happened before is not what the class makes happen.
   const goal = { ops: { kind: 'read', got: 'green' } };
   await teacher.ask('cue', cue('ask', { question: { text: 'Read green.', goal } }));

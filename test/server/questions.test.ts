@@ -79,9 +79,9 @@ test('a class predicts, cannot see what others chose, lives through the cut, and
   });
 
   // The leader may sit on either side, and the larger one has to find a new one.
-  await new Promise((resolve) => setTimeout(resolve, 600));
+  await teacher.timePasses(6000);
   for (const { line, node } of students) expect((await line.ask('operate', write(node))).ok).toBe(true);
-  await new Promise((resolve) => setTimeout(resolve, 1500));
+  await teacher.timePasses(15_000);
   await teacher.ask('cue', cue('grade'));
   const { question: graded } = await ana.next(
     'question',

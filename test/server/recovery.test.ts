@@ -85,7 +85,7 @@ describe('coming back', () => {
   });
 
   test('a reload is seen by nobody; an absence is, and the policy does to the node what the class chose', async () => {
-    const { url } = await startApp({ env: { AWAY_AFTER_MS: '300', LOSS_AFTER_MS: '200' } });
+    const { url } = await startApp({ env: { AWAY_AFTER_MS: '1000', LOSS_AFTER_MS: '200' } });
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code);

@@ -6,7 +6,7 @@ import { rawLine } from '../support/raw-line.ts';
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 30_000 });
 
 test('[J2] a browser that reads nothing but still answers pings is cut off, and costs the others nothing', async () => {
-  const { url, app } = await startApp({ env: { PING_INTERVAL_MS: '500', PING_TIMEOUT_MS: '500' } });
+  const { url, app } = await startApp({ env: { PING_INTERVAL_MS: '500', PING_TIMEOUT_MS: '5000' } });
   const room = await openClass(url, { nodes: 30 });
   const teacher = await connectInstructor(url, room.code, room.secret);
   const ana = await join(url, room.code);

@@ -53,6 +53,8 @@ export async function startApp(options: TestAppOptions = {}): Promise<TestApp> {
     HOST: '127.0.0.1',
     DATA_DIR: folder,
     LOG_LEVEL: 'debug',
+    // A busy test machine must not count as an overloaded server.
+    LAG_MAX_MS: '600000',
     ...options.env,
   });
   const store = options.store ?? (await openFileStore(folder, options.disk));

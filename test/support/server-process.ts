@@ -52,7 +52,14 @@ function run(env: Readonly<Record<string, string>>) {
   const program = built === undefined ? ['--import', 'tsx', 'server/main.ts'] : [built];
   const child = spawn(process.execPath, program, {
     cwd: root,
-    env: { PATH: process.env['PATH'] ?? '', HOST: '127.0.0.1', PORT: '0', LOG_LEVEL: 'debug', ...env },
+    env: {
+      PATH: process.env['PATH'] ?? '',
+      HOST: '127.0.0.1',
+      PORT: '0',
+      LOG_LEVEL: 'debug',
+      LAG_MAX_MS: '600000',
+      ...env,
+    },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let text = '';

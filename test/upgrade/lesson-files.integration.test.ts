@@ -9,9 +9,6 @@ const downloads = readdirSync(path.join(FIXTURES, 'lessons')).map((file) =>
   readJson(FIXTURES, 'lessons', file),
 );
 
-/** Many classes open at once here, and a busy test machine must not count as an overloaded server. */
-const env = { LAG_MAX_MS: '60000' };
-
 async function open(url: string, lesson: object): Promise<Instructor> {
   const instructor = new Instructor(url, await openRoom(url, { lesson }));
   onTestFinished(() => instructor.close());
@@ -26,7 +23,7 @@ test('every lesson id of version 0.2.0 still names a lesson', async () => {
 });
 
 test('every lesson file downloaded from version 0.2.0 opens a class with its own words', async () => {
-  const { url } = await startApp({ env });
+  const { url } = await startApp();
   for (const file of downloads) {
     const instructor = await open(url, file);
     expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id: file.id, words: file.words });

@@ -8,8 +8,10 @@
     readonly standing: Standing | null;
     /** An overruling word: everybody looks up. */
     readonly over: { readonly word: string; readonly text: string } | null;
+    /** Why time is paused. It takes the place of the reasons, so that nothing moves. */
+    readonly pause?: string | null;
   };
-  let { standing, over }: Props = $props();
+  let { standing, over, pause = null }: Props = $props();
 
   /** Longer ones are set smaller, so that they stay in one line. */
   const LONG = 40;
@@ -34,8 +36,12 @@
         {/each}
       </h1>
       <p>
-        {#if standing.term !== ''}<b translate="no">{standing.term}</b>{/if}
-        <Live text={standing.why} />
+        {#if pause !== null}
+          <b class="pause"><Live text={pause} /></b>
+        {:else}
+          {#if standing.term !== ''}<b translate="no">{standing.term}</b>{/if}
+          <Live text={standing.why} />
+        {/if}
       </p>
     </div>
   {/if}
@@ -129,5 +135,8 @@
   b {
     margin-right: 0.4em;
     font-weight: 850;
+  }
+  .pause {
+    color: var(--accent);
   }
 </style>

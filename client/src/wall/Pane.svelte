@@ -8,6 +8,7 @@
   import { blocsOf } from './blocs.ts';
   import Live from './Live.svelte';
   import PaneSides from './PaneSides.svelte';
+  import { pauseOf } from './pause.ts';
   import { standingOf } from './standing.ts';
   import { withStranded } from './stranded.ts';
   import { wallWords as words } from './words.ts';
@@ -39,6 +40,7 @@
       holdings: holdingsOf(fold),
     };
   });
+  const pause = $derived(watch === null ? null : pauseOf(watch));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
 </script>
 
@@ -64,6 +66,7 @@
         {textMin}
       />
     {/if}
+    {#if pause !== null}<p class="pause"><Live text={pause} /></p>{/if}
   </div>
   <ul aria-label={words.writes}>
     {#each ENDS as end (end)}
@@ -161,5 +164,13 @@
   }
   .none :global(svg) {
     opacity: 0.35;
+  }
+  .pause {
+    position: absolute;
+    inset: auto 0 0;
+    background: var(--surface);
+    font-size: var(--wall-small);
+    font-weight: 700;
+    text-align: center;
   }
 </style>

@@ -16,6 +16,7 @@
   import Headline from './Headline.svelte';
   import JoinStrip from './JoinStrip.svelte';
   import { lostLately } from '../../../shared/analysis/lost-writes.ts';
+  import { pauseOf } from './pause.ts';
   import { withStranded } from './stranded.ts';
   import { standingOf } from './standing.ts';
   import { wallWords as words } from './words.ts';
@@ -74,6 +75,7 @@
 <div class="wall">
   <Headline
     {standing}
+    pause={pauseOf(watch)}
     over={lesson.ended
       ? { word: system.title, text: words.ended }
       : moment !== null

@@ -1,5 +1,8 @@
-import { counted } from '../ui/format.ts';
+import { counted, LOCALE } from '../ui/format.ts';
 import type { Fate } from './headline-look.ts';
+
+const NAMED_MAX = 4;
+const lists = new Intl.ListFormat(LOCALE);
 
 /** What clusters have done, after their number. `them`: the sentence has named writes before. */
 const DID: Readonly<Record<Fate, (count: number, them: boolean) => string>> = {
@@ -73,6 +76,8 @@ export const wallWords = {
 
   held: 'EYES UP',
   heldText: 'Time is paused.',
+  deciding: (nodes: readonly string[]): string =>
+    `Time is paused while ${nodes.length > NAMED_MAX ? `${nodes.length} nodes` : lists.format(nodes)} ${nodes.length === 1 ? 'decides' : 'decide'}.`,
   replay: 'Open the replay',
   ended: 'This class is over. Its recording can be replayed.',
   over: 'This class is over',

@@ -40,7 +40,7 @@ function doubtRound(round: number, from: number, until: number): Slides {
   return [
     { kind: 'scene', id: `round-${round}`, until: from + DOWN_MS, hidden: true },
     { kind: 'debrief', id: `debrief-${round}`, from, focus: [] },
-    { kind: 'moment', id: `moment-${round}`, otherwise: 'wait' },
+    { kind: 'moment', id: `moment-${round}`, decision: 'doubt', otherwise: 'wait' },
     { kind: 'scene', id: `restart-${round}`, from, until, focus: [] },
   ];
 }
@@ -107,9 +107,11 @@ export const commitByHand: LessonFacts = {
         { id: 'available', when: { ops: { kind: 'read' }, are: { class: 'ok' } } },
         { id: 'correct', when: moneyIsRight },
       ],
+      // The payees of one transfer that was aborted and one that was committed.
+      view: { kind: 'accounts', keys: [ACCOUNTS.n1, ACCOUNTS.n2] },
       when: onlyWaiting,
     },
-    { kind: 'result', at: THIRD + DOWN_MS, focus: [] },
+    { kind: 'result' },
   ],
   choices: [
     { all: [commit, { not: abort }] },

@@ -76,8 +76,8 @@ export const electionByHand: LessonFacts = {
     { kind: 'scene', id: 'practice', until: FIRST, focus: [] },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
     { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], focus: [] },
-    { kind: 'moment', id: 'moment-1', otherwise: 'deny' },
-    { kind: 'question', preview: [] },
+    { kind: 'moment', id: 'moment-1', decision: 'vote', otherwise: 'deny' },
+    { kind: 'question', about: { run: 'double', at: WRITES_AT }, focus: ['n3'] },
     { kind: 'scene', id: 'round-2', until: THIRD, hidden: true },
     { kind: 'debrief', id: 'debrief-2', from: SECOND, focus: [] },
     { kind: 'scene', id: 'round-3', until: END, hidden: true },
@@ -89,7 +89,7 @@ export const electionByHand: LessonFacts = {
       view: { kind: 'votes', keys: ['fruit'] },
       focus: [],
     },
-    { kind: 'moment', id: 'moment-3', otherwise: 'decline' },
+    { kind: 'moment', id: 'moment-3', decision: 'claim', otherwise: 'decline' },
     {
       kind: 'scene',
       id: 'double-vote',
@@ -122,7 +122,7 @@ export const electionByHand: LessonFacts = {
         { id: 'copies', when: agree },
       ],
     },
-    { kind: 'result', at: SECOND, focus: [] },
+    { kind: 'result' },
   ],
   choices: [
     confirmed(0),

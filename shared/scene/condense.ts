@@ -65,6 +65,10 @@ export function miniature(scene: Scene): Scene {
   };
 }
 
+export function hasRequests({ groups }: Scene): boolean {
+  return groups.some(({ nodes }) => nodes.some(({ requests }) => requests.length > 0));
+}
+
 /** It has nothing to show but its name. */
 function isBlank({ role, holdings, log, notes, meter, requests }: SceneNode): boolean {
   return (

@@ -27,7 +27,10 @@ export const sceneWords = {
     refused: (seat: string): string => `refused\u00a0${seat}`,
     noneTwice: 'No seat was sold twice',
     twice: (seats: readonly string[]): string => `Sold twice: ${seats.join(', ')}`,
+    waited: (customers: number, helped: number): string =>
+      `Waiting delayed ${plural(customers, 'customer')} and brought ${helped === 0 ? 'no new answers' : `new answers for ${helped}`}`,
     disputed: (seats: readonly string[]): string => `The copies disagree about who has ${seats.join(', ')}`,
+    sameChoice: 'To agree, all nodes must pick the same customer',
     settled: (seats: readonly string[]): string => `All copies agree on who keeps ${seats.join(', ')}`,
   },
   link: {
@@ -117,6 +120,8 @@ export const sceneWords = {
   },
   accounts: {
     pays: (payer: string, payee: string, amount: string): string => `${payer} pays ${payee} ${amount}`,
+    votedNo: (nodes: readonly string[]): string => `${nodes.join(' and ')} voted\u00a0no`,
+    allYes: 'all voted yes',
     overdrawn: 'overdrawn',
     total: (sum: number): string => `Total ${sum}: correct`,
     wrongTotal: (sum: number, opening: number): string => `Total ${sum}, should be ${opening}`,
@@ -129,6 +134,8 @@ export const sceneWords = {
     candidate: 'candidate',
     itself: 'itself',
     votedFor: (names: readonly string[]): string => `voted for ${names.join(' and ')}`,
+    denied: (names: readonly string[]): string => `denied ${names.join(' and ')}`,
+    declined: 'chose not to lead',
     noLeader: 'No leader',
     leaders: (names: readonly string[], term: number): string =>
       `${names.join(' and ')} ${names.length === 1 ? 'leads' : 'both lead'} term ${term}`,

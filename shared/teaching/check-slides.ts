@@ -23,8 +23,9 @@ export function checkSlides(lesson: Lesson): void {
   const shownUntil = new Map<string, number>();
   const result = slides.findIndex(({ kind }) => kind === 'result');
   slides.forEach((slide, i) => {
-    if (!('id' in slide)) return;
     const place = `slides[${i}]`;
+    if (slide.kind === 'question' && slide.about !== undefined) checkAbout(lesson, slide.about, place);
+    if (!('id' in slide)) return;
     if (ids.includes(slide.id)) throw new LessonError(`${place}.id`, `${slide.id} is taken: choose another`);
     ids.push(slide.id);
     checkRuns(lesson, slide, place);
@@ -53,6 +54,13 @@ function checkApply({ apply, words }: Lesson): void {
   if (words.apply === undefined) throw new LessonError('words.apply', 'is missing');
   const { length } = words.apply.choices;
   if (apply.expected >= length) throw new LessonError('apply.expected', `must be from 0 to ${length - 1}`);
+}
+
+function checkAbout(lesson: Lesson, { run, at }: { run: string; at: number }, place: string): void {
+  if (run === MAIN || !runNames(lesson).includes(run))
+    throw new LessonError(`${place}.about.run`, `must be one of the lesson's \`runs\`, not ${run}`);
+  const end = scriptOf(lesson, run).until;
+  if (at > end) throw new LessonError(`${place}.about.at`, `must be at most ${end}, not ${at}`);
 }
 
 type Named = Extract<SlideSpec, { id: string }>;

@@ -120,16 +120,20 @@ function* momentOf(
 ): Generator<void, Debrief['moment']> {
   const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};
   if (debrief === undefined || spec?.kind !== 'moment') return null;
-  const first = damage.find(({ moment }) => moment !== null);
-  const cautious = moves.filter(({ option }) => option === spec.otherwise);
+  const ofKind = moves.filter(({ kind }) => kind === spec.decision);
+  const candidates = ofKind.length > 0 ? ofKind : moves;
+  const first = damage.find(({ moment }) => candidates.some(({ kind }) => kind === moment?.kind));
+  const cautious = candidates.filter(({ option }) => option === spec.otherwise);
   // Caution has a visible price only where nobody else got the thing either.
   const needless = cautious.find(
     (one) => !requests.some((request) => request.class === 'ok' && isAbout(one, request.key)),
   );
-  const move = first?.moment ?? needless ?? cautious[0] ?? moves[0];
+  const move = first?.moment ?? needless ?? cautious[0] ?? candidates[0];
   if (move === undefined) return null;
   // A little later, so that the other decisions of that instant have taken effect too.
-  const fold = yield* playTo(played, Math.min(debrief.until, move.at + DECISION_WINDOW));
+  // Damage that followed within the round belongs in the picture as well.
+  const shownAt = first !== undefined && first.at < debrief.until ? Math.max(move.at, first.at) : move.at;
+  const fold = yield* playTo(played, Math.min(debrief.until, shownAt + DECISION_WINDOW));
   const key = fold.world.operations.find((operation) => isAbout(move, operation.key))?.key;
   const { view } = debrief.picture;
   const options = {

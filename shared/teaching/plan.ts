@@ -141,12 +141,14 @@ class SlideBuilder {
       case 'question': {
         this.#section = 'run';
         this.#until = Math.min(this.#askedAt, this.#lesson.script.until);
-        const slide = this.#slide(spec, 'predict');
-        const coming = this.#preview(spec.preview);
-        const [planned, plannedAt] = [coming.map(({ command }) => command), coming.map(({ at }) => at)];
+        const slide = this.#slide(spec, 'predict', spec.about?.run);
+        const at = spec.about?.at ?? this.#until;
+        const coming = this.#preview(spec);
+        const [planned, plannedAt] = [coming.map(({ command }) => command), coming.map((step) => step.at)];
         return {
           ...slide,
-          picture: { ...slide.picture, since: this.#until, planned, plannedAt, isQuestion: true },
+          pictureAt: at,
+          picture: { ...slide.picture, since: at, planned, plannedAt, isQuestion: true },
         };
       }
       case 'result': {
@@ -245,9 +247,14 @@ class SlideBuilder {
     return lookUp(this.#staging.words, 'id' in spec ? spec.id : spec.kind) ?? {};
   }
 
-  #preview(times: readonly number[] | undefined): Step[] {
-    const coming = this.#steps.slice(this.#stepsEnd).filter(({ kind }) => kind !== 'load');
+  #preview({ preview: times, about }: Extract<SlideSpec, { kind: 'question' }>): Step[] {
+    const later =
+      about === undefined
+        ? this.#steps.slice(this.#stepsEnd)
+        : stepsOf(compileRun(this.#lesson, about.run)).filter(({ at }) => at >= about.at);
+    const coming = later.filter(({ kind }) => kind !== 'load');
     if (times !== undefined) return coming.filter(({ at }) => times.includes(at));
+    if (about !== undefined) return coming.slice(0, PREVIEW_MAX);
     const recoveredAt = recoveryTime(this.#lesson, this.#steps, this.#askedAt);
     return coming.filter(({ at }) => at < recoveredAt).slice(0, PREVIEW_MAX);
   }

@@ -52,6 +52,8 @@ const SlideSpec = v.variant('kind', [
   v.strictObject({
     kind: v.literal('moment'),
     id: Id,
+    /** The kind of decision to show, if the round had one. Default: any. */
+    decision: v.optional(Name),
     /** If no move did damage: show a move with this option. Default: any move. */
     otherwise: v.optional(Name),
   }),
@@ -65,6 +67,8 @@ const SlideSpec = v.variant('kind', [
     kind: v.literal('question'),
     /** The times of the coming steps that the picture announces. */
     preview: v.optional(v.array(Time)),
+    /** For a question about one of the lesson's `runs`: the picture shows that run just before `at`. */
+    about: v.optional(v.strictObject({ run: Name, at: Time })),
     ...PICTURE,
   }),
   v.strictObject({

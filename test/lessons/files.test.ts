@@ -117,6 +117,10 @@ test.each([
     withSlides(red, question, cut, { ...reads, when: choices[0] }, heal, result, compare),
     'lesson.slides[3].when: is not true',
   ],
+  [
+    withSlides(red, { ...question, about: { run: 'other', at: 0 } }, cut, reads, heal, result, compare),
+    "lesson.slides[1].about.run: must be one of the lesson's `runs`, not other",
+  ],
   [{ ...STAGED, apply: { expected: 2 } }, 'lesson.apply.expected: must be from 0 to 1'],
 ])('a mistake is refused with its place: $1', (file, message) => {
   expect(() => check(file)).toThrow(message);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/support.ts';
+import { nodeIn, nodesIn } from '../support/scenes.ts';
 import { playThinking } from './thinking-class.ts';
 import { giveUnrulyLesson } from './unruly-class.ts';
 import { VirtualClass } from './virtual-class.ts';
@@ -15,12 +16,18 @@ const RULES = {
   claim: ({ yes }) => (yes.length > 2 ? 'lead' : 'decline'),
 };
 
-/** The damage in each debrief, where everybody follows the rules but for the `habits` of some nodes. */
-async function debriefs(id, habits) {
+/** Everybody follows the rules but for the `habits` of some nodes. */
+async function openClass(id, habits) {
   const room = await VirtualClass.open(id, 5);
   for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) {
     room.at(node, 1).prefers = ({ kind, facts }) => habits[node]?.[kind] ?? RULES[kind](facts);
   }
+  return room;
+}
+
+/** The damage in each debrief. */
+async function debriefs(id, habits) {
+  const room = await openClass(id, habits);
   const found = [];
   while (found.length < 3) {
     await room.press('next');
@@ -40,6 +47,28 @@ test('in doubt, the same guess is right for one node and wrong for another', asy
     [],
     ['-20 n3 abort'],
     ['400 n4 commit'],
+  ]);
+});
+
+test('the moment after a crash shows a node in doubt, even if an earlier vote did the damage', async () => {
+  const room = await openClass(COMMIT, { n4: { prepare: 'yes' } });
+  await room.playTo('run', 'debrief');
+  await room.until(() => room.wall.slide.content.report !== null);
+  expect(room.wall.slide.content.report.damage).toMatchObject([{ kind: 'overdraft', move: { node: 'n4' } }]);
+  await room.press('next');
+  const { move, damage, scene } = room.wall.slide.content.moment;
+  expect([move.kind, move.option, damage]).toEqual(['doubt', 'wait', null]);
+  expect(scene.links).toEqual([]);
+  expect(nodeIn(scene, 'n1').status).toBe('crashed');
+});
+
+test('the question about two leaders pictures them, and the writes to come', async () => {
+  const room = await openClass(ELECTION, {});
+  await room.playTo('predict');
+  const leaders = nodesIn(room.wall.slide.content.scene).filter(({ isLeader }) => isLeader);
+  expect(leaders).toMatchObject([
+    { label: 'n1', requests: [{ label: 'Write red', fate: 'planned' }] },
+    { label: 'n5', requests: [{ label: 'Write blue', fate: 'planned' }] },
   ]);
 });
 

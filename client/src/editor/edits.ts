@@ -189,6 +189,7 @@ export function removeRun(lesson: Lesson, name: string): void {
   delete lesson.words.runs?.[name];
   for (const slide of lesson.slides ?? []) {
     if ('runs' in slide) slide.runs = slide.runs.filter((run) => run !== name);
+    if (slide.kind === 'question' && slide.about?.run === name) slide.about = slide.preview = undefined;
   }
   removeSlides(lesson, (slide) =>
     slide.kind === 'scene' ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,

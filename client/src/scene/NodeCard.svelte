@@ -146,6 +146,10 @@
     background-color: var(--info-tint);
     outline: 0.08em dotted var(--info);
   }
+  .notes {
+    display: grid;
+    gap: var(--note-gap, 0);
+  }
   .person {
     margin-right: -0.25em;
     color: var(--ink-faint);

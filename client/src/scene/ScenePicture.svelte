@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { miniature } from '../../../shared/scene/condense.ts';
+  import { hasRequests, miniature } from '../../../shared/scene/condense.ts';
   import type { Scene } from '../../../shared/scene/model.ts';
   import { groupLook } from '../ui/groups.ts';
   import { describeScene } from './describe.ts';
@@ -39,6 +39,7 @@
     ),
   );
   const cards = $derived(shown.groups.flatMap(({ nodes }) => nodes).length);
+  const hasOnlyCards = $derived(isCompact && !hasRequests(shown));
   const columns = $derived(
     shown.groups
       .map(({ nodes }) => {
@@ -92,7 +93,7 @@
         </div>
       </div>
     {/each}
-    <div class="columns cluster" style:grid-template-columns={columns}>
+    <div class="columns cluster" class:filled={hasOnlyCards} style:grid-template-columns={columns}>
       {#each shown.groups as group, i (i)}
         {@const start = starts[i] ?? 1}
         {@const span = `${start} / ${endOf(i)}`}
@@ -172,6 +173,12 @@
     grid-template-rows: min-content minmax(min-content, 6.5em) minmax(min-content, 1fr) min-content;
     min-height: 0;
   }
+  .filled {
+    --note-gap: 0.35em;
+    grid-template-rows:
+      minmax(min-content, 1fr) minmax(min-content, 11em) minmax(min-content, 1fr)
+      min-content;
+  }
   .group {
     --edge: var(--line-strong);
     --tint: var(--sunken);
@@ -205,6 +212,9 @@
     grid-row: 3;
     gap: 0.2em;
     padding: 0.6em 0.15em 0.3em;
+  }
+  .filled .requests {
+    padding: 0.25em;
   }
   .tally {
     grid-row: 4;

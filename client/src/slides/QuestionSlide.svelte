@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { hasRequests } from '../../../shared/scene/condense.ts';
   import { choiceColour } from './choice-colour.ts';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
@@ -27,7 +28,7 @@
 
 <div class={['question', { pictured: scene !== null }]}>
   <Headline text={question.text} height={scene === null ? 7.2 : question.text.length > 170 ? 5.2 : 4.2} />
-  {#if scene !== null}<Picture {scene} />{/if}
+  {#if scene !== null}<Picture {scene} isCompact={!hasRequests(scene)} />{/if}
   <Fitted maxHeight={scene === null ? 'none' : 'calc(9.5 * var(--unit))'}>
     {#if question.kind === 'choice'}
       <ol style:--columns={columns}>

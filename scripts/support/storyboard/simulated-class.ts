@@ -77,8 +77,8 @@ export class SimulatedClass {
       socket.on('turn', ({ turn: { open } }: ServerPayload<'turn'>) => {
         if (open === null || open.id === decided) return;
         decided = open.id;
-        // Made-up moves, so that clusters differ: the first option two times in three, else the second.
-        const option = open.options[Number(draw(index, ++moves) % 3 === 0)];
+        // Made-up moves, so that clusters differ: mostly the first option, and sometimes each of the others.
+        const option = open.options[[1, 2][draw(index, ++moves) % 5] ?? 0] ?? open.options[0];
         socket.emit('decide', { ref: randomUUID(), decision: open.id, option });
       });
       const { node = '' } = await ask(socket, 'join', { ref: randomUUID(), name: `Student ${index + 1}` });

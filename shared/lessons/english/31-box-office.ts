@@ -58,7 +58,7 @@ export const boxOffice: LessonWords = {
     'debrief-1': {
       label: 'Round 1: on instinct',
       caption: 'A network partition had cut n1 and n2 off from the rest.',
-      say: 'All five nodes were running, but no message crossed the gap, and customers on both sides wanted the same seats. Your phone lists your own moves.',
+      say: 'All five nodes were running, but no message crossed the gap, and customers on both sides wanted the same seats. Waiting helps when a node is only slow; here it just kept customers standing. Your phone lists your own moves.',
       faq: [
         {
           question: 'Two nodes sold that seat. Why is only one named?',

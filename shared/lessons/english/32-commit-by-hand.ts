@@ -23,7 +23,7 @@ export const commitByHand: LessonWords = {
   decides:
     'Three runs by bots with the same transfers. Guessing commit created money, guessing abort destroyed money, and waiting made customers time out.',
   explains:
-    'A participant that has voted yes cannot tell whether the coordinator committed or aborted, and the other participant may already have acted on that decision. Either guess can be wrong. Waiting keeps the transfer atomic, but the account stays locked until the coordinator is back.',
+    'After voting yes, a node cannot tell whether the silent coordinator committed or aborted, so either guess can be wrong. Waiting keeps the transfer atomic, but the account stays locked until the coordinator is back.',
   hint: 'A guess that turned out right was luck: the phones in doubt showed the same card whether the outcome was commit or abort. Participants cannot ask each other in this lesson; lesson 20 shows that asking does not always help.',
   interview: 'A transaction has been in doubt for an hour and is blocking customers. Should you force it?',
   answer:
@@ -33,7 +33,8 @@ export const commitByHand: LessonWords = {
       say: 'Each of you is a bank server with one account. A transfer must change two accounts or neither, and your node does whatever you press.',
     },
     practice: {
-      caption: 'Practice: n2 and n4 vote on a transfer. Then the coordinator, n3, decides.',
+      caption:
+        'Practice. Phase 1: n2 and n4 vote on a transfer. Phase 2: the coordinator, n3, commits or aborts it.',
       say: 'Those are the two phases. Vote yes only if your account can do its part; commit only if both voted yes. Everybody gets both roles in the next round.',
     },
     'round-1': {
@@ -42,7 +43,7 @@ export const commitByHand: LessonWords = {
     },
     'debrief-1': {
       label: 'Round 1: vote and decide',
-      caption: 'A transfer must change both accounts or neither, so one no must abort it.',
+      caption: 'Both accounts must change, or neither: commit only if both voted yes.',
       say: 'With honest votes and a coordinator that needs every yes, the total stays at 500. A commit despite a no changes only one account.',
     },
     'moment-1': {
@@ -53,12 +54,13 @@ export const commitByHand: LessonWords = {
       say: 'Your account is locked from the moment you vote yes, and customers are queueing. The next two rounds will test your answer.',
     },
     'round-2': {
-      caption: 'Round 2: serve your customers and keep the money right, whatever happens.',
+      caption:
+        'Round 2: a yes locks your account until you hear the outcome. Keep the money right, and your customers served.',
       say: 'Again, no talking. I won’t tell you what is going on.',
     },
     'debrief-2': {
       label: 'Round 2: in doubt',
-      caption: 'Coordinator n1 crashed after telling the payers. n3 and n5 never heard the outcome.',
+      caption: 'Coordinator n1 crashed before n3 and n5 heard the outcome.',
       say: 'Ask n3 and n5 what their phones said. Both had voted yes and heard nothing, whichever way their transfer had been decided.',
       faq: [
         {
@@ -69,8 +71,8 @@ export const commitByHand: LessonWords = {
       ],
     },
     'moment-2': {
-      caption: 'What could this node know?',
-      say: 'Cover the right half. A voter or a coordinator has the facts it needs, but for a node in doubt, commit and abort look the same.',
+      caption: 'No word from the coordinator: wait, or guess?',
+      say: 'Cover the right half. For a node in doubt, commit and abort look the same.',
     },
     'restart-2': {
       caption: RESTART,
@@ -82,16 +84,16 @@ export const commitByHand: LessonWords = {
     },
     'debrief-3': {
       label: 'Round 3: with a rule',
-      caption: 'Coordinator n5 crashed after telling only n3. The other three never heard the outcome.',
+      caption: 'Coordinator n5 crashed before n1, n2 and n4 heard the outcome.',
       say: 'Ask a cluster for its rule. When the outcomes differ, any rule that guesses is wrong for some of the transfers.',
     },
     'moment-3': {
-      caption: 'What did the rule cost?',
+      caption: 'Waiting blocks customers, and a guess may be wrong.',
       say: 'A rule gives the node no more information. It only chooses between blocked customers and wrong balances.',
     },
     'restart-3': { caption: RESTART, say: 'Compare the total with the 500 that we began with.' },
     compare: {
-      caption: 'Bots play the same transfers with each rule.',
+      caption: 'Bots try each rule. One transfer was aborted, another committed.',
       outcome: 'Guessing corrupts the books. Waiting blocks customers.',
       say: 'This is the CAP choice again: availability or consistency. Two-phase commit chooses to wait.',
       checks: {

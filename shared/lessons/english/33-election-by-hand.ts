@@ -3,24 +3,26 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const electionByHand: LessonWords = {
   title: 'A Raft election by hand',
   question:
-    'Suppose one node votes twice, and two leaders are elected for the same term. Each receives a different write. What happens?',
+    'Suppose n3 votes twice, so that one term has two leaders. Each leader receives a different write. What happens?',
   choices: [
     'Neither write is confirmed',
     'Only the first write is confirmed',
-    'Both are confirmed; the later one wins',
-    'Both are confirmed; the copies disagree',
+    'Both confirmed; the later one wins',
+    'Both confirmed; the copies disagree',
   ],
-  headline: 'Both are confirmed and the copies disagree. So Raft allows only one vote per term.',
+  headline:
+    'Two leaders confirm both writes, and the copies disagree. So Raft allows only one vote per term.',
   term: {
     name: 'Election safety',
-    definition: 'At most one leader per term: a leader needs a majority, and each node votes only once.',
+    definition:
+      'At most one leader per term (a numbered election): a leader needs a majority, and each node votes only once.',
   },
   runs: { main: 'Your decisions', double: 'n3 votes twice', single: 'n3 votes once' },
   score: { ok: 'Writes confirmed', fail: 'Writes refused', damage: 'Guarantees broken' },
   decides:
     'The run in which n3 voted for both candidates. Both writes were confirmed, and n5 kept a different value from the others.',
   explains:
-    'Any two majorities share a node, so two candidates can both win only if that node votes twice. Raft relies on this: it takes two log entries with the same position and term to be the same entry. With two leaders, followers acknowledged an entry that they did not have, and nobody noticed.',
+    'Any two majorities share a node, so two candidates can both win only if that node votes twice. Raft trusts that a term has one leader: the followers took blue for the write they already had, and acknowledged it without storing it.',
   hint: 'A double vote does no harm unless it completes a second majority, so some clusters get away with it. In this lesson the script starts each election; a real node times out at a random moment, which makes two candidates rare.',
   interview: 'Why must a Raft node write its vote to disk before it answers?',
   answer:
@@ -30,16 +32,17 @@ export const electionByHand: LessonWords = {
       say: 'Each of you is one of five servers that need a leader. Elections are numbered, and each number is called a term. Your node does whatever you press.',
     },
     practice: {
-      caption: 'Practice: n3 stands for election. With three of five votes it may lead.',
+      caption:
+        'Each election has a number, called its term. Practice: n3 needs three of five votes to lead term 1.',
       say: 'A node that hears no leader becomes a candidate, votes for itself and asks the others. Once it has a majority, its student decides whether to lead.',
     },
     'round-1': {
-      caption: 'Round 1: a new election. Get your cluster a leader, on instinct.',
+      caption: 'Round 1: a new election, term 2. Get your cluster a leader, on instinct.',
       say: 'No talking: you know only what is on your phone.',
     },
     'debrief-1': {
       label: 'Round 1: on instinct',
-      caption: 'n1 and n5 stood in the same term, and both asked everyone.',
+      caption: 'n1 and n5 were both candidates, and both asked everyone.',
       say: 'Count the votes. Five nodes with one vote each cannot give two candidates three votes.',
       faq: [
         {
@@ -60,7 +63,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-2': {
       label: 'Round 2: break it',
-      caption: 'n2 and n4 stood in the same term. Then each received a write.',
+      caption: 'n2 and n4 were both candidates. Then each received a write.',
       say: 'Look for nodes that voted twice. One can be enough for a second majority.',
     },
     'round-3': {

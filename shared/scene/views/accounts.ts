@@ -1,6 +1,7 @@
 import { accountsOf, type Account } from '../../analysis/balances.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { known } from '../../systems/decisions.ts';
 import type { Holding, Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
@@ -36,20 +37,38 @@ export function accounts(subject: Subject): Overlay {
     : sum('balance') === sum('opening')
       ? { text: words.total(sum('balance')), tone: 'good' }
       : { text: words.wrongTotal(sum('balance'), sum('opening')), tone: 'bad' };
+  const chosen = all.filter(({ key }) => subject.options.view?.keys?.includes(key) === true);
+  const holders = subject.fold.world.nodes.filter((node) => chosen.some((account) => account.node === node));
   return {
+    ...(holders.length === 0 ? {} : { blocks: [{ name: null, nodes: holders }] }),
     hidesLoad: reads.length > 0,
     node: (node) => ({
-      holdings: all
+      holdings: (chosen.length === 0 ? all : chosen)
         .filter((account) => account.node === node)
         .slice(0, ACCOUNTS_PER_NODE)
         .map(holdingOf),
       notes: doubtAt(subject, node),
     }),
     // It is drawn at the coordinator, which need not hold either account.
-    request: ({ key, to, value }) =>
-      to === undefined ? {} : { label: words.pays(subject.label(key), subject.label(to), String(value)) },
+    request: ({ node, key, to, value, returned }) =>
+      to === undefined
+        ? {}
+        : {
+            label: words.pays(subject.label(key), subject.label(to), String(value)),
+            notes: votesOn(subject, node, returned),
+          },
     summary: [total],
   };
+}
+
+/** The votes behind the outcome that a coordinator announced at a time. */
+function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note[] {
+  const moves = (subject.fold.world.moves ?? []).map(known);
+  const move = moves.find((one) => one.kind === 'outcome' && one.node === coordinator && one.at === at);
+  if (move?.kind !== 'outcome') return [];
+  const { no, silent } = move.facts;
+  if (no.length > 0) return [{ text: words.votedNo(no.map((node) => subject.label(node))), tone: 'plain' }];
+  return silent.length === 0 ? [{ text: words.allYes, tone: 'plain' }] : [];
 }
 
 /** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
@@ -61,12 +80,12 @@ function doubtAt({ fold, options }: Subject, node: NodeId): Note[] {
   const decided = moves.find(
     ({ kind, facts }) => kind === 'outcome' && facts['transaction'] === doubt.facts['transaction'],
   );
-  const isWrong = decided !== undefined && decided.option !== doubt.option;
+  const tone = decided === undefined ? 'plain' : decided.option === doubt.option ? 'good' : 'bad';
   const own: Note =
     doubt.option === 'wait'
       ? { text: words.waited, tone: 'warning' }
-      : { text: words.guessed(doubt.option), tone: isWrong ? 'bad' : 'plain' };
+      : { text: words.guessed(doubt.option), tone };
   return decided === undefined
     ? [own]
-    : [own, { text: words.decided(decided.node, decided.option), tone: 'plain', isDetail: true }];
+    : [own, { text: words.decided(decided.node, decided.option), tone: 'plain' }];
 }

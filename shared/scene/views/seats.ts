@@ -1,4 +1,5 @@
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { known } from '../../systems/decisions.ts';
 import type { Holding, Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
@@ -40,9 +41,9 @@ export function seats(subject: Subject): Overlay {
             .map(noteOf),
     }),
     summary: isResolving
-      ? [agreement(subject, twice)]
+      ? agreement(subject, twice)
       : orders.length > 0 && chosen === undefined
-        ? [doubleSales(twice)]
+        ? [doubleSales(twice), ...waiting(subject)]
         : [],
   };
 }
@@ -59,14 +60,33 @@ function doubleSales(twice: readonly string[]): Note {
     : { text: words.twice(twice), tone: 'bad' };
 }
 
-function agreement(subject: Subject, twice: readonly string[]): Note {
+/** What it cost to wait, and whether a silent node answered in the meantime. */
+function waiting({ fold, options }: Subject): Note[] {
+  const silentAtFirst = new Map<string, number>();
+  const helped = new Set<string>();
+  for (const move of (fold.world.moves ?? []).filter(({ at }) => at >= options.since).map(known)) {
+    if (move.kind !== 'serve') continue;
+    const { seat, customer, silent, waits } = move.facts;
+    const order = JSON.stringify([move.node, seat, customer]);
+    if (waits === 0 && move.option === 'wait') silentAtFirst.set(order, silent.length);
+    if (waits > 0 && silent.length < (silentAtFirst.get(order) ?? 0)) helped.add(order);
+  }
+  return silentAtFirst.size === 0
+    ? []
+    : [{ text: words.waited(silentAtFirst.size, helped.size), tone: 'plain' }];
+}
+
+function agreement(subject: Subject, twice: readonly string[]): Note[] {
   const running = subject.fold.world.nodes.filter((node) => subject.isRunning(node));
   const owners = (seat: string): Set<string> =>
     new Set(running.map((node) => textOf(holdingAt(subject, node, seat).values)));
   const disputed = twice.filter((seat) => owners(seat).size > 1);
   return disputed.length > 0
-    ? { text: words.disputed(disputed), tone: 'bad' }
-    : { text: words.settled(twice), tone: 'good' };
+    ? [
+        { text: words.disputed(disputed), tone: 'bad' },
+        { text: words.sameChoice, tone: 'plain', isDetail: true },
+      ]
+    : [{ text: words.settled(twice), tone: 'good' }];
 }
 
 /** In the order of their second sales. A seat that was given back may be sold again. */

@@ -13,6 +13,7 @@ type Ballot = { readonly term: number; readonly voter: NodeId; readonly candidat
 export function votes(subject: Subject): Overlay {
   const { nodes } = subject.fold.world;
   const ballots = ballotsOf(subject);
+  const moves = (subject.fold.world.moves ?? []).map(known);
   const need = Math.floor(nodes.length / 2) + 1;
   const hasData = subject.keys.some((key) =>
     [...subject.copies(key).values()].some(({ values }) => values.length > 0),
@@ -27,11 +28,20 @@ export function votes(subject: Subject): Overlay {
     const tone = have >= need ? 'good' : role === 'leader' ? 'bad' : 'plain';
     const meter: Meter = { kind: 'count', have, need, of: nodes.length, text, tone };
     const names = chosen.map((candidate) => (candidate === node ? words.itself : subject.label(candidate)));
-    const voted: Note = { text: words.votedFor(names), tone: chosen.length > 1 ? 'bad' : 'plain' };
+    const own = moves.filter(
+      (move) => move.node === node && 'term' in move.facts && move.facts.term === term,
+    );
+    const denied = own.flatMap((move) => (move.kind === 'vote' ? [subject.label(move.facts.candidate)] : []));
+    const notes: Note[] = [];
+    if (chosen.length > 0)
+      notes.push({ text: words.votedFor(names), tone: chosen.length > 1 ? 'bad' : 'plain' });
+    else if (denied.length > 0) notes.push({ text: words.denied(denied), tone: 'plain' });
+    if (role !== 'leader' && have >= need && own.some(({ option }) => option === 'decline'))
+      notes.push({ text: words.declined, tone: 'warning' });
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
       ...(hasData ? {} : { holdings: [] }),
-      notes: chosen.length === 0 ? [] : [voted],
+      notes,
       meter: have === 0 ? null : meter,
     };
   };

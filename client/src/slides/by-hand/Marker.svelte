@@ -10,18 +10,18 @@
   span {
     display: grid;
     place-items: center;
-    width: 1.75em;
-    height: 1.75em;
+    width: 1.95em;
+    height: 1.95em;
     white-space: nowrap;
   }
   .cluster {
-    width: 1.6em;
-    height: 1.6em;
+    width: 1.35em;
+    height: 1.35em;
     border: 0.06em solid var(--surface);
     border-radius: 50%;
     background: var(--accent);
     color: var(--surface);
-    font-size: 0.8em;
+    font-size: 1.1em;
     font-weight: 750;
     line-height: 1;
   }

@@ -63,7 +63,7 @@
         <Marker shape={i === 0 ? 'square' : 'diamond'} />
       </div>
     {/each}
-    {#each spots as { key, score, count } (key)}
+    {#each [...spots].sort((a, b) => a.count - b.count) as { key, score, count } (key)}
       <div class="point" style:left={x(score.ok)} style:bottom={y(score.damage)}>
         <Marker shape="cluster" text={count > 1 ? String(count) : ''} />
       </div>
@@ -89,7 +89,7 @@
   }
   .area {
     position: relative;
-    margin: 1.4em 1.5em 2.3em 2.3em;
+    margin: 1.5em 1.5em 2.5em 2.3em;
   }
   .area > * {
     position: absolute;
@@ -101,16 +101,17 @@
   .rule span,
   .tick {
     color: var(--ink-soft);
-    font-size: 0.9em;
+    font-size: 1.1em;
+    font-weight: 600;
   }
   .rule span {
     position: absolute;
-    right: calc(100% + 1.2em);
+    right: calc(100% + 1em);
     translate: 0 -50%;
     white-space: nowrap;
   }
   .tick {
-    top: calc(100% + 1.1em);
+    top: calc(100% + 0.85em);
     translate: -50% 0;
     white-space: nowrap;
   }
@@ -134,7 +135,7 @@
     position: absolute;
     bottom: 100%;
     left: 50%;
-    font-size: 0.55em;
+    font-size: 0.65em;
     font-weight: 700;
     translate: -50% 0;
     white-space: nowrap;

@@ -184,6 +184,10 @@
   .legend :global(:is(label, select)) {
     font-size: var(--wall-small);
   }
+  /* At the width of its longest option it would reach under the groups' cards. */
+  main:not(.explained) .legend :global(select) {
+    width: 9em;
+  }
   .place,
   .more {
     font-size: var(--wall-text);

@@ -1,7 +1,9 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
+const counted: View = { kind: 'availability', from: 6000, keys: ['colour'] };
 const partitioned = { share: { kind: 'read' } } as const;
 const crashed = { run: 'crashed', share: { kind: 'read' } } as const;
 const sideAFailsFast: Fact = { ops: { kind: 'read', at: 'A' }, are: { class: 'fail', took: { max: 50 } } };
@@ -53,10 +55,10 @@ export const everythingIsUp: LessonFacts = {
       run: 'crashed',
       from: 6000,
       until: 10000,
-      view: { kind: 'copies', keys: ['colour'] },
+      view: counted,
     },
     { kind: 'question', preview: [6000, 40000, 42000], view: { kind: 'copies', keys: ['colour'] } },
-    { kind: 'scene', id: 'partition', until: 40000, view: { kind: 'copies', keys: ['colour'] } },
+    { kind: 'scene', id: 'partition', until: 40000, view: counted },
     {
       kind: 'scene',
       id: 'majority',
@@ -76,7 +78,7 @@ export const everythingIsUp: LessonFacts = {
       id: 'survivors',
       run: 'crashed',
       until: 12000,
-      view: { kind: 'copies', keys: ['colour'] },
+      view: counted,
       when: readsSucceed,
     },
     {

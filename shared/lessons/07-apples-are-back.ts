@@ -68,21 +68,19 @@ export const applesAreBack: LessonFacts = {
       run: 'set',
       from: 6000,
       until: 95000,
-      view: { kind: 'copies', keys: ['cart'] },
     },
     {
       kind: 'scene',
       id: 'set-merge',
       run: 'set',
       until: 170000,
-      view: { kind: 'copies', keys: ['cart'] },
       when: cartReads('bread', 'cheese'),
     },
     {
       kind: 'compare',
       id: 'merges',
       runs: ['main', 'set'],
-      view: { kind: 'copies', keys: ['cart'] },
+      view: { kind: 'siblings', keys: ['cart'], nodes: ['n1', 'n4'] },
       checks: [
         { id: 'addition', when: { ops: { kind: 'read' }, last: { has: ['cheese'] } } },
         { id: 'removal', when: { ops: { kind: 'read' }, last: { lacks: ['apples'] } } },

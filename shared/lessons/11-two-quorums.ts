@@ -52,14 +52,14 @@ export const twoQuorums: LessonFacts = {
       id: 'strict',
       run: 'strict',
       from: 7000,
-      until: 20000,
+      until: 17000,
       when: { all: [sideAFails, green] },
     },
     {
       kind: 'compare',
       id: 'quorums',
       runs: ['main', 'strict'],
-      view: { kind: 'copies', keys: ['colour'] },
+      view: { kind: 'copies', keys: ['colour'], nodes: ['n1', 'n2', 'n4'] },
       checks: [
         { id: 'available', when: { all: [blue, green] } },
         { id: 'current', when: { ops: { kind: 'read', class: 'ok' }, are: { got: 'green' } } },

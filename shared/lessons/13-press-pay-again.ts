@@ -12,6 +12,8 @@ const checkTotal: Steps = [
   { at: 19000, do: 'read', node: 'n3', key: 'paid' },
 ];
 
+const bankAndCustomer = ['n1', 'n2'];
+
 const timeouts = (count: number): Fact => ({ ops: { at: 'n2', class: 'info' }, count });
 const total = (got: number, run = 'main'): Fact => ({ ops: { kind: 'read', at: 'n1' }, last: { got }, run });
 const always = (got: number): Fact => ({
@@ -73,16 +75,27 @@ export const pressPayAgain: LessonFacts = {
       run: 'none-arrive',
       from: 4000,
       until: 19000,
+      view: { kind: 'replies', keys: ['paid'], nodes: bankAndCustomer },
       when: { all: [timeouts(2), { held: 'paid', is: 20 }] },
     },
     {
       kind: 'compare',
       id: 'cases',
       runs: ['none-arrive', 'one-arrives', 'main'],
+      view: { kind: 'copies', keys: ['paid'], nodes: bankAndCustomer },
       checks: [{ id: 'replies', when: { not: timeouts(2) } }],
       when: undecidable,
     },
     { kind: 'result' },
+    {
+      kind: 'scene',
+      id: 'ids',
+      run: 'ids',
+      from: 4000,
+      until: 20000,
+      view: { kind: 'replies', keys: ['payments'], nodes: bankAndCustomer },
+      when: { all: [timeouts(2), { held: 'payments', is: ['#1: 20', '#2: 20'] }] },
+    },
     {
       kind: 'scene',
       id: 'quorum',
@@ -104,15 +117,6 @@ export const pressPayAgain: LessonFacts = {
       until: 40000,
       view: { kind: 'copies', keys: ['colour'] },
       when: { ops: { kind: 'read' }, are: { got: 'blue' } },
-    },
-    {
-      kind: 'scene',
-      id: 'ids',
-      run: 'ids',
-      from: 4000,
-      until: 20000,
-      view: { kind: 'replies', keys: ['payments'] },
-      when: { all: [timeouts(2), { held: 'payments', is: ['#1: 20', '#2: 20'] }] },
     },
   ],
   choices: [always(20), undecidable, always(40), always(60)],

@@ -43,11 +43,12 @@ export const redisNeither: LessonFacts = {
       when: { ops: { kind: 'read' }, last: { got: 'red' } },
     },
     { kind: 'scene', id: 'heal', until: 78000, focus: ['n2'], when: { held: 'colour', is: 'red' } },
-    { kind: 'result' },
+    { kind: 'result', view: { kind: 'copies', keys: ['colour'], nodes: ['n2', 'n4', 'n5'] } },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['cp', 'ap', 'main'],
+      view: { kind: 'copies', keys: ['colour'], nodes: ['n2', 'n4'] },
       checks: [
         { id: 'available', when: { all: [accepted('blue'), accepted('green')] } },
         { id: 'durable', when: { not: blueIsLost } },

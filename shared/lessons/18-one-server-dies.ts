@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -5,6 +6,7 @@ const update = (key: string, took: { min?: number; max?: number }): Fact => ({
   ops: { phase: 'during', kind: 'write', key },
   are: { class: 'ok', took },
 });
+const timed: View = { kind: 'latency', keys: ['apple', 'juice'] };
 const AT_ONCE = { max: 5000 };
 const neverWritten = (key: string): Fact => ({
   ops: { phase: 'during', kind: 'write', key, class: 'ok' },
@@ -45,7 +47,13 @@ export const oneServerDies: LessonFacts = {
   },
   view: { kind: 'copies', keys: ['apple', 'juice'] },
   slides: [
-    { kind: 'scene', id: 'rows', until: 14000, when: { ops: { kind: 'write' }, are: { class: 'ok' } } },
+    {
+      kind: 'scene',
+      id: 'rows',
+      until: 14000,
+      focus: ['n1', 'n4'],
+      when: { ops: { kind: 'write' }, are: { class: 'ok' } },
+    },
     { kind: 'scene', id: 'rules', until: 15000, focus: ['n4'] },
     { kind: 'question', preview: [15000, 18000] },
     { kind: 'scene', id: 'crash', until: 18000 },
@@ -53,24 +61,33 @@ export const oneServerDies: LessonFacts = {
       kind: 'scene',
       id: 'writes',
       until: 24000,
+      view: timed,
       when: { all: [update('apple', AT_ONCE), neverWritten('juice')] },
     },
-    { kind: 'scene', id: 'failover', until: 88000, focus: ['n3'], when: update('juice', { min: 20000 }) },
+    {
+      kind: 'scene',
+      id: 'failover',
+      until: 88000,
+      view: timed,
+      focus: ['n5'],
+      when: update('juice', { min: 20000 }),
+    },
     { kind: 'scene', id: 'read', until: 90000, when: { ops: { kind: 'read' }, last: { got: 2 } } },
-    { kind: 'result', view: { kind: 'latency', keys: ['apple', 'juice'] } },
+    { kind: 'result', view: { ...timed, nodes: ['n1', 'n3', 'n4', 'n5'] } },
     {
       kind: 'scene',
       id: 'etcd',
       run: 'etcd',
       from: 15000,
       until: 24000,
+      view: timed,
       when: { all: [update('apple', AT_ONCE), update('juice', AT_ONCE)] },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'etcd'],
-      view: { kind: 'latency', keys: ['apple', 'juice'] },
+      view: { kind: 'latency', keys: ['juice'], nodes: ['n3', 'n4'] },
       checks: [
         { id: 'apple', when: update('apple', AT_ONCE) },
         { id: 'juice', when: update('juice', AT_ONCE) },

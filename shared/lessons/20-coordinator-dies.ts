@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
@@ -12,6 +13,7 @@ const interrupted = (crash: string): Step => ({
   options: { crash },
 });
 const first: Step = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
+const accounts: View = { kind: 'locks', keys: ['alice', 'bob'] };
 const second = { kind: 'transfer', value: 5 } as const;
 const blocked: Fact = { ops: second, are: { class: 'fail' } };
 /** Alice and Bob have 200 between them, whichever transfers were made. */
@@ -48,7 +50,7 @@ export const coordinatorDies: LessonFacts = {
       steps: [first, interrupted('after-telling-one'), ...later],
     },
   },
-  view: { kind: 'locks', keys: ['alice', 'bob'] },
+  view: accounts,
   slides: [
     { kind: 'scene', id: 'transfer', until: 4000, when: { ops: { value: 10 }, are: { class: 'ok' } } },
     { kind: 'scene', id: 'rules', until: 5000 },
@@ -69,13 +71,14 @@ export const coordinatorDies: LessonFacts = {
       run: 'guess',
       from: 5000,
       until: 9000,
-      view: { kind: 'copies', keys: ['alice', 'bob'] },
+      view: { ...accounts, nodes: ['n1', 'n3', 'n4'] },
       when: { not: moneyIsRight },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'guess'],
+      view: { ...accounts, nodes: ['n2', 'n3', 'n4'] },
       checks: [
         { id: 'available', when: { ops: second, are: { class: 'ok' } } },
         { id: 'correct', when: moneyIsRight },

@@ -1,5 +1,10 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+
+const carts: View = { kind: 'quorum', keys: ['cart/basket'] };
+const stock: View = { kind: 'quorum', keys: ['stock/lamp'] };
+const both: View = { kind: 'copies', keys: ['cart/basket', 'stock/lamp'] };
 
 const cartsWork: Fact = { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } };
 const sales = (count: number, at: string[] = ['A', 'B']): Fact => ({
@@ -34,21 +39,21 @@ export const oneShopTwoStores: LessonFacts = {
     ],
   },
   runs: { strict: { system: 'etcd', stores: {} }, loose: { stores: {} } },
-  view: { kind: 'copies', keys: ['cart/basket', 'stock/lamp'] },
+  view: both,
   slides: [
-    { kind: 'scene', id: 'stock', until: 7000, when: { held: 'stock/lamp', is: 1 } },
-    { kind: 'scene', id: 'carts', until: 8000 },
+    { kind: 'scene', id: 'stock', until: 7000, view: stock, when: { held: 'stock/lamp', is: 1 } },
+    { kind: 'scene', id: 'carts', until: 8000, view: carts },
     { kind: 'question', preview: [8000, 15000, 20000, 21000] },
     { kind: 'scene', id: 'partition', until: 15000 },
-    { kind: 'scene', id: 'add', until: 20000, when: cartsWork },
-    { kind: 'scene', id: 'buy', until: 33000, when: onlyBSells },
+    { kind: 'scene', id: 'add', until: 20000, view: carts, when: cartsWork },
+    { kind: 'scene', id: 'buy', until: 33000, view: stock, when: onlyBSells },
     {
       kind: 'scene',
       id: 'heal',
       until: 50000,
       when: { all: [{ not: oversold }, { ops: { kind: 'read' }, last: { values: 2 } }] },
     },
-    { kind: 'result', at: 33000 },
+    { kind: 'result', at: 33000, view: { ...both, nodes: ['n1', 'n2', 'n5'] } },
     {
       kind: 'scene',
       id: 'strict',
@@ -62,8 +67,9 @@ export const oneShopTwoStores: LessonFacts = {
       kind: 'scene',
       id: 'loose',
       run: 'loose',
-      from: 8000,
+      from: 20000,
       until: 33000,
+      view: { kind: 'copies', keys: ['stock/lamp'] },
       focus: ['n2', 'n5'],
       when: sales(2),
     },
@@ -72,6 +78,7 @@ export const oneShopTwoStores: LessonFacts = {
       id: 'compare',
       at: 33000,
       runs: ['strict', 'loose', 'main'],
+      view: { ...both, nodes: ['n1', 'n2'] },
       checks: [
         { id: 'carts', when: cartsWork },
         { id: 'stock', when: { not: oversold } },

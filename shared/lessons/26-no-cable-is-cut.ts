@@ -1,7 +1,9 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
+const timed: View = { kind: 'latency', keys: ['colour'], timeout: 7000 };
 const confirmed = (run = 'main'): Fact => ({ ops: { value: 'blue' }, are: { class: 'ok' }, run });
 const unconfirmed = (run = 'main'): Fact => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
 const stepsWith = (...fault: Step[]): Step[] => [
@@ -32,14 +34,20 @@ export const noCableIsCut: LessonFacts = {
     steps: stepsWith({ at: 7000, do: 'cause', cause: 'firewall-rule', from: 'B', to: 'A' }),
   },
   runs: { busy: { steps: delayedBy(300) }, congested: { steps: delayedBy(6000) } },
-  view: { kind: 'copies', keys: ['colour'] },
+  view: timed,
   slides: [
     { kind: 'scene', id: 'cluster', until: 5000, focus: ['n4'] },
     { kind: 'scene', id: 'write', until: 7000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [12000] },
     { kind: 'scene', id: 'firewall', until: 12000 },
     { kind: 'scene', id: 'blocked', until: 23000, when: unconfirmed() },
-    { kind: 'scene', id: 'majority', until: 25000, when: { ops: { kind: 'read' }, are: { class: 'ok' } } },
+    {
+      kind: 'scene',
+      id: 'majority',
+      until: 25000,
+      view: { kind: 'quorum', keys: ['colour'] },
+      when: { ops: { kind: 'read' }, are: { class: 'ok' } },
+    },
     { kind: 'scene', id: 'busy', run: 'busy', from: 7000, until: 23000, focus: ['n1'], when: confirmed() },
     {
       kind: 'scene',
@@ -48,12 +56,14 @@ export const noCableIsCut: LessonFacts = {
       from: 7000,
       until: 23000,
       focus: ['n1'],
-      when: unconfirmed(),
+      when: { all: [unconfirmed(), { held: 'colour', distinct: 2 }] },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'busy', 'congested'],
+      at: 23000,
+      view: { ...timed, nodes: ['n1', 'n4'] },
       checks: [{ id: 'confirmed', when: confirmed() }],
       when: { all: [unconfirmed(), unconfirmed('congested')] },
     },

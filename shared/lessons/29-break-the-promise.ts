@@ -41,11 +41,12 @@ export const breakThePromise: LessonFacts = {
     {
       kind: 'scene',
       id: 'writes',
-      until: 51000,
+      until: 75000,
+      view: { kind: 'availability', from: 35000 },
       when: {
         all: [
           { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
-          { ops: { phase: 'during', at: 'B', class: 'ok' } },
+          { share: { phase: 'during', at: 'B' }, min: 1 },
         ],
       },
     },

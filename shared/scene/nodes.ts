@@ -1,5 +1,6 @@
 import type { Command } from '../engine/command.ts';
 import type { NodeId } from '../sim/operation.ts';
+import { STATE_FACT } from '../systems/redis-cluster/view.ts';
 import type { Holding, Note, SceneNode, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
@@ -24,7 +25,10 @@ export function sceneNode(
     status,
     role: status === 'up' ? role : words.status[status],
     isLeader:
-      status === 'up' && LEADING_ROLES.includes(subject.view(node).role) && !isOtherShard(subject, node),
+      status === 'up' &&
+      LEADING_ROLES.includes(subject.view(node).role) &&
+      !isOtherShard(subject, node) &&
+      !isStopped(subject, node),
     isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
     holdings: holdingsOf(subject, overlay, node),
@@ -50,10 +54,17 @@ function isOtherShard(subject: Subject, node: NodeId): boolean {
   );
 }
 
+/** A Redis Cluster node that refuses every request, as one does on the minority side of a partition. */
+function isStopped(subject: Subject, node: NodeId): boolean {
+  return subject.fact(node, STATE_FACT) === 'fail';
+}
+
 function roleOf(subject: Subject, node: NodeId): string | null {
   const { role, leader } = subject.view(node);
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
   if (role === 'leader') return words.leaders[subject.fold.plan.system.id] ?? role;
+  if (role === 'master' && isOtherShard(subject, node)) return null;
+  if (role === 'master' && isStopped(subject, node)) return words.stoppedMaster;
   if (role === 'client' && subject.storyName(node) !== undefined) return null;
   // Where there are several masters, a replica means little without its own.
   if (role === 'replica' && leader !== null && subject.fold.plan.system.family === 'owner')
@@ -62,10 +73,9 @@ function roleOf(subject: Subject, node: NodeId): string | null {
 }
 
 function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[] {
-  const before = subject.options.earlier
-    ?.at(-1)
-    ?.groups.flatMap(({ nodes }) => nodes)
-    .find(({ ids }) => ids.includes(node));
+  const earlier = subject.options.earlier?.at(-1)?.groups.flatMap(({ nodes }) => nodes) ?? [];
+  const before = earlier.find(({ ids }) => ids.includes(node));
+  const hadNoCopy = before?.holdings.length === 1 && before.holdings[0]?.values.length === 0;
   const holdings = subject.keys.flatMap((key): Holding[] => {
     const copy = subject.copies(key).get(node);
     if (copy === undefined) return [];
@@ -75,11 +85,14 @@ function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[]
       return value.isEmpty ? value : { ...value, tag: overlay.tag?.(node, key, sibling) ?? null };
     });
     const old = before?.holdings.find((holding) => holding.key === key)?.values ?? [];
-    const isChanged = old.length > 0 && textOf(old) !== textOf(values);
+    const wasInView = earlier.some((other) => other.holdings.some((holding) => holding.key === key));
+    const isChanged = old.length > 0 ? textOf(old) !== textOf(values) : hadNoCopy && wasInView;
     const isReplaced = [old, values].every(
       ([first, second]) => first?.items === null && second === undefined,
     );
-    const needsLabel = subject.keys.length > 1 || values.some(({ text }) => /^-?\d+$/.test(text));
+    const isInStore = key.includes('/') && subject.storyName(key) !== undefined;
+    const needsLabel =
+      subject.keys.length > 1 || isInStore || values.some(({ text }) => /^-?\d+$/.test(text));
     return [
       {
         key,

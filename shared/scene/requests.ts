@@ -20,14 +20,15 @@ const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 const SLOW = 5000;
 const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
-/** A refusal despite its name. Not a lookbehind in the pattern above, which Safari cannot parse before 16.4. */
-const LOCK_TIMEOUT = /lock wait time[d ]*out/gi;
+/** Refusals despite their names. Not a lookbehind in the pattern above, which Safari cannot parse before 16.4. */
+const LOCK_TIMEOUT = /lock wait time[d ]*out|XA_RBTIMEOUT/gi;
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
 /** The requests of the step and those that a question announces, by the node that sends them. */
 export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
-  const chosen = choose([...pastRequests(subject, overlay), ...plannedRequests(subject)]);
+  const all = [...pastRequests(subject, overlay), ...plannedRequests(subject)];
+  const chosen = choose(all.filter(({ node }) => subject.nodes.has(node)));
   const byNode = new Map<NodeId, SceneRequest[]>();
   // Requests sent at the same instant share their place in the order.
   const times = [...new Set(chosen.map(({ at }) => at))];
@@ -72,8 +73,8 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   return operations.flatMap((operation): Sent[] => {
     const { id, node, kind } = operation;
     const before = subject.history.filter(({ invoked }) => invoked < operation.invoked);
-    const storyLabel = storyLabelOf(subject, node, operation, before);
-    if (storyLabel === undefined && overlay.hidesLoad === true) return [];
+    const story = storyLabelOf(subject, node, operation, before);
+    if (story === undefined && overlay.hidesLoad === true) return [];
     const hasRead = kind === 'read' && operation.class === 'ok';
     const detail = overlay.request?.(operation) ?? {};
     // After a heal only an earlier picture knows what the request could reach.
@@ -81,10 +82,13 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       ? undefined
       : drawnBefore.findLast((old) => old.id === id);
     const anomaly = hasRead ? readAnomaly(subject, operation) : lost.has(id) ? words.lost : null;
+    // Background load repeats the story's reads all the time. Only those with an anomaly are worth drawing.
+    if (overlay.hidesLoad === true && kind === 'read' && story?.isRepeat === true && anomaly === null)
+      return [];
     const request: SceneRequest = {
       id,
       sender: subject.label(node),
-      label: storyLabel ?? detail.label ?? defaultLabel(subject, operation),
+      label: story?.label ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',
       ...fateOf(operation),
@@ -104,7 +108,7 @@ function plannedRequests(subject: Subject): Sent[] {
     if (command.kind === 'heal') isAfterHeal = true;
     if (command.kind !== 'operate' || command.operation.kind === 'lead') return [];
     const { node, operation } = command;
-    const label = storyLabelOf(subject, node, operation, before) ?? defaultLabel(subject, operation);
+    const label = storyLabelOf(subject, node, operation, before)?.label ?? defaultLabel(subject, operation);
     before.push({ node, ...operation });
     const request: SceneRequest = {
       id: `planned-${i}`,
@@ -151,17 +155,19 @@ function isSameRequest(one: AnyRequest, other: AnyRequest): boolean {
   );
 }
 
+/** `isRepeat`: the request has been sent more often than the story sends it. */
 function storyLabelOf(
   { options }: Subject,
   node: NodeId,
   request: AnyRequest,
   before: readonly Asked[],
-): string | undefined {
+): { label: string; isRepeat: boolean } | undefined {
   const labels = options.requests.filter(
     (named) => named.node === node && isSameRequest(named.request, request),
   );
   const repeats = before.filter((other) => other.node === node && isSameRequest(other, request)).length;
-  return (labels[repeats] ?? labels.at(-1))?.label;
+  const named = labels[repeats] ?? labels.at(-1);
+  return named === undefined ? undefined : { label: named.label, isRepeat: repeats >= labels.length };
 }
 
 function defaultLabel(subject: Subject, { kind, key, value = null, to }: AnyRequest): string {

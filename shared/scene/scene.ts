@@ -49,7 +49,10 @@ export function sceneOf(fold: Fold, options: SceneOptions): Scene {
   const subject = new Subject(fold, options);
   const overlay = OVERLAYS[options.view?.kind ?? defaultView(fold)](subject);
   const network = new NetworkPicture(subject);
-  const { blocks, rest } = network.split(overlay.blocks ?? network.namedBlocks());
+  const inView = (overlay.blocks ?? network.namedBlocks())
+    .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => subject.nodes.has(node)) }))
+    .filter(({ nodes }) => nodes.length > 0);
+  const { blocks, rest } = network.split(inView);
   const requests = requestsOf(subject, overlay);
   const unplaced: Note[] = rest.length === 0 ? [] : [{ text: words.unplaced(rest.length), tone: 'plain' }];
   const scene: Scene = {

@@ -25,6 +25,8 @@ export class Subject {
   readonly history: readonly OperationRecord[];
   /** The keys in view. */
   readonly keys: readonly string[];
+  /** The nodes in view. */
+  readonly nodes: ReadonlySet<NodeId>;
   readonly views: ReadonlyMap<NodeId, ReplicaView>;
   readonly isQuestion: boolean;
   /** `history` reaches back to the start, so sums over it are exact. */
@@ -37,6 +39,9 @@ export class Subject {
     this.history = dataOperations(fold.world.operations.slice(-HISTORY_MAX));
     this.isHistoryComplete = fold.world.operations.length <= HISTORY_MAX;
     this.keys = options.view?.keys ?? namedKeys(this.history, options) ?? firstKey(fold.plan.workload);
+    // A lesson's runs can have different nodes. A choice that names none of this run's does not apply to it.
+    const chosen = fold.world.nodes.filter((node) => options.view?.nodes?.includes(node) === true);
+    this.nodes = new Set(chosen.length > 0 ? chosen : fold.world.nodes);
     this.views = new Map(fold.header.nodes.map((node) => [node, fold.world.view(node)]));
     this.isQuestion = options.isQuestion === true || options.planned.length > 0;
   }

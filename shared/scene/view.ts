@@ -22,13 +22,13 @@ export const VIEW_KINDS = [
    * without the idle clients. Fencing tokens are drawn only if the resource checks them.
    */
   'lease',
-  /** Two-phase commit: the coordinator's votes, and the accounts that are prepared and locked. */
+  /** Two-phase commit: the coordinator's votes, the accounts that are prepared and locked, and their total. */
   'locks',
   /** The latest log entries of each node: committed, uncommitted or rolled back (etcd, MongoDB). Otherwise `copies`. */
   'log',
   /** For a request without an answer: whether it arrived, whether its reply was lost, and whether it took effect. */
   'replies',
-  /** The share of successful requests, per node and in all, against `target`. Background load is not drawn as requests. */
+  /** The share of successful requests, per node and in all, against `target`, and the number of running nodes. */
   'availability',
   /** How long each request took, as a bar. */
   'latency',
@@ -45,6 +45,10 @@ export const View = v.strictObject({
   kind: v.picklist(VIEW_KINDS),
   /** The keys to draw. Default: those that requests have named. */
   keys: v.optional(v.pipe(v.array(Name), v.minLength(1), v.maxLength(3))),
+  /** The nodes to draw, for a picture that has little room. Default: all. */
+  nodes: v.optional(v.pipe(v.array(Name), v.minLength(1))),
+  /** For `latency`: how long a client waits, in milliseconds. It fills the bar. */
+  timeout: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
   /** For `availability`: the promised share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
   /** For `availability`: count requests from this script time on. Default: the whole run. */

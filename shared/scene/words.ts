@@ -11,6 +11,7 @@ export const sceneWords = {
   /** What a system calls its leader. */
   leaders: { mongodb: 'primary', hbase: 'master' } as Readonly<Record<string, string | undefined>>,
   noLeader: 'no leader',
+  stoppedMaster: 'stopped master',
   replicaOf: (node: string): string => `replica of ${node}`,
   empty: 'empty',
   standIn: 'stand-in',
@@ -82,7 +83,9 @@ export const sceneWords = {
     side: (have: number, of: number, isMajority: boolean): string =>
       `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
-    request: (have: number, need: number): string => `has ${have}, needs ${need}`,
+    request: (have: number, need: number): string => `has\u00a0${have}, needs\u00a0${need}`,
+    withStandIns: (home: number, standIns: number): string =>
+      `${home}\u00a0home + ${plural(standIns, 'stand\u2011in').replace(' ', '\u00a0')}`,
   },
   clocks: {
     skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,
@@ -92,6 +95,13 @@ export const sceneWords = {
   },
   siblings: {
     conflict: (count: number): string => `${count} siblings: concurrent versions, kept side by side`,
+    versions: (names: readonly string[]): string =>
+      `2 siblings: ${names.map((name) => `[${name}]`).join(' and ')}`,
+    concurrent: (leads: readonly (readonly [string, readonly string[]])[]): string =>
+      `Concurrent: ${leads.map(([name, counters]) => `only ${name} has ${counters.join(' and ')}`).join('; ')}`,
+    vector: (counters: readonly (readonly [string, number])[]): string =>
+      `[${counters.map(([writer, count]) => `${writer}:${count}`).join(', ')}]`,
+    removed: (item: string): string => `removed: ${item}`,
     merged: (versions: readonly string[], result: string): string =>
       `${versions.map((version) => `[${version}]`).join(' + ')} became [${result}]`,
   },
@@ -148,7 +158,14 @@ export const sceneWords = {
       `The client saw ${ok} of ${plural(sent, 'update')} succeed`,
     stored: (key: string, value: string): string => `Stored: ${key} = ${value}`,
   },
+  latency: {
+    ofTimeout: (time: number, timeout: number): string =>
+      time >= timeout
+        ? `over ${duration(timeout)}`
+        : `${duration(time)} of\u00a0${duration(timeout).replace(' ', '\u00a0')}`,
+  },
   availability: {
+    running: (up: number, all: number): string => `${up} of ${plural(all, 'node')} running`,
     node: (share: number): string => `${percent(share)} OK`,
     overall: (ok: number, all: number): string =>
       `${percent(ok / all)} OK (${ok} of ${plural(all, 'request')})`,

@@ -78,6 +78,41 @@ describe('the base picture', () => {
     expect(bridge.groups[2]?.meter).toMatchObject({ have: 2, tone: 'bad', text: 'cannot reach the leader' });
   });
 
+  test('a view can choose its nodes, unless the run has none of them', () => {
+    const drawn = (nodes: string[]) =>
+      splitEtcd().at(30_000, { since: 12_000, view: { kind: 'quorum', nodes } });
+    const scene = drawn(['n2', 'n4']);
+    expect(nodesIn(scene).map(({ ids, requests }) => [ids, requests.map(({ order }) => order)])).toEqual([
+      [['n2'], []],
+      [['n4'], [null]],
+    ]);
+    expect(scene.links).toMatchObject([{ cut: 'both' }]);
+    expect(scene.groups.map(({ meter }) => meter)).toMatchObject([{ have: 2 }, { have: 3 }]);
+    expect(nodesIn(drawn(['r1']))).toHaveLength(5);
+  });
+
+  test('a Redis master that has lost its majority is stopped, and other shards have no role', () => {
+    const groups = { A: ['n2', 'n4'], B: ['n1', 'n3', 'n5', 'n6'] };
+    const redis = run({
+      system: 'redis-cluster',
+      nodes: 6,
+      groups,
+      steps: [write(5000, 'n1', 'red'), cut(8000)],
+    });
+    const roles = (time: number) =>
+      nodesIn(redis.at(time)).flatMap(({ label, role, isLeader }) =>
+        role === null ? [] : [[label, role, isLeader]],
+      );
+    expect(roles(9000)).toEqual([
+      ['n2', 'master', true],
+      ['n5', 'replica of n2', false],
+    ]);
+    expect(roles(46_000)).toEqual([
+      ['n2', 'stopped master', false],
+      ['n5', 'master', true],
+    ]);
+  });
+
   test('money that appears from nowhere shows in the total', () => {
     const pay = (at: number, node: string, to: string): Step => ({
       at,
@@ -127,6 +162,21 @@ describe('views', () => {
     expect(nodeIn(cassandra.at(11_000), 'n1').requests).toMatchObject([counts[0], { meter: null }]);
   });
 
+  test('quorum: a request that needed a stand-in says so, and the new copy is marked', () => {
+    const groups = { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] };
+    const steps = [
+      write(3000, 'n3', 'red'),
+      cut(7000),
+      write(10_000, 'n2', 'blue'),
+      write(14_000, 'n4', 'green'),
+    ];
+    const dynamo = run({ system: 'dynamo', nodes: 6, groups, steps });
+    const scene = dynamo.at(17_000, { since: 7000, earlier: [dynamo.at(7000)] });
+    expect(texts(nodeIn(scene, 'n2').requests[0]!.notes).join()).toMatch(/^1\shome \+ 1\sstand.in$/);
+    expect(nodeIn(scene, 'n4').requests).toMatchObject([{ fate: 'ok', notes: [] }]);
+    expect(nodeIn(scene, 'n1').holdings).toMatchObject([{ isChanged: true, was: null }]);
+  });
+
   test('clocks: a fast clock makes the earlier write win', () => {
     const scene = run({
       system: 'cassandra',
@@ -168,8 +218,31 @@ describe('views', () => {
       nodeIn(conflict, 'n3')
         .holdings[0]?.values.map(({ text, tag }) => `${text} ${tag?.text}`)
         .sort(),
-    ).toEqual(['blue n1:1', 'green n4:1']);
+    ).toEqual(['blue [n1:1]', 'green [n4:1]']);
+    expect(texts(conflict.summary)).toEqual(['Concurrent: only blue has n1:1; only green has n4:1']);
     expect(vectors.at(15_000, { earlier: [conflict] }).summary[0]?.text).toContain('became [teal]');
+  });
+
+  test.each([
+    ['riak', 'removed: apples'],
+    ['dynamo', undefined],
+  ])('siblings: only a set that remembers a removal shows it (%s)', (system, tag) => {
+    const cart = { node: 'n1', key: 'cart' };
+    const scene = run({
+      system,
+      workload: 'cart',
+      knobs: { n: 5 },
+      steps: [
+        { at: 1000, do: 'add', value: 'apples', ...cart },
+        { at: 2000, do: 'add', value: 'bread', ...cart },
+        cut(3000),
+        { at: 86_000, do: 'remove', value: 'apples', ...cart },
+      ],
+    }).at(90_000, { view: { kind: 'siblings' } });
+    expect(['n1', 'n4'].map((node) => nodeIn(scene, node).holdings[0]?.values[0]?.tag?.text)).toEqual([
+      tag,
+      undefined,
+    ]);
   });
 
   test.each([false, true])('lease: two clients believe they hold the lock (fencing: %s)', (checkTokens) => {
@@ -217,6 +290,38 @@ describe('views', () => {
     ]);
   });
 
+  test('locks: a blocked transfer is refused, and a wrong guess shows in the total', () => {
+    const transfer = { do: 'transfer', key: 'alice', to: 'bob' } as const;
+    const bank = (crash: string, knobs = {}) =>
+      run({
+        system: 'two-phase-commit',
+        workload: 'bank',
+        nodes: 4,
+        groups: {},
+        knobs,
+        steps: [
+          { ...transfer, at: 1000, node: 'n1', value: 25, options: { crash } },
+          { ...transfer, at: 5000, node: 'n2', value: 5 },
+          { at: 14_000, do: 'restart', node: 'n1' },
+        ],
+      });
+    const waiting = bank('before-deciding');
+    expect(texts(nodeIn(waiting.at(1000, { planned: waiting.planned().slice(0, 1) }), 'n1').notes)).toEqual([
+      'will crash',
+    ]);
+    expect(nodeIn(waiting.at(13_000), 'n2').requests).toMatchObject([
+      { fate: 'refused', notes: [{ text: 'account is locked' }] },
+    ]);
+    expect(texts(waiting.at(22_000).summary)).toEqual(['Total 200: correct']);
+    const guessing = bank('after-telling-one', {
+      heuristic: 'abort',
+      heuristicAfter: 2000,
+      cooperative: false,
+    });
+    expect(texts(guessing.at(5000).summary)).toEqual(['Total 175, should be 200']);
+    expect(nodeIn(guessing.at(5000), 'n4')).toMatchObject({ role: null, notes: [{ text: 'guessed abort' }] });
+  });
+
   test('log: an entry is uncommitted, then rolled back', () => {
     const view = { kind: 'log' } as const;
     const states = (scene: Parameters<typeof nodeIn>[0]) =>
@@ -258,6 +363,27 @@ describe('views', () => {
       tone: 'bad',
     });
     expect(etcd.at(30_000, { view: { ...view, clients: ['n4'] } }).meter).toMatchObject({ share: 1 });
+  });
+
+  test('availability: running nodes are counted, and a repeat of the story’s read is not drawn', () => {
+    const requests = [{ node: 'n1', request: { kind: 'read', key: 'colour' } as const, label: 'Check' }];
+    const scene = run({
+      system: 'last-write-wins',
+      steps: [read(1000, 'n1'), read(2000, 'n1'), { at: 3000, do: 'crash', node: 'n5' }],
+    }).at(4000, { view: { kind: 'availability' }, requests });
+    expect(texts(scene.summary)).toEqual(['4 of 5 nodes running']);
+    expect(nodeIn(scene, 'n1').requests).toMatchObject([{ label: 'Check' }]);
+  });
+
+  test('latency: a timeout fills the bar', () => {
+    const scene = splitEtcd().at(30_000, { since: 12_000, view: { kind: 'latency', timeout: 7000 } });
+    expect(nodeIn(scene, 'n1').requests).toMatchObject([
+      { meter: { share: 1, tone: 'bad', text: 'over 7 s' } },
+    ]);
+    expect(nodeIn(scene, 'n4').requests[0]?.meter).toMatchObject({
+      tone: 'plain',
+      text: expect.stringMatching(/ ms of\s7\ss$/),
+    });
   });
 
   test('latency: the time that a request took', () => {

@@ -5,7 +5,7 @@ const ROOM = {
   full: { card: 8.8, width: 44, height: 13.5 },
   /** For cards with a few short lines, and usually no requests below them. */
   compact: { card: 6.6, width: 34, height: 9 },
-  small: { card: 11, width: 23, height: 10 },
+  small: { card: 8, width: 23, height: 10 },
 };
 /** Below this a picture is allowed to be clipped. Pixels. */
 const FONT_MIN = 6;

@@ -70,8 +70,8 @@ export const everythingIsUp: LessonWords = {
       say: 'Most of this service is down, and yet no request fails.',
     },
     services: {
-      caption: 'Count the reads that succeeded.',
-      outcome: 'X: 3 of 5, with every node up. Y: 2 of 2.',
+      caption: 'Compare running nodes (uptime) with successful reads (availability).',
+      outcome: 'X has the better uptime, and Y the better availability.',
       say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
       checks: {
         available: { label: 'Running nodes serve their reads', yes: 'All of them', no: 'Not on side A' },

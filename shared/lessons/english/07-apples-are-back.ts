@@ -41,8 +41,8 @@ export const applesAreBack: LessonWords = {
       say: 'Both changes are confirmed. Write down the cart on each side first, then merge the two.',
     },
     remove: {
-      caption: 'A network partition separates A from B. n1 removes the apples.',
-      outcome: 'A’s cart now has only bread.',
+      caption: 'During a network partition, n1 removes the apples.',
+      outcome: 'A’s cart has only bread, and no record of the removal.',
       say: 'Nothing in A’s cart shows that it ever held apples.',
       cards: { n1: { button: 'Remove apples', prompt: 'You have changed your mind about the apples.' } },
     },
@@ -89,11 +89,11 @@ export const applesAreBack: LessonWords = {
     },
     set: {
       caption:
-        'The fix: a conflict-free replicated data type (CRDT), which can tell “removed” from “never added”. The same changes again.',
+        'The fix: a cart that remembers removals. It is a conflict-free replicated data type (CRDT). The same changes again.',
       say: 'This is a set in Riak. A data type that merges correctly by itself is called a CRDT: a conflict-free replicated data type.',
     },
     'set-merge': {
-      caption: 'The carts merge. A had seen the apples, but never the cheese.',
+      caption: 'The carts merge, and A’s cart knows about the removal.',
       outcome: 'So the apples stay out, and the cheese stays.',
       say: 'An item that A has seen and no longer holds must have been removed. An item that A has never seen must be new.',
     },

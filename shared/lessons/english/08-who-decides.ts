@@ -11,7 +11,7 @@ export const whoDecides: LessonWords = {
     definition:
       'One counter per node, recording which writes a version has seen. It detects conflicts, but cannot resolve them.',
   },
-  runs: { main: 'Detecting the conflict', resolved: 'Resolving the conflict' },
+  runs: { main: 'Vector clocks', resolved: 'Resolving the conflict' },
   decides: 'The read after the partition healed, which returned two values: gold and green.',
   explains:
     'Gold was written after seeing blue, so it replaced blue. Gold and green were written without seeing each other, which makes them concurrent. The database keeps both as siblings until the application chooses or merges.',
@@ -30,7 +30,7 @@ export const whoDecides: LessonWords = {
     },
     red: {
       caption:
-        'n3 writes red. Each value carries a vector clock: how many writes it has seen from each node.',
+        'Each value carries a vector clock, which counts the writes it has seen. Red’s clock, [n3:1], means one write by n3.',
       say: 'Red’s clock says one write from n3. Every later write copies the counters that its node knows, and adds one to its own.',
       cards: { n3: { button: 'Write red', prompt: 'Store the first value.' } },
     },
@@ -39,7 +39,7 @@ export const whoDecides: LessonWords = {
     },
     blue: {
       caption: 'A network partition separates A from B. n1 writes blue.',
-      outcome: 'n1 had seen red, so blue replaces red in A.',
+      outcome: 'Blue’s clock includes red’s, so blue replaces red in A.',
       say: 'Blue’s clock contains red’s counter, plus one for n1.',
       cards: { n1: { button: 'Write blue', prompt: 'You can see red. Replace it.' } },
     },
@@ -51,7 +51,7 @@ export const whoDecides: LessonWords = {
     },
     green: {
       caption: 'In B, n4 writes green.',
-      outcome: 'Its clock includes red, but neither blue nor gold.',
+      outcome: 'Its clock includes red’s, but not the writes by n1 and n2.',
       say: 'Green is the latest write by the clock on the wall, but it knows nothing of what happened in A.',
       cards: { n4: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
     },

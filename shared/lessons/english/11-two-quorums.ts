@@ -77,8 +77,8 @@ export const twoQuorums: LessonWords = {
       ],
     },
     strict: {
-      caption: 'The same requests with a strict quorum: only home nodes count.',
-      outcome: 'A has just one, so it gets errors.',
+      caption: 'The same writes with a strict quorum: only home nodes count.',
+      outcome: 'A has just one, so its write fails.',
       say: 'Only one side can have two of the three home nodes. The overlap is back, and side A pays for it.',
     },
     quorums: {

@@ -13,9 +13,9 @@ export const pressPayAgain: LessonWords = {
   },
   labels: { n1: 'Bank', n2: 'Customer', n3: 'Shop' },
   runs: {
-    main: 'Both replies are lost',
-    'none-arrive': 'Neither request arrives',
-    'one-arrives': 'One request arrives',
+    main: 'Our run',
+    'none-arrive': 'If neither arrives',
+    'one-arrives': 'If only one arrives',
     quorum: 'A quorum write',
     ids: 'Payments with IDs',
   },
@@ -105,8 +105,8 @@ export const pressPayAgain: LessonWords = {
       say: 'Nothing undoes a write that missed its quorum. Here too, a timeout means unknown.',
     },
     ids: {
-      caption: 'The fix: each payment has an ID, which its retry reuses.',
-      outcome: 'Payment #2 arrives twice and is recorded once.',
+      caption: 'The fix: a payment ID makes the request idempotent.',
+      outcome: 'Payment #2 arrives twice, but is recorded only once.',
       say: 'The ID is called an idempotency key. The replies are still lost, but the customer can now retry safely until one gets through.',
       cards: { n2: { button: 'Pay 20, ID #2' } },
     },

@@ -52,7 +52,7 @@ export const redisNeither: LessonWords = {
     },
     late: {
       caption: 'After 30 seconds, n4 tries to write green.',
-      outcome: 'The minority has noticed the partition, and refuses.',
+      outcome: 'The master has stopped by now, so green is refused.',
       say: 'The literal error is CLUSTERDOWN. Stopping limits the damage to the first 15 seconds.',
       cards: { n4: { button: 'Write green', prompt: 'You can still reach the master.' } },
     },
@@ -64,7 +64,7 @@ export const redisNeither: LessonWords = {
     },
     heal: {
       caption: 'The partition heals. n2 becomes a replica and copies n5.',
-      outcome: 'Blue is gone for good.',
+      outcome: 'The confirmed write of blue is lost.',
       say: 'There is no merge and no error. The old master simply replaces its data.',
       faq: [
         {
@@ -82,8 +82,8 @@ export const redisNeither: LessonWords = {
       say: 'A CP system would not have lost blue, and an AP system would not have refused green. Let us check that.',
     },
     compare: {
-      caption: 'The same partition in three systems.',
-      outcome: 'Redis Cluster is neither CP nor AP. It chooses speed.',
+      caption: 'The minority side of the same partition, in three systems.',
+      outcome: 'Redis Cluster is neither consistent (CP) nor available (AP).',
       say: 'The CAP theorem says that you cannot have both. It does not promise that you get either one.',
       faq: [
         {

@@ -39,7 +39,8 @@ export const sixApDatabases: LessonWords = {
       cards: { n4: { button: 'Write red', prompt: 'Give the item a first value.' } },
     },
     rule: {
-      caption: 'When two regions have changed the same item, the write with the later timestamp wins.',
+      caption:
+        'When two regions have changed the same item, the later timestamp wins. This rule is called last write wins.',
       say: 'You know this rule as last write wins. All clocks are correct today.',
     },
     question: { say: 'There are two reads to predict. For each, ask what region A can know at that moment.' },
@@ -71,7 +72,7 @@ export const sixApDatabases: LessonWords = {
     },
     heal: {
       caption: 'The partition heals.',
-      outcome: 'Green wins everywhere. Nobody is told that blue was dropped.',
+      outcome: 'Green’s later timestamp wins. Nobody is told that blue was dropped.',
       say: 'Neither writer knew of the other. The timestamp has made the decision for them.',
       cards: {
         n3: { button: 'Read', prompt: 'The regions are connected again.' },

@@ -45,7 +45,7 @@ export const oneServerDies: LessonWords = {
     },
     question: { say: 'For each row, ask which server the write needs, and when that server will be there.' },
     crash: {
-      caption: 'n4 crashes. To the others it is only silent.',
+      caption: 'n4 crashes. The others notice only silence, so nobody takes over juice yet.',
       say: 'They cannot tell a crash from a slow network, so they wait.',
     },
     writes: {
@@ -58,7 +58,7 @@ export const oneServerDies: LessonWords = {
       },
     },
     failover: {
-      caption: 'n4’s session expires, and another server takes over its rows.',
+      caption: 'Failover: n4 is declared dead, and another server takes over juice.',
       outcome: 'The waiting write finally succeeds.',
       say: 'Almost all of the wait was spent making sure that n4 is really gone.',
       faq: [

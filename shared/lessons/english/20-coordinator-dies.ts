@@ -14,8 +14,8 @@ export const coordinatorDies: LessonWords = {
     name: 'Blocking in two-phase commit',
     definition: 'A participant that has voted yes may neither commit nor abort until it learns the decision.',
   },
-  labels: { n1: 'Coordinator', alice: 'Alice', bob: 'Bob' },
-  runs: { main: 'Participants wait', guess: 'Participants give up' },
+  labels: { n1: 'Coordinator', n2: 'Other server', alice: 'Alice', bob: 'Bob' },
+  runs: { main: 'Standard protocol', guess: 'Participants give up' },
   decides:
     'The second payment, which failed while the coordinator was down because the accounts were locked.',
   explains:
@@ -79,8 +79,8 @@ export const coordinatorDies: LessonWords = {
       say: 'Ask why the participants do not simply give up after a while. The next slide tries that.',
     },
     guess: {
-      caption: 'What if n4 gives up waiting, and aborts?',
-      outcome: 'n3 was told to commit: 25 has vanished.',
+      caption: 'What if Bob’s server gives up waiting, and aborts?',
+      outcome: 'Alice’s server was told to commit: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
       faq: [
         {

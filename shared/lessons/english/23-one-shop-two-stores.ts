@@ -30,14 +30,15 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Real applications keep more than one kind of data. This shop uses two databases on the same five machines.',
     },
     stock: {
-      caption: 'The stock is in etcd: a sale needs three of five nodes.',
+      caption: 'Stock is in a consistent (CP) store: a sale needs three of five nodes.',
       outcome: 'One lamp is left.',
-      say: 'etcd is a CP store. It would rather refuse a sale than sell something twice.',
+      say: 'This store is etcd. It would rather refuse a sale than sell something twice.',
       cards: { n3: { button: 'Buy 9 lamps', prompt: 'You are furnishing a hotel.' } },
     },
     carts: {
-      caption: 'Carts are in Dynamo: any two nodes can accept a change, and versions are merged later.',
-      say: 'Dynamo is an AP store. If a cart’s usual nodes are unreachable, others stand in for them.',
+      caption:
+        'Carts are in an available (AP) store: any two nodes can accept a change, and versions are merged later.',
+      say: 'This store is Dynamo. If a cart’s usual nodes are unreachable, others stand in for them.',
     },
     question: {
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
@@ -48,7 +49,7 @@ export const oneShopTwoStores: LessonWords = {
     },
     add: {
       caption: 'Customers on both sides add to the cart.',
-      outcome: 'Both succeed: the cart store stays available.',
+      outcome: 'Both succeed: a cart needs only two nodes.',
       say: 'The two sides now have different carts. That can be sorted out later.',
       cards: {
         n1: { button: 'Add a rug', prompt: 'You are shopping on the small side.' },
@@ -73,7 +74,7 @@ export const oneShopTwoStores: LessonWords = {
     },
     heal: {
       caption: 'The partition heals.',
-      outcome: 'Both versions of the cart survive, ready to be merged. Nothing was oversold.',
+      outcome: 'Both carts survive, ready to be merged. Nothing was oversold.',
       say: 'The whole cost of this partition was one refused purchase.',
       cards: { n3: { button: 'Open the cart', prompt: 'Did both items survive?' } },
     },
@@ -81,12 +82,12 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Two databases are more work than one. Let us see what would happen with just one of them.',
     },
     strict: {
-      caption: 'What if everything is in etcd?',
+      caption: 'What if everything is in the CP store?',
       outcome: 'Customers in A cannot even fill a cart.',
       say: 'Nothing goes wrong with the data, but two fifths of the shop is closed.',
     },
     loose: {
-      caption: 'What if everything is in Dynamo?',
+      caption: 'What if everything is in the AP store?',
       outcome: 'Both sides sell the same last lamp.',
       say: 'Everybody is happy until the warehouse has to send one lamp to two addresses.',
       faq: [
@@ -98,7 +99,7 @@ export const oneShopTwoStores: LessonWords = {
       ],
     },
     compare: {
-      caption: 'Three designs, one partition.',
+      caption: 'The small side of the partition, in three designs.',
       outcome: 'Choosing per kind of data avoids both failures.',
       say: 'This does not beat the CAP theorem. Each store still gives something up, but where it hurts least.',
       checks: {

@@ -64,7 +64,7 @@ export const noCableIsCut: LessonWords = {
     },
     congested: {
       caption: 'Third fault: messages take 6 seconds each way.',
-      outcome: 'Nothing is lost, yet the write times out.',
+      outcome: 'The write arrives, but its answer is too late: a timeout.',
       say: 'The round trip takes 12 seconds. Look at group B: the write did arrive and took effect, but n1 gave up before it could hear that.',
       faq: [
         {

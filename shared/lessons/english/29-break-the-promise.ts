@@ -13,7 +13,7 @@ export const breakThePromise: LessonWords = {
     definition:
       'A measurable target over a stated period, such as 90% of requests succeeding in each minute.',
   },
-  runs: { main: 'etcd, partition', crash: 'etcd, leader crash', available: 'Last write wins, partition' },
+  runs: { main: 'etcd: majority needed', crash: 'etcd, leader crash', available: 'Any node answers' },
   decides: 'The share of all requests in the minute that succeeded.',
   explains:
     'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20%. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
@@ -38,12 +38,13 @@ export const breakThePromise: LessonWords = {
       say: 'Work out which share of the customers is affected, and for which share of the time. An answer within five points counts as right.',
     },
     partition: {
-      caption: 'A network partition isolates n1 and n2. Every node keeps running.',
+      caption:
+        'Halfway through the minute, a network partition isolates n1 and n2. Every node keeps running.',
       say: 'The leader is on the larger side, so there is not even an election.',
     },
     writes: {
-      caption: 'Customers keep coming on both sides.',
-      outcome: 'B serves them. In A, requests time out.',
+      caption: 'Count only the second half of the minute.',
+      outcome: 'B serves every request, and A serves none.',
       say: 'Watch the share drop, although a check of the machines would still show five of five up.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are a customer on the small side.' },
@@ -51,7 +52,7 @@ export const breakThePromise: LessonWords = {
       },
     },
     total: {
-      caption: 'The minute ends.',
+      caption: 'Now count the whole minute.',
       outcome: 'Two fifths of the customers, for half the time: the target is missed.',
       say: 'The exact figure depends on which nodes the customers happened to pick.',
       faq: [

@@ -8,7 +8,8 @@ const words = sceneWords.availability;
 
 type Tally = { ok: number; all: number };
 
-export function availability({ fold, options, isQuestion }: Subject): Overlay {
+export function availability(subject: Subject): Overlay {
+  const { fold, options, isQuestion } = subject;
   const promised = fold.class.promised?.availabilityPerMille ?? null;
   const {
     from = 0,
@@ -41,6 +42,9 @@ export function availability({ fold, options, isQuestion }: Subject): Overlay {
     const tone = toneOf(total);
     return { text: tone === 'good' ? words.met(share) : words.missed(share), tone };
   };
+  const { nodes } = fold.world;
+  const running = nodes.filter((node) => subject.isRunning(node)).length;
+  const uptime: Note = { text: words.running(running, nodes.length), tone: 'plain' };
   return {
     hidesLoad: true,
     node: (node) => {
@@ -50,6 +54,6 @@ export function availability({ fold, options, isQuestion }: Subject): Overlay {
       return { ...holdings, meter: own.all === 0 ? null : meterOf(own, words.node(own.ok / own.all)) };
     },
     meter: meterOf(total, total.all === 0 ? words.none : words.overall(total.ok, total.all)),
-    summary: target === null ? [] : [verdict(target)],
+    summary: target === null ? [uptime] : [verdict(target), { ...uptime, isDetail: true }],
   };
 }

@@ -1,5 +1,8 @@
+import { openingValue } from '../../analysis/copies.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { ERRORS } from '../../systems/textbook/two-phase-commit/errors.ts';
+import { valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';
 import type { NodeDetail, Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
@@ -12,25 +15,62 @@ export function locks(subject: Subject): Overlay {
     lookUp(subject.view(node).data, key)?.version.startsWith('locked') === true;
   const { nodes } = subject.fold.world;
   const isInDoubt = nodes.some((node) => subject.view(node).role === 'in doubt');
+  const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(node, key));
+  const doubt: Note[] = isInDoubt ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [];
   return {
-    node: (node) => detailOf(subject, node),
+    node: (node) => ({
+      ...detailOf(subject, node),
+      // Each account lives on one node, so "no copy" would be on all the others.
+      ...(subject.keys.some((key) => subject.copies(key).has(node)) ? {} : { holdings: [] }),
+    }),
     // Whether an account can still be read is what a question here asks.
     tag: (node, key) =>
       isLocked(node, key) && !subject.isQuestion ? { text: words.locked, tone: 'bad', icon: 'lock' } : null,
     request: ({ key, returned, error }) => {
-      const isBlocked =
-        returned === null ? nodes.some((node) => isLocked(node, key)) : /\block/i.test(error ?? '');
+      const hasWaited = returned === null || error === ERRORS.voteTimeout;
+      const isBlocked = hasWaited ? isKeyLocked(key) : /\block/i.test(error ?? '');
       return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
     },
-    summary: isInDoubt && !subject.isQuestion ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [],
+    summary: subject.isQuestion ? [] : subject.keys.some(isKeyLocked) ? doubt : totalOf(subject),
   };
+}
+
+/** The money in the accounts in view, provided that no transfer has involved any other. */
+function totalOf(subject: Subject): Note[] {
+  const { keys, history, fold } = subject;
+  const transfers = history.filter(({ kind }) => kind === 'transfer');
+  const isClosed = transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
+  const isSettled = transfers.every(({ returned }) => returned !== null);
+  if (transfers.length === 0 || !isClosed || !isSettled || !subject.isHistoryComplete) return [];
+  let [sum, opening] = [0, 0];
+  for (const key of keys) {
+    const start = openingValue(fold.plan.workload, key);
+    const balance = valuesHeld(subject, key)[0] ?? start;
+    if (start === null || typeof balance !== 'number') return [];
+    sum += balance;
+    opening += start;
+  }
+  const { total, wrongTotal } = sceneWords.accounts;
+  return [
+    sum === opening ? { text: total(sum), tone: 'good' } : { text: wrongTotal(sum, opening), tone: 'bad' },
+  ];
 }
 
 function detailOf(subject: Subject, node: NodeId): NodeDetail {
   const { facts } = subject.view(node);
   const find = (pattern: RegExp): string | undefined => facts.find(([label]) => pattern.test(label))?.[1];
   const notes: Note[] = [];
+  const willCrash = subject.options.planned.some(
+    (command) =>
+      command.kind === 'operate' &&
+      command.node === node &&
+      command.operation.options?.['crash'] !== undefined,
+  );
+  if (willCrash) notes.push({ text: sceneWords.planned.crash, tone: 'warning', icon: 'planned' });
   const prepared = find(/^prepared for /);
+  const guess = /^decided for itself: (\w+)/.exec(prepared ?? '')?.[1];
+  if (guess !== undefined)
+    return { role: null, notes: [{ text: sceneWords.accounts.guessed(guess), tone: 'warning' }] };
   if (prepared !== undefined) {
     const pending = [...prepared.matchAll(/=(-?\d+)/g)].map(([, balance]) => balance).join(', ');
     notes.push({ text: words.prepared, tone: 'plain' });

@@ -24,8 +24,10 @@ export function quorum(subject: Subject): Overlay {
   const request: Overlay['request'] = (operation) => {
     const isCounted = !isAdministration(operation.kind) && !['sync', 'watch'].includes(operation.kind);
     const own = isCounted ? ruleFor(operation.key) : null;
+    if (own === null) return {};
     return {
-      meter: own === null ? null : requestMeter(subject, own, operation, own.isMajority && !hasStores),
+      meter: requestMeter(subject, own, operation, own.isMajority && !hasStores),
+      notes: hasStores ? [] : standInNotes(subject, own, operation),
     };
   };
   const base = { ...totals, request };
@@ -62,6 +64,18 @@ function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: Nod
     ? subject.fold.world.nodes.filter((node) => subject.view(node).role !== 'spare')
     : replicas;
   return Math.min(replicas.length, candidates.filter((node) => subject.reaches(from, node)).length);
+}
+
+/** Says so where a request succeeded with too few of the key's own replicas in reach. */
+function standInNotes(subject: Subject, rule: QuorumRule, operation: OperationRecord): Note[] {
+  if (!rule.isSloppy || operation.class !== 'ok' || !subject.sawCurrentNetwork(operation)) return [];
+  const need = rule.need(operation.kind === 'read', operation.options ?? {});
+  const home = reachOf(subject, { ...rule, isSloppy: false }, operation.node);
+  const standIns = [...subject.copies(operation.key)].filter(
+    ([node]) => !rule.replicas.includes(node) && subject.reaches(operation.node, node),
+  );
+  if (home >= need || home + standIns.length < need) return [];
+  return [{ text: words.withStandIns(home, need - home), tone: 'warning' }];
 }
 
 function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[]): Meter | null {

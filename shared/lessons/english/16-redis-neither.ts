@@ -99,7 +99,7 @@ export const redisNeither: LessonWords = {
     },
   },
   apply: {
-    question: 'Which of these is safest to keep only in Redis Cluster?',
+    question: 'Which of these is safest to keep in Redis Cluster?',
     choices: ['Which invoices have been paid', 'Copies of product pages', 'Who holds the only seat left'],
     explains:
       'A lost page can be rebuilt from the database. A lost payment or booking cannot, and a failover can lose confirmed writes.',

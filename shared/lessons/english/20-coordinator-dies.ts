@@ -79,7 +79,7 @@ export const coordinatorDies: LessonWords = {
       say: 'Ask why the participants do not simply give up after a while. The next slide tries that.',
     },
     guess: {
-      caption: 'What if Bob’s server gives up waiting, and aborts?',
+      caption: 'What if the decision was commit, and Bob’s server gives up and aborts?',
       outcome: 'Alice’s server was told to commit: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
       faq: [

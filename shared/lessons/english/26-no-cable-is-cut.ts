@@ -76,7 +76,7 @@ export const noCableIsCut: LessonWords = {
     },
     compare: {
       caption: 'Three faults, and no broken cable.',
-      outcome: 'To n1, too slow looks exactly like disconnected.',
+      outcome: 'To n1’s client, too slow looks exactly like disconnected.',
       say: 'The timeout draws the line between a slow network and a partitioned one.',
       checks: { confirmed: { label: 'n1’s write', yes: 'Confirmed', no: 'Timed out' } },
     },

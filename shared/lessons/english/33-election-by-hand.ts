@@ -22,7 +22,7 @@ export const electionByHand: LessonWords = {
   decides:
     'The run in which n3 voted for both candidates. Both writes were confirmed, and n5 kept a different value from the others.',
   explains:
-    'Any two majorities share a node, so two candidates can both win only if that node votes twice. Raft trusts that a term has one leader: the followers took blue for the write they already had, and acknowledged it without storing it.',
+    'Any two majorities share a node, so two candidates can both win only if that node votes twice. Raft trusts that a term has one leader: the followers mistook blue for the write they already had, and acknowledged it without storing it.',
   hint: 'A double vote does no harm unless it completes a second majority, so some clusters get away with it. In this lesson the script starts each election; a real node times out at a random moment, which makes two candidates rare.',
   interview: 'Why must a Raft node write its vote to disk before it answers?',
   answer:

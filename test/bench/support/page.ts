@@ -35,6 +35,7 @@ export async function onMeasuredPage<T>(
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    page.on('pageerror', (error) => console.error(error));
     return await run((query) => measureOn<T>(page, `${server.resolvedUrls?.local[0] ?? ''}?${query}`));
   } finally {
     await browser.close();

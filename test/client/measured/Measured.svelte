@@ -16,18 +16,19 @@
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const groups = { A: nodes.filter((_, i) => i % 3 === 0), B: nodes.filter((_, i) => i % 3 === 1) };
   const rest = nodes.filter((_, i) => i % 3 === 2);
+  const network = { delay: UNDER_WAY - 50, jitter: 100 };
   const world = new World({
     protocol: gossip,
     driver: silent,
     knobs: {},
     nodes,
     groups: { ...groups, C: rest },
-    network: { delay: UNDER_WAY - 50, jitter: 100 },
+    network,
     seed: 1,
   });
   const run = {
     world,
-    header: { id: 'measured', nodes },
+    header: { id: 'measured', nodes, network },
     class: { seats: {} },
   } as unknown as Run;
 
@@ -46,7 +47,8 @@
     let frames = 0;
     const follow = (now: number): void => {
       requestAnimationFrame(follow);
-      shown += Math.min(100, now - last);
+      // The first frame may have begun before the component was mounted.
+      shown += Math.max(0, Math.min(100, now - last));
       last = now;
       world.advance(Math.floor(shown));
       inFlight.advance(shown, 1);

@@ -16,13 +16,18 @@ const ui = ['test/client/**/*.test.ts'];
 const uiIntegration = ['test/client/**/*.integration.test.ts'];
 const superseded = ['test/engines/superseded/**/*.test.ts'];
 
-const uiOptions = { environment: 'happy-dom', setupFiles: ['./test/support/ui-timeouts.ts'] };
+const uiOptions = {
+  environment: 'happy-dom',
+  setupFiles: ['./test/support/ui-timeouts.ts'],
+  // Pages leave storage, timers and animation frames behind, which would reach the worker's next file.
+  isolate: true,
+};
 const uiPlugins = () => [svelte(), svelteTesting(), loaders()];
 
 export default defineConfig({
   test: {
     reporters: ['default', './test/reporter.ts'],
-    // No module keeps state from one test to the next, and loading the whole product for each file takes seconds.
+    // Server and shared modules keep no state between tests, and loading them again for each file takes seconds.
     isolate: false,
     // Simulations leave much behind that is short-lived: with more room for it, collecting it takes a tenth less time.
     execArgv: ['--max-semi-space-size=64'],

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type BrowserClass, latestOperation, nodeOf, operate, Stage } from '../support/browser.ts';
+import { type BrowserClass, latestOperation, nodeOf, operate, readUntil, Stage } from '../support/browser.ts';
 import { expectAccessible } from '../support/axe.ts';
 
 /** The lesson of availability first: both sides of a cut fill the same shopping cart, and somebody merges. */
@@ -13,7 +13,7 @@ describe('Dynamo: both sides fill the cart', () => {
   const nodes: string[] = [];
 
   beforeAll(async () => {
-    lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6 });
+    lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6, seed: 7 });
     desk = await lesson.console();
     wall = await lesson.wall();
   });
@@ -71,8 +71,7 @@ describe('Dynamo: both sides fill the cart', () => {
       .first()
       .waitFor();
     await expectAccessible(wall);
-    await operate(studentIn('A'), 'Read');
-    await latestOperation(studentIn('A'), /read cart.*ok/s);
+    await readUntil(studentIn('A'), /read cart.*ok(?=.*bread)(?=.*cheese)/s);
     await studentIn('A').getByText('2 conflicting values').first().waitFor();
     await expectAccessible(studentIn('A'));
   });
@@ -84,8 +83,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Write the merged value' }).click();
     await dialog.waitFor({ state: 'hidden' });
-    await operate(studentIn('B'), 'Read');
-    await latestOperation(studentIn('B'), /read cart.*ok.*apples, bread, cheese/s);
+    await readUntil(studentIn('B'), /read cart.*ok.*apples, bread, cheese/s);
     await wall.getByText('SPLIT BRAIN').first().waitFor({ state: 'hidden' });
     await wall
       .getByText(/CONFLICTS? *1|1 CONFLICT/)

@@ -13,7 +13,7 @@ describe('etcd: two of five are cut off', () => {
   const nodes: string[] = [];
 
   beforeAll(async () => {
-    lesson = await stage.open({ system: 'etcd', nodes: 5 });
+    lesson = await stage.open({ system: 'etcd', nodes: 5, seed: 7 });
     desk = await lesson.console();
     wall = await lesson.wall();
   });

@@ -35,6 +35,7 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   await page.getByRole('radio', { name: 'What if…' }).check();
   await page.getByRole('checkbox', { name: /^n1 chooses: sell/ }).check();
   await page.getByRole('button', { name: 'Run it again' }).click();
-  expect(await page.getByRole('row', { name: /^Anomalies/ }).innerText()).toMatch(/[1-9]\s+0$/);
+  const anomalies = page.getByRole('row', { name: /^Anomalies/ });
+  await expect.poll(() => anomalies.innerText(), { timeout: 30_000 }).toMatch(/[1-9]\s+0$/);
   await context.close();
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { latestOperation, operate, Stage } from '../support/browser.ts';
+import { latestOperation, operate, readUntil, Stage } from '../support/browser.ts';
 import { choose, holds, Lesson } from '../support/lesson.ts';
 
 /** Lessons of four systems, as a class of five lives through them. */
@@ -171,11 +171,7 @@ describe('a lesson with', () => {
     await lesson.pace('10×');
     await lesson.wallSays(/CONFLICTS 1/);
     for (const page of [ada, barbara]) {
-      await operate(page, 'Read');
-      await latestOperation(
-        page,
-        /read colour.*ok.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s,
-      );
+      await readUntil(page, /read colour.*ok.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s);
     }
     await ada.getByRole('button', { name: 'Merge' }).first().click();
     const dialog = ada.getByRole('dialog');

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
-import { afterAll, beforeAll } from 'vitest';
+import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect } from 'vitest';
 import { launchBrowser } from './chromium.ts';
 
 /** A real server process, started as `npm start` starts it. */
@@ -245,12 +245,22 @@ export async function operate(page: Page, kind: string, value?: string, key?: st
   await dock.getByRole('button', { name: new RegExp(`^${kind}`) }).click();
 }
 
+function latest(page: Page): Locator {
+  return page.getByRole('region', { name: 'Your operations' }).getByRole('listitem').first();
+}
+
 /** Waits until the student's latest operation reads so. */
 export async function latestOperation(page: Page, text: RegExp): Promise<void> {
-  await page
-    .getByRole('region', { name: 'Your operations' })
-    .getByRole('listitem')
-    .first()
-    .filter({ hasText: text })
-    .waitFor();
+  await latest(page).filter({ hasText: text }).waitFor();
+}
+
+/** Reads again until the answer matches: after a heal, replicas catch up one by one. */
+export async function readUntil(page: Page, text: RegExp): Promise<void> {
+  await operate(page, 'Read');
+  const answer = async (): Promise<string> => {
+    const shown = (await latest(page).textContent()) ?? '';
+    if (!text.test(shown) && /read .*ok/s.test(shown)) await operate(page, 'Read');
+    return shown;
+  };
+  await expect.poll(answer, { timeout: 90_000, interval: 1000 }).toMatch(text);
 }

@@ -44,6 +44,8 @@ export type EvidenceLine = {
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly got: string | null;
   readonly error: string | null;
+  /** Milliseconds until it succeeded, if that was long. */
+  readonly waited?: number;
 };
 
 /** One run of a comparison. */

@@ -92,6 +92,12 @@ test('a result has the answer as its headline, evidence with its run, both votes
   expect(show(resultContent({ changed: 2 }))).toContain('changed the outcome in 2 of 6 clusters');
 });
 
+test('evidence names the wait of a slow request', () => {
+  const slow = { run: null, who: 'n3', action: 'Pay', outcome: 'ok', got: null, error: null, waited: 38_200 };
+  show(resultContent({ evidence: [slow] }));
+  expect(items()[0]).toBe('n3: Pay → succeeded after 38 s');
+});
+
 test('a summary leaves out a vote in which nobody took part', () => {
   const prediction = [
     { counts: [], right: 3, voters: 5 },

@@ -93,6 +93,15 @@ test('an answer that depends on a comparison run is graded by it, and the run is
   expect(room.students[0].question.by).toBeNull();
 });
 
+test('the evidence says how long a slow request took', async () => {
+  const room = await VirtualClass.open('18-one-server-dies', 1);
+  await room.playTo('result');
+  expect(room.wall.slide.content.evidence.map(({ waited }) => waited && Math.round(waited / 1000))).toEqual([
+    undefined,
+    38,
+  ]);
+});
+
 test('neither wall nor phone is told the answer before the result', async () => {
   const room = await VirtualClass.open(STAGED, 1);
   await room.playTo('predict');

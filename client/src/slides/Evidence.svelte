@@ -11,7 +11,7 @@
 </script>
 
 <ul>
-  {#each shown as { run, who, action, outcome, got, error }, index (index)}
+  {#each shown as { run, who, action, outcome, got, error, waited }, index (index)}
     {#if run !== null && run !== shown[index - 1]?.run}<li class="run">{words.run} <bdi>{run}</bdi></li>{/if}
     <li>
       <OutcomeMark {outcome} size="1.1em" />
@@ -21,6 +21,7 @@
         <b class={outcome}
           >{outcome === 'ok' && got !== null ? words.returned(got) : words.outcomes[outcome]}</b
         >
+        {#if waited !== undefined}<b class="info">{words.after(waited)}</b>{/if}
         {#if error !== null}<small>{error}</small>{/if}
       </p>
     </li>

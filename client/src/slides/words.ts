@@ -79,6 +79,7 @@ export const slideWords = {
   evidence: 'What happened',
   outcomes: { ok: 'succeeded', fail: 'failed', info: 'outcome unknown' },
   returned: (value: string): string => `returned ${value === '' ? 'nothing' : value}`,
+  after: (milliseconds: number): string => `after ${Math.round(milliseconds / 1000)} s`,
   moreRequests: (count: number): string =>
     `and ${counted(count, { one: 'earlier request', other: 'earlier requests' })}`,
   why: 'Why',

@@ -1,4 +1,5 @@
 import { canonical } from '../../../shared/base/json.ts';
+import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { dataOperations, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
@@ -147,7 +148,9 @@ function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLi
     .slice(-EVIDENCE_MAX)
     .map(([operation, run]) => {
       const earlier = equalRequestsBefore(operation, rehearsal?.runs[run]?.operations ?? []);
-      return evidenceLine(plan, run, describeOperation(operation), earlier);
+      const line = evidenceLine(plan, run, describeOperation(operation), earlier);
+      const waited = (operation.returned ?? operation.invoked) - operation.invoked;
+      return operation.class === 'ok' && waited >= SLOW ? { ...line, waited } : line;
     });
 }
 

@@ -62,6 +62,7 @@ export function miniature(scene: Scene): Scene {
     links: scene.links,
     summary: withoutDetail(scene.summary),
     meter: scene.meter?.kind === 'bar' ? scene.meter : null,
+    versions: scene.versions,
   };
 }
 

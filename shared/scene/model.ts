@@ -34,6 +34,22 @@ export type Scene = {
   readonly links: readonly SceneLink[];
   readonly summary: readonly Note[];
   readonly meter: Meter | null;
+  readonly versions: VersionTable | null;
+};
+
+/** The vector clocks of one key: a row per version, a counter per node. */
+export type VersionTable = {
+  readonly key: string;
+  readonly title: string;
+  readonly writers: readonly { readonly id: string; readonly label: string }[];
+  readonly rows: readonly {
+    readonly value: SceneValue;
+    /** False once it has been replaced on every node. */
+    readonly isHeld: boolean;
+    /** `isAhead`: higher than in every other row. */
+    readonly counters: readonly { readonly count: number; readonly isAhead: boolean }[];
+    readonly relation: Note | null;
+  }[];
 };
 
 /** Nodes that the network treats alike. A partition inside a named group splits it into several of these. */

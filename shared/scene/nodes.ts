@@ -79,10 +79,10 @@ function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[]
   const holdings = subject.keys.flatMap((key): Holding[] => {
     const copy = subject.copies(key).get(node);
     if (copy === undefined) return [];
-    const values = shownValues(subject, key, copy.values).map((value, sibling) => {
+    const values = shownValues(subject, key, copy.values).map((value) => {
       const standIn: Note = { text: words.standIn, tone: 'warning' };
       if (copy.isStandIn) return { ...value, tag: standIn };
-      return value.isEmpty ? value : { ...value, tag: overlay.tag?.(node, key, sibling) ?? null };
+      return value.isEmpty ? value : { ...value, tag: overlay.tag?.(node, key) ?? null };
     });
     const old = before?.holdings.find((holding) => holding.key === key)?.values ?? [];
     const wasInView = earlier.some((other) => other.holdings.some((holding) => holding.key === key));

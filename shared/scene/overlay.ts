@@ -1,5 +1,5 @@
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import type { LogEntry, Meter, Note, SceneNode } from './model.ts';
+import type { LogEntry, Meter, Note, SceneNode, VersionTable } from './model.ts';
 
 /** Nodes that are drawn together, under a group's name if they have one. */
 export type Block = { readonly name: string | null; readonly nodes: readonly NodeId[] };
@@ -22,11 +22,12 @@ export type Overlay = {
   /** Replaces the arrangement by groups. Nodes that it leaves out are not drawn. */
   readonly blocks?: readonly Block[];
   readonly node?: (node: NodeId) => NodeDetail;
-  readonly tag?: (node: NodeId, key: string, sibling: number) => Note | null;
+  readonly tag?: (node: NodeId, key: string) => Note | null;
   readonly group?: (nodes: readonly NodeId[]) => Meter | null;
   readonly request?: (operation: OperationRecord) => RequestDetail;
   /** Draw only the requests that the story names. */
   readonly hidesLoad?: boolean;
   readonly summary?: readonly Note[];
+  readonly versions?: VersionTable | null;
   readonly meter?: Meter | null;
 };

@@ -18,7 +18,7 @@ const REQUESTS_MAX = 6;
 /** Lines of text under one node. */
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
-const SLOW = 5000;
+export const SLOW = 5000;
 const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
 /** Refusals despite their names. Not a lookbehind in the pattern above, which Safari cannot parse before 16.4. */
 const LOCK_TIMEOUT = /lock wait time[d ]*out|XA_RBTIMEOUT/gi;
@@ -59,7 +59,13 @@ function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
 
 function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   const { fold, options } = subject;
-  const operations = fold.world.operations
+  const candidates =
+    overlay.hidesLoad === true
+      ? subject.history.filter(
+          (operation) => storyLabelOf(subject, operation.node, operation, []) !== undefined,
+        )
+      : fold.world.operations;
+  const operations = candidates
     .slice(-CANDIDATES_MAX)
     .filter(({ kind }) => kind !== 'lead')
     .filter(
@@ -74,7 +80,6 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     const { id, node, kind } = operation;
     const before = subject.history.filter(({ invoked }) => invoked < operation.invoked);
     const story = storyLabelOf(subject, node, operation, before);
-    if (story === undefined && overlay.hidesLoad === true) return [];
     const hasRead = kind === 'read' && operation.class === 'ok';
     const detail = overlay.request?.(operation) ?? {};
     // After a heal only an earlier picture knows what the request could reach.
@@ -91,7 +96,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       label: story?.label ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',
-      ...fateOf(operation),
+      ...fateOf(operation, detail.meter?.kind === 'bar'),
       got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
       anomaly: anomaly ?? detail.anomaly ?? null,
       notes: detail.notes ?? [],
@@ -127,13 +132,17 @@ function plannedRequests(subject: Subject): Sent[] {
   });
 }
 
-function fateOf(operation: OperationRecord): Pick<SceneRequest, 'fate' | 'outcome'> {
+/** `isTimed`: a bar shows how long it took. */
+function fateOf(operation: OperationRecord, isTimed: boolean): Pick<SceneRequest, 'fate' | 'outcome'> {
   const { kind, invoked, returned, error, result } = operation;
   if (returned === null) return { fate: 'waiting', outcome: words.waiting };
   if (operation.class === 'ok') {
     if (result?.applied === false) return { fate: 'refused', outcome: words.notApplied };
     if (kind === 'read') return { fate: 'ok', outcome: words.got };
-    return { fate: 'ok', outcome: returned - invoked < SLOW ? words.ok : words.okAfter(returned - invoked) };
+    return {
+      fate: 'ok',
+      outcome: isTimed || returned - invoked < SLOW ? words.ok : words.okAfter(returned - invoked),
+    };
   }
   if (TIMED_OUT.test((error ?? '').replace(LOCK_TIMEOUT, '')))
     return { fate: 'unanswered', outcome: words.unanswered };

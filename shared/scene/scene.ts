@@ -65,6 +65,7 @@ export function sceneOf(fold: Fold, options: SceneOptions): Scene {
     links: network.links(blocks),
     summary: [...(overlay.summary ?? []), ...network.notes(blocks), ...unplaced],
     meter: overlay.meter ?? null,
+    versions: overlay.versions ?? null,
   };
   return blocks.flatMap(({ nodes }) => nodes).length > NODES_MAX
     ? condense(scene, REQUESTS_PER_BUNDLE)

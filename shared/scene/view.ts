@@ -15,7 +15,7 @@ export const VIEW_KINDS = [
   'quorum',
   /** The timestamp on each value and write, which one won once all copies agree, and the nodes' clocks if they differ. */
   'clocks',
-  /** Concurrent versions side by side with their version vectors, and the value that they were merged into. */
+  /** Concurrent versions side by side, a table of their vector clocks, and the value that they were merged into. */
   'siblings',
   /**
    * Who believes they hold the lock. With the `lease` system also the lock service, the resource and the time left,
@@ -49,6 +49,13 @@ export const View = v.strictObject({
   nodes: v.optional(v.pipe(v.array(Name), v.minLength(1))),
   /** For `latency`: how long a client waits, in milliseconds. It fills the bar. */
   timeout: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
+  /** For `latency`: a failure detector's wait for a node that stopped at script time `from`, and its `limit` in milliseconds. */
+  silence: v.optional(
+    v.strictObject({
+      from: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+      limit: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+    }),
+  ),
   /** For `availability`: the promised share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
   /** For `availability`: count requests from this script time on. Default: the whole run. */

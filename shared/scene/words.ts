@@ -97,10 +97,10 @@ export const sceneWords = {
     conflict: (count: number): string => `${count} siblings: concurrent versions, kept side by side`,
     versions: (names: readonly string[]): string =>
       `2 siblings: ${names.map((name) => `[${name}]`).join(' and ')}`,
-    concurrent: (leads: readonly (readonly [string, readonly string[]])[]): string =>
-      `Concurrent: ${leads.map(([name, counters]) => `only ${name} has ${counters.join(' and ')}`).join('; ')}`,
-    vector: (counters: readonly (readonly [string, number])[]): string =>
-      `[${counters.map(([writer, count]) => `${writer}:${count}`).join(', ')}]`,
+    clocks: (key: string | null): string => (key === null ? 'Writes seen from' : `${key}: writes seen from`),
+    concurrent: 'concurrent',
+    outdated: 'outdated',
+    replaced: 'replaced',
     removed: (item: string): string => `removed: ${item}`,
     merged: (versions: readonly string[], result: string): string =>
       `${versions.map((version) => `[${version}]`).join(' + ')} became [${result}]`,
@@ -132,13 +132,16 @@ export const sceneWords = {
     pays: (payer: string, payee: string, amount: string): string => `${payer} pays ${payee} ${amount}`,
     votedNo: (nodes: readonly string[]): string => `${nodes.join(' and ')} voted\u00a0no`,
     allYes: 'all voted yes',
+    abortedAnyway: 'aborted despite all yes votes',
     overdrawn: 'overdrawn',
     total: (sum: number): string => `Total ${sum}: correct`,
     wrongTotal: (sum: number, opening: number): string => `Total ${sum}, should be ${opening}`,
     unsettled: 'A locked account waits for the coordinator’s decision',
     waited: 'waited',
     guessed: (option: string): string => `guessed ${option}`,
-    decided: (node: string, option: string): string => `${node} chose ${option}`,
+    decided: (option: string): string => `its transfer: ${option === 'commit' ? 'committed' : 'aborted'}`,
+    totalOfAll: (sum: number, opening: number): string =>
+      `All accounts: ${sum}, ${sum === opening ? 'correct' : `not ${opening}`}`,
   },
   votes: {
     candidate: 'candidate',
@@ -159,6 +162,10 @@ export const sceneWords = {
     stored: (key: string, value: string): string => `Stored: ${key} = ${value}`,
   },
   latency: {
+    silent: (time: number, limit: number): string =>
+      time >= limit
+        ? `silent for over ${duration(limit)}`
+        : `silent for ${duration(time)} of\u00a0${duration(limit).replace(' ', '\u00a0')}`,
     ofTimeout: (time: number, timeout: number): string =>
       time >= timeout
         ? `over ${duration(timeout)}`

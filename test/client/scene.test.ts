@@ -43,6 +43,23 @@ test('the picture follows its scene, and values stay text', async () => {
   expect(container.querySelector('b')).toBeNull();
 });
 
+test('vector clocks are drawn as a table, and read out', () => {
+  const scene = run({
+    system: 'vector-clock',
+    steps: [
+      { at: 1000, do: 'cut', between: ['A', 'B'] },
+      { at: 2000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      { at: 2000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+    ],
+  }).at(3000);
+  const { container } = render(ScenePicture, { scene });
+  const cells = [...container.querySelectorAll('tbody tr:last-child > *')];
+  expect(cells.map((cell) => cell.textContent.trim()).join(' ')).toBe('green 0 0 0 1 0 concurrent');
+  expect(screen.getByRole('img').getAttribute('aria-label')).toContain(
+    'blue has the vector clock n1:1, n2:0, n3:0, n4:0, n5:0, concurrent',
+  );
+});
+
 test('the replay shows the chosen view at the moment it stands at', async () => {
   const { header, ...released } = golden('etcd-6.jsonl');
   const recording = { ...released, header: { ...header, engine: ENGINE_NUMBER }, checkpoints: [] };

@@ -30,7 +30,7 @@ test('accounts: `keys` selects the accounts that are drawn, and the total still 
     ],
   }).at(1000, { view: { kind: 'accounts', keys: ['Boris'] } });
   expect(nodesIn(scene)).toMatchObject([{ ids: ['n2'], holdings: [{ key: 'Boris' }] }]);
-  expect(texts(scene.summary)).toEqual(['Total 150: correct']);
+  expect(texts(scene.summary)).toEqual(['All accounts: 150, correct']);
 });
 
 test('accounts: a transfer shows the votes on it', () => {
@@ -42,13 +42,18 @@ test('accounts: a transfer shows the votes on it', () => {
     to: 'Boris',
     value,
   });
-  const scene = run({
-    ...{ system: 'two-phase-commit', workload: 'bank', groups: {}, knobs: { byHand: true }, until: 2000 },
-    steps: [transfer(100, 10), transfer(1000, 5000)],
-  }).at(2000, { view: { kind: 'accounts' } });
-  expect(nodeIn(scene, 'n3').requests.map(({ notes }) => texts(notes))).toEqual([
+  const bank = run({
+    ...{ system: 'two-phase-commit', workload: 'bank', groups: {}, knobs: { byHand: true }, until: 2500 },
+    steps: [transfer(100, 10), transfer(1000, 5000), decide(1500, 'n3', 'abort'), transfer(1500, 10)],
+  });
+  const notesAt = (time: number, since: number) =>
+    nodeIn(bank.at(time, { view: { kind: 'accounts' }, since }), 'n3').requests.map(({ notes }) =>
+      texts(notes),
+    );
+  expect([...notesAt(1500, 0), ...notesAt(2500, 1500)]).toEqual([
     ['all voted yes'],
     ['n1 voted\u00a0no'],
+    ['aborted despite all yes votes'],
   ]);
 });
 

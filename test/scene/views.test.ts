@@ -26,6 +26,14 @@ const splitEtcd = () =>
     ],
   });
 
+/** The table of vector clocks as lines, with the counters that are ahead in brackets. */
+function clockRows({ versions }) {
+  return versions.rows.map(({ value, counters, relation }) => {
+    const counts = counters.map(({ count, isAhead }) => (isAhead ? `[${count}]` : count));
+    return `${value.text}: ${counts.join(' ')} ${relation?.text ?? ''}`.trim();
+  });
+}
+
 describe('the base picture', () => {
   test('a question announces faults and requests, and no verdict', () => {
     const etcd = splitEtcd();
@@ -214,13 +222,32 @@ describe('views', () => {
       ],
     });
     const conflict = vectors.at(9000);
-    expect(
-      nodeIn(conflict, 'n3')
-        .holdings[0]?.values.map(({ text, tag }) => `${text} ${tag?.text}`)
-        .sort(),
-    ).toEqual(['blue [n1:1]', 'green [n4:1]']);
-    expect(texts(conflict.summary)).toEqual(['Concurrent: only blue has n1:1; only green has n4:1']);
-    expect(vectors.at(15_000, { earlier: [conflict] }).summary[0]?.text).toContain('became [teal]');
+    expect(clockRows(conflict)).toEqual(['blue: [1] 0 0 0 0 concurrent', 'green: 0 0 0 [1] 0 concurrent']);
+    expect(clockRows(vectors.at(15_000, { earlier: [conflict] }))).toEqual([
+      'blue: 1 0 0 0 0 replaced',
+      'green: 0 0 0 1 0 replaced',
+      'teal: 1 0 0 [2] 0',
+    ]);
+  });
+
+  test('siblings: a copy that a partition keeps is outdated, and a question shows no clocks', () => {
+    const vectors = run({
+      system: 'vector-clock',
+      steps: [write(500, 'n3', 'red'), cut(2000), write(3000, 'n1', 'blue')],
+    });
+    expect(clockRows(vectors.at(5000))).toEqual(['blue: [1] 0 1 0 0', 'red: 0 0 1 0 0 outdated']);
+    expect(vectors.at(5000, { isQuestion: true }).versions).toBeNull();
+  });
+
+  test('siblings: more versions than the table has rows are counted instead', () => {
+    const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
+    const vectors = run({
+      system: 'vector-clock',
+      steps: [...nodes.map((node) => write(1000, node, `by ${node}`)), write(9000, 'n1', 'teal')],
+    });
+    const conflict = vectors.at(8000);
+    expect(conflict.versions).toBeNull();
+    expect(texts(conflict.summary)).toEqual(['5 siblings: concurrent versions, kept side by side']);
   });
 
   test.each([
@@ -373,6 +400,27 @@ describe('views', () => {
     }).at(4000, { view: { kind: 'availability' }, requests });
     expect(texts(scene.summary)).toEqual(['4 of 5 nodes running']);
     expect(nodeIn(scene, 'n1').requests).toMatchObject([{ label: 'Check' }]);
+  });
+
+  test('availability: a student’s write stays in the picture under background load', () => {
+    const request = { kind: 'write', key: 'colour', value: 'pink' } as const;
+    const scene = run({
+      system: 'last-write-wins',
+      steps: [write(1000, 'n1', 'pink'), ...Array.from({ length: 40 }, (_, i) => read(1100 + 10 * i, 'n2'))],
+    }).at(4000, { view: { kind: 'availability' }, requests: [{ node: 'n1', request, label: 'Go pink' }] });
+    expect(nodeIn(scene, 'n1').requests).toMatchObject([{ label: 'Go pink' }]);
+  });
+
+  test('latency: a crashed node shows how much of the failure detector’s wait is over', () => {
+    const crash = run({ system: 'etcd', steps: [{ at: 2000, do: 'crash', node: 'n5' }] });
+    const view = { kind: 'latency', silence: { from: 2000, limit: 4000 } } as const;
+    const early = crash.at(3000, { view });
+    expect(nodeIn(early, 'n5').meter).toMatchObject({ share: 0.25, tone: 'warning' });
+    expect(nodeIn(early, 'n1').meter).toBeNull();
+    expect(nodeIn(crash.at(7000, { view }), 'n5').meter).toMatchObject({
+      share: 1,
+      text: 'silent for over 4 s',
+    });
   });
 
   test('latency: a timeout fills the bar', () => {

@@ -10,6 +10,7 @@
   import NoteLine from './NoteLine.svelte';
   import RequestBubble from './RequestBubble.svelte';
   import SceneIcon from './SceneIcon.svelte';
+  import VersionTableView from './VersionTableView.svelte';
 
   /** Fills its box, which must have a height. `isCompact`: keep no room for requests that may come, so that text is larger. */
   const { scene, isCompact = false }: { readonly scene: Scene; readonly isCompact?: boolean } = $props();
@@ -120,6 +121,7 @@
         {/if}
       {/each}
     </div>
+    {#if shown.versions !== null}<VersionTableView table={shown.versions} />{/if}
     {#if shown.meter !== null || shown.summary.length > 0}
       <div class="summary">
         {#if shown.meter !== null}<MeterView meter={shown.meter} isInline />{/if}

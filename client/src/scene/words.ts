@@ -35,6 +35,7 @@ export const pictureWords = {
 
   holds: (what: string): string => `holds ${what}`,
   siblings: (values: readonly string[]): string => values.join(' and '),
+  vectorClock: (value: string, clock: string): string => `${value} has the vector clock ${clock}`,
   sends: (sender: string, label: string): string => `${sender} sends “${label}”`,
   willSend: (sender: string, label: string): string => `${sender} is about to send “${label}”`,
   link: (from: string, to: string, label: string, cut: SceneLink['cut']): string => {

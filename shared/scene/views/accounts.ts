@@ -31,12 +31,6 @@ export function accounts(subject: Subject): Overlay {
     const values = shownValues(subject, key, [balance]).map((value) => ({ ...value, tag }));
     return { key, label: subject.label(key), values, isChanged: false, was: null };
   };
-  const sum = (part: 'opening' | 'balance'): number => all.reduce((total, each) => total + each[part], 0);
-  const total: Note = all.some(isLocked)
-    ? { text: words.unsettled, tone: 'plain' }
-    : sum('balance') === sum('opening')
-      ? { text: words.total(sum('balance')), tone: 'good' }
-      : { text: words.wrongTotal(sum('balance'), sum('opening')), tone: 'bad' };
   const chosen = all.filter(({ key }) => subject.options.view?.keys?.includes(key) === true);
   const holders = subject.fold.world.nodes.filter((node) => chosen.some((account) => account.node === node));
   return {
@@ -57,8 +51,18 @@ export function accounts(subject: Subject): Overlay {
             label: words.pays(subject.label(key), subject.label(to), String(value)),
             notes: votesOn(subject, node, returned),
           },
-    summary: [total],
+    summary: [totalOf(all, chosen.length > 0, all.some(isLocked))],
   };
+}
+
+/** `isPartial`: only some of the accounts are drawn, so the text must say that it counts all of them. */
+function totalOf(all: readonly Account[], isPartial: boolean, isUnsettled: boolean): Note {
+  if (isUnsettled) return { text: words.unsettled, tone: 'plain' };
+  const sum = (part: 'opening' | 'balance'): number => all.reduce((total, each) => total + each[part], 0);
+  const [balance, opening] = [sum('balance'), sum('opening')];
+  const tone = balance === opening ? 'good' : 'bad';
+  if (isPartial) return { text: words.totalOfAll(balance, opening), tone };
+  return { text: tone === 'good' ? words.total(balance) : words.wrongTotal(balance, opening), tone };
 }
 
 /** The votes behind the outcome that a coordinator announced at a time. */
@@ -68,7 +72,8 @@ function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note
   if (move?.kind !== 'outcome') return [];
   const { no, silent } = move.facts;
   if (no.length > 0) return [{ text: words.votedNo(no.map((node) => subject.label(node))), tone: 'plain' }];
-  return silent.length === 0 ? [{ text: words.allYes, tone: 'plain' }] : [];
+  if (silent.length > 0) return [];
+  return [{ text: move.option === 'commit' ? words.allYes : words.abortedAnyway, tone: 'plain' }];
 }
 
 /** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
@@ -85,7 +90,5 @@ function doubtAt({ fold, options }: Subject, node: NodeId): Note[] {
     doubt.option === 'wait'
       ? { text: words.waited, tone: 'warning' }
       : { text: words.guessed(doubt.option), tone };
-  return decided === undefined
-    ? [own]
-    : [own, { text: words.decided(decided.node, decided.option), tone: 'plain' }];
+  return decided === undefined ? [own] : [own, { text: words.decided(decided.option), tone: 'plain' }];
 }

@@ -1,4 +1,5 @@
 import type { OperationRecord } from '../../sim/operation.ts';
+import type { Meter } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { duration, sceneWords } from '../words.ts';
@@ -8,11 +9,13 @@ const SCALE_MIN = 400;
 /** From here on a person notices the wait. Milliseconds. */
 const NOTICEABLE = 100;
 
-export function latency({ fold, history, options }: Subject): Overlay {
+export function latency(subject: Subject): Overlay {
+  const { fold, history, options } = subject;
   const timeOf = ({ invoked, returned }: OperationRecord): number => (returned ?? fold.now) - invoked;
   const timeout = options.view?.timeout;
   const scale = timeout ?? Math.max(SCALE_MIN, ...history.map(timeOf));
   return {
+    node: (node) => ({ meter: subject.isRunning(node) ? null : silenceMeter(subject) }),
     request: (operation) => {
       const time = timeOf(operation);
       const tone = time >= (timeout ?? Infinity) ? 'bad' : time < NOTICEABLE ? 'plain' : 'warning';
@@ -22,4 +25,13 @@ export function latency({ fold, history, options }: Subject): Overlay {
       };
     },
   };
+}
+
+function silenceMeter({ fold, options }: Subject): Meter | null {
+  const silence = options.view?.silence;
+  if (silence === undefined || fold.now < silence.from) return null;
+  const time = fold.now - silence.from;
+  const share = Math.min(1, time / silence.limit);
+  const text = sceneWords.latency.silent(time, silence.limit);
+  return { kind: 'bar', share, target: null, text, tone: share < 1 ? 'warning' : 'bad' };
 }

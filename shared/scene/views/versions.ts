@@ -1,0 +1,114 @@
+import { lookUp } from '../../base/table.ts';
+import type { Note, SceneValue, VersionTable } from '../model.ts';
+import { keyLabel } from '../nodes.ts';
+import type { Subject } from '../subject.ts';
+import { shownValues } from '../values.ts';
+import { sceneWords } from '../words.ts';
+
+const words = sceneWords.siblings;
+
+const VECTOR = /^[^\s:]+:\d+( [^\s:]+:\d+)*$/;
+/** A larger table cannot be read from a distance. */
+const COLUMNS_MAX = 6;
+const ROWS_MAX = 4;
+
+type Version = {
+  readonly value: SceneValue;
+  readonly clock: ReadonlyMap<string, number>;
+  /** Some node still has it. */
+  readonly isHeld: boolean;
+};
+
+/**
+ * The vector clocks of a key's versions, including those that were replaced since the previous picture. Null if the
+ * system has none, or they do not fit.
+ */
+export function versionTable(subject: Subject, key: string): VersionTable | null {
+  const held = heldVersions(subject, key);
+  if (held.length === 0 || held.length > ROWS_MAX) return null;
+  const before = earlierVersions(subject, key).map(
+    (old) => held.find((version) => isSame(version, old)) ?? old,
+  );
+  const all = [...new Set([...before, ...held])];
+  const versions = all.length > ROWS_MAX ? held : all;
+  const named = [...new Set(versions.flatMap(({ clock }) => [...clock.keys()]))].sort();
+  // A column for every node keeps the table the same from step to step.
+  const withNodes = [...new Set([...subject.fold.world.nodes, ...named])];
+  const writers = withNodes.length <= COLUMNS_MAX ? withNodes : named;
+  if (writers.length > COLUMNS_MAX) return null;
+  return {
+    key,
+    title: words.clocks(subject.keys.length > 1 ? keyLabel(subject, key) : null),
+    writers: writers.map((id) => ({ id, label: subject.label(id) })),
+    rows: versions.map((version) => {
+      const others = versions.filter((other) => other !== version);
+      return {
+        value: version.value,
+        isHeld: version.isHeld,
+        counters: writers.map((writer) => ({
+          count: countOf(version, writer),
+          isAhead:
+            others.length > 0 && others.every((other) => countOf(other, writer) < countOf(version, writer)),
+        })),
+        relation: relationOf(version, versions),
+      };
+    }),
+  };
+}
+
+function heldVersions(subject: Subject, key: string): Version[] {
+  const versions = new Map<string, Version>();
+  for (const node of subject.copies(key).keys()) {
+    const { values = [], version = '' } = lookUp(subject.view(node).data, key) ?? {};
+    const clocks = version.split(' | ');
+    // A cart fills its card already.
+    if (values.some((value) => Array.isArray(value))) return [];
+    if (clocks.length !== values.length || !clocks.every((text) => VECTOR.test(text))) continue;
+    for (const [i, text] of clocks.entries()) {
+      const [value] = shownValues(subject, key, values.slice(i, i + 1));
+      if (value !== undefined) versions.set(text, { value, clock: parseClock(text), isHeld: true });
+    }
+  }
+  return [...versions.values()];
+}
+
+function parseClock(text: string): Version['clock'] {
+  return new Map(
+    text.split(' ').map((counter) => {
+      const [writer = '', count] = counter.split(':');
+      return [writer, Number(count)];
+    }),
+  );
+}
+
+function earlierVersions({ options }: Subject, key: string): Version[] {
+  const table = options.earlier?.findLast(({ versions }) => versions !== null)?.versions;
+  if (table?.key !== key) return [];
+  return table.rows
+    .filter(({ isHeld }) => isHeld)
+    .map(({ value, counters }) => ({
+      value,
+      clock: new Map(table.writers.map(({ id }, i) => [id, counters[i]?.count ?? 0])),
+      isHeld: false,
+    }));
+}
+
+function relationOf(version: Version, versions: readonly Version[]): Note | null {
+  const latest = versions.filter((one) => !versions.some((other) => other !== one && includes(other, one)));
+  if (!latest.includes(version))
+    return { text: version.isHeld ? words.outdated : words.replaced, tone: 'plain' };
+  return latest.length === 1 ? null : { text: words.concurrent, tone: 'warning' };
+}
+
+function countOf({ clock }: Version, writer: string): number {
+  return clock.get(writer) ?? 0;
+}
+
+/** Whether one version has seen every write that the other has. */
+function includes(one: Version, other: Version): boolean {
+  return [...other.clock].every(([writer, count]) => countOf(one, writer) >= count);
+}
+
+function isSame(one: Version, other: Version): boolean {
+  return includes(one, other) && includes(other, one);
+}

@@ -63,7 +63,6 @@ export const whoDecides: LessonFacts = {
       kind: 'scene',
       id: 'resolve',
       run: 'resolved',
-
       until: 28000,
       focus: ['n5'],
       when: { held: 'colour', is: 'gold' },

@@ -7,6 +7,7 @@ const update = (key: string, took: { min?: number; max?: number }): Fact => ({
   are: { class: 'ok', took },
 });
 const timed: View = { kind: 'latency', keys: ['apple', 'juice'] };
+const detecting: View = { ...timed, silence: { from: 15000, limit: 40000 } };
 const AT_ONCE = { max: 5000 };
 const neverWritten = (key: string): Fact => ({
   ops: { phase: 'during', kind: 'write', key, class: 'ok' },
@@ -56,19 +57,19 @@ export const oneServerDies: LessonFacts = {
     },
     { kind: 'scene', id: 'rules', until: 15000, focus: ['n4'] },
     { kind: 'question', preview: [15000, 18000] },
-    { kind: 'scene', id: 'crash', until: 18000 },
+    { kind: 'scene', id: 'crash', until: 18000, view: detecting },
     {
       kind: 'scene',
       id: 'writes',
       until: 24000,
-      view: timed,
+      view: detecting,
       when: { all: [update('apple', AT_ONCE), neverWritten('juice')] },
     },
     {
       kind: 'scene',
       id: 'failover',
       until: 88000,
-      view: timed,
+      view: detecting,
       focus: ['n5'],
       when: update('juice', { min: 20000 }),
     },
@@ -87,7 +88,7 @@ export const oneServerDies: LessonFacts = {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'etcd'],
-      view: { kind: 'latency', keys: ['juice'], nodes: ['n3', 'n4'] },
+      view: { kind: 'latency', keys: ['juice'], nodes: ['n3', 'n4', 'n5'] },
       checks: [
         { id: 'apple', when: update('apple', AT_ONCE) },
         { id: 'juice', when: update('juice', AT_ONCE) },

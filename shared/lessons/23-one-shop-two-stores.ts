@@ -53,7 +53,7 @@ export const oneShopTwoStores: LessonFacts = {
       until: 50000,
       when: { all: [{ not: oversold }, { ops: { kind: 'read' }, last: { values: 2 } }] },
     },
-    { kind: 'result', at: 33000, view: { ...both, nodes: ['n1', 'n2', 'n5'] } },
+    { kind: 'result', at: 33000 },
     {
       kind: 'scene',
       id: 'strict',
@@ -69,7 +69,7 @@ export const oneShopTwoStores: LessonFacts = {
       run: 'loose',
       from: 20000,
       until: 33000,
-      view: { kind: 'copies', keys: ['stock/lamp'] },
+      view: { kind: 'copies', keys: ['stock/lamp'], nodes: ['n2', 'n5'] },
       focus: ['n2', 'n5'],
       when: sales(2),
     },

@@ -5,14 +5,16 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const SURVIVORS = NODES.filter((node) => node !== 'n4');
+/** The background load never uses this key, so the picture can tell the students' requests from it. */
+const key = 'banner';
 const view: View = { kind: 'availability', target: 0.9 };
 const meetsTarget: Fact = { share: {}, min: 0.9 };
 const lead: Step = { at: 3000, do: 'lead', node: 'n4' };
 const partition: Step[] = [
-  ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key: 'colour' })),
+  ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key })),
   { at: 35000, do: 'cut', between: ['A', 'B'] },
-  { at: 40000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-  { at: 40000, do: 'write', node: 'n5', key: 'colour', value: 'green' },
+  { at: 40000, do: 'write', node: 'n1', key, value: 'blue' },
+  { at: 41000, do: 'write', node: 'n5', key, value: 'green' },
 ];
 
 export const breakThePromise: LessonFacts = {
@@ -30,7 +32,10 @@ export const breakThePromise: LessonFacts = {
   },
   runs: {
     crash: { steps: [lead, { at: 35000, do: 'crash', node: 'n4' }] },
-    available: { system: 'last-write-wins', steps: partition },
+    available: {
+      system: 'last-write-wins',
+      steps: [...partition, { at: 45000, do: 'read', node: 'n1', key }],
+    },
   },
   view,
   slides: [
@@ -64,6 +69,7 @@ export const breakThePromise: LessonFacts = {
       kind: 'scene',
       id: 'available',
       run: 'available',
+      from: 40000,
       until: 76000,
       when: { all: [{ share: {}, min: 1 }, { mishap: 'stale read' }] },
     },
@@ -71,6 +77,7 @@ export const breakThePromise: LessonFacts = {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'available'],
+      view: { ...view, nodes: ['n1', 'n5'] },
       checks: [
         { id: 'target', when: meetsTarget },
         { id: 'fresh', when: { not: { mishap: 'stale read' } } },

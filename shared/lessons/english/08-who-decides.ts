@@ -30,7 +30,7 @@ export const whoDecides: LessonWords = {
     },
     red: {
       caption:
-        'Each value carries a vector clock, which counts the writes it has seen. Red’s clock, [n3:1], means one write by n3.',
+        'n3 writes red. Each value carries a vector clock, which counts the writes it has seen from each node.',
       say: 'Red’s clock says one write from n3. Every later write copies the counters that its node knows, and adds one to its own.',
       cards: { n3: { button: 'Write red', prompt: 'Store the first value.' } },
     },
@@ -57,8 +57,8 @@ export const whoDecides: LessonWords = {
     },
     heal: {
       caption: 'The partition heals, and the nodes compare vector clocks.',
-      outcome: 'Neither includes the other: gold and green are concurrent.',
-      say: 'Compare the two clocks counter by counter. Neither contains the other.',
+      outcome: 'Each is ahead somewhere: gold and green are concurrent.',
+      say: 'Compare the two rows column by column. A dark cell is a write that the other version has not seen.',
       faq: [
         {
           question: 'Green came seconds later. Why is it called concurrent?',
@@ -96,7 +96,7 @@ export const whoDecides: LessonWords = {
   },
   apply: {
     question:
-      'Version X has the vector clock n1:3, n2:1. Version Y has n1:1, n2:2. What does the database keep?',
+      'Version X has seen three writes from n1 and one from n2. Y has seen one and two. What does the database keep?',
     choices: ['Only X', 'Only Y', 'Both X and Y'],
     explains:
       'X has seen more writes from n1, and Y has seen more from n2. Neither clock includes the other, so the versions are concurrent.',

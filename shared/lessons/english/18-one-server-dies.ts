@@ -58,8 +58,8 @@ export const oneServerDies: LessonWords = {
       },
     },
     failover: {
-      caption: 'Failover: n4 is declared dead, and another server takes over juice.',
-      outcome: 'The waiting write finally succeeds.',
+      caption: 'Failover: after 40 seconds, another server rebuilds juice from the log.',
+      outcome: 'n3’s waiting write finally reaches it.',
       say: 'Almost all of the wait was spent making sure that n4 is really gone.',
       faq: [
         {
@@ -80,7 +80,7 @@ export const oneServerDies: LessonWords = {
     },
     etcd: {
       caption: 'In etcd, every node has every row, and the timeout is one second.',
-      outcome: 'n2 replaces n4 as leader in time.',
+      outcome: 'A new leader is ready in time.',
       say: 'Here the crashed node was the leader, so everyone was affected, but only for a second or two.',
       faq: [
         {

@@ -3,7 +3,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
   question:
-    'During a partition, each side adds an item to a cart, and each side tries to buy the last lamp. What succeeds?',
+    'Carts need any two nodes, sales need three. During a partition, both sides fill a cart and order the last lamp. What succeeds?',
   choices: [
     'Everything, on both sides',
     'Only the requests in B',
@@ -37,14 +37,14 @@ export const oneShopTwoStores: LessonWords = {
     },
     carts: {
       caption:
-        'Carts are in an available (AP) store: any two nodes can accept a change, and versions are merged later.',
+        'Carts are in an available (AP) store: a change needs two nodes, and any node can stand in for an unreachable one.',
       say: 'This store is Dynamo. If a cart’s usual nodes are unreachable, others stand in for them.',
     },
     question: {
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
     },
     partition: {
-      caption: 'A network partition splits the shop into two nodes and three.',
+      caption: 'A network partition splits the shop. Only B has the majority that the stock’s leader needs.',
       say: 'Both databases suffer exactly the same partition.',
     },
     add: {

@@ -3,8 +3,13 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const noCableIsCut: LessonWords = {
   title: 'Firewalls and slow links',
   question:
-    'Three faults between the groups: a firewall drops B’s messages; messages take 0.3 seconds; messages take 6 seconds. Which make n1’s write time out?',
-  choices: ['None of them', 'Only the firewall', 'The firewall and the 6-second delay', 'All three'],
+    'n1’s write needs a round trip to the leader within 7 seconds. Delays apply each way. Which faults make it time out?',
+  choices: [
+    'None: no cable is cut',
+    'Only a firewall that blocks B',
+    'That firewall, or a 6 s delay',
+    'Those, or even a 0.3 s delay',
+  ],
   headline: 'The firewall and the long delay both act as partitions.',
   term: {
     name: 'Network partition',
@@ -13,7 +18,7 @@ export const noCableIsCut: LessonWords = {
   runs: { main: 'Firewall', busy: '0.3-second delay', congested: '6-second delay' },
   decides: 'The write at n1 in each of the three runs. It was confirmed only with the short delay.',
   explains:
-    'A write at n1 needs a message to the leader and an answer back within 7 seconds. The firewall drops everything the leader sends, and with 6 seconds each way it comes too late. A node cannot tell these cases from a broken cable: all it sees is a timeout.',
+    'A write at n1 needs a message to the leader and an answer back within 7 seconds. Behind the firewall n1 never hears from the leader, and with 6 seconds each way the answer comes too late. A node cannot tell these cases from a broken cable: all it sees is a timeout.',
   hint: 'Ask which of these faults a person could cause with one typo. Wrong routes, expired certificates, failed DNS lookups and overload can all have the same effect, if they last longer than the timeout.',
   interview: 'Networks are reliable these days. Why plan for partitions?',
   answer:
@@ -23,7 +28,8 @@ export const noCableIsCut: LessonWords = {
       say: 'No cable breaks and no machine crashes in this lesson. We will see whether that is enough to keep a cluster working.',
     },
     cluster: {
-      caption: 'Five etcd nodes in two racks. The leader, n4, is in group B.',
+      caption:
+        'etcd’s leader is in group B. We will try three faults: a firewall, a short delay and a long one.',
       say: 'Group B has three of the five nodes, so it has a majority by itself.',
     },
     write: {
@@ -43,7 +49,7 @@ export const noCableIsCut: LessonWords = {
     },
     blocked: {
       caption: 'n1 writes blue.',
-      outcome: 'No answer gets through, so the write times out.',
+      outcome: 'It has no leader to send it to, so the write times out.',
       say: 'Ask the student at n1 whether their phone says anything about a firewall.',
       cards: { n1: { button: 'Write blue', prompt: 'Your cable is plugged in, and your node is running.' } },
     },
@@ -76,7 +82,7 @@ export const noCableIsCut: LessonWords = {
     },
     compare: {
       caption: 'Three faults, and no broken cable.',
-      outcome: 'To n1’s client, too slow looks exactly like disconnected.',
+      outcome: 'To n1’s client, too slow and disconnected both mean a timeout.',
       say: 'The timeout draws the line between a slow network and a partitioned one.',
       checks: { confirmed: { label: 'n1’s write', yes: 'Confirmed', no: 'Timed out' } },
     },

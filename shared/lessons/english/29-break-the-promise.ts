@@ -30,7 +30,7 @@ export const breakThePromise: LessonWords = {
       cards: { n1: check, n2: check, n3: check, n4: check, n5: check },
     },
     healthy: {
-      caption: 'Customers spread their requests evenly, and never retry at another node.',
+      caption: 'Customers pick a node at random, and never retry at another.',
       outcome: 'For 30 seconds, none fails.',
       say: 'Simulated customers send about 150 requests in the minute, each to a node picked at random.',
     },
@@ -74,9 +74,9 @@ export const breakThePromise: LessonWords = {
       ],
     },
     crash: {
-      caption: 'What if the leader crashes instead? We count the four running nodes.',
-      outcome: 'After a quick failover, they meet the target.',
-      say: 'Here we count only requests to the four running nodes. A crash sounds worse than a partition, but it did less harm.',
+      caption: 'What if the leader crashes instead, and a load balancer skips it?',
+      outcome: 'After a quick failover, the other four meet the target.',
+      say: 'A load balancer notices a dead node, so we count only requests to the other four. The isolated nodes were still running, and would have passed a simple health check.',
     },
     available: {
       caption: 'What if every node answers by itself during the partition?',

@@ -68,7 +68,7 @@ export const boxOffice: LessonWords = {
       ],
     },
     'moment-1': {
-      caption: 'Would you have decided differently?',
+      caption: 'Rewind to one decision. Would you have decided differently?',
       say: 'Cover the right half. From the phone alone, can anybody tell whether this seat is being sold on the other side?',
     },
     question: {

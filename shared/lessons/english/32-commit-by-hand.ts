@@ -47,7 +47,7 @@ export const commitByHand: LessonWords = {
       say: 'With honest votes and a coordinator that needs every yes, the total stays at 500. A commit despite a no changes only one account.',
     },
     'moment-1': {
-      caption: 'Would you have decided differently?',
+      caption: 'Rewind to one decision. Would you have decided differently?',
       say: 'In this round every phone had all the information it needed. That is about to change.',
     },
     question: {
@@ -71,7 +71,7 @@ export const commitByHand: LessonWords = {
       ],
     },
     'moment-2': {
-      caption: 'No word from the coordinator: wait, or guess?',
+      caption: 'Rewind to one decision in doubt: wait, or guess?',
       say: 'Cover the right half. For a node in doubt, commit and abort look the same.',
     },
     'restart-2': {
@@ -88,7 +88,7 @@ export const commitByHand: LessonWords = {
       say: 'Ask a cluster for its rule. When the outcomes differ, any rule that guesses is wrong for some of the transfers.',
     },
     'moment-3': {
-      caption: 'Waiting blocks customers, and a guess may be wrong.',
+      caption: 'Rewind: waiting blocks customers, and a guess may be wrong.',
       say: 'A rule gives the node no more information. It only chooses between blocked customers and wrong balances.',
     },
     'restart-3': { caption: RESTART, say: 'Compare the total with the 500 that we began with.' },

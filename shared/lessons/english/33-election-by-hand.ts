@@ -53,7 +53,7 @@ export const electionByHand: LessonWords = {
       ],
     },
     'moment-1': {
-      caption: 'Would you have decided differently?',
+      caption: 'Rewind to one decision. Would you have decided differently?',
       say: 'Denying a vote feels unhelpful, but a voter cannot know how many votes each candidate already has.',
     },
     question: { say: 'A write is confirmed once a majority has acknowledged it. You can try this out next.' },

@@ -80,7 +80,8 @@ describe('a lecture in several clusters', () => {
     await wall.getByRole('heading', { name: 'This class is over' }).waitFor();
     for (const page of [wall, phone]) {
       const results = page.getByRole('region', { name: 'What happened to the writes' });
-      await results.getByText('Act 2').waitFor();
+      // The systems' titles arrive after their ids.
+      await results.getByText('etcd (Raft)').waitFor();
       expect(await results.innerText()).toMatch(
         /Act 1\s+etcd \(Raft\)[^]*1\s+ok[^]*Act 2\s+Cassandra[^]*4 clusters/,
       );

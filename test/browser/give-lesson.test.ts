@@ -183,6 +183,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   const desk = await opened.page(opened.room.consoleUrl, { ...PHONE, viewport: { width: 320, height: 568 } });
   await button(desk, 'Lessons').click();
   await desk.getByRole('button', { name: words.title }).click();
+  await button(desk, 'Start the lesson').waitFor();
   await playUntil(desk, [], /^Close the vote/);
   const box = await nextButton(desk).boundingBox();
   expect(box && box.x + box.width <= 320 && box.y + box.height <= 568).toBe(true);

@@ -52,7 +52,9 @@ describe('the judge', () => {
     await line(page, /Stale read.*n1 read green at 7\.\d+ s, after the write of blue by n4/s).waitFor();
     const groups = page.getByRole('group', { name: 'By group' });
     expect(await groups.getByRole('columnheader').first().innerText()).toBe('Everybody');
-    expect(await groups.getByRole('row', { name: /^ok/ }).innerText()).toMatch(/^ok\s+8\b/);
+    await expect
+      .poll(() => groups.getByRole('row', { name: /^ok/ }).innerText(), PATIENTLY)
+      .toMatch(/^ok\s+8\b/);
     expect(await groups.getByRole('row', { name: /^fail/ }).innerText()).toMatch(/^fail\s+0\b/);
     await page
       .getByRole('img')

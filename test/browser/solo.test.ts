@@ -74,7 +74,7 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   await page.reload();
   await shell.getByRole('button', { name: 'Take your turn' }).click();
   expect(await turn(shell).innerText()).toBe(card);
-  expect(await shell.locator('[data-slide]').getAttribute('data-slide')).toBe(slide);
+  await shell.locator(`[data-slide="${slide}"]`).waitFor({ state: 'attached' });
   expect(await shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
 
   await play(shell, async () => (await primary(shell).innerText()) === 'Finish');

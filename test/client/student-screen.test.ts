@@ -146,11 +146,16 @@ test('the end of the class leaves the screen readable, with the way to the repla
   const writes = { ok: 3, fail: 0, info: 2, lost: 0 };
   const result = { system: 'etcd', workload: 'key-value', clusters: 1, recording, writes, conflicts: 0 };
   const ended = { ended: true, recording, acts: [[result]] };
-  vi.stubGlobal('fetch', () => Promise.resolve(Response.json(ended)));
+  let answer;
+  const answered = new Promise((resolve) => (answer = resolve));
+  vi.stubGlobal('fetch', () => answered.then(() => Response.json(ended)));
   await show('etcd', 'n2');
   connection.become({ kind: 'gone', reason: 'ended' });
   await tick();
   expect(student.phase).toBe('seated');
+  // On slow Wi-Fi, a quick tap must not lead to the list of all recordings.
+  expect((await screen.findByText('Watch the replay')).closest('a')).toBeNull();
+  answer();
   await vi.waitFor(() => {
     const link = screen.getByRole('link', { name: 'Watch the replay' });
     expect(link.getAttribute('href')).toBe('/replay/2026-01-01-abcdefgh?node=n2');

@@ -28,7 +28,7 @@
 </script>
 
 {#await recording}
-  <Button tone="primary" size="l" wide href={pathOf({ name: 'recordings' })}>{t.watchReplay}</Button>
+  <Button tone="primary" size="l" wide disabled>{t.watchReplay}</Button>
 {:then id}
   <Button tone="primary" size="l" wide href={id === null ? pathOf({ name: 'recordings' }) : replayOf(id)}>
     {t.watchReplay}

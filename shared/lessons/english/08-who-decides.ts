@@ -58,7 +58,7 @@ export const whoDecides: LessonWords = {
     heal: {
       caption: 'The partition heals, and the nodes compare vector clocks.',
       outcome: 'Each is ahead somewhere: gold and green are concurrent.',
-      say: 'Compare the two rows column by column. A dark cell is a write that the other version has not seen.',
+      say: 'Compare the two rows column by column. A highlighted cell is a write that the other version has not seen.',
       faq: [
         {
           question: 'Green came seconds later. Why is it called concurrent?',
@@ -96,7 +96,7 @@ export const whoDecides: LessonWords = {
   },
   apply: {
     question:
-      'Version X has seen three writes from n1 and one from n2. Y has seen one and two. What does the database keep?',
+      'Version X’s clock counts n1: 3, n2: 1. Version Y’s counts n1: 1, n2: 2. What does the database keep?',
     choices: ['Only X', 'Only Y', 'Both X and Y'],
     explains:
       'X has seen more writes from n1, and Y has seen more from n2. Neither clock includes the other, so the versions are concurrent.',

@@ -239,6 +239,15 @@ describe('views', () => {
     expect(vectors.at(5000, { isQuestion: true }).versions).toBeNull();
   });
 
+  test('siblings: those of one coordinator are counted, since their counters look ordered', () => {
+    const scene = run({
+      system: 'dynamo',
+      steps: [write(1000, 'n1', 'blue'), write(1000, 'n1', 'green')],
+    }).at(5000, { view: { kind: 'siblings' } });
+    expect(scene.versions).toBeNull();
+    expect(texts(scene.summary)).toEqual(['2 siblings: concurrent versions, kept side by side']);
+  });
+
   test('siblings: more versions than the table has rows are counted instead', () => {
     const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const vectors = run({

@@ -21,7 +21,7 @@ type Version = {
 
 /**
  * The vector clocks of a key's versions, including those that were replaced since the previous picture. Null if the
- * system has none, or they do not fit.
+ * system has none, they do not fit, or they would misdescribe its siblings.
  */
 export function versionTable(subject: Subject, key: string): VersionTable | null {
   const held = heldVersions(subject, key);
@@ -63,11 +63,14 @@ function heldVersions(subject: Subject, key: string): Version[] {
     const clocks = version.split(' | ');
     // A cart fills its card already.
     if (values.some((value) => Array.isArray(value))) return [];
-    if (clocks.length !== values.length || !clocks.every((text) => VECTOR.test(text))) continue;
-    for (const [i, text] of clocks.entries()) {
+    const own = clocks.flatMap((text, i): [string, Version][] => {
       const [value] = shownValues(subject, key, values.slice(i, i + 1));
-      if (value !== undefined) versions.set(text, { value, clock: parseClock(text), isHeld: true });
-    }
+      const isClock = clocks.length === values.length && VECTOR.test(text) && value !== undefined;
+      return isClock ? [[text, { value, clock: parseClock(text), isHeld: true }]] : [];
+    });
+    // Counters do not explain all siblings: two that went through the same coordinator look ordered.
+    if (values.length > 1 && latestOf(own.map(([, one]) => one)).length < values.length) return [];
+    for (const [text, one] of own) versions.set(text, one);
   }
   return [...versions.values()];
 }
@@ -94,10 +97,14 @@ function earlierVersions({ options }: Subject, key: string): Version[] {
 }
 
 function relationOf(version: Version, versions: readonly Version[]): Note | null {
-  const latest = versions.filter((one) => !versions.some((other) => other !== one && includes(other, one)));
+  const latest = latestOf(versions);
   if (!latest.includes(version))
     return { text: version.isHeld ? words.outdated : words.replaced, tone: 'plain' };
   return latest.length === 1 ? null : { text: words.concurrent, tone: 'warning' };
+}
+
+function latestOf(versions: readonly Version[]): Version[] {
+  return versions.filter((one) => !versions.some((other) => other !== one && includes(other, one)));
 }
 
 function countOf({ clock }: Version, writer: string): number {

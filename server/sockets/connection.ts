@@ -61,7 +61,7 @@ export class SocketConnection implements ClientConnection {
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void {
     // The last word is for everybody: it sends them to where their class is.
     if (!this.open || (event !== 'gone' && !this.#mayShow())) return;
-    this.#socket.emit(event, payload);
+    this.#socket.emit<ServerEventName>(event, payload);
     this.#gauge.sent(event);
   }
 

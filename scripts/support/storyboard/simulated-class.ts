@@ -139,7 +139,7 @@ async function ask<E extends ClientEventName>(
   event: E,
   payload: ClientPayload<E>,
 ): Promise<Reply> {
-  const reply = (await socket.emitWithAck(event, payload)) as Reply;
+  const reply = (await socket.emitWithAck<ClientEventName>(event, payload)) as Reply;
   if (!reply.ok) throw new Error(`${event} was refused: ${reply.message ?? ''}`);
   return reply;
 }

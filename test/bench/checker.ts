@@ -1,4 +1,4 @@
-import { LiveRun } from '../../client/src/judge/live-run.ts';
+import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
 import { check, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
 import { isCertain, type History, type Operation } from '../../shared/checker/history.ts';
 import { LiveCheck } from '../../shared/checker/live.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recordingText } from '../../client/src/judge/recording-text.ts';
+import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { Stage } from '../support/browser.ts';

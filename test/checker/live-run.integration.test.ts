@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LiveRun } from '../../client/src/judge/live-run.ts';
+import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
 import { judge, type JudgedRun } from '../../shared/analysis/judge.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Script } from '../../client/src/judge/judged-run.ts';
-import { carryOut } from '../../client/src/judge/orders.ts';
-import type { OtherRun, SystemRow } from '../../client/src/judge/other-runs.ts';
+import type { Script } from '../../client/src/features/analysis/judged-run.ts';
+import { carryOut } from '../../client/src/features/analysis/orders.ts';
+import type { OtherRun, SystemRow } from '../../client/src/features/analysis/other-runs.ts';
 import { NO_CHANGE, type Change } from '../../shared/recording/what-if.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { parseScript } from '../../shared/simulate/script.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginningOf } from '../../client/src/replay/beginning.ts';
+import { beginningOf } from '../../client/src/pages/replay/beginning.ts';
 import { CUT_AB } from './console-support.ts';
 
 const seat = { kind: 'seat', node: 'n1', by: 'student' } as const;

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import Door from '../../client/src/console/Door.svelte';
-import { refusalText } from '../../client/src/live/refusal-words.ts';
+import Door from '../../client/src/pages/console/shell/Door.svelte';
+import { refusalText } from '../../client/src/text/refusals.ts';
 
 const closed = { recording: '2026-01-01-abcdefgh', obstacle: { kind: 'damaged', line: 7 } } as const;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupsOf, type GroupPicture } from '../../client/src/cluster/groups.ts';
+import { groupsOf, type GroupPicture } from '../../client/src/diagrams/stage/cluster/groups.ts';
 import {
   depthIn,
   hasRoomUnder,
@@ -8,8 +8,8 @@ import {
   regionAt,
   spacingFor,
   type Layout,
-} from '../../client/src/cluster/layout.ts';
-import { routeThrough, tubeOf } from '../../client/src/cluster/route.ts';
+} from '../../client/src/diagrams/stage/cluster/layout.ts';
+import { routeThrough, tubeOf } from '../../client/src/diagrams/stage/cluster/route.ts';
 
 const SIZES = [
   { width: 1240, height: 470 },

@@ -1,9 +1,9 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import Cluster from '../../client/src/cluster/Cluster.svelte';
-import { whyOf } from '../../client/src/cluster/late.ts';
-import { InFlight } from '../../client/src/cluster/in-flight.ts';
-import { pictureOf, type Picture } from '../../client/src/cluster/picture.ts';
+import Cluster from '../../client/src/diagrams/stage/cluster/Cluster.svelte';
+import { whyOf } from '../../client/src/diagrams/stage/cluster/late.ts';
+import { InFlight } from '../../client/src/diagrams/stage/cluster/in-flight.ts';
+import { pictureOf, type Picture } from '../../client/src/diagrams/stage/cluster/picture.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';

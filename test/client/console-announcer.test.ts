@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Announcer, type News } from '../../client/src/console/announcer.ts';
-import { FaultList } from '../../client/src/run/faults.ts';
+import { Announcer, type News } from '../../client/src/pages/console/state/announcer.ts';
+import { FaultList } from '../../client/src/moments/faults.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import { CUT_AB, Run } from './console-support.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Checklist, STEPS } from '../../client/src/console/checklist-state.svelte.ts';
+import { Checklist, STEPS } from '../../client/src/pages/console/state/checklist-state.svelte.ts';
 
 const NOTHING = { students: 0, groups: 1, hasCut: false, act: 1 };
 

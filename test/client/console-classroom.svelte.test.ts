@@ -1,11 +1,11 @@
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { forEveryCluster } from '../../client/src/console/acts/everywhere.ts';
-import { outlookOf, startOf } from '../../client/src/console/acts/next-act.ts';
-import { actWords } from '../../client/src/console/acts/words.ts';
-import { ConnectedConsole } from '../../client/src/console/connect.svelte.ts';
+import { forEveryCluster } from '../../client/src/pages/console/acts/everywhere.ts';
+import { outlookOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
+import { actWords } from '../../client/src/pages/console/acts/words.ts';
+import { ConnectedConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
 import type { Connection } from '../../client/src/net/connection.ts';
-import { FaultList } from '../../client/src/run/faults.ts';
+import { FaultList } from '../../client/src/moments/faults.ts';
 import type { ClientEventName, ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
 import { CUT_AB, HEADER, Run } from './console-support.ts';
 

@@ -1,7 +1,7 @@
 import { flushSync } from 'svelte';
 import type { Connection } from '../../client/src/net/connection.ts';
-import { ConsoleClassroom } from '../../client/src/console/console-classroom.svelte.ts';
-import { Desk } from '../../client/src/console/desk.svelte.ts';
+import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
+import { Desk } from '../../client/src/pages/console/state/desk.svelte.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { InstructorCommand, Person, PeopleAction } from '../../shared/wire/watch.ts';
 import { HEADER, Run } from './console-support.ts';

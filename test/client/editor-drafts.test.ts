@@ -4,10 +4,10 @@ import {
   listDrafts,
   loadDraft,
   markDownloaded,
-} from '../../client/src/editor/drafts/draft-store.ts';
-import { Draft } from '../../client/src/editor/drafts/draft.svelte.ts';
-import { draftFromBuiltIn, draftFromFile } from '../../client/src/editor/drafts/new-draft.ts';
-import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
+} from '../../client/src/pages/editor/drafts/draft-store.ts';
+import { Draft } from '../../client/src/pages/editor/drafts/draft.svelte.ts';
+import { draftFromBuiltIn, draftFromFile } from '../../client/src/pages/editor/drafts/new-draft.ts';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { builtIn, stubStorage } from './editor-support.ts';
 
 let failure: { name: string | null };

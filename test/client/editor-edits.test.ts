@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { describeFact, factOf, formOf } from '../../client/src/editor/conditions.ts';
-import * as edits from '../../client/src/editor/edits.ts';
-import { locateProblem } from '../../client/src/editor/problems.ts';
-import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
-import { lessonFileText } from '../../client/src/lessons/lesson-file.ts';
+import { describeFact, factOf, formOf } from '../../client/src/pages/editor/conditions.ts';
+import * as edits from '../../client/src/pages/editor/edits.ts';
+import { locateProblem } from '../../client/src/pages/editor/problems.ts';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { builtIn, play } from './editor-support.ts';

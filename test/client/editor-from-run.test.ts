@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { lessonFromScript } from '../../client/src/editor/from-run/lesson-from-script.ts';
-import { scriptFromRun, type Run } from '../../client/src/editor/from-run/script-from-run.ts';
+import { lessonFromScript } from '../../client/src/features/lesson-from-run/lesson-from-script.ts';
+import { scriptFromRun, type Run } from '../../client/src/features/lesson-from-run/script-from-run.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { foldOf } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';

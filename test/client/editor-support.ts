@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
-import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
-import { dryRun, type DryRun } from '../../client/src/lessons/dry-run.ts';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { dryRun, type DryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 
 export function play(lesson: object | string): DryRun {

@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import FaultPanel from '../../client/src/console/faults/FaultPanel.svelte';
+import FaultPanel from '../../client/src/pages/console/faults/FaultPanel.svelte';
 import { CauseName } from '../../shared/simulate/causes.ts';
 import { DistanceName } from '../../shared/simulate/distances.ts';
 import { ShapeName } from '../../shared/sim/shapes.ts';
-import { causeWords, distanceWords } from '../../client/src/console/faults/words.ts';
-import { shapeWords } from '../../client/src/run/fault-words.ts';
+import { causeWords, distanceWords } from '../../client/src/pages/console/faults/words.ts';
+import { shapeWords } from '../../client/src/text/faults.ts';
 import { LocalDesk } from './console-desk.ts';
 
 afterEach(cleanup);

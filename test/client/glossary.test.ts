@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../client/src/run/glossary.ts';
-import { outcomeWords } from '../../client/src/run/operation-words.ts';
+import { explain } from '../../client/src/text/glossary.ts';
+import { outcomeWords } from '../../client/src/text/operations.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { hasMembership, type RunnableSystem } from '../../shared/systems/system.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { age, duration } from '../../client/src/ui/format.ts';
+import { age, duration } from '../../client/src/text/format.ts';
 import { groupLook, shapePath } from '../../client/src/ui/groups.ts';
-import { mergeItems, mergeValue, unionOf } from '../../client/src/student/merge.ts';
-import { verdictOf } from '../../client/src/check/checks.ts';
+import { mergeItems, mergeValue, unionOf } from '../../client/src/pages/student/merge.ts';
+import { verdictOf } from '../../client/src/pages/check/checks.ts';
 import type { OperationRecord, OperationRequest } from '../../shared/sim/operation.ts';
 
 test('groups A to H differ in hue, shape and letter, each by itself', () => {

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import OpenForm from '../../client/src/home/OpenForm.svelte';
-import { firstSentence } from '../../client/src/opening/families.ts';
-import { partsOf } from '../../client/src/opening/parts.ts';
+import OpenForm from '../../client/src/pages/home/OpenForm.svelte';
+import { firstSentence } from '../../client/src/features/cluster-setup/families.ts';
+import { partsOf } from '../../client/src/features/cluster-setup/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 

@@ -1,10 +1,10 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { zipSync } from 'fflate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Results from '../../client/src/homework/Results.svelte';
-import { HomeworkProgress } from '../../client/src/homework/progress.svelte.ts';
-import { readSubmissions } from '../../client/src/homework/read-results.ts';
-import { resultsCsv, tabulate } from '../../client/src/homework/results-table.ts';
+import Results from '../../client/src/pages/solo/homework/Results.svelte';
+import { HomeworkProgress } from '../../client/src/pages/solo/homework/progress.svelte.ts';
+import { readSubmissions } from '../../client/src/pages/solo/homework/read-results.ts';
+import { resultsCsv, tabulate } from '../../client/src/pages/solo/homework/results-table.ts';
 
 const lesson = (id: string, ...marks: boolean[]) => ({
   id,

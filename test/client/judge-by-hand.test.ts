@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../client/src/judge/judged-run.ts';
-import { compare, playOther } from '../../client/src/judge/other-runs.ts';
-import { judgeWords } from '../../client/src/judge/words.ts';
+import { judgeScript } from '../../client/src/features/analysis/judged-run.ts';
+import { compare, playOther } from '../../client/src/features/analysis/other-runs.ts';
+import { judgeWords } from '../../client/src/features/analysis/words.ts';
 import { NO_CHANGE } from '../../shared/recording/what-if.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 

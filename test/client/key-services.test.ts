@@ -1,10 +1,10 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import SituationStrip from '../../client/src/console/SituationStrip.svelte';
-import BlocCard from '../../client/src/wall/BlocCard.svelte';
-import { holdingsOf, type Holdings } from '../../client/src/cluster/holdings.ts';
-import { clusterWords } from '../../client/src/cluster/words.ts';
-import { signOf } from '../../client/src/cluster/roles.ts';
+import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
+import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
+import { holdingsOf, type Holdings } from '../../client/src/diagrams/stage/cluster/holdings.ts';
+import { clusterWords } from '../../client/src/diagrams/stage/cluster/words.ts';
+import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import type { Command } from '../../shared/engine/command.ts';

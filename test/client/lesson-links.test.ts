@@ -1,6 +1,11 @@
 import { deflateSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { fileFragment, homeworkLink, lessonInFragment, soloLink } from '../../client/src/lessons/links.ts';
+import {
+  fileFragment,
+  homeworkLink,
+  lessonInFragment,
+  soloLink,
+} from '../../client/src/features/lesson-picker/links.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 
 const lesson = { id: 'mine', words: { title: 'Überall? 分区 <b>🙂</b>', hint: 'a long hint '.repeat(500) } };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sectionsOf, type Order } from '../../client/src/lessons/sections.ts';
-import { lessonsWords } from '../../client/src/lessons/words.ts';
+import { sectionsOf, type Order } from '../../client/src/features/lesson-picker/sections.ts';
+import { lessonsWords } from '../../client/src/features/lesson-picker/words.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 
 test('each lesson is offered once, by topic, by time and in the semester', () => {

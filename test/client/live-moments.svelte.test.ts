@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LiveMoments } from '../../client/src/console/live-moments.svelte.ts';
+import { LiveMoments } from '../../client/src/pages/console/state/live-moments.svelte.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import { CUT_AB, HEADER, Run } from './console-support.ts';
 

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import Student from '../../client/src/student/Student.svelte';
-import { loadRunner } from '../../client/src/student/parts.ts';
-import { StudentState } from '../../client/src/student/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/student/token.ts';
+import Student from '../../client/src/pages/student/Student.svelte';
+import { loadRunner } from '../../client/src/pages/student/parts.ts';
+import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
+import { SeatToken } from '../../client/src/pages/student/token.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { ServerPayload } from '../../shared/wire/events.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';

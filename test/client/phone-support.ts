@@ -1,11 +1,11 @@
 import { render } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { onTestFinished } from 'vitest';
-import type { ToldQuestion } from '../../client/src/live/question-words.ts';
-import Student from '../../client/src/student/Student.svelte';
-import { loadRunner } from '../../client/src/student/parts.ts';
-import { StudentState } from '../../client/src/student/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/student/token.ts';
+import type { ToldQuestion } from '../../client/src/text/questions.ts';
+import Student from '../../client/src/pages/student/Student.svelte';
+import { loadRunner } from '../../client/src/pages/student/parts.ts';
+import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
+import { SeatToken } from '../../client/src/pages/student/token.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Activity } from '../../shared/teaching/slide.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';

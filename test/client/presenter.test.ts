@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import Views from '../../client/src/console/Views.svelte';
-import { ConsoleClassroom } from '../../client/src/console/console-classroom.svelte.ts';
-import { Desk } from '../../client/src/console/desk.svelte.ts';
+import Views from '../../client/src/pages/console/shell/Views.svelte';
+import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
+import { Desk } from '../../client/src/pages/console/state/desk.svelte.ts';
 import { InstructorKey } from '../../client/src/net/instructor-key.ts';
 import type { PresenterNotes, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
 import { HEADER, Run } from './console-support.ts';

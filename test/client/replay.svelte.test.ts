@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openFile, openText } from '../../client/src/replay/open.ts';
-import { ReplayRun } from '../../client/src/replay/replay-run.svelte.ts';
+import { openFile, openText } from '../../client/src/pages/replay/open.ts';
+import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';

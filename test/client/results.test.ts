@@ -1,6 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import Results from '../../client/src/live/Results.svelte';
+import Results from '../../client/src/features/results/Results.svelte';
 import type { ActResult } from '../../shared/wire/act-result.ts';
 
 afterEach(cleanup);

@@ -1,9 +1,9 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
-import Player from '../../client/src/replay/Player.svelte';
-import { ReplayRun } from '../../client/src/replay/replay-run.svelte.ts';
-import ScenePicture from '../../client/src/scene/ScenePicture.svelte';
+import Player from '../../client/src/pages/replay/Player.svelte';
+import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
+import ScenePicture from '../../client/src/diagrams/stage/scene/ScenePicture.svelte';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { golden } from '../support/golden.ts';
 import { run } from '../support/scenes.ts';

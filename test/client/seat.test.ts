@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { Seat } from '../../client/src/student/seat.svelte.ts';
-import { loadRunner } from '../../client/src/student/parts.ts';
+import { Seat } from '../../client/src/pages/student/seat.svelte.ts';
+import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import systems from '../../shared/systems/index.ts?loaders';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
@@ -236,7 +236,7 @@ test('every system and every workload can be loaded by a student’s page', asyn
 
 test('a seat waits for its parts, and so do the frames after it', async () => {
   vi.resetModules();
-  const { Seat: FreshSeat } = await import('../../client/src/student/seat.svelte.ts');
+  const { Seat: FreshSeat } = await import('../../client/src/pages/student/seat.svelte.ts');
   const connection = new FakeConnection();
   const seat = new FreshSeat(connection);
   opened.push(seat);

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { ShownMoment } from '../../client/src/student/shown-moment.svelte.ts';
+import { ShownMoment } from '../../client/src/pages/student/shown-moment.svelte.ts';
 import { Cluster, FakeConnection, news } from './student-support.ts';
 
 /** A class that went on after the moment that is shown. */

@@ -1,4 +1,4 @@
-import type { ToldQuestion } from '../../client/src/live/question-words.ts';
+import type { ToldQuestion } from '../../client/src/text/questions.ts';
 import type { Scene } from '../../shared/scene/scene.ts';
 import type { ComparedRun, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
 

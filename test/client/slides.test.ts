@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { ToldQuestion } from '../../client/src/live/question-words.ts';
-import SlideView from '../../client/src/slides/SlideView.svelte';
+import type { ToldQuestion } from '../../client/src/text/questions.ts';
+import SlideView from '../../client/src/features/slides/SlideView.svelte';
 import type { SlideContent } from '../../shared/teaching/slide.ts';
 import {
   compareContent,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Superseded } from '../../client/src/solo/class-database.ts';
-import { PhoneRack } from '../../client/src/solo/phone-rack.svelte.ts';
-import { Saver } from '../../client/src/solo/saver.ts';
+import { Superseded } from '../../client/src/pages/solo/class-database.ts';
+import { PhoneRack } from '../../client/src/pages/solo/phone-rack.svelte.ts';
+import { Saver } from '../../client/src/pages/solo/saver.ts';
 
 describe('saving a class', () => {
   beforeEach(() => void vi.useFakeTimers());

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Chunk } from '../../client/src/spacetime/chunk.ts';
-import { Chronicle } from '../../client/src/spacetime/chronicle.ts';
-import { Diagram } from '../../client/src/spacetime/diagram-state.svelte.ts';
-import { LivePast } from '../../client/src/spacetime/live-past.ts';
-import { mergeSpans } from '../../client/src/spacetime/spans.ts';
+import type { Chunk } from '../../client/src/diagrams/spacetime/chunk.ts';
+import { Chronicle } from '../../client/src/diagrams/spacetime/chronicle.ts';
+import { Diagram } from '../../client/src/diagrams/spacetime/diagram-state.svelte.ts';
+import { LivePast } from '../../client/src/diagrams/spacetime/live-past.ts';
+import { mergeSpans } from '../../client/src/diagrams/spacetime/spans.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import { headerFor, recordingOf, recordSome } from '../support/recordings.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { DemoCluster } from '../../client/src/home/demo-cluster.ts';
-import { CATALOGUE } from '../../client/src/lessons/catalogue.ts';
-import { GUIDES } from '../../client/src/lessons/guides.ts';
-import { searchLessons } from '../../client/src/lessons/search.ts';
-import { numberOf } from '../../client/src/lessons/sections.ts';
-import { sketchOf } from '../../client/src/lessons/sketch.ts';
+import { DemoCluster } from '../../client/src/pages/home/demo-cluster.ts';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
+import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
+import { numberOf } from '../../client/src/features/lesson-picker/sections.ts';
+import { sketchOf } from '../../client/src/features/lesson-picker/sketch.ts';
 
 const valuesOf = ({ view }: DemoCluster) =>
   view.sides.flatMap(({ nodes }) => nodes.map(({ value }) => value));

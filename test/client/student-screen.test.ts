@@ -2,10 +2,10 @@ import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { announcements } from '../../client/src/ui/announce.svelte.ts';
-import Student from '../../client/src/student/Student.svelte';
-import { loadRunner } from '../../client/src/student/parts.ts';
-import { StudentState } from '../../client/src/student/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/student/token.ts';
+import Student from '../../client/src/pages/student/Student.svelte';
+import { loadRunner } from '../../client/src/pages/student/parts.ts';
+import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
+import { SeatToken } from '../../client/src/pages/student/token.ts';
 import { choice, Cluster, FakeConnection, news } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { momentOfRefusal } from '../../client/src/run/moments.ts';
-import { TurningPoints } from '../../client/src/run/turning-points.ts';
+import { momentOfRefusal } from '../../client/src/moments/key-moments.ts';
+import { TurningPoints } from '../../client/src/moments/turning-points.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import { headerFor } from '../support/recordings.ts';
 

@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import type { Verdict } from '../../shared/analysis/judge.ts';
-import VerdictList from '../../client/src/judge/VerdictList.svelte';
+import VerdictList from '../../client/src/features/analysis/VerdictList.svelte';
 
 afterEach(cleanup);
 

@@ -1,6 +1,6 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import Ending from '../../client/src/wall/Ending.svelte';
+import Ending from '../../client/src/pages/wall/Ending.svelte';
 import type { LearnedLesson, PodiumPlace } from '../../shared/wire/ending.ts';
 
 afterEach(cleanup);

@@ -1,9 +1,9 @@
 import { flushSync } from 'svelte';
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import Clusters from '../../client/src/wall/Clusters.svelte';
-import { fateText, totalsOf } from '../../client/src/wall/fates.ts';
-import { Wall } from '../../client/src/wall/wall-state.svelte.ts';
+import Clusters from '../../client/src/pages/wall/Clusters.svelte';
+import { fateText, totalsOf } from '../../client/src/pages/wall/fates.ts';
+import { Wall } from '../../client/src/pages/wall/wall-state.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { ClusterNews } from '../../shared/wire/classroom.ts';

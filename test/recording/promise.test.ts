@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { promisedIn } from '../../client/src/judge/promises.ts';
+import { promisedIn } from '../../client/src/features/analysis/promises.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Fold } from '../../shared/engine/fold.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { InstructorCommand } from '../../shared/wire/watch.ts';
-import { recordingText } from '../../client/src/judge/recording-text.ts';
+import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
 import { headerFor } from '../support/recordings.ts';
 
 const PROMISE = { kind: 'promise', availabilityPerMille: 990, window: 500 } as const satisfies Command;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requesterNames } from '../../client/src/report/requester-names.ts';
+import { requesterNames } from '../../client/src/features/report/requester-names.ts';
 import { instructorRef } from '../../shared/classroom/requesters.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import { readRecording } from '../../shared/recording/read.ts';

@@ -114,6 +114,8 @@ export type Import = {
   /** The path from the root that a relative import means; undefined for packages. */
   readonly target: string | undefined;
   readonly line: number;
+  /** `import type`, which leaves nothing in the build. */
+  readonly isTypeOnly?: boolean;
 };
 
 export function importsOf(file: HouseFile): Import[] {
@@ -124,7 +126,9 @@ export function importsOf(file: HouseFile): Import[] {
     const specifier = specifierOf(node);
     if (specifier === undefined) return;
     const from = specifier.text;
-    found.push({ from, target: resolve(file.path, from.replace(/\?.*$/, '')), line });
+    const isTypeOnly =
+      ts.isImportDeclaration(node) && node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
+    found.push({ from, target: resolve(file.path, from.replace(/\?.*$/, '')), line, isTypeOnly });
   });
   return found;
 }

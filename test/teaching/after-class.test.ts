@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { gradebookCsv } from '../../client/src/report/gradebook.ts';
-import { momentsOf } from '../../client/src/run/moments.ts';
+import { gradebookCsv } from '../../client/src/features/report/gradebook.ts';
+import { momentsOf } from '../../client/src/moments/key-moments.ts';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { scenesFor } from '../../shared/teaching/captions.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from '../ui/words.ts';
+  import { common } from '../text/common.ts';
   import type { ConnectionState } from './connection.svelte.ts';
   import Icon from '../ui/Icon.svelte';
   import { plug, plugZap } from '../ui/icons.ts';

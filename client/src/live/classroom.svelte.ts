@@ -2,7 +2,7 @@ import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
-import type { ToldQuestion } from './question-words.ts';
+import type { ToldQuestion } from '../text/questions.ts';
 
 /** The server that has the class, and the one before it since this page was opened. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };

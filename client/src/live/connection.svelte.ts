@@ -1,7 +1,7 @@
 import { unreachable } from '../../../shared/base/assert.ts';
 import type { Connection } from '../net/connection.ts';
 import type { ConnectionStatus } from '../net/status.ts';
-import { common } from '../ui/words.ts';
+import { common } from '../text/common.ts';
 import { announce } from '../ui/announce.svelte.ts';
 
 /** How long "Back" is shown. */

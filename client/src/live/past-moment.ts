@@ -3,7 +3,7 @@ import type { Fold } from '../../../shared/engine/door.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackFold } from '../../../shared/wire/whole.ts';
-import { pictureOf, type Picture } from '../cluster/picture.ts';
+import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
 
 /** The class at a moment of its past. */
 export type PastMoment = {

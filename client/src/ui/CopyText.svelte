@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
   import { copyText } from './copy.ts';
   import { announce } from './announce.svelte.ts';
   import Button from './Button.svelte';

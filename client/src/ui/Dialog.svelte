@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
   import Icon from './Icon.svelte';
   import { x } from './icons.ts';
 

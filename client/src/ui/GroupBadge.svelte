@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
   import GroupShape from './GroupShape.svelte';
   import { groupLook } from './groups.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
 
   /** Five nodes, three of which hear each other: a quorum. */
   let { size = 32, name = true }: { readonly size?: number; readonly name?: boolean } = $props();

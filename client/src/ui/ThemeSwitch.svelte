@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
   import Segmented from './Segmented.svelte';
   import { theme, type ThemeChoice } from './theme.svelte.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from './words.ts';
+  import { common } from '../text/common.ts';
   import Button from './Button.svelte';
   import { toasts } from './toast-list.svelte.ts';
   import Icon from './Icon.svelte';

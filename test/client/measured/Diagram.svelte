@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { groupsOf } from '../../../client/src/cluster/groups.ts';
-  import { Bars } from '../../../client/src/spacetime/bars.ts';
-  import { CHUNK_MS, type Chunk } from '../../../client/src/spacetime/chunk.ts';
-  import { Collector } from '../../../client/src/spacetime/collector.ts';
-  import { readInks } from '../../../client/src/spacetime/inks.ts';
-  import { paint } from '../../../client/src/spacetime/paint.ts';
-  import { rowsOf } from '../../../client/src/spacetime/rows.ts';
-  import { sceneOf } from '../../../client/src/spacetime/scene.ts';
+  import { groupsOf } from '../../../client/src/diagrams/stage/cluster/groups.ts';
+  import { Bars } from '../../../client/src/diagrams/spacetime/bars.ts';
+  import { CHUNK_MS, type Chunk } from '../../../client/src/diagrams/spacetime/chunk.ts';
+  import { Collector } from '../../../client/src/diagrams/spacetime/collector.ts';
+  import { readInks } from '../../../client/src/diagrams/spacetime/inks.ts';
+  import { paint } from '../../../client/src/diagrams/spacetime/paint.ts';
+  import { rowsOf } from '../../../client/src/diagrams/spacetime/rows.ts';
+  import { sceneOf } from '../../../client/src/diagrams/spacetime/scene.ts';
   import { World } from '../../../shared/sim/world.ts';
   import { gossip, silent } from './gossip.ts';
 

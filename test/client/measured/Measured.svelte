@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import Cluster from '../../../client/src/cluster/Cluster.svelte';
-  import { pictureOf, type Run } from '../../../client/src/cluster/picture.ts';
-  import { InFlight } from '../../../client/src/cluster/in-flight.ts';
+  import Cluster from '../../../client/src/diagrams/stage/cluster/Cluster.svelte';
+  import { pictureOf, type Run } from '../../../client/src/diagrams/stage/cluster/picture.ts';
+  import { InFlight } from '../../../client/src/diagrams/stage/cluster/in-flight.ts';
   import { World } from '../../../shared/sim/world.ts';
   import { gossip, silent, UNDER_WAY } from './gossip.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LiveFold } from '../../../client/src/live/live-fold.ts';
-import { carryOut, type Order, type Report } from '../../../client/src/judge/orders.ts';
+import { carryOut, type Order, type Report } from '../../../client/src/features/analysis/orders.ts';
 import { bringEngine } from '../../../server/engines.ts';
 import { assess } from '../../../shared/analysis/situation.ts';
 import { engineOf, foldOf } from '../../../shared/engine/engines.ts';

@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { operationText } from '../../text/operations.ts';
+  import { exactTime } from '../../text/format.ts';
+  import { spacetimeWords as words } from './words.ts';
+  import type { Diagram } from './diagram-state.svelte.ts';
+  import { operationOf } from './emphasis.ts';
+  import { startOf } from './happenings.ts';
+  import type { Scene } from './scene.ts';
+
+  /** The chosen thing, or the one pointed at, in words; and the actions on it. */
+  type Props = {
+    readonly diagram: Diagram;
+    readonly scene: Scene;
+    readonly onseek: (at: number) => void;
+  };
+  let { diagram, scene, onseek }: Props = $props();
+
+  const thing = $derived(diagram.chosen ?? diagram.hovered);
+  const operation = $derived.by(() => {
+    const id = thing === null ? null : operationOf(thing);
+    return id === null ? null : (diagram.bars.all.find((bar) => bar.operation.id === id)?.operation ?? null);
+  });
+  const isHeaped = $derived(scene.tiles.some(({ heaps }) => heaps !== null));
+  const slotMs = $derived(scene.tiles.find(({ heaps }) => heaps !== null)?.heaps?.slotMs ?? 0);
+  const state = $derived.by(() => {
+    if (diagram.failure !== null) return words.failed(diagram.failure);
+    if (diagram.isOverfull) return words.overfull;
+    if (!diagram.isWhole) return words.reading;
+    if (isHeaped) return words.heaped(scene.messages, scene.scale, slotMs);
+    return words.shown(scene.messages, exactTime(diagram.view.from), exactTime(diagram.view.until));
+  });
+</script>
+
+<div class="line">
+  <!-- A part that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <p class="what" aria-live="polite" tabindex="0">
+    {#if thing === null && diagram.heap !== null}
+      {@const { heap } = diagram}
+      <strong>{words.heap(scene.rows.list[heap.row]?.name ?? '', heap)}</strong>
+    {:else if thing === null}<span class="none">{words.nothingChosen}</span>{:else}
+      <strong>{diagram.teller.thing(thing)}</strong>
+      {#if operation !== null && thing.kind === 'message'}
+        <span>{words.ofOperation(`${operation.node}: ${operationText(operation)}`)}</span>
+      {/if}
+    {/if}
+  </p>
+  {#if diagram.chosen !== null}
+    {@const chosen = diagram.chosen}
+    <span class="do">
+      <button onclick={() => onseek(startOf(chosen))}>{words.goThere}</button>
+      {#if chosen.kind !== 'operation'}
+        <button aria-pressed={diagram.emphasis.kind === 'cone'} onclick={() => diagram.showCone()}>
+          {words.cone}
+        </button>
+      {/if}
+      {#if operation !== null}
+        <button
+          aria-pressed={diagram.emphasis.kind === 'operation'}
+          onclick={() => diagram.followOperation()}
+        >
+          {words.followOperation}
+        </button>
+      {/if}
+      <button onclick={() => diagram.choose(null)}>{words.letGo}</button>
+    </span>
+  {/if}
+  <p class={['state', { wait: !diagram.isWhole }]}>{state}</p>
+</div>
+
+<style>
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    min-height: 2.25rem;
+    font-size: var(--text-s);
+  }
+  .what {
+    flex: 1 1 14rem;
+    min-width: 0;
+    max-height: 2.7em;
+    overflow: hidden auto;
+    overflow-wrap: anywhere;
+  }
+  .what span,
+  .none {
+    color: var(--ink-soft);
+  }
+  .state {
+    flex: 0 1 auto;
+    font-size: var(--text-xs);
+    text-align: right;
+    color: var(--ink-faint);
+  }
+  .wait {
+    color: var(--info);
+  }
+  .do {
+    display: flex;
+    flex: none;
+    gap: var(--space-1);
+  }
+  button {
+    min-height: 2.25rem;
+    padding: 0 var(--space-2);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+    font-size: var(--text-xs);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+  }
+</style>

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { exactTime } from '../../text/format.ts';
+  import { spacetimeWords as words } from './words.ts';
+  import type { Diagram } from './diagram-state.svelte.ts';
+  import type { Rows } from './rows.ts';
+
+  /** The diagram in words: every event of the view, in order. */
+  type Props = {
+    readonly diagram: Diagram;
+    readonly rows: Rows;
+    readonly onseek: (at: number) => void;
+  };
+  let { diagram, rows, onseek }: Props = $props();
+
+  /** More than anybody reads. */
+  const SHOWN = 400;
+  const all = $derived(diagram.happenings((node) => rows.of[node] !== -1));
+  const shown = $derived(all.slice(0, SHOWN));
+  const [from, until] = $derived([exactTime(diagram.view.from), exactTime(diagram.view.until)]);
+</script>
+
+<!-- A part that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section tabindex="0" aria-label={words.tableCaption(from, until)}>
+  {#if all.length === 0}<p>{words.noEvents}</p>{:else}
+    <table>
+      <caption>
+        {words.tableCaption(from, until)}
+        {all.length > SHOWN ? words.tableCut(SHOWN, all.length) : ''}
+      </caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.columns.at}</th>
+          <th scope="col">{words.columns.node}</th>
+          <th scope="col">{words.columns.what}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each shown as happening, index (index)}
+          <tr class={{ chosen: happening.thing === diagram.chosen }}>
+            <td class="tabular">
+              <button onclick={() => onseek(happening.at)}>{exactTime(happening.at)}</button>
+            </td>
+            <td>{diagram.teller.node(happening.node)}</td>
+            <td>{diagram.teller.happening(happening)}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+</section>
+
+<style>
+  section {
+    height: 100%;
+    overflow: auto;
+    padding: 0 var(--space-3);
+    font-size: var(--text-s);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  caption {
+    padding: var(--space-2) 0;
+    font-weight: 600;
+    text-align: left;
+  }
+  th,
+  td {
+    padding: 0.2rem 0.6rem 0.2rem 0;
+    border-bottom: 1px solid var(--line);
+    text-align: left;
+    vertical-align: top;
+    overflow-wrap: anywhere;
+  }
+  th {
+    color: var(--ink-soft);
+    font-weight: 600;
+  }
+  td:first-child,
+  td:nth-child(2) {
+    white-space: nowrap;
+  }
+  .chosen {
+    background: var(--accent-tint);
+  }
+  button {
+    min-height: 1.5rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    text-decoration: underline;
+  }
+</style>

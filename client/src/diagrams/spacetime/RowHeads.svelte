@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { clusterWords } from '../stage/cluster/words.ts';
+  import { spacetimeWords as words } from './words.ts';
+  import GroupShape from '../../ui/GroupShape.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { minus, plus, x } from '../../ui/icons.ts';
+  import type { Diagram } from './diagram-state.svelte.ts';
+  import type { Rows } from './rows.ts';
+
+  /** The names of the lines: groups can be drawn as one line, nodes can be left out. */
+  let { diagram, rows }: { readonly diagram: Diagram; readonly rows: Rows } = $props();
+</script>
+
+<ul aria-label={words.lines}>
+  {#each rows.list as row, index (row.key)}
+    {@const group = clusterWords.group(row.group)}
+    {@const isFirst = row.group !== rows.list[index - 1]?.group}
+    <li style:top={`${row.y}px`}>
+      {#if isFirst}
+        <button
+          aria-label={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
+          title={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
+          aria-expanded={row.kind === 'node'}
+          onclick={() => diagram.toggleCollapsed(row.group)}
+        >
+          <Icon path={row.kind === 'group' ? plus : minus} size={14} />
+        </button>
+      {:else}<span class="room"></span>{/if}
+      <GroupShape group={row.group === '' ? null : row.group} size={20} />
+      <strong title={group}>{row.kind === 'group' ? `${group} · ${row.nodes.length}` : row.name}</strong>
+      {#if row.kind === 'node'}
+        <button
+          class="hide"
+          aria-label={words.hide(row.name)}
+          title={words.hide(row.name)}
+          onclick={() => diagram.toggleHidden(row.name)}
+        >
+          <Icon path={x} size={14} />
+        </button>
+      {/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    position: relative;
+  }
+  li {
+    position: absolute;
+    left: 0;
+    right: 0;
+    display: flex;
+    align-items: center;
+    gap: 3px;
+    padding: 0 2px;
+    transform: translateY(-50%);
+    font-size: var(--text-s);
+  }
+  strong {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  button,
+  .room {
+    flex: none;
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  button {
+    display: grid;
+    place-items: center;
+    padding: 0;
+    border: 1px solid transparent;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--ink-faint);
+  }
+  button:hover {
+    border-color: var(--line-strong);
+    background: var(--sunken);
+    color: var(--ink);
+  }
+</style>

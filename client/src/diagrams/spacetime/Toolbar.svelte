@@ -1,0 +1,124 @@
+<script lang="ts">
+  import { spacetimeWords as words } from './words.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { minus, plus, x } from '../../ui/icons.ts';
+  import type { Diagram } from './diagram-state.svelte.ts';
+
+  /** Zoom, pan, search and what is hidden. */
+  type Props = { readonly diagram: Diagram; readonly at: number; asTable: boolean; withLegend: boolean };
+  let { diagram, at, asTable = $bindable(), withLegend = $bindable() }: Props = $props();
+
+  const STRIDE = 0.5;
+  const span = $derived(diagram.view.until - diagram.view.from);
+  const around = $derived(diagram.around(at));
+  const finds = $derived(diagram.finds);
+  const LEFT = 'M15 6 9 12l6 6';
+  const RIGHT = 'm9 6 6 6-6 6';
+
+  function onSearchKey(event: KeyboardEvent): void {
+    if (event.key !== 'Enter') return;
+    diagram.goToFind(event.shiftKey ? -1 : 1);
+    event.preventDefault();
+  }
+</script>
+
+{#snippet button(path: string, label: string, press: () => void)}
+  <button aria-label={label} title={label} onclick={press}><Icon {path} size={18} /></button>
+{/snippet}
+
+<div class="bar" role="group" aria-label={words.controls}>
+  {@render button(minus, words.zoomOut, () => diagram.zoom(1.5, around))}
+  {@render button(plus, words.zoomIn, () => diagram.zoom(1 / 1.5, around))}
+  {@render button(LEFT, words.earlier, () => diagram.move(-span * STRIDE))}
+  {@render button(RIGHT, words.later, () => diagram.move(span * STRIDE))}
+  <button onclick={() => diagram.showAll()}>{words.all}</button>
+  <label class="check"><input type="checkbox" bind:checked={diagram.following} /> {words.follow}</label>
+  <label class="check"><input type="checkbox" bind:checked={asTable} /> {words.table}</label>
+  <label class="check"><input type="checkbox" bind:checked={withLegend} /> {words.legend}</label>
+  <span class="search">
+    <input
+      type="search"
+      aria-label={words.search}
+      placeholder={words.searchHint}
+      bind:value={diagram.query}
+      onkeydown={onSearchKey}
+    />
+    {#if finds !== null}
+      {@render button(LEFT, words.previous, () => diagram.goToFind(-1))}
+      {@render button(RIGHT, words.next, () => diagram.goToFind(1))}
+      <output>{finds.isCut ? words.foundMany(finds.things.length) : words.found(finds.things.length)}</output>
+    {/if}
+  </span>
+  {#if diagram.hidden.size > 0}
+    <span class="hidden">
+      {words.hidden}
+      {#each [...diagram.hidden] as node (node)}
+        <button
+          aria-label={words.show(node)}
+          title={words.show(node)}
+          onclick={() => diagram.toggleHidden(node)}
+        >
+          {node}
+          <Icon path={x} size={14} />
+        </button>
+      {/each}
+      <button onclick={() => diagram.showHidden()}>{words.showAll}</button>
+    </span>
+  {/if}
+</div>
+
+<style>
+  .bar,
+  .search,
+  .hidden {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1);
+    font-size: var(--text-s);
+  }
+  /* The finds may take a second line: the rest of the bar stays where it is. */
+  .bar {
+    align-items: flex-start;
+  }
+  .search {
+    flex: 1 1 6.25rem;
+    min-width: 0;
+    justify-content: flex-end;
+    white-space: nowrap;
+  }
+  button {
+    display: inline-flex;
+    align-items: center;
+    justify-content: center;
+    gap: 2px;
+    min-width: 2.25rem;
+    min-height: 2.25rem;
+    padding: 0 var(--space-2);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+    font-weight: 600;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  .check {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 2.25rem;
+    padding: 0 var(--space-1);
+    font-weight: 600;
+  }
+  input[type='search'] {
+    flex: 1 1 5rem;
+    width: 0;
+    min-width: 5rem;
+    max-width: 15rem;
+    font-size: var(--text-s);
+  }
+  output {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { Fold } from '../../../../../shared/engine/door.ts';
+  import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
+  import type { ViewChoice } from './view-choice.ts';
+  import ScenePicture from './ScenePicture.svelte';
+
+  /** The picture of a cluster outside a lesson, computed in the browser. */
+  type Props = {
+    readonly fold: Fold;
+    /** A fold advances in place, so something else has to change whenever it is worth another look. */
+    readonly revision: unknown;
+    readonly view: ViewChoice;
+    /** What a lesson says about this moment. */
+    readonly staging?: Partial<SceneOptions> | null;
+    readonly names?: Readonly<Record<string, string>>;
+  };
+  const { fold, revision, view, staging = null, names = {} }: Props = $props();
+
+  /** How long a request stays in the picture. Virtual milliseconds. */
+  const RECENT = 15_000;
+
+  const scene = $derived.by(() => {
+    void revision;
+    return sceneOf(fold, {
+      focus: [],
+      since: fold.now - RECENT,
+      labels: names,
+      requests: [],
+      planned: [],
+      ...staging,
+      view: view === 'auto' ? (staging?.view ?? null) : { kind: view },
+    });
+  });
+</script>
+
+<ScenePicture {scene} />

@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { Meter } from '../../../../../shared/scene/model.ts';
+
+  /** `isInline`: the text stands beside the gauge instead of under it. */
+  const { meter, isInline = false }: { readonly meter: Meter; readonly isInline?: boolean } = $props();
+
+  /** A larger count is drawn as a bar. */
+  const DOTS_MAX = 9;
+  const bar = $derived(
+    meter.kind === 'bar' ? meter : { share: meter.have / meter.of, target: meter.need / meter.of },
+  );
+</script>
+
+<div class="meter" class:inline={isInline} data-tone={meter.tone}>
+  {#if meter.kind === 'count' && meter.of <= DOTS_MAX}
+    <span class="dots">
+      {#each { length: meter.of }, i}
+        <span class="dot" class:filled={i < meter.have}></span>
+        {#if i + 1 === meter.need}<span class="threshold"></span>{/if}
+      {/each}
+    </span>
+  {:else}
+    <span class="bar">
+      <span class="fill" style:width="{bar.share * 100}%"></span>
+      {#if bar.target !== null}<span class="threshold" style:left="{bar.target * 100}%"></span>{/if}
+    </span>
+  {/if}
+  <span>{meter.text}</span>
+</div>
+
+<style>
+  .meter {
+    display: flex;
+    flex-direction: column;
+    gap: 0.1em 0.5em;
+    align-items: center;
+    justify-content: center;
+    align-self: stretch;
+    color: var(--tone);
+    font-weight: 700;
+  }
+  .inline {
+    flex-flow: row wrap;
+  }
+  .dots {
+    display: flex;
+    gap: 0.18em;
+    align-items: center;
+  }
+  .dot {
+    width: 0.8em;
+    height: 0.8em;
+    border: 0.11em solid;
+    border-radius: 50%;
+    transition: background-color var(--move);
+  }
+  .filled,
+  .fill {
+    background-color: currentColor;
+  }
+  .threshold {
+    width: 0.14em;
+    height: 1.15em;
+    background: var(--ink);
+  }
+  .bar {
+    position: relative;
+    width: 100%;
+    min-width: 3em;
+    height: 0.7em;
+    margin: 0.22em 0;
+    border: 0.08em solid;
+    border-radius: 0.2em;
+    background: var(--surface);
+  }
+  .inline .bar {
+    width: 12em;
+  }
+  .fill {
+    display: block;
+    height: 100%;
+    transition: width var(--move) linear;
+  }
+  .bar .threshold {
+    position: absolute;
+    top: -0.3em;
+    outline: 0.06em solid var(--surface);
+  }
+</style>

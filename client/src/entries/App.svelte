@@ -1,0 +1,102 @@
+<script lang="ts">
+  import type { Component } from 'svelte';
+  import { unreachable } from '../../../shared/base/assert.ts';
+  import SignIn from '../features/sign-in/SignIn.svelte';
+  import { common, pages } from '../text/common.ts';
+  import type { Route } from '../ui/router.ts';
+  import { router } from '../ui/router.svelte.ts';
+  import Button from '../ui/Button.svelte';
+  import LiveRegion from '../ui/LiveRegion.svelte';
+  import Page from '../ui/Page.svelte';
+  import Toasts from '../ui/Toasts.svelte';
+  import { pathOf } from '../ui/router.ts';
+
+  /** A screen ready to be shown: each is its own file, loaded when somebody goes there. */
+  type Screen = { readonly key: string; readonly component: Component; readonly props: object };
+
+  const screen = $derived(load(router.route));
+
+  async function load(route: Route): Promise<Screen | null> {
+    switch (route.name) {
+      case 'home':
+        return show('home', {}, (await import('../pages/home/Home.svelte')).default);
+      case 'join': {
+        const code = route.code;
+        // One key for all codes: a code that is typed at the door must not empty the form beside it.
+        return show('join', { code }, (await import('../pages/student/join/Entrance.svelte')).default);
+      }
+      case 'screen': {
+        const code = route.code;
+        return show(`screen ${code}`, { code }, (await import('../pages/wall/WallScreen.svelte')).default);
+      }
+      case 'console': {
+        const code = route.code;
+        return show(`console ${code}`, { code }, (await import('../pages/console/Console.svelte')).default);
+      }
+      case 'replay': {
+        const id = route.id;
+        return show(`replay ${id}`, { id }, (await import('../pages/replay/Replay.svelte')).default);
+      }
+      case 'interview': {
+        const code = route.code;
+        return show(
+          `interview ${code}`,
+          { code },
+          (await import('../pages/interview/Interview.svelte')).default,
+        );
+      }
+      case 'recordings':
+        return show('recordings', {}, (await import('../pages/replay/list/Recordings.svelte')).default);
+      case 'check':
+        return show('check', {}, (await import('../pages/check/Check.svelte')).default);
+      case 'lesson': {
+        const id = route.id;
+        return show(`lesson ${id}`, { id }, (await import('../pages/home/LessonPreview.svelte')).default);
+      }
+      case 'editor': {
+        const id = route.id;
+        return show(`editor ${id}`, { id }, (await import('../pages/editor/Editor.svelte')).default);
+      }
+      case 'unknown':
+        return null;
+      default:
+        return unreachable(route);
+    }
+  }
+
+  /** Props and component are checked against each other here, and go together from here on. */
+  function show<Props extends object>(key: string, props: Props, component: Component<Props>): Screen {
+    return { key, props, component: component as unknown as Component };
+  }
+</script>
+
+{#await screen}
+  <p class="loading">{pages.loading}</p>
+{:then found}
+  {#if found === null}
+    <Page title={pages.notFoundTitle}>
+      <h1>{pages.notFoundTitle}</h1>
+      <p>{pages.notFoundText}</p>
+      <Button href={pathOf({ name: 'home' })} tone="primary">{pages.toStart}</Button>
+    </Page>
+  {:else}
+    {#key found.key}<found.component {...found.props} />{/key}
+  {/if}
+{:catch}
+  <Page title={common.product}>
+    <p>{common.loadFailed}</p>
+    <Button tone="primary" onclick={() => location.reload()}>{pages.tryAgain}</Button>
+  </Page>
+{/await}
+
+<SignIn />
+<Toasts />
+<LiveRegion />
+
+<style>
+  .loading {
+    padding: var(--space-6);
+    color: var(--ink-faint);
+    text-align: center;
+  }
+</style>

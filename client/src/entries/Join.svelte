@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { router } from '../ui/router.svelte.ts';
+  import Entrance from '../pages/student/join/Entrance.svelte';
+  import LiveRegion from '../ui/LiveRegion.svelte';
+
+  /** The student's page by itself. Every other address belongs to the other page, which the server has. */
+  $effect(() => {
+    if (router.route.name !== 'join') location.reload();
+  });
+</script>
+
+{#if router.route.name === 'join'}<Entrance code={router.route.code} />{/if}
+
+<LiveRegion />

@@ -1,0 +1,25 @@
+import '../ui/array-copies.ts';
+import '../ui/styles/fonts.css';
+import '../ui/styles/tokens.css';
+import '../ui/styles/base.css';
+import { mount, type Component } from 'svelte';
+import { reloadWhenOutdated } from '../net/outdated.ts';
+import { router } from '../ui/router.svelte.ts';
+import { theme } from '../ui/theme.svelte.ts';
+
+/** Begins a page: its look, its address, and what it shows. */
+export function begin<Props extends object>(component: Component<Props>, props = {} as Props): void {
+  const target = document.getElementById('app');
+  theme.start();
+  // The page's file says which browsers it needs. In one that is older that stays, in place of a page that breaks later.
+  if (target === null || isTooOld()) return;
+  target.textContent = '';
+  router.start();
+  reloadWhenOutdated();
+  mount(component, { target, props });
+}
+
+/** True without what the whole product is built on and `ui/array-copies.ts` does not bring. */
+function isTooOld(): boolean {
+  return !('findLast' in Array.prototype && 'hasOwn' in Object);
+}

@@ -1,0 +1,28 @@
+import { InstructorKey } from '../net/instructor-key.ts';
+import { portTransport } from '../net/port-transport.ts';
+import { useLocalTransport } from '../net/transport.ts';
+import { begin } from './page.ts';
+import { downloadApiLinks } from '../pages/solo/downloads.ts';
+import { paneHost, paneTarget, type PaneHost } from '../pages/solo/pane-host.ts';
+import Phone from '../pages/solo/Phone.svelte';
+import { router } from '../ui/router.svelte.ts';
+import { serverPath } from '../ui/server-path.ts';
+import { keepInMemory } from '../ui/storage.ts';
+
+/* One screen of a solo class, in a frame of solo.html. */
+
+const host = paneHost();
+if (host === null) location.replace(serverPath('/solo.html'));
+else void start(host);
+
+async function start(host: PaneHost): Promise<void> {
+  const { code, secret } = host.keys;
+  const target = paneTarget(location.search);
+  keepInMemory(code);
+  useLocalTransport(portTransport(host.post));
+  downloadApiLinks();
+  router.confine(target.kind === 'page' ? target.path : '/', host.navigate);
+  if (target.kind === 'phone') return begin(Phone, { host, index: target.index });
+  new InstructorKey(code).store(secret);
+  begin((await import('./App.svelte')).default);
+}

@@ -1,0 +1,4 @@
+import { begin } from './page.ts';
+import Solo from '../pages/solo/Solo.svelte';
+
+begin(Solo);

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { clockTime } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+  import type { Moment } from '../../moments/key-moments.ts';
+  import Button from '../../ui/Button.svelte';
+
+  /** From when on the other run is to differ: the beginning, the moment looked at, or a turning point. */
+  type Props = {
+    readonly at: number;
+    readonly moments: readonly Moment[];
+    readonly from: number;
+    readonly onchange: (from: number) => void;
+  };
+  let { at, moments, from, onchange }: Props = $props();
+
+  /** More than anybody chooses from. */
+  const OFFERED = 60;
+  const turns = $derived(moments.filter(({ sign }) => sign !== null).slice(0, OFFERED));
+</script>
+
+<fieldset>
+  <legend>{words.differentFrom}</legend>
+  <output class="tabular">{from === 0 ? words.theBeginning : clockTime(from)}</output>
+  <Button size="s" disabled={Math.floor(at) === from} onclick={() => onchange(Math.floor(at))}>
+    {words.fromHere(at)}
+  </Button>
+  <Button size="s" disabled={from === 0} onclick={() => onchange(0)}>{words.fromTheBeginning}</Button>
+  {#if turns.length > 0}
+    <select
+      aria-label={words.turningPoint}
+      value=""
+      onchange={({ currentTarget }) => {
+        onchange(Number(currentTarget.value));
+        currentTarget.value = '';
+      }}
+    >
+      <option value="" disabled>{words.turningPoint}</option>
+      {#each turns as turn, index (index)}
+        <option value={Math.floor(turn.at)}>{clockTime(turn.at)} {turn.text}</option>
+      {/each}
+    </select>
+  {/if}
+</fieldset>
+
+<style>
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    font-size: var(--text-s);
+  }
+  legend {
+    margin-bottom: var(--space-1);
+    padding: 0;
+    font-weight: 650;
+  }
+  output {
+    min-width: 6.5rem;
+    font-size: var(--text-m);
+    font-weight: 750;
+  }
+  select {
+    flex: 1 1 9rem;
+    min-width: 0;
+    max-width: 100%;
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,136 @@
+<script lang="ts">
+  import { timeOf, type Interval, type Scorecard } from '../../../../shared/checker/scorecard.ts';
+  import { clockTime } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+
+  /** Keys on which replicas differ, over time, with the times of split brain and of no quorum as bands behind. */
+  type Props = { readonly scorecard: Scorecard; readonly end: number };
+  let { scorecard, end }: Props = $props();
+
+  const WIDTH = 400;
+  const HEIGHT = 84;
+  const TABLE_MAX = 60;
+  const most = $derived(Math.max(1, ...scorecard.divergence.map(({ keys }) => keys)));
+  const x = $derived((at: number): number => (end === 0 ? 0 : (at / end) * WIDTH));
+  const y = $derived((keys: number): number => HEIGHT - 2 - (keys / most) * (HEIGHT - 18));
+  const line = $derived.by(() => {
+    const steps = scorecard.divergence.map(({ at, keys }, index) =>
+      index === 0 ? `M${x(at)} ${y(keys)}` : `H${x(at)}V${y(keys)}`,
+    );
+    return `${steps.join('')}H${WIDTH}`;
+  });
+</script>
+
+{#snippet bands(intervals: readonly Interval[], kind: string, title: string)}
+  {#each intervals as { from, until } (from)}
+    <rect class={kind} x={x(from)} y="0" width={Math.max(1, x(until) - x(from))} height={HEIGHT}>
+      <title>{title}: {clockTime(from)} – {clockTime(until)}</title>
+    </rect>
+  {/each}
+{/snippet}
+
+<figure>
+  <figcaption>{words.timeChart}</figcaption>
+  <svg viewBox="0 0 {WIDTH} {HEIGHT + 14}" role="img" aria-label={words.timeChart}>
+    {@render bands(scorecard.withoutQuorum, 'without', words.withoutQuorum)}
+    {@render bands(scorecard.splitBrain, 'split', words.splitBrain)}
+    <path d={line} />
+    <text x="2" y="11">{most}</text>
+    <text x="0" y={HEIGHT + 12}>{clockTime(0)}</text>
+    <text class="end" x={WIDTH} y={HEIGHT + 12}>{clockTime(end)}</text>
+  </svg>
+  <dl>
+    <div class="split">
+      <dt>{words.splitBrain}</dt>
+      <dd>{words.times(timeOf(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
+    </div>
+    <div class="without">
+      <dt>{words.withoutQuorum}</dt>
+      <dd>{words.times(timeOf(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
+    </div>
+    <div>
+      <dt>{words.longestDivergence}</dt>
+      <dd>{words.latency(scorecard.longestDivergence)}</dd>
+    </div>
+    <div>
+      <dt>{words.conflicts}</dt>
+      <dd>{words.conflictsText(scorecard.conflicts.opened, scorecard.conflicts.merged)}</dd>
+    </div>
+  </dl>
+  <details>
+    <summary>{words.timeTable}</summary>
+    <table>
+      <thead><tr><th scope="col">{words.at}</th><th scope="col">{words.keys}</th></tr></thead>
+      <tbody>
+        {#each scorecard.divergence.slice(0, TABLE_MAX) as { at, keys } (at)}
+          <tr><td>{clockTime(at)}</td><td>{keys}</td></tr>
+        {/each}
+      </tbody>
+    </table>
+  </details>
+</figure>
+
+<style>
+  figure {
+    margin: 0;
+    font-size: var(--text-xs);
+  }
+  figcaption {
+    font-weight: 650;
+  }
+  svg {
+    width: 100%;
+    height: auto;
+    border-bottom: 1px solid var(--line);
+  }
+  path {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 1.6;
+  }
+  text {
+    font-size: 10px;
+    fill: var(--ink-soft);
+  }
+  .end {
+    text-anchor: end;
+  }
+  rect.without {
+    fill: var(--info-tint);
+    stroke: var(--info);
+    stroke-dasharray: 3 3;
+  }
+  rect.split {
+    fill: var(--fail-tint);
+    stroke: var(--fail);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
+    gap: var(--space-1) var(--space-3);
+    margin: var(--space-2) 0;
+  }
+  dl div {
+    padding-left: var(--space-2);
+    border-left: 5px solid var(--line-strong);
+  }
+  div.split {
+    border-color: var(--fail);
+  }
+  div.without {
+    border-left-style: dashed;
+    border-color: var(--info);
+  }
+  dt {
+    color: var(--ink-soft);
+  }
+  dd {
+    margin: 0;
+    font-weight: 700;
+  }
+  th,
+  td {
+    padding-right: var(--space-4);
+    text-align: left;
+  }
+</style>

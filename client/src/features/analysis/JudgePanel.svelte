@@ -1,0 +1,104 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { countOf, type Promises } from '../../../../shared/checker/scorecard.ts';
+  import type { Judging } from './judging.svelte.ts';
+  import { judgeWords as words } from './words.ts';
+  import DivergenceChart from './DivergenceChart.svelte';
+  import MishapList from './MishapList.svelte';
+  import PromisesForm from './PromisesForm.svelte';
+  import OutcomeBars from './OutcomeBars.svelte';
+  import ScoreTable from './ScoreTable.svelte';
+  import VerdictList from './VerdictList.svelte';
+
+  /** Everything that the judge says of a run. */
+  type Props = {
+    readonly judging: Judging;
+    /** The moment looked at, and how long the run is. Virtual milliseconds. */
+    readonly at: number;
+    readonly end: number;
+    /** Goes to a moment; null where the view is live. */
+    readonly onseek: ((at: number) => void) | null;
+    /** Promises something; null where what was promised stays as it was. */
+    readonly onpromise: ((promises: Promises) => void) | null;
+    /** Content at the top, and content after the scorecard. */
+    readonly first?: Snippet;
+    readonly children?: Snippet;
+  };
+  let { judging, at, end, onseek, onpromise, first, children }: Props = $props();
+
+  const { judgement, operations } = $derived(judging.judged ?? { judgement: null, operations: [] });
+  const byId = $derived(new Map(operations.map((operation) => [operation.id, operation])));
+  const card = $derived(judgement?.scorecard ?? null);
+  const sides = $derived(
+    // Sides that lasted a moment, and that nobody asked anything of, say nothing.
+    card?.sides.filter(({ lasted, tally }) => lasted >= 1000 || countOf(tally) > 0) ?? [],
+  );
+  const groups = $derived([
+    ...(card === null ? [] : [{ name: words.everybody, lasted: null, tally: card.everybody }]),
+    ...(card?.groups ?? []).map(({ name, tally }) => ({ name, lasted: null, tally })),
+  ]);
+</script>
+
+<!-- A part that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section class="judge" aria-label={words.title} tabindex="0">
+  <div class="content">
+    {#if judging.failure !== null}
+      <p class="failure" role="alert">{words.failed(judging.failure)}</p>
+    {/if}
+    {#if judging.work !== null && judging.work.kind !== 'live'}
+      <p class="work">
+        <progress value={judging.work.share} aria-label={words.title}></progress>
+        {words.working(Math.floor(judging.work.share * 100))}
+      </p>
+    {/if}
+    {@render first?.()}
+    {#if judgement !== null && card !== null}
+      <h3>{words.verdicts}</h3>
+      <VerdictList verdicts={judgement.verdicts} {byId} {at} {onseek} />
+      {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
+      <h3>{words.mishaps}</h3>
+      <MishapList mishaps={judgement.mishaps} {byId} {onseek} />
+      <h3>{words.scorecard}</h3>
+      <OutcomeBars rows={sides} />
+      <ScoreTable caption={words.bySide} parts={sides} />
+      <ScoreTable caption={words.byGroup} parts={groups} />
+      <p class="note">{words.available}</p>
+      <DivergenceChart scorecard={card} {end} />
+    {/if}
+    <h3>{words.promises}</h3>
+    <PromisesForm {judging} {onpromise} />
+    {@render children?.()}
+  </div>
+</section>
+
+<style>
+  .judge {
+    min-height: 0;
+    overflow: auto;
+    overscroll-behavior: contain;
+  }
+  .content {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+  .judge :global(h3) {
+    margin-top: var(--space-2);
+    font-size: var(--text-m);
+  }
+  .failure {
+    padding: var(--space-2) var(--space-3);
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  .work,
+  .note {
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  progress {
+    width: 8rem;
+    accent-color: var(--accent);
+  }
+</style>

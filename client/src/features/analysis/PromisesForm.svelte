@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { Kept, Promises } from '../../../../shared/checker/scorecard.ts';
+  import type { Judging } from './judging.svelte.ts';
+  import { judgeWords as words } from './words.ts';
+  import VerdictMark from './VerdictMark.svelte';
+
+  /** The promises of a class to itself, made beforehand, and whether they were kept. */
+  type Props = {
+    readonly judging: Judging;
+    /** Null where what was promised stays as it was. */
+    readonly onpromise: ((promises: Promises) => void) | null;
+  };
+  let { judging, onpromise }: Props = $props();
+
+  const kept = $derived(judging.judged?.judgement.promises ?? { availability: null, window: null });
+  const marks = { kept: 'ok', broken: 'violated', 'not tested': 'vacuous', unknown: 'unknown' } as const;
+  const { availability, window } = $derived(judging.promises);
+
+  function numberIn(event: Event & { currentTarget: HTMLInputElement }): number | null {
+    const { value, valueAsNumber } = event.currentTarget;
+    return value === '' || Number.isNaN(valueAsNumber) ? null : valueAsNumber;
+  }
+</script>
+
+{#snippet outcome(which: Kept | null)}
+  {#if which !== null}
+    <span class="outcome"><VerdictMark verdict={marks[which]} /> {words.kept[which]}</span>
+  {/if}
+{/snippet}
+
+<div class="form">
+  <label>
+    <span>{words.availabilityAim}</span>
+    <input
+      type="number"
+      min="0"
+      max="100"
+      step="0.1"
+      disabled={onpromise === null}
+      value={availability === null ? '' : Math.round(availability * 1000) / 10}
+      onchange={(event) => {
+        const percent = numberIn(event);
+        onpromise?.({ ...judging.promises, availability: percent === null ? null : percent / 100 });
+      }}
+    />
+    {@render outcome(kept.availability)}
+  </label>
+  <label>
+    <span>{words.windowAim}</span>
+    <input
+      type="number"
+      min="0"
+      step="100"
+      disabled={onpromise === null}
+      value={window ?? ''}
+      onchange={(event) => {
+        onpromise?.({ ...judging.promises, window: numberIn(event) });
+      }}
+    />
+    {@render outcome(kept.window)}
+  </label>
+</div>
+
+<style>
+  .form {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--text-s);
+  }
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  label > span:first-child {
+    flex: 1 1 12rem;
+  }
+  input {
+    width: 6.5rem;
+    border-radius: var(--radius-m);
+  }
+  .outcome {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,94 @@
+<script lang="ts">
+  import type { Revealed } from './fates.ts';
+  import { clockTime } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+  import { answerText, operationText } from '../../text/operations.ts';
+
+  /** Each operation of a node: the answer it was given, beside the truth. */
+  type Props = {
+    readonly node: string;
+    readonly revealed: readonly Revealed[];
+    readonly onseek: (at: number) => void;
+  };
+  let { node, revealed, onseek }: Props = $props();
+</script>
+
+{#if revealed.length === 0}
+  <p>{words.revealNone(node)}</p>
+{:else}
+  <ol>
+    {#each revealed as { operation, fate, why } (operation.id)}
+      <li class={fate}>
+        <button onclick={() => onseek(operation.returned ?? operation.invoked)}>
+          <span class="tabular">{clockTime(operation.invoked)}</span>
+          <strong>{operationText(operation)}</strong>
+        </button>
+        <p>
+          <span class="label">{words.believed}</span>
+          <span>{answerText(operation) || 'ok'}</span>
+        </p>
+        <p>
+          <span class="label">{words.truth}</span>
+          <span><strong class="fate">{words.fates[fate]}</strong> {why ?? ''}</span>
+        </p>
+      </li>
+    {/each}
+  </ol>
+{/if}
+
+<style>
+  ol {
+    display: grid;
+    gap: var(--space-2);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+    font-size: var(--text-s);
+  }
+  li {
+    padding: var(--space-1) var(--space-3);
+    border-left: 5px solid var(--ok);
+    background: var(--sunken);
+  }
+  li.lost,
+  li.stale,
+  li.fail {
+    border-color: var(--fail);
+  }
+  li.info,
+  li.open {
+    border-color: var(--info);
+    border-left-style: dashed;
+  }
+  .lost .fate,
+  .stale .fate,
+  .fail .fate {
+    color: var(--fail);
+  }
+  .info .fate,
+  .open .fate {
+    color: var(--info);
+  }
+  .ok .fate {
+    color: var(--ok);
+  }
+  button {
+    display: flex;
+    gap: var(--space-2);
+    min-height: 2rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    text-align: left;
+    cursor: pointer;
+  }
+  p {
+    display: grid;
+    grid-template-columns: 5.5rem minmax(0, 1fr);
+    overflow-wrap: anywhere;
+  }
+  .label {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,115 @@
+<script lang="ts">
+  import type { Tally } from '../../../../shared/checker/scorecard.ts';
+  import { duration } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+
+  type Part = { readonly name: string; readonly lasted: number | null; readonly tally: Tally };
+
+  /** How operations went, a column for each side or group, so that they stand side by side in a narrow panel. */
+  type Props = {
+    readonly caption: string;
+    /** `lasted`: virtual milliseconds; null where it is not a side. */
+    readonly parts: readonly Part[];
+  };
+  let { caption, parts }: Props = $props();
+
+  type Measure = { readonly name: string; readonly cell: (part: Part) => string; readonly look?: Look };
+  type Look = (tally: Tally) => 'untested' | 'bad' | null;
+
+  const { columns } = words;
+  const lasted: Measure = {
+    name: columns.lasted,
+    cell: (part) => (part.lasted === null ? '' : duration(part.lasted)),
+  };
+  const counted: readonly Measure[] = [
+    { name: columns.ok, cell: ({ tally }) => `${tally.ok}` },
+    { name: columns.fail, cell: ({ tally }) => `${tally.fail}` },
+    { name: columns.info, cell: ({ tally }) => `${tally.info}` },
+    { name: columns.late, cell: ({ tally }) => `${tally.late}` },
+    { name: columns.open, cell: ({ tally }) => `${tally.open}` },
+    { name: columns.down, cell: ({ tally }) => `${tally.down}` },
+    {
+      name: columns.availability,
+      cell: ({ tally }) => words.share(tally.availability),
+      look: ({ availability }) => (availability === null ? 'untested' : null),
+    },
+    { name: columns.median, cell: ({ tally }) => words.latency(tally.median) },
+    { name: columns.p99, cell: ({ tally }) => words.latency(tally.p99) },
+    { name: columns.stale, cell: ({ tally }) => `${tally.stale}`, look: badIf(({ stale }) => stale) },
+    { name: columns.lost, cell: ({ tally }) => `${tally.lost}`, look: badIf(({ lost }) => lost) },
+  ];
+  const measures = $derived(parts.some((part) => part.lasted !== null) ? [lasted, ...counted] : counted);
+
+  function badIf(count: (tally: Tally) => number): Look {
+    return (tally) => (count(tally) > 0 ? 'bad' : null);
+  }
+</script>
+
+<!-- A part that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="scroll" tabindex="0" role="group" aria-label={caption}>
+  <table>
+    <caption>{caption}</caption>
+    <thead>
+      <tr>
+        <td></td>
+        {#each parts as { name }, index (index)}<th scope="col">{name}</th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each measures as { name, cell, look } (name)}
+        <tr>
+          <th scope="row">{name}</th>
+          {#each parts as part, index (index)}<td class={look?.(part.tally)}>{cell(part)}</td>{/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .scroll {
+    overflow-x: auto;
+  }
+  table {
+    border-collapse: collapse;
+    font-size: var(--text-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  caption {
+    padding-bottom: var(--space-1);
+    font-weight: 650;
+    text-align: left;
+  }
+  th,
+  td {
+    min-width: 4.5rem;
+    padding: 0.25rem var(--space-3) 0.25rem 0;
+    border-bottom: 1px solid var(--line);
+    text-align: right;
+    white-space: nowrap;
+  }
+  thead th {
+    max-width: 9rem;
+    font-weight: 650;
+    vertical-align: bottom;
+    white-space: normal;
+  }
+  /* The names of the numbers stay in sight when somebody scrolls to a far side. */
+  tr > :first-child {
+    position: sticky;
+    left: 0;
+    background: var(--behind, var(--surface));
+    color: var(--ink-soft);
+    font-weight: 600;
+    text-align: left;
+  }
+  .untested {
+    color: var(--ink-soft);
+    font-style: italic;
+  }
+  .bad {
+    color: var(--fail);
+    font-weight: 800;
+  }
+</style>

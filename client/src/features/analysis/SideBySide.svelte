@@ -1,0 +1,131 @@
+<script lang="ts">
+  import { timeOf } from '../../../../shared/checker/scorecard.ts';
+  import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
+  import type { Judged } from './judged-run.ts';
+  import type { OtherRun } from './other-runs.ts';
+  import { clockTime, duration } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+
+  /** A changed run beside the original: both scorecards, the first event that differs, and what could not be done. */
+  type Props = { readonly original: Judged; readonly other: OtherRun };
+  let { original, other }: Props = $props();
+  const { columns } = words;
+
+  const rows = $derived.by(() => {
+    const before = other.bots?.original ?? original;
+    const texts = [before.judgement, other.judgement].map(textsOf);
+    return (texts[0] ?? []).map(([name, was], index) => ({ name, was, now: texts[1]?.[index]?.[1] ?? '' }));
+  });
+
+  function textsOf({ scorecard, verdicts, mishaps }: RunJudgement): [name: string, text: string][] {
+    const { everybody: tally, withoutQuorum, splitBrain, conflicts } = scorecard;
+    const models = verdicts.map(({ consistency, verdict, at }): [string, string] => [
+      words.consistencies[consistency],
+      `${other.bots !== null && verdict === 'vacuous' ? words.tooLittle : words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
+    ]);
+    return [
+      [columns.ok, String(tally.ok)],
+      [columns.fail, String(tally.fail)],
+      [columns.info, String(tally.info)],
+      [columns.late, String(tally.late)],
+      [columns.open, String(tally.open)],
+      [columns.down, String(tally.down)],
+      [columns.availability, words.share(tally.availability)],
+      [columns.median, words.latency(tally.median)],
+      [columns.p99, words.latency(tally.p99)],
+      [columns.stale, String(tally.stale)],
+      [columns.lost, String(tally.lost)],
+      [words.withoutQuorum, words.times(timeOf(withoutQuorum), withoutQuorum.length)],
+      [words.splitBrain, words.times(timeOf(splitBrain), splitBrain.length)],
+      [words.longestDivergence, duration(scorecard.longestDivergence)],
+      [words.conflicts, words.conflictsText(conflicts.opened, conflicts.merged)],
+      ...(original.findings === undefined
+        ? []
+        : [[words.mishaps, String(mishaps.length)] as [string, string]]),
+      ...models,
+    ];
+  }
+</script>
+
+<div class="both">
+  {#if other.from > 0}<p class="note">{words.oneUntil(other.from)}</p>{/if}
+  {#if other.handedOver !== null}
+    <p class="note">{words.handedOver(other.title, other.handedOver.carried, other.handedOver.missed)}</p>
+  {/if}
+  {#if other.bots !== null}<p class="note">{words.askedByBots(other.bots.asked)}</p>{/if}
+  {#if other.difference === null}
+    <p class="difference">{words.same}</p>
+  {:else}
+    <div class="difference">
+      <p>{words.differs(other.difference.at)}</p>
+      <p><strong>{words.was}</strong> {other.difference.was ?? words.nothing}</p>
+      <p><strong>{words.now}</strong> {other.difference.now ?? words.nothing}</p>
+    </div>
+  {/if}
+  <table>
+    <thead>
+      <tr
+        ><td></td><th scope="col">{words.original}</th><th scope="col">{words.changedRun(other.title)}</th
+        ></tr
+      >
+    </thead>
+    <tbody>
+      {#each rows as row, index (index)}
+        <tr class={{ changed: row.was !== row.now }}>
+          <th scope="row">{row.name}</th>
+          <td>{row.was}</td>
+          <td>{row.now}</td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  {#if other.skipped.length > 0}
+    <details>
+      <summary>{words.skipped(other.skipped.length)}</summary>
+      <ul>
+        {#each other.skipped.slice(0, 50) as { seq, at, reason } (seq)}
+          <li><span class="tabular">{clockTime(at)}</span> {reason}</li>
+        {/each}
+      </ul>
+    </details>
+  {/if}
+</div>
+
+<style>
+  .both {
+    display: grid;
+    gap: var(--space-3);
+    font-size: var(--text-s);
+  }
+  .difference {
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--accent);
+    background: var(--accent-tint);
+    overflow-wrap: anywhere;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-variant-numeric: tabular-nums;
+  }
+  th,
+  td {
+    padding: 0.25rem 0.5rem 0.25rem 0;
+    border-bottom: 1px solid var(--line);
+    font-weight: 500;
+    text-align: left;
+    vertical-align: top;
+  }
+  thead th,
+  .changed td {
+    font-weight: 750;
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .note {
+    color: var(--ink-soft);
+  }
+</style>

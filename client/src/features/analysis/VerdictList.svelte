@@ -1,0 +1,151 @@
+<script lang="ts">
+  import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+  import type { Verdict } from '../../../../shared/analysis/judge.ts';
+  import { clockTime } from '../../text/format.ts';
+  import { judgeWords as words } from './words.ts';
+  import VerdictMark from './VerdictMark.svelte';
+  import WitnessList from './WitnessList.svelte';
+
+  /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
+  type Props = {
+    readonly verdicts: readonly Verdict[];
+    readonly byId: ReadonlyMap<string, OperationRecord>;
+    /** The moment looked at: a model that breaks later holds so far. */
+    readonly at: number;
+    readonly onseek: ((at: number) => void) | null;
+  };
+  let { verdicts, byId, at, onseek }: Props = $props();
+
+  const decided = $derived(verdicts.filter(({ verdict }) => verdict !== 'unknown'));
+  const open = $derived(verdicts.filter(({ verdict }) => verdict === 'unknown'));
+
+  function isComing({ at: brokenAt }: Verdict): boolean {
+    return brokenAt !== null && at < brokenAt;
+  }
+
+  function witnessOf({ witness }: Verdict): OperationRecord[] {
+    return witness.flatMap((id) => byId.get(id) ?? []);
+  }
+</script>
+
+<ul>
+  {#each decided as verdict (verdict.consistency)}
+    {@const shown = isComing(verdict) ? 'ok' : verdict.verdict}
+    <li class={shown}>
+      <details>
+        <summary>
+          <VerdictMark verdict={shown} />
+          <span class="name">{words.consistencies[verdict.consistency]}</span>
+          <span class="word">
+            {isComing(verdict) ? words.holdsSoFar : words.verdict[shown]}
+            {#if verdict.at !== null}
+              <span class="tabular">
+                {isComing(verdict) ? words.brokenLater(verdict.at) : words.brokenAt(verdict.at)}
+              </span>
+            {/if}
+          </span>
+        </summary>
+        <div class="body">
+          <p class="meaning">{words.meanings[verdict.consistency]}</p>
+          {#if verdict.story !== null}<p class="story">{verdict.story}</p>{/if}
+          {#if verdict.verdict === 'vacuous'}<p>{words.untestedFor(verdict.reason)}</p>{/if}
+          {#if verdict.witness.length > 0}
+            <h4>{words.witness}</h4>
+            <WitnessList operations={witnessOf(verdict)} {onseek} />
+          {/if}
+          {#if verdict.at !== null && onseek !== null}
+            {@const broken = verdict.at}
+            <button onclick={() => onseek(broken)}>{clockTime(broken)}</button>
+          {/if}
+        </div>
+      </details>
+    </li>
+  {/each}
+  {#if open.length > 0}
+    <li class="unknown">
+      <details>
+        <summary>
+          <VerdictMark verdict="unknown" />
+          <span class="name">{words.notDecided(open)}</span>
+        </summary>
+        <div class="body">
+          {#each [...new Set(open.map(({ reason }) => reason))] as reason (reason)}
+            <p>{words.openFor(reason, open)}</p>
+          {/each}
+        </div>
+      </details>
+    </li>
+  {/if}
+</ul>
+
+<style>
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+  summary {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-2);
+    min-height: 2.25rem;
+    cursor: pointer;
+    font-size: var(--text-s);
+  }
+  .name {
+    font-weight: 650;
+  }
+  .word {
+    margin-left: auto;
+    font-weight: 700;
+    text-align: right;
+  }
+  .word span {
+    font-weight: 500;
+  }
+  .ok .word {
+    color: var(--ok);
+  }
+  .violated .word {
+    color: var(--fail);
+  }
+  .unknown .name {
+    color: var(--info);
+  }
+  .vacuous .word {
+    color: var(--ink-soft);
+  }
+  .body {
+    display: grid;
+    gap: var(--space-2);
+    padding: 0 0 var(--space-3) var(--space-5);
+    font-size: var(--text-s);
+  }
+  .meaning {
+    color: var(--ink-soft);
+  }
+  .story {
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--fail);
+    background: var(--fail-tint);
+  }
+  h4 {
+    margin: 0;
+    font-size: var(--text-xs);
+    color: var(--ink-soft);
+  }
+  button {
+    justify-self: start;
+    min-height: 2rem;
+    padding: 0 var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--ink);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,161 @@
+<script lang="ts">
+  import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
+  import type { Entry } from '../../../../shared/engine/command.ts';
+  import type { Fold } from '../../../../shared/engine/door.ts';
+  import { NO_CHANGE, type Change } from '../../../../shared/recording/what-if.ts';
+  import { engineOf } from '../../../../shared/engine/engines.ts';
+  import { FaultList } from '../../moments/faults.ts';
+  import type { Judging } from './judging.svelte.ts';
+  import type { Script } from './judged-run.ts';
+  import { judgeWords as words } from './words.ts';
+  import type { Moment } from '../../moments/key-moments.ts';
+  import type { Settings } from '../../net/http.ts';
+  import Knobs from '../cluster-setup/Knobs.svelte';
+  import Button from '../../ui/Button.svelte';
+  import BranchPoint from './BranchPoint.svelte';
+  import FaultChoice from './FaultChoice.svelte';
+  import SideBySide from './SideBySide.svelte';
+
+  /** The same class again with something changed from some moment on. */
+  type Props = {
+    readonly judging: Judging;
+    readonly script: Script;
+    /** The moment looked at, virtual milliseconds, and the turning points of the run. */
+    readonly at: number;
+    readonly moments: readonly Moment[];
+    /** The run as it stood at a time; null where it cannot be folded so far. */
+    readonly foldAt: (at: number) => Fold | null;
+  };
+  let { judging, script, at, moments, foldAt }: Props = $props();
+
+  const FAULTS: readonly Entry['command']['kind'][] = [
+    ...(['cut', 'isolate', 'shape', 'sever', 'link', 'heal'] as const),
+    ...(['crash', 'restart', 'pause', 'resume', 'skew', 'jump', 'timeout'] as const),
+  ];
+
+  let change: Change = $state.raw(NO_CHANGE);
+  const systems = $derived(engineOf(script.header).systems);
+  const recorded = $derived(script.header.system);
+  const system = $derived(change.system ?? recorded);
+  const from = $derived(change.from);
+  /** Entries whose faults stand where the other run begins. */
+  const standing = $derived.by((): readonly Entry[] => {
+    const fold = from === 0 ? null : foldAt(from - 1);
+    if (fold === null) return [];
+    return new FaultList().read(fold, script.entries).flatMap(({ made }) => made ?? []);
+  });
+  /** Choices against the rule: leaving one out lets the rule decide. */
+  const departures = $derived.by((): readonly Entry[] => {
+    const choices = script.entries.filter(({ command }) => command.kind === 'decide');
+    const moves = choices.length === 0 ? [] : (foldAt(script.until)?.world.moves ?? []);
+    return choices.filter((choice) => {
+      const move = moveOf(choice, moves);
+      return move !== undefined && move.option !== move.rule;
+    });
+  });
+  const faults = $derived([
+    ...standing,
+    ...script.entries.filter(({ at: time, command }) => time >= change.from && FAULTS.includes(command.kind)),
+    ...departures.filter(({ at: time }) => time >= change.from),
+  ]);
+  const knobs = $derived(
+    (systems.find(({ id }) => id === system)?.knobs ?? []).map((knob) =>
+      knob.kind === 'choice' ? { ...knob, choices: [...knob.choices] } : { ...knob },
+    ),
+  );
+  const settings: Settings = $derived(change.knobs ?? (system === recorded ? script.header.knobs : {}));
+
+  function choose(id: string): void {
+    const { system: _, knobs: __, ...others } = change;
+    change = id === recorded ? others : { ...others, system: id };
+  }
+
+  const isReplaced = $derived(change.from > 0 && (change.system !== undefined || change.knobs !== undefined));
+</script>
+
+<div class="form">
+  <BranchPoint
+    {at}
+    {moments}
+    from={change.from}
+    onchange={(from) => (change = { ...change, from, without: [], moved: [] })}
+  />
+  <label class="system">
+    <span>{words.system}</span>
+    <select value={system} onchange={({ currentTarget }) => choose(currentTarget.value)}>
+      {#each systems as { id, title } (id)}
+        <option value={id}>{id === recorded ? words.asRecorded(title) : title}</option>
+      {/each}
+    </select>
+  </label>
+  <details>
+    <summary>{words.knobs}</summary>
+    {#key system}
+      <Knobs
+        {knobs}
+        values={settings}
+        onchange={(name, value) => (change = { ...change, knobs: { ...settings, [name]: value } })}
+      />
+    {/key}
+  </details>
+  {#if faults.length > 0}
+    <fieldset>
+      <legend>{words.faults}</legend>
+      <FaultChoice entries={faults} end={script.until} bind:change />
+    </fieldset>
+  {/if}
+  {#if isReplaced}<p class="note">{words.replaces}</p>{/if}
+  <div class="buttons">
+    <Button tone="primary" disabled={judging.work !== null} onclick={() => judging.whatIf(script, change)}>
+      {words.run}
+    </Button>
+    {#if judging.work !== null}
+      <Button tone="quiet" onclick={() => judging.stop()}>{words.stop}</Button>
+    {/if}
+  </div>
+  {#if judging.work !== null && judging.work.kind !== 'live'}
+    <p class="note">{words.working(Math.floor(judging.work.share * 100))}</p>
+  {/if}
+  {#if judging.other !== null && judging.judged !== null}
+    <SideBySide original={judging.judged} other={judging.other} />
+  {/if}
+</div>
+
+<style>
+  .form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    font-size: var(--text-s);
+  }
+  .system {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-weight: 650;
+  }
+  select {
+    flex: 1;
+    min-width: 0;
+    min-height: 2.5rem;
+    border-radius: var(--radius-m);
+  }
+  summary,
+  legend {
+    font-weight: 650;
+    cursor: pointer;
+  }
+  fieldset {
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .note {
+    color: var(--ink-soft);
+  }
+</style>

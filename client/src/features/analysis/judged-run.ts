@@ -1,0 +1,55 @@
+import { atOnce } from '../../../../shared/base/pieces.ts';
+import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
+import { traceDamage, type Finding } from '../../../../shared/analysis/trace-damage.ts';
+import { kindsByHand } from '../../../../shared/systems/system.ts';
+import { keysOf } from '../../../../shared/base/table.ts';
+import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
+import { judge, type JudgedRun, type RunJudgement } from '../../../../shared/analysis/judge.ts';
+import { heldBy, observe } from '../../../../shared/analysis/observation.ts';
+import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Recording } from '../../../../shared/recording/recording.ts';
+import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+
+/** A recording without its checkpoints: all that decides a run, and how long it went on, virtual milliseconds. */
+export type Script = Pick<Recording, 'header' | 'entries'> & { readonly until: number };
+
+/** A judged run with what it was judged by. */
+export type Judged = {
+  readonly judgement: RunJudgement;
+  readonly operations: readonly OperationRecord[];
+  readonly stretches: readonly Stretch[];
+  /** For a finished run with decisions by hand: its damage, traced to the moves. */
+  readonly findings?: readonly Finding[];
+  /** For a live class, the time up to which all models were checked, or null. Absent for a finished run. */
+  readonly asOf?: number | null;
+};
+
+export function judgeScript(script: Script, promises: Promises, progress: (share: number) => void): Judged {
+  const { fold, observation } = observe(script, script.until, progress);
+  const { stretches } = observation;
+  const judgement = judge(runOf(fold, stretches), promises);
+  const isByHand = kindsByHand(fold.plan.knobs).length > 0;
+  const traced = isByHand ? { findings: atOnce(traceDamage(script, script.until)) } : {};
+  return { judgement, operations: fold.world.operations, stretches, ...traced };
+}
+
+/** A finished run, ready to be judged. */
+export function runOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun {
+  const { header, world } = fold;
+  const damage = atOnce(damageByHand(fold));
+  return {
+    header,
+    operations: world.operations,
+    stretches,
+    groups: groupsIn(fold),
+    held: heldBy(fold),
+    damage,
+  };
+}
+
+/** Groups as they are now, those without members left out. */
+export function groupsIn({ world: { groups } }: Fold): JudgedRun['groups'] {
+  return keysOf(groups)
+    .map((name) => ({ name, nodes: groups[name] ?? [] }))
+    .filter(({ nodes }) => nodes.length > 0);
+}

@@ -1,0 +1,135 @@
+import { assert } from '../../../../shared/base/assert.ts';
+import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
+import { observe } from '../../../../shared/analysis/observation.ts';
+import type { Entry } from '../../../../shared/engine/command.ts';
+import { engineOf } from '../../../../shared/engine/engines.ts';
+import type { Header } from '../../../../shared/engine/header.ts';
+import { CHAIN_START, decodeLine } from '../../../../shared/recording/codec.ts';
+import { readRecording } from '../../../../shared/recording/read.ts';
+import { endOf } from '../../../../shared/recording/recording.ts';
+import type { Change } from '../../../../shared/recording/what-if.ts';
+import { inOrder, momentsOf, type Moment } from '../../moments/key-moments.ts';
+import { TurningPoints } from '../../moments/turning-points.ts';
+import { judgeScript, type Judged, type Script } from './judged-run.ts';
+import { LiveRun, type LiveNews } from './live-run.ts';
+import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
+
+/** Orders to the worker. */
+export type Order =
+  | { readonly kind: 'judge'; readonly script: Script; readonly promises: Promises }
+  | {
+      readonly kind: 'live';
+      readonly news: LiveNews;
+      readonly inFull: boolean;
+      readonly promises: Promises;
+    }
+  | {
+      readonly kind: 'what-if';
+      readonly script: Script;
+      readonly change: Change;
+      readonly promises: Promises;
+    }
+  | { readonly kind: 'compare'; readonly script: Script; readonly promises: Promises }
+  | { readonly kind: 'recollect'; readonly text: string };
+
+/** A class up to some time: what was done, how the cluster stood, and what turned. */
+export type Recalled = {
+  /** Virtual milliseconds. */
+  readonly until: number;
+  readonly entries: readonly Entry[];
+  readonly stretches: readonly Stretch[];
+  readonly moments: readonly Moment[];
+};
+
+/** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected` or `failed`. */
+export type Report =
+  | { readonly kind: 'progress'; readonly share: number }
+  | { readonly kind: 'judged'; readonly judged: Judged }
+  | { readonly kind: 'other'; readonly other: OtherRun }
+  | { readonly kind: 'row'; readonly row: SystemRow }
+  | { readonly kind: 'compared' }
+  | { readonly kind: 'recollected'; readonly recalled: Recalled }
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** The header of the run that an order is about. Throws LineError for a text that is no recording. */
+export function headerIn(order: Order): Pick<Header, 'engine'> {
+  if (order.kind === 'live') return order.news.header;
+  if (order.kind !== 'recollect') return order.script.header;
+  const { line } = decodeLine(order.text.slice(0, order.text.indexOf('\n')), CHAIN_START);
+  assert(line.line === 'header', 'a recording begins with its header');
+  return line;
+}
+
+/**
+ * Carries out an order, all of it before it returns: for a worker, never for the thread that draws. `live` keeps what is
+ * known of a class that goes on from one order to the next.
+ */
+export function carryOut(order: Order, report: (report: Report) => void, live = new LiveRun()): void {
+  try {
+    work(order, report, live);
+  } catch (error) {
+    report({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+function work(order: Order, report: (report: Report) => void, live: LiveRun): void {
+  const progress = (share: number): void => report({ kind: 'progress', share });
+  switch (order.kind) {
+    case 'judge':
+      return report({ kind: 'judged', judged: judgeScript(order.script, order.promises, steps(progress)) });
+    case 'live':
+      return report({ kind: 'judged', judged: judgeLive(order, live) });
+    case 'what-if': {
+      const { script, change, promises } = order;
+      return report({ kind: 'other', other: playOther(script, change, promises, steps(progress)) });
+    }
+    case 'compare': {
+      const { systems } = engineOf(order.script.header);
+      let done = 0;
+      compare(order.script, systems, order.promises, (row) => {
+        report({ kind: 'row', row });
+        progress(++done / systems.length);
+      });
+      return report({ kind: 'compared' });
+    }
+    case 'recollect':
+      return report({ kind: 'recollected', recalled: recollect(order.text, steps(progress)) });
+  }
+}
+
+function judgeLive({ news, inFull, promises }: Order & { kind: 'live' }, live: LiveRun): Judged {
+  live.take(news);
+  const { run } = live;
+  assert(run !== null, 'a class was told of');
+  const judgement = inFull ? live.judgeInFull(run, promises) : live.judgeSoFar(run, promises);
+  return { judgement, operations: [...run.operations], stretches: run.stretches, asOf: live.asOf };
+}
+
+function recollect(text: string, progress: (share: number) => void): Recalled {
+  const { recording, damage } = readRecording(text);
+  if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
+  const turns = new TurningPoints();
+  const turned: Moment[] = [];
+  const until = endOf(recording);
+  const { observation } = observe(recording, until, progress, (fold) => {
+    turned.push(...turns.look(fold));
+  });
+  const { entries } = recording;
+  return {
+    until,
+    entries,
+    stretches: observation.stretches,
+    moments: inOrder([...momentsOf(entries), ...turned]),
+  };
+}
+
+/** Progress told in whole percents: a worker that tells more keeps the page busy with listening. */
+function steps(tell: (share: number) => void): (share: number) => void {
+  let last = -1;
+  return (share) => {
+    const percent = Math.floor(share * 100);
+    if (percent === last) return;
+    last = percent;
+    tell(percent / 100);
+  };
+}

@@ -1,0 +1,187 @@
+import type { Promises, Scorecard, Stretch } from '../../../../shared/checker/scorecard.ts';
+import { firstFault, withBots } from '../../../../shared/analysis/asking-bots.ts';
+import { judge, type RunJudgement, type Verdict } from '../../../../shared/analysis/judge.ts';
+import { Observation, observe } from '../../../../shared/analysis/observation.ts';
+import { assess } from '../../../../shared/analysis/situation.ts';
+import type { Entry } from '../../../../shared/engine/command.ts';
+import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Skipped } from '../../../../shared/recording/changed-run.ts';
+import type { Difference } from '../../../../shared/recording/first-difference.ts';
+import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
+import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+import { judgeScript, runOf, type Judged, type Script } from './judged-run.ts';
+
+/** A changed run beside the original. */
+export type OtherRun = Judged & {
+  readonly title: string;
+  /** From when on it is another run, virtual milliseconds. */
+  readonly from: number;
+  /** Null where the cluster was replaced on the way. */
+  readonly script: Script | null;
+  readonly skipped: readonly Skipped[];
+  readonly difference: Difference | null;
+  readonly handedOver: { readonly carried: number; readonly missed: number } | null;
+  /** Where bots asked in both runs: how much, and the original with it. Null in a run without a fault. */
+  readonly bots: { readonly asked: number; readonly original: Judged } | null;
+};
+
+/** One system's row: how the class would have gone under it, or why it cannot run. */
+export type SystemRow = { readonly id: string; readonly title: string } & (
+  | {
+      readonly scorecard: Scorecard;
+      readonly linearizable: Verdict;
+      readonly skipped: number;
+      /** How many of the operations were asked by bots; null in a run without a fault. */
+      readonly bots: number | null;
+      readonly error: null;
+    }
+  | { readonly error: string }
+);
+
+/** A run with a fault that is played again, with the questions of bots; without a fault all is as it was asked. */
+type Asked = {
+  readonly script: Script;
+  readonly change: Change;
+  /** How many operations of bots are among the entries; null where there is no fault. */
+  readonly bots: number | null;
+  /** When the first fault came, virtual milliseconds; infinite without one. */
+  readonly fault: number;
+};
+
+/** A verdict needs as many reads that could have shown something else. */
+const READS_MIN = 3;
+
+/** Plays a run again with something changed, and judges it. Throws HeaderError for settings that cannot be. */
+export function playOther(
+  recorded: Script,
+  wanted: Change,
+  promises: Promises,
+  progress: (share: number) => void,
+): OtherRun {
+  const isCompared = wanted.system !== undefined && wanted.system !== recorded.header.system;
+  const isMoved = wanted.moved.length > 0;
+  // What the class itself asked tells best what it would have seen without a fault. Bots ask where that is too little:
+  // under another system, and on the sides of a fault that comes at another time.
+  const stood = [
+    ...(isCompared || isMoved ? [stretchesOf(recorded)] : []),
+    ...(isMoved ? [watch(recorded, wanted).stretches] : []),
+  ];
+  const asked = ask(recorded, wanted, stood, isCompared);
+  const half = (begun: number) => (share: number) => progress(begun + share / 2);
+  const other = play(asked, promises, asked.bots === null ? progress : half(0));
+  if (asked.bots === null) return { ...other, bots: null };
+  const original = judgeScript(asked.script, promises, half(0.5));
+  const judgement = weigh(original.judgement, original.operations, asked.fault);
+  return { ...other, bots: { asked: asked.bots, original: { ...original, judgement } } };
+}
+
+/** Plays a run under one system after the other, all asked the same. `tell` is given each row. */
+export function compare(
+  recorded: Script,
+  systems: readonly { readonly id: string; readonly title: string }[],
+  promises: Promises,
+  tell: (row: SystemRow) => void,
+): void {
+  const asked = ask(recorded, NO_CHANGE, [stretchesOf(recorded)], true);
+  for (const { id, title } of systems) tell(rowOf(asked, id, title, promises));
+}
+
+function rowOf(asked: Asked, id: string, title: string, promises: Promises): SystemRow {
+  const isRecorded = asked.script.header.system === id;
+  try {
+    const change = { ...NO_CHANGE, ...(isRecorded ? {} : { system: id }) };
+    const { judgement, skipped } = play({ ...asked, change }, promises, () => undefined);
+    const linearizable = judgement.verdicts.find(({ consistency }) => consistency === 'linearizable');
+    if (linearizable === undefined) throw new Error('nobody asked whether it is linearizable');
+    const { scorecard } = judgement;
+    const counts = { skipped: skipped.length, bots: asked.bots };
+    return { id, title, scorecard, linearizable, ...counts, error: null };
+  } catch (error) {
+    return { id, title, error: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+function play(
+  { script, change, bots, fault }: Asked,
+  promises: Promises,
+  progress: (share: number) => void,
+): Omit<OtherRun, 'bots'> {
+  const { recording, fold, operations, stretches, ...others } = watch(script, change, progress);
+  const judgement = judge({ ...runOf(fold, stretches), operations }, promises);
+  return {
+    ...others,
+    judgement: bots === null ? judgement : weigh(judgement, operations, fault),
+    operations,
+    stretches,
+    title: fold.plan.system.title,
+    from: change.from,
+    script:
+      recording === null
+        ? null
+        : { header: recording.header, entries: recording.entries, until: script.until },
+  };
+}
+
+/** Plays a changed run, and notes how its cluster stood. */
+function watch(script: Script, change: Change, progress: (share: number) => void = () => undefined) {
+  const observation = new Observation();
+  const look = (changed: Fold): void => observation.look(changed.now, assess(changed));
+  const other = whatIf(script, script.until, change, { progress, look });
+  return { ...other, stretches: observation.stretches };
+}
+
+function stretchesOf(script: Script): readonly Stretch[] {
+  return observe(script, script.until).observation.stretches;
+}
+
+/** Has bots ask in a run with a fault. Options belong to one system: where systems are compared nobody uses them. */
+function ask(
+  script: Script,
+  change: Change,
+  stood: readonly (readonly Stretch[])[],
+  isCompared: boolean,
+): Asked {
+  const fault = Math.min(...stood.map((stretches) => firstFault(script.entries, stretches)));
+  // Further requests would change which decisions come up, and the recorded choices would not fit them.
+  const hasChoices = script.entries.some(({ command }) => command.kind === 'decide');
+  if (fault === Infinity || hasChoices) return { script, change, bots: null, fault };
+  const { entries, asked, numbers } = withBots(script.entries, stood, change.from);
+  const number = (seq: number): number => numbers.get(seq) ?? seq;
+  const played = isCompared ? entries.map((entry) => plain(entry, change.from)) : [...entries];
+  return {
+    script: { ...script, entries: played },
+    change: {
+      ...change,
+      without: change.without.map(number),
+      moved: change.moved.map(({ seq, at }) => ({ seq: number(seq), at })),
+    },
+    bots: asked,
+    fault,
+  };
+}
+
+function plain(entry: Entry, from: number): Entry {
+  const { command } = entry;
+  if (command.kind !== 'operate' || entry.at < from) return entry;
+  const { options: _, ...operation } = command.operation;
+  return { ...entry, command: { ...command, operation } };
+}
+
+/** Leaves out what a judgement says holds when hardly anything was read that could have shown the contrary. */
+function weigh(judgement: RunJudgement, operations: readonly OperationRecord[], fault: number): RunJudgement {
+  const changes = operations.filter(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
+  const reads = operations.filter(
+    ({ node, kind, key, invoked, class: outcome }) =>
+      kind === 'read' &&
+      outcome === 'ok' &&
+      invoked >= fault &&
+      changes.some(
+        (change) => change.key === key && change.node !== node && (change.returned ?? Infinity) < invoked,
+      ),
+  );
+  if (reads.length >= READS_MIN) return judgement;
+  const verdicts = judgement.verdicts.map((verdict): Verdict => {
+    return verdict.verdict === 'ok' ? { ...verdict, verdict: 'vacuous', reason: 'too few reads' } : verdict;
+  });
+  return { ...judgement, verdicts };
+}

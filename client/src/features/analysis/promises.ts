@@ -1,0 +1,23 @@
+import type { Promises } from '../../../../shared/checker/scorecard.ts';
+import type { Entry, Promised } from '../../../../shared/engine/command.ts';
+
+export const NOTHING_PROMISED: Promises = { availability: null, window: null };
+
+/** The promises of a class as the judge counts them: shares from 0 to 1. */
+export function promisesOf(promised: Promised | undefined): Promises {
+  if (promised === undefined) return NOTHING_PROMISED;
+  const { availabilityPerMille, window } = promised;
+  return { availability: availabilityPerMille === null ? null : availabilityPerMille / 1000, window };
+}
+
+/** The same for a recording: what was promised last counts. */
+export function promisedIn(entries: readonly Entry[]): Promises {
+  const last = entries.findLast(({ command }) => command.kind === 'promise')?.command;
+  return promisesOf(last?.kind === 'promise' ? last : undefined);
+}
+
+/** Promises as a command keeps them. */
+export function promiseOf({ availability, window }: Promises): Promised {
+  const availabilityPerMille = availability === null ? null : Math.round(1000 * availability);
+  return { availabilityPerMille, window: window === null ? null : Math.round(window) };
+}

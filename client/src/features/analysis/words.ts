@@ -1,0 +1,255 @@
+import type { Consistency } from '../../../../shared/checker/check.ts';
+import type { Kept } from '../../../../shared/checker/scorecard.ts';
+import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
+import type { Mishap, Verdict } from '../../../../shared/analysis/judge.ts';
+import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
+import type { Move } from '../../../../shared/sim/decision.ts';
+import { moveText } from '../../text/decisions.ts';
+import { outcomeWords } from '../../text/operations.ts';
+import { clockTime, counted, duration } from '../../text/format.ts';
+
+const OPERATIONS = { one: 'operation', other: 'operations' };
+const MESSAGES = { one: 'message', other: 'messages' };
+const KEYS = { one: 'key', other: 'keys' };
+
+const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
+  linearizable: 'Linearizable',
+  sequential: 'Sequential',
+  'causal-convergence': 'Causal convergence',
+  causal: 'Causal',
+  'read-your-writes': 'Read your writes',
+  'monotonic-reads': 'Monotonic reads',
+  'monotonic-writes': 'Monotonic writes',
+  'writes-follow-reads': 'Writes follow reads',
+  'bounded-staleness': 'Bounded staleness',
+  eventual: 'Eventual',
+};
+
+function modelsOf(verdicts: readonly Verdict[]): string {
+  return verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]).join(', ');
+}
+
+/** Words of the judge: verdicts, scorecard, what-if, report. */
+export const judgeWords = {
+  title: 'Judge',
+  working: (percent: number): string => `Checking the history: ${percent} %`,
+  failed: (why: string): string => `Couldn’t check this run: ${why}.`,
+  waiting: 'There are no operations yet.',
+
+  verdicts: 'Verdicts',
+  verdict: {
+    ok: 'holds',
+    violated: 'violated',
+    unknown: 'undecided',
+    vacuous: 'not tested',
+  } satisfies Record<Verdict['verdict'], string>,
+  brokenAt: (at: number): string => `since ${clockTime(at)}`,
+  holdsSoFar: 'holds so far',
+  brokenLater: (at: number): string => `(violated at ${clockTime(at)})`,
+  untestedFor: (reason: string): string => `Not tested: ${reason}.`,
+  /** All models that are undecided, in a line. */
+  notDecided: (open: readonly Verdict[]): string => `Undecided: ${modelsOf(open)}`,
+  openFor: (reason: string, open: readonly Verdict[]): string =>
+    `${modelsOf(open.filter((verdict) => verdict.reason === reason))}: ${reason}.`,
+  consistencies: CONSISTENCY_NAMES,
+  meanings: {
+    linearizable:
+      'Every operation appears to take effect at one instant between its request and its response, as if there were a single copy.',
+    sequential: 'All results fit one total order that respects the order of each client’s own operations.',
+    'causal-convergence': 'Causal consistency, and all clients also agree on the order of concurrent writes.',
+    causal: 'Nobody sees an effect before its cause.',
+    'read-your-writes': 'A client never reads a value older than its own last write.',
+    'monotonic-reads': 'A client never reads a value older than one it has already read.',
+    'monotonic-writes': 'Each client’s writes take effect in the order it made them.',
+    'writes-follow-reads': 'A write is ordered after the writes that its client had already read.',
+    'bounded-staleness': 'No read is staler than the target you set, or than 5 s if you set none.',
+    eventual: 'Once writes stop, all replicas converge.',
+  } satisfies Record<Consistency, string>,
+  span: (from: number, until: number | null): string =>
+    `${(from / 1000).toFixed(2)} – ${until === null ? '…' : `${(until / 1000).toFixed(2)} s`}`,
+  witness: 'Counterexample',
+  untested: (keys: readonly { readonly why: string }[]): string =>
+    keys.length > 6
+      ? `Not checked: ${counted(keys.length, KEYS)}. ${keys[0]?.why ?? ''}`
+      : `Not checked: ${keys.map(({ why }) => why).join(' ')}`,
+
+  mishaps: 'Anomalies',
+  noMishaps: 'No known anomalies found.',
+  mishap: {
+    'stale read': 'Stale read',
+    'lost acknowledged write': 'Acknowledged write lost',
+    'lost update': 'Lost update',
+    'dirty read': 'Dirty read',
+    'double spend': 'Double spend',
+    'oversold stock': 'Oversold',
+    'two lock holders': 'Two lock holders',
+    'double booking': 'Double booking',
+    'done twice': 'Applied twice',
+    'money made or lost': 'Money created or lost',
+    'resurrected delete': 'Deleted data came back',
+    'diverged replicas': 'Replicas diverged',
+    'two leaders': 'Two leaders in one term',
+    'copies differ': 'Copies differ',
+    overdraft: 'Overdraft',
+    'concurrent values': 'Conflicting values',
+  } satisfies Record<Mishap['kind'], string>,
+
+  damage: 'Decisions by hand',
+  noDamage: 'No decision did any damage.',
+  cause: ({ move }: Finding): string =>
+    move === null ? 'It would also have happened if every node had followed the rule.' : moveText(move),
+  replayMove: ({ node, opened }: Move): string => `See what ${node} saw at ${clockTime(opened)}`,
+
+  scorecard: 'Scorecard',
+  bySide: 'By side',
+  byGroup: 'By group',
+  everybody: 'Everybody',
+  columns: {
+    who: 'Who',
+    lasted: 'Duration',
+    ok: outcomeWords.ok.word,
+    fail: outcomeWords.fail.word,
+    info: outcomeWords.info.word,
+    late: `no response in ${ANSWER_MAX / 1000} s`,
+    open: outcomeWords.open.word,
+    down: 'node down',
+    availability: 'Available',
+    median: 'Median',
+    p99: '99 %',
+    stale: 'Stale',
+    lost: 'Lost',
+  },
+  legend: {
+    ok: outcomeWords.ok.full,
+    fail: outcomeWords.fail.full,
+    info: outcomeWords.info.full,
+    late: `no response in ${ANSWER_MAX / 1000} s`,
+    open: outcomeWords.open.full,
+    down: 'node down',
+  } satisfies Record<Served, string>,
+  available: `Available: the share of requests to running nodes that succeeded within ${ANSWER_MAX / 1000} s. Requests that have been pending for less than that are not counted yet.`,
+  countsAs: {
+    ok: 'yes',
+    fail: 'no',
+    info: 'no',
+    late: `no: no response in ${ANSWER_MAX / 1000} s`,
+    open: 'not counted: pending',
+    down: 'not counted: node down',
+  } satisfies Record<Served, string>,
+  notTested: 'not tested',
+  share: (share: number | null): string =>
+    share === null ? 'not tested' : `${Math.floor(share * 1000) / 10} %`,
+  latency: (ms: number | null): string => (ms === null ? '–' : duration(ms)),
+  outcomesChart: 'Operation outcomes',
+  timeChart: 'Keys on which replicas differ, over time',
+  timeTable: 'Show as a table',
+  at: 'At',
+  keys: 'Keys that differ',
+  withoutQuorum: 'No side could write',
+  splitBrain: 'More than one side could write',
+  longestDivergence: 'Longest divergence',
+  conflicts: 'Conflicts',
+  conflictsText: (opened: number, merged: number): string => `${opened} opened, ${merged} merged`,
+  times: (ms: number, count: number): string => (count === 0 ? 'never' : `${duration(ms)}, ${count}×`),
+
+  seenSince: (at: number): string =>
+    `Figures by side start at ${clockTime(at)}, when this page began following the class.`,
+  recollect: 'Count from the beginning',
+  recollecting: (percent: number): string =>
+    `Loading what happened before this page was opened: ${percent} %`,
+  askAll: 'Check all models now',
+  asOf: (at: number | null): string =>
+    at === null
+      ? 'The weaker models are checked on request.'
+      : `The weaker models were checked at ${clockTime(at)}.`,
+
+  promises: 'Targets',
+  availabilityAim: 'Minimum availability (%)',
+  windowAim: 'Maximum staleness (ms)',
+  kept: {
+    kept: 'met',
+    broken: 'violated',
+    'not tested': 'not tested',
+    unknown: 'undecided',
+  } satisfies Record<Kept, string>,
+
+  whatIf: 'What if…',
+  differentFrom: 'Branch from',
+  theBeginning: 'the beginning',
+  fromTheBeginning: 'From the beginning',
+  fromHere: (at: number): string => `From here: ${clockTime(at)}`,
+  turningPoint: 'Or from a turning point',
+  endsThen: (text: string): string => `${text}: ends at that point`,
+  replaces:
+    'At that moment a new cluster takes over, with all acknowledged writes, the same partitions and the same nodes down. Pending operations never get a response.',
+  oneUntil: (at: number): string => `Both runs are the same until ${clockTime(at)}.`,
+  handedOver: (system: string, carried: number, missed: number): string =>
+    `${system} took over with ${counted(carried, OPERATIONS)} that had been acknowledged${missed === 0 ? '' : `; ${missed} could not be replayed`}.`,
+  system: 'System',
+  asRecorded: (title: string): string => `${title}, as recorded`,
+  knobs: 'Settings',
+  faults: 'Leave out',
+  choiceAt: (text: string, at: number): string => `${text}, at ${clockTime(at)}`,
+  faultTime: (text: string): string => `${text}: time in seconds`,
+  run: 'Run it again',
+  original: 'Original',
+  changedRun: (system: string): string => `What if: ${system}`,
+  same: 'The two runs are identical, event for event.',
+  differs: (at: number): string => `The runs diverge at ${clockTime(at)}:`,
+  was: 'Original:',
+  now: 'What if:',
+  nothing: 'nothing happened',
+  skipped: (count: number): string => `${counted(count, OPERATIONS)} or commands were skipped in this run:`,
+  save: 'Save this run as a recording',
+  compare: 'Compare systems',
+  compareText: 'Runs the same operations and faults on every system.',
+  compareBots:
+    'Bots add requests on every side of every fault, because a class sends too few to show how a system behaves. Request options are left out, since each system has its own.',
+  askedByBots: (count: number): string =>
+    `In both runs, bots add requests on every side of every fault. The figures include their ${counted(count, OPERATIONS)}.`,
+  tooLittle: 'too few reads',
+  stop: 'Stop',
+  cannot: 'cannot run',
+  linearizable: 'Linearizable',
+  skippedShort: 'Skipped',
+
+  reveal: (node: string): string => `What happened to ${node}’s operations`,
+  revealNone: (node: string): string => `${node} ran no operations.`,
+  fates: {
+    lost: 'lost',
+    stale: 'stale',
+    fail: 'fail',
+    info: 'info',
+    ok: 'as reported',
+    open: 'pending',
+  },
+  fateWhy: {
+    lost: 'This write was acknowledged, but by the end no replica had it or a newer value.',
+    stale: 'The value had been overwritten before you read it.',
+    info: 'Outcome unknown: it may or may not have taken effect.',
+    open: 'The run ended before a response arrived.',
+  },
+  believed: 'You were told',
+  truth: 'What really happened',
+
+  files: 'Report',
+  report: 'Report (HTML)',
+  preparing: 'Preparing the report…',
+  withoutReplay: 'The report was saved without the replay, which isn’t available on this server.',
+  openReplay: 'Open the replay',
+  backToReport: '← Back to the report',
+  keyMinutes: 'Key moments',
+  figure: (from: number, until: number, count: number): string =>
+    `${clockTime(from)} to ${clockTime(until)}: ${counted(count, MESSAGES)} between the nodes`,
+  csv: 'Operations (CSV)',
+  withNames: 'Include names',
+  reportTitle: (system: string): string => `A class with ${system}`,
+  consistency: 'Model',
+  verdictColumn: 'Verdict',
+  why: 'Why',
+  moments: 'Moments',
+  operations: 'Operations',
+  reportColumns: ['At', 'Node', 'Person', 'Operation', 'Outcome', 'Took (ms)', 'Mark', 'Available'],
+  reportFooter:
+    'All times are virtual times in the simulated cluster. Verdicts come from checking the recorded history, not from what a system claims to guarantee.',
+} as const;

@@ -1,0 +1,97 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { fetchOffer } from '../../net/http.ts';
+  import Button from '../../ui/Button.svelte';
+  import { pages } from '../../text/common.ts';
+  import ClusterFields from './ClusterFields.svelte';
+  import { OpeningDraft, type Start } from './draft.svelte.ts';
+  import { opening as t } from './words.ts';
+
+  /** What a class plays. Everything has a sensible choice already, so its button alone is enough. */
+  type Props = {
+    /** What the form begins with; null for what most classes begin with. */
+    readonly start?: Start | null;
+    /** Half of the class may play another system. */
+    readonly pairs?: boolean;
+    /** The button's words, while nothing is under way and while it is. */
+    readonly submit: readonly [string, string];
+    /** Resolves to why it could not be done; null when it was. */
+    readonly onsubmit: (draft: OpeningDraft) => Promise<string | null>;
+    /** What will happen, beside the button. */
+    readonly outlook?: Snippet<[OpeningDraft]>;
+  };
+  let { start = null, pairs = false, submit, onsubmit, outlook }: Props = $props();
+
+  let draft = $state.raw<OpeningDraft | null>(null);
+  let loadFailed = $state(false);
+  let isUnderWay = $state(false);
+  let failure = $state<string | null>(null);
+
+  load();
+
+  function load(): void {
+    loadFailed = false;
+    fetchOffer().then(
+      (offer) => (draft = new OpeningDraft(offer, start)),
+      () => (loadFailed = true),
+    );
+  }
+
+  async function send(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isUnderWay || draft === null) return;
+    isUnderWay = true;
+    failure = null;
+    failure = await onsubmit(draft);
+    isUnderWay = false;
+  }
+</script>
+
+<form onsubmit={send}>
+  {#if draft !== null && draft.system !== null}
+    <ClusterFields {draft} {pairs} />
+    <div class="end">
+      {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
+      {@render outlook?.(draft)}
+      <Button type="submit" tone="primary" size="l" wide disabled={isUnderWay}>
+        {submit[isUnderWay ? 1 : 0]}
+      </Button>
+    </div>
+  {:else if loadFailed}
+    <p class="failure" role="alert">{t.noSystems}</p>
+    <Button onclick={load}>{pages.tryAgain}</Button>
+  {:else}
+    <p>{pages.loading}</p>
+  {/if}
+</form>
+
+<style>
+  form,
+  .end {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  form {
+    gap: var(--space-5);
+  }
+  .end {
+    gap: var(--space-3);
+  }
+  /* In a dialog the button stays in sight: all else has a sensible choice already. */
+  :global(dialog) .end {
+    position: sticky;
+    z-index: 1;
+    bottom: 0;
+    padding: var(--space-3) 0 var(--space-4);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .failure {
+    padding: var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--fail-tint);
+    color: var(--fail);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,117 @@
+<script lang="ts">
+  import { opening as t } from './words.ts';
+  import type { OfferedKnob, Settings } from '../../net/http.ts';
+
+  /** The settings of a system, each with its real default, but for those that only scripts set. */
+  type Props = {
+    readonly knobs: readonly OfferedKnob[];
+    readonly values: Settings;
+    readonly onchange: (name: string, value: string | number | boolean) => void;
+  };
+  let { knobs, values, onchange }: Props = $props();
+  const id = $props.id();
+  const shown = $derived(knobs.filter(({ forScripts }) => forScripts !== true));
+  let wrong = $state.raw<readonly string[]>([]);
+
+  /** A wrong number is told at once, by name; it keeps the form from being sent. */
+  function setNumber(name: string, field: HTMLInputElement): void {
+    const isRight = field.validity.valid;
+    wrong = [...wrong.filter((other) => other !== name), ...(isRight ? [] : [name])];
+    if (isRight) onchange(name, field.valueAsNumber);
+  }
+</script>
+
+{#if shown.length === 0}<p>{t.noSettings}</p>{/if}
+<ul>
+  {#each shown as knob (knob.name)}
+    <li>
+      <label class="mono" for="{id}-{knob.name}">{knob.name}</label>
+      {#if knob.kind === 'integer'}
+        <input
+          id="{id}-{knob.name}"
+          type="number"
+          min={knob.min}
+          max={knob.max}
+          step="1"
+          required
+          value={values[knob.name] ?? knob.default}
+          aria-describedby="{id}-{knob.name}-text"
+          aria-invalid={wrong.includes(knob.name)}
+          onchange={({ currentTarget }) => setNumber(knob.name, currentTarget)}
+        />
+      {:else if knob.kind === 'boolean'}
+        <input
+          id="{id}-{knob.name}"
+          type="checkbox"
+          checked={Boolean(values[knob.name] ?? knob.default)}
+          aria-describedby="{id}-{knob.name}-text"
+          onchange={({ currentTarget }) => onchange(knob.name, currentTarget.checked)}
+        />
+      {:else}
+        <select
+          id="{id}-{knob.name}"
+          value={values[knob.name] ?? knob.default}
+          aria-describedby="{id}-{knob.name}-text"
+          onchange={({ currentTarget }) => onchange(knob.name, currentTarget.value)}
+        >
+          {#each knob.choices as choice (choice)}<option value={choice}>{choice}</option>{/each}
+        </select>
+      {/if}
+      {#if knob.kind === 'integer' && wrong.includes(knob.name)}
+        <p class="wrong" role="alert">{t.wrongSetting(knob.name, knob.min, knob.max, knob.unit)}</p>
+      {/if}
+      <p id="{id}-{knob.name}-text">
+        {knob.text}
+        <span>
+          {#if knob.kind === 'integer'}{t.range(knob.min, knob.max, knob.unit, String(knob.default))}
+          {:else if knob.kind === 'boolean'}{t.defaultIs(knob.default ? t.on : t.off)}
+          {:else}{t.defaultIs(knob.default)}{/if}
+        </span>
+      </p>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--space-4);
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+  }
+  label {
+    font-weight: 650;
+  }
+  input[type='number'],
+  select {
+    width: 8.5rem;
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    border-radius: var(--radius-m);
+  }
+  select {
+    width: auto;
+  }
+  input[type='checkbox'] {
+    width: 1.75rem;
+    height: 1.75rem;
+    margin: 0.5rem;
+    accent-color: var(--ink);
+  }
+  p {
+    grid-column: 1 / -1;
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  p.wrong {
+    color: var(--fail);
+    font-weight: 600;
+  }
+  p span {
+    color: var(--ink-faint);
+  }
+</style>

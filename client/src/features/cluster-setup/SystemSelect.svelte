@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { opening as t } from './words.ts';
+  import type { Offer } from '../../net/http.ts';
+
+  /** The choice of one system more, or of none: a store for a part of the workload, or what half of the class plays. */
+  type Props = {
+    readonly label: string;
+    /** What none means. */
+    readonly none: string;
+    readonly text: string;
+    readonly systems: Offer['systems'];
+    /** Null: none. */
+    readonly value: string | null;
+    readonly onchange: (id: string | null) => void;
+  };
+  let { label, none, text, systems, value, onchange }: Props = $props();
+  const id = $props.id();
+</script>
+
+<div>
+  <label for={id}>{label}</label>
+  <select
+    {id}
+    value={value ?? ''}
+    aria-describedby="{id}-text"
+    onchange={({ currentTarget }) => onchange(currentTarget.value === '' ? null : currentTarget.value)}
+  >
+    <option value="">{none}</option>
+    {#each systems as system (system.id)}
+      <option value={system.id}>{t.systemWithLabel(system.title, system.label)}</option>
+    {/each}
+  </select>
+  <p id="{id}-text">{text}</p>
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  label {
+    font-weight: 600;
+  }
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    border-radius: var(--radius-m);
+    font-weight: 600;
+    text-overflow: ellipsis;
+  }
+  p {
+    font-size: var(--text-s);
+    color: var(--ink-faint);
+  }
+</style>

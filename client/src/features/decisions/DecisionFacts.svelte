@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { KnownFact } from '../../text/decisions.ts';
+
+  /** What a node knows when it decides. It takes its size from the surrounding text. */
+  const { facts }: { readonly facts: readonly KnownFact[] } = $props();
+
+  const SIGNS: Record<KnownFact['tone'], string> = { yes: '✓', no: '✕', unknown: '?', plain: '•' };
+</script>
+
+<ul>
+  {#each facts as { tone, lead, text }, i (i)}
+    <li class={tone}>
+      <span class="sign" aria-hidden="true">{SIGNS[tone]}</span>
+      <span><b>{lead}</b> {text}</span>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: 0.35em;
+    margin: 0;
+    padding: 0;
+    line-height: 1.25;
+    list-style: none;
+  }
+  li {
+    --tone: var(--ink);
+    display: grid;
+    grid-template-columns: 1em minmax(0, 1fr);
+    gap: 0.35em;
+  }
+  .yes {
+    --tone: var(--ok);
+  }
+  .no {
+    --tone: var(--fail);
+  }
+  .unknown {
+    --tone: var(--info);
+  }
+  b,
+  .sign {
+    color: var(--tone);
+    font-weight: 780;
+  }
+  .sign {
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { HttpError } from '../../net/http.ts';
+  import LessonList from './LessonList.svelte';
+  import PickStatus from './PickStatus.svelte';
+  import { LessonFileError, readLessonFile } from './lesson-file.ts';
+  import { lessonsWords as t } from './words.ts';
+
+  /** Chooses a built-in lesson or a lesson file. Progress and refusals appear where the choice was made. */
+  type Props = {
+    /** IDs of the lessons that the class has had. */
+    readonly given?: readonly string[];
+    /** On the start page, where following a link leaves no class behind. */
+    readonly hasLinks?: boolean;
+    /** False without a server: only a lesson file can then be chosen. */
+    readonly canTeach?: boolean;
+    /** Asked once the choice is made; false cancels it. */
+    readonly confirm?: () => Promise<boolean>;
+    /** Takes a lesson's ID or the contents of a file. Throws HttpError. */
+    readonly start: (lesson: string | object, title: string) => Promise<void>;
+  };
+  let { given = [], hasLinks = false, canTeach = true, confirm, start }: Props = $props();
+
+  /** `id`: of the built-in lesson; null for a file. */
+  let pick = $state.raw<{ id: string | null; kind: 'busy' | 'refused'; text: string } | null>(null);
+  let isBusy = $state(false);
+  let isDraggedOver = $state(false);
+
+  async function choose(id: string | null, title: string, load: () => Promise<string | object>) {
+    if (isBusy) return;
+    isBusy = true;
+    pick = null;
+    try {
+      const lesson = await load();
+      if (confirm !== undefined && !(await confirm())) return;
+      pick = { id, kind: 'busy', text: id === null ? t.ownFile.checking(title) : t.opening };
+      await start(lesson, title);
+      pick = null;
+    } catch (error) {
+      pick = { id, kind: 'refused', text: describe(error, id === null ? title : null) };
+    } finally {
+      isBusy = false;
+    }
+  }
+
+  function describe(error: unknown, fileName: string | null): string {
+    if (error instanceof LessonFileError) return error.message;
+    if (!(error instanceof HttpError) || error.message === '') return t.unreachable;
+    return fileName === null ? t.refused(error.message) : t.ownFile.refused(fileName, error.message);
+  }
+
+  async function chooseFile(file: File | undefined): Promise<void> {
+    if (file !== undefined) await choose(null, file.name, () => readLessonFile(file));
+  }
+
+  function onchange({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }): void {
+    void chooseFile(input.files?.[0]);
+    // Otherwise the same file, corrected and chosen again, would fire no event.
+    input.value = '';
+  }
+
+  function ondrop(event: DragEvent): void {
+    event.preventDefault();
+    isDraggedOver = false;
+    void chooseFile(event.dataTransfer?.files[0]);
+  }
+</script>
+
+<div
+  class={['picker', { over: isDraggedOver }]}
+  role="group"
+  aria-label={t.picker}
+  ondragover={(event) => {
+    event.preventDefault();
+    isDraggedOver = true;
+  }}
+  ondragleave={() => (isDraggedOver = false)}
+  {ondrop}
+>
+  <LessonList
+    {given}
+    {hasLinks}
+    onchoose={canTeach
+      ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))
+      : null}
+  >
+    {#snippet toolbar()}
+      <label class="file">
+        {t.ownFile.choose}
+        <input class="unseen" type="file" accept=".json,application/json" {onchange} />
+      </label>
+      {#if pick !== null && pick.id === null}<PickStatus {pick} />{/if}
+    {/snippet}
+    {#snippet status(id)}
+      {#if pick?.id === id}<PickStatus {pick} />{/if}
+    {/snippet}
+  </LessonList>
+</div>
+
+<style>
+  .picker {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+  .over {
+    border-radius: var(--radius-s);
+    outline: 3px dashed var(--accent);
+    outline-offset: var(--space-2);
+  }
+  .file {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    min-height: 2.5rem;
+    padding: 0 var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
+    font-weight: 600;
+    cursor: pointer;
+  }
+  .file:hover {
+    background: var(--sunken);
+  }
+  .file:focus-within {
+    outline: 3px solid var(--focus);
+    outline-offset: 2px;
+  }
+</style>

@@ -1,0 +1,35 @@
+import * as v from 'valibot';
+import { currentEngine } from '../../../../shared/engine/engines.ts';
+import { english } from '../../../../shared/lessons/english/index.ts';
+import { LESSONS } from '../../../../shared/lessons/index.ts';
+import { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { GUIDES, type Guide } from './guides.ts';
+
+/** A built-in lesson, as the start page and the console offer it. */
+export type CatalogueEntry = {
+  readonly id: string;
+  readonly minutes: number;
+  /** The lesson as a lesson file. */
+  readonly file: Lesson;
+  readonly systemTitle: string;
+  readonly guide: Guide | null;
+  /** Everything that a search looks at. */
+  readonly keywords: string;
+};
+
+/** Read from the sources, so that no server is needed. This module is large: import it lazily. */
+export const CATALOGUE: readonly CatalogueEntry[] = LESSONS.map((facts) => {
+  const file = v.parse(Lesson, { ...facts, words: english[facts.id] });
+  const { id, minutes, script, words, runs = {} } = file;
+  const guide = GUIDES[id] ?? null;
+  const systems = [script, ...Object.values(runs), ...Object.values(script.stores ?? {})].flatMap(
+    ({ system }) => (system === undefined ? [] : [system, titleOf(system)]),
+  );
+  const texts = [id, words.title, words.question, words.interview, words.term?.name ?? ''];
+  const keywords = [...texts, ...(guide?.concepts ?? []), ...systems].join(' ');
+  return { id, minutes, file, systemTitle: titleOf(script.system), guide, keywords };
+});
+
+function titleOf(system: string): string {
+  return currentEngine.systems.find(({ id }) => id === system)?.title ?? system;
+}

@@ -1,0 +1,92 @@
+import { operationId, type OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { Scene } from '../../../../shared/scene/model.ts';
+import { checkRehearsal, parseLesson } from '../../../../shared/teaching/check-lesson.ts';
+import { find, type Truth } from '../../../../shared/teaching/facts.ts';
+import { LessonError } from '../../../../shared/teaching/lesson-error.ts';
+import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
+import { planOf, type PlannedSlide } from '../../../../shared/teaching/plan.ts';
+import { rehearse, type Rehearsal } from '../../../../shared/teaching/rehearsal.ts';
+import { compileRun, MAIN } from '../../../../shared/teaching/scripts.ts';
+
+/** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
+export type Problem = { readonly place: string; readonly text: string };
+
+export type PlayedSlide = Pick<PlannedSlide, 'words' | 'section'> & {
+  readonly kind: PlannedSlide['spec']['kind'];
+  readonly id: string | null;
+  /** The slide claims an outcome that did not come about. */
+  readonly isUntrue: boolean;
+  readonly scene: Scene | null;
+};
+
+/** What came of a lesson when bots played it. */
+export type Played = {
+  /** The right choice or number; 0 for a goal that was reached; null where the run does not decide. */
+  readonly answer: number | null;
+  readonly choices: readonly Truth[];
+  /** By index into the script's steps. */
+  readonly requests: ReadonlyMap<number, OperationRecord>;
+  readonly slides: readonly PlayedSlide[];
+};
+
+/** A lesson can have been played and still have a problem, such as a wrong `expected`. */
+export type DryRun = { readonly problem: Problem | null; readonly played: Played | null };
+
+/** Checks and plays the JSON text of a lesson exactly as a server does, yielding often. */
+export function* dryRun(json: string): Generator<void, DryRun> {
+  let played: Played | null = null;
+  try {
+    checkSize(json);
+    const lesson = parseLesson(JSON.parse(json));
+    const rehearsal = yield* rehearse(planOf(lesson));
+    played = summarise(lesson, rehearsal);
+    checkRehearsal(lesson, rehearsal);
+    return { problem: null, played };
+  } catch (error) {
+    return { problem: problemOf(error), played };
+  }
+}
+
+function checkSize(json: string): void {
+  const [kib, max] = [Math.ceil(new TextEncoder().encode(json).length / 1024), LESSON_LIMITS.bytes / 1024];
+  if (kib > max) throw new LessonError('', `it is ${kib} KiB, and the limit is ${max} KiB: shorten it`);
+}
+
+function problemOf(error: unknown): Problem {
+  if (!(error instanceof LessonError)) return { place: '', text: String(error) };
+  const colon = error.message.indexOf(': ');
+  return { place: error.message.slice('lesson.'.length, colon), text: error.message.slice(colon + 2) };
+}
+
+function summarise(lesson: Lesson, { answer, runs, stills }: Rehearsal): Played {
+  return {
+    answer,
+    choices: (lesson.choices ?? []).map((fact) => find(fact, runs).is),
+    requests: requestsOf(lesson, runs.main.operations),
+    slides: planOf(lesson).slides.map(({ spec, words, section, run }, i) => ({
+      kind: spec.kind,
+      id: 'id' in spec ? spec.id : null,
+      words,
+      section,
+      isUntrue: 'when' in spec && spec.when !== undefined && stills[i]?.holds !== true,
+      scene: spec.kind === 'compare' ? null : (stills[i]?.scenes.get(run) ?? null),
+    })),
+  };
+}
+
+function requestsOf(lesson: Lesson, operations: readonly OperationRecord[]): Played['requests'] {
+  const { entries, places } = compileRun(lesson, MAIN);
+  const byId = new Map(operations.map((operation) => [operation.id, operation]));
+  const counts = new Map<string, number>();
+  const requests = new Map<number, OperationRecord>();
+  entries.forEach(({ command }, i) => {
+    if (command.kind !== 'operate') return;
+    const count = (counts.get(command.node) ?? 0) + 1;
+    counts.set(command.node, count);
+    const step = /^steps\[(\d+)\]$/.exec(places[i] ?? '')?.[1];
+    const operation = byId.get(operationId(command.node, count));
+    if (step !== undefined && operation !== undefined) requests.set(Number(step), operation);
+  });
+  return requests;
+}

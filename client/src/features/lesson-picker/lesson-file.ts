@@ -1,0 +1,58 @@
+import { FileTextError } from '../../../../shared/base/file-text.ts';
+import { LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
+import { readFile } from '../../ui/read-file.ts';
+import { lessonsWords } from './words.ts';
+
+const t = lessonsWords.ownFile;
+
+const FILE_KIB_MAX = LESSON_LIMITS.bytes / 1024;
+
+/** The message names the file and says what to correct. */
+export class LessonFileError extends Error {
+  override readonly name = 'LessonFileError';
+}
+
+/** The JSON object in a lesson file; the server checks its fields. Throws LessonFileError. */
+export async function readLessonFile(file: File): Promise<object> {
+  const kib = Math.ceil(file.size / 1024);
+  if (kib > FILE_KIB_MAX) throw new LessonFileError(t.tooLarge(file.name, kib, FILE_KIB_MAX));
+  const text = await readFile(file).catch((error: unknown) => {
+    throw error instanceof FileTextError
+      ? new LessonFileError(t.unreadable(file.name, error.message))
+      : error;
+  });
+  if (text.trim() === '') throw new LessonFileError(t.empty(file.name));
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    // The second parser may fail to load, or run out of stack.
+    throw new LessonFileError(await describeSyntaxError(file.name, text).catch(() => t.noObject(file.name)));
+  }
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new LessonFileError(t.noObject(file.name));
+  return value;
+}
+
+/** `JSON.parse` reports a position only in some browsers, and only for some mistakes. */
+async function describeSyntaxError(name: string, text: string): Promise<string> {
+  const { printParseErrorCode, visit } = await import('jsonc-parser');
+  const messages: string[] = [];
+  visit(
+    text,
+    {
+      onError: (code, _offset, _length, line, column) => {
+        const cause = t.syntaxCauses[printParseErrorCode(code)] ?? t.unexpected;
+        messages.push(t.syntax(name, line + 1, column + 1, cause));
+      },
+    },
+    { disallowComments: true },
+  );
+  return messages[0] ?? t.noObject(name);
+}
+
+/** A lesson as the text of a file: indented, unless that would take it past the size limit. */
+export function lessonFileText(lesson: object): string {
+  const indented = `${JSON.stringify(lesson, null, 2)}\n`;
+  return new TextEncoder().encode(indented).length <= LESSON_LIMITS.bytes ? indented : JSON.stringify(lesson);
+}

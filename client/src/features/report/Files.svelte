@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+  import type { Recording } from '../../../../shared/recording/recording.ts';
+  import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
+  import type { Judged, Script } from '../analysis/judged-run.ts';
+  import { recordingText } from '../analysis/recording-text.ts';
+  import { saveText } from '../../ui/download.ts';
+  import { judgeWords as words } from '../analysis/words.ts';
+  import type { ToldQuestion } from '../../text/questions.ts';
+  import { fetchQuestions } from '../../net/questions.ts';
+  import { fetchRecordedLesson, ownRoomOf } from '../../net/recordings.ts';
+  import { drawFigures, encloseReplay } from './compose.ts';
+  import GradebookButton from './GradebookButton.svelte';
+  import { questionsCsv } from './questions.ts';
+  import { reportHtml } from './report.ts';
+  import { requesterNames } from './requester-names.ts';
+  import { reportWords } from './words.ts';
+  import type { Moment } from '../../moments/key-moments.ts';
+  import Button from '../../ui/Button.svelte';
+  import { toasts } from '../../ui/toast-list.svelte.ts';
+
+  /** A run's report and its operations, as files. Names go in only where they are known and ticked. */
+  type Props = {
+    readonly script: Script;
+    readonly judged: Judged;
+    readonly moments: readonly Moment[];
+    /** The students' names by node, as they are seated now. */
+    readonly names: Readonly<Record<string, string>>;
+    /** The question that a live class is being asked. */
+    readonly question?: ToldQuestion | null;
+    /** The whole recording; null where it cannot be had. */
+    readonly record: () => Promise<Recording | null>;
+  };
+  let { script, judged, moments, names, question = null, record }: Props = $props();
+
+  let withNames = $state(false);
+  let hasPastQuestions = $state(false);
+  let preparing = $state(false);
+  const hasQuestions = $derived(hasPastQuestions || question !== null);
+  const areNodesNamed = $derived(Object.keys(names).length > 0);
+  const name = $derived(script.header.id);
+  const questionNumber = $derived(question?.number);
+
+  $effect(() => {
+    // A question that is put away becomes a past one.
+    void questionNumber;
+    let isCurrent = true;
+    void loadQuestions(false).then((found) => {
+      if (isCurrent && found !== null) hasPastQuestions = found.length > 0;
+    });
+    return () => (isCurrent = false);
+  });
+
+  /** What the class was asked: nothing if this browser lacks the instructor's secret, null if the request fails. */
+  async function loadQuestions(named: boolean): Promise<readonly PastQuestion[] | null> {
+    const own = await ownRoomOf(name);
+    return own === null ? [] : fetchQuestions(own.code, own.secret, named).catch(() => null);
+  }
+
+  async function saveQuestions(): Promise<void> {
+    const questions = (await loadQuestions(withNames)) ?? [];
+    if (questions.length > 0) saveText(`${name}-questions.csv`, 'text/csv', questionsCsv(questions));
+    else toasts.show(question?.is === 'open' ? reportWords.votingOpen : reportWords.questionsFailed, 'fail');
+  }
+
+  /** The page may have missed the start of the class, and the stored recording may lack the latest entries. */
+  function requestersIn(recording: Recording | null): Names {
+    const stored = recording?.entries ?? [];
+    const entries = [...stored, ...script.entries.filter(({ seq }) => seq > stored.length)];
+    if (entries.at(-1)?.seq === entries.length) return requesterNames(entries, names);
+    toasts.show(reportWords.namesFailed, 'fail');
+    return {};
+  }
+
+  async function saveReport(): Promise<void> {
+    preparing = true;
+    const content = { script, judged, moments, lesson: await fetchRecordedLesson(name) };
+    const recording = await record();
+    const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
+    const figures = recording === null ? [] : await drawFigures(recording, judged.operations, moments);
+    const replay =
+      recording === null
+        ? null
+        : await encloseReplay(recording.header, recordingText(recording)).catch(() => null);
+    if (replay === null) toasts.show(words.withoutReplay, 'fail');
+    const questions = await loadQuestions(withNames);
+    if (questions === null) toasts.show(reportWords.questionsFailed, 'fail');
+    saveText(
+      `${name}.html`,
+      'text/html',
+      reportHtml({ ...content, names: requesters, figures, questions: questions ?? [], replay }),
+    );
+    preparing = false;
+  }
+
+  async function saveCsv(): Promise<void> {
+    const requesters = areNodesNamed && withNames ? requestersIn(await record()) : null;
+    saveText(
+      `${name}.csv`,
+      'text/csv',
+      toCsv(operationRows(judged.operations, judged.judgement, requesters)),
+    );
+  }
+</script>
+
+<div>
+  {#if areNodesNamed || hasQuestions}
+    <label><input type="checkbox" bind:checked={withNames} /> {words.withNames}</label>
+  {/if}
+  <Button disabled={preparing} onclick={() => void saveReport()}>
+    {preparing ? words.preparing : words.report}
+  </Button>
+  <Button onclick={() => void saveCsv()}>{words.csv}</Button>
+  {#if hasQuestions}
+    <Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>
+    {#await ownRoomOf(name) then room}
+      {#if room !== null}<GradebookButton {...room} />{/if}
+    {/await}
+  {/if}
+</div>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  label {
+    flex: 1 0 100%;
+    min-height: 2rem;
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { lookUp } from '../../../../shared/base/table.ts';
+  import type { OptionValue, Value } from '../../../../shared/sim/operation.ts';
+  import type { OptionDomain } from '../../../../shared/systems/options.ts';
+  import { firstOf } from './request-draft.ts';
+  import SingleOption from './SingleOption.svelte';
+
+  /** One option of an operation, whatever it may hold. Undefined: not given, so that the default holds. */
+  type Props = {
+    readonly name: string;
+    readonly domain: OptionDomain;
+    readonly text: string;
+    readonly value: OptionValue | undefined;
+    /** Values like the ones that are compared with: a typed number is one where these are. */
+    readonly like: readonly Value[];
+    /** In little room: lists instead of rows of buttons, and the text where the mouse rests. */
+    readonly compact?: boolean;
+    readonly onchange: (value: OptionValue | undefined) => void;
+  };
+  let { name, domain, text, value, like, compact = false, onchange }: Props = $props();
+
+  const fields = $derived(typeof value === 'object' && value !== null ? value : null);
+</script>
+
+{#if domain.kind !== 'record'}
+  <SingleOption {name} {domain} {text} {value} {like} {compact} {onchange} />
+{:else}
+  <fieldset title={compact ? text : undefined}>
+    <label>
+      <input
+        type="checkbox"
+        checked={fields !== null}
+        onchange={({ currentTarget }) => onchange(currentTarget.checked ? firstOf(domain) : undefined)}
+      />
+      {name}
+    </label>
+    {#if fields !== null}
+      {#each domain.fields as field (field.name)}
+        {#if field.kind !== 'record'}
+          <SingleOption
+            name={field.name}
+            domain={field}
+            text=""
+            {like}
+            {compact}
+            value={lookUp(fields, field.name)}
+            onchange={(part) => onchange({ ...fields, [field.name]: (part ?? firstOf(field)) as Value })}
+          />
+        {/if}
+      {/each}
+    {/if}
+    {#if !compact}<p>{text}</p>{/if}
+  </fieldset>
+{/if}
+
+<style>
+  fieldset {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  input {
+    width: 1.4rem;
+    height: 1.4rem;
+    accent-color: var(--ink);
+  }
+  p {
+    font-size: var(--text-xs);
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,118 @@
+<script lang="ts">
+  import type { OptionValue, Value } from '../../../../shared/sim/operation.ts';
+  import type { OptionDomain } from '../../../../shared/systems/options.ts';
+  import { optionText, optionWords as t } from '../../text/operations.ts';
+  import { valueFrom } from './request-draft.ts';
+  import Segmented from '../../ui/Segmented.svelte';
+
+  /** An option that holds one value. Undefined: not given, so that the default holds. */
+  type Props = {
+    readonly name: string;
+    readonly domain: Exclude<OptionDomain, { kind: 'record' }>;
+    readonly text: string;
+    readonly value: OptionValue | undefined;
+    /** Values like the ones that are compared with: a typed number is one where these are. */
+    readonly like: readonly Value[];
+    /** In little room: lists instead of rows of buttons, and the text where the mouse rests. */
+    readonly compact?: boolean;
+    readonly onchange: (value: OptionValue | undefined) => void;
+  };
+  let { name, domain, text, value, like, compact = false, onchange }: Props = $props();
+  const id = $props.id();
+
+  function choose(chosen: string): void {
+    onchange(domain.kind !== 'choice' ? undefined : domain.choices.find((one) => String(one) === chosen));
+  }
+</script>
+
+<div class={['option', { compact }]} title={compact ? text : undefined}>
+  {#if domain.kind === 'choice' && domain.default !== null && domain.choices.length <= 3 && !compact}
+    <Segmented
+      label={name}
+      options={domain.choices.map((choice) => ({ value: String(choice), label: String(choice) }))}
+      value={optionText(value ?? domain.default)}
+      onchange={choose}
+    />
+  {:else}
+    <label for={id}>{name}</label>
+    {#if domain.kind === 'choice'}
+      <select
+        {id}
+        value={optionText(value ?? domain.default ?? '')}
+        onchange={(event) => choose(event.currentTarget.value)}
+      >
+        {#if domain.default === null}<option value="">{t.absent}</option>{/if}
+        {#each domain.choices as choice (choice)}<option value={String(choice)}>{String(choice)}</option
+          >{/each}
+      </select>
+    {:else if domain.kind === 'integer'}
+      <span class="number">
+        <input
+          {id}
+          type="number"
+          step="1"
+          min={domain.min}
+          max={domain.max}
+          placeholder={domain.default === null ? t.absent : String(domain.default)}
+          value={value ?? ''}
+          onchange={({ currentTarget }) =>
+            onchange(currentTarget.value === '' ? undefined : Math.round(currentTarget.valueAsNumber))}
+        />
+        {domain.unit}
+      </span>
+    {:else}
+      <input
+        {id}
+        type="text"
+        maxlength={200}
+        autocomplete="off"
+        autocapitalize="none"
+        placeholder={t.absent}
+        value={value ?? ''}
+        onchange={({ currentTarget: { value: typed } }) =>
+          onchange(typed.trim() === '' ? undefined : valueFrom(typed, like))}
+      />
+    {/if}
+  {/if}
+  {#if text !== '' && !compact}<p>{text}</p>{/if}
+</div>
+
+<style>
+  .option {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  select,
+  input {
+    width: 100%;
+    min-height: var(--target);
+    border-radius: var(--radius-m);
+    font-weight: 600;
+  }
+  .compact select,
+  .compact input {
+    min-height: 2.25rem;
+    border-radius: var(--radius-s);
+    font-weight: 500;
+  }
+  .number {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  p {
+    font-size: var(--text-xs);
+    color: var(--ink-soft);
+  }
+</style>

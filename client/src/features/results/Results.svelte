@@ -1,0 +1,169 @@
+<script lang="ts">
+  import { belongingOf } from '../../../../shared/classroom/recording-id.ts';
+  import type { ActResult } from '../../../../shared/wire/act-result.ts';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { resultsWords as words } from './words.ts';
+  import { loadTitles, type Titles } from './titles.ts';
+
+  /**
+   * What became of the writes in each act of a class that has ended: on the wall, on phones and on the console. It is as
+   * large as the text around it, and as wide as there is room.
+   */
+  type Props = {
+    /** As the event `classroom` has them in `past`, and `GET /api/classrooms/CODE` in `acts`. */
+    readonly acts: readonly (readonly ActResult[])[];
+    /** Each act leads to its replay. Nobody can press on a wall. */
+    readonly links?: boolean;
+  };
+  let { acts, links = true }: Props = $props();
+
+  const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
+  const results = $derived(acts.flat());
+  const titles = $derived(loadTitles(results));
+  const met = $derived(ENDS.filter((end) => results.some(({ writes }) => writes[end] > 0)));
+
+  function detailsOf({ workload, clusters }: ActResult, known: Titles | null): string {
+    const title = known?.workloads.get(workload) ?? workload;
+    return clusters === 1 ? title : `${title}, ${words.clusters(clusters)}`;
+  }
+</script>
+
+{#snippet list(known: Titles | null)}
+  <ol>
+    {#each results as result (result.recording)}
+      {@const { act } = belongingOf(result.recording)}
+      {@const system = known?.systems.get(result.system) ?? result.system}
+      <li>
+        <p class="what">
+          {#if acts.length > 1}<span class="act">{words.act(act)}</span>{/if}
+          <b>{system}</b>
+          <span class="details">{detailsOf(result, known)}</span>
+        </p>
+        {#if links}
+          <a href={pathOf({ name: 'replay', id: result.recording })} aria-label={words.replayOf(system, act)}>
+            {words.replay}
+          </a>
+        {/if}
+        <ul>
+          {#each ENDS as end (end)}
+            <li class={[end, { none: result.writes[end] === 0 }]}>
+              <OutcomeMark outcome={end} size="1.1em" />
+              <b>{result.writes[end]}</b>
+              {words.ends[end]}
+            </li>
+          {/each}
+        </ul>
+        {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
+<section aria-label={words.title}>
+  {#await titles}{@render list(null)}{:then known}{@render list(known)}{/await}
+  {#if met.length === 0}
+    <p class="legend">{words.none}</p>
+  {:else}
+    <dl class="legend">
+      {#each met as end (end)}
+        <div>
+          <dt>{words.ends[end]}</dt>
+          <dd>{words.means[end]}</dd>
+        </div>
+      {/each}
+    </dl>
+  {/if}
+</section>
+
+<style>
+  section {
+    width: 100%;
+    text-align: left;
+    container-type: inline-size;
+  }
+  ol > li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0.4em 1.2em;
+    padding: 0.6em 0;
+    border-bottom: 1px solid var(--line);
+  }
+  .what {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 0.5em;
+    line-height: 1.2;
+  }
+  .what b {
+    font-size: 1.15em;
+  }
+  .act,
+  .details {
+    color: var(--ink-soft);
+    font-size: 0.85em;
+  }
+  .act {
+    flex-basis: 100%;
+    font-weight: 650;
+  }
+  ul,
+  .conflicts {
+    grid-column: 1 / -1;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    gap: 0.3em 0.5em;
+  }
+  ul > li {
+    display: flex;
+    align-items: center;
+    gap: 0.25em;
+    white-space: nowrap;
+  }
+  .none {
+    color: var(--ink-faint);
+  }
+  .none b {
+    font-weight: 400;
+  }
+  .none :global(svg) {
+    opacity: 0.35;
+  }
+  .conflicts {
+    color: var(--info);
+    font-weight: 650;
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    justify-self: start;
+    min-height: var(--target);
+    font-weight: 650;
+  }
+  .legend {
+    margin-top: 0.8em;
+    color: var(--ink-soft);
+    font-size: 0.85em;
+    line-height: 1.35;
+  }
+  dt,
+  dd {
+    display: inline;
+  }
+  dt {
+    font-weight: 700;
+  }
+  dt::after {
+    content: ':';
+  }
+  /* Four numbers have no room beside each other on the smallest phones. */
+  @container (max-width: 17em) {
+    ul {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

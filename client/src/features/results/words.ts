@@ -1,0 +1,26 @@
+import { outcomeWords } from '../../text/operations.ts';
+import { counted } from '../../text/format.ts';
+
+/** What became of writes, as every summary of a class says it. */
+export const resultsWords = {
+  title: 'What happened to the writes',
+  act: (number: number): string => `Act ${number}`,
+  clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
+  none: 'Nobody wrote anything.',
+  ends: {
+    ok: outcomeWords.ok.word,
+    fail: outcomeWords.fail.word,
+    info: outcomeWords.info.word,
+    lost: 'lost',
+  },
+  /** For a legend: what each of these words means. */
+  means: {
+    ok: outcomeWords.ok.text,
+    fail: outcomeWords.fail.text,
+    info: 'Outcome unknown: it may or may not have taken effect.',
+    lost: 'The write was acknowledged, but no node kept it or a newer value.',
+  },
+  conflicts: (count: number): string => counted(count, { one: 'conflict', other: 'conflicts' }),
+  replay: 'Replay',
+  replayOf: (system: string, act: number): string => `Replay of act ${act}: ${system}`,
+} as const;

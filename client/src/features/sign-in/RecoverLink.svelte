@@ -1,0 +1,63 @@
+<script lang="ts">
+  import * as v from 'valibot';
+  import { parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { recoverLink } from '../../net/classes.ts';
+  import { call } from '../../net/http.ts';
+  import { InstructorKey } from '../../net/instructor-key.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { problemOf } from './problem.ts';
+  import { accessWords as words } from './words.ts';
+
+  /** Lets an instructor who knows the password replace a lost private link. */
+  type Props = {
+    readonly classId: () => string | Promise<string>;
+    readonly onrecovered: (room: { readonly code: string; readonly secret: string }) => void;
+  };
+  let { classId, onrecovered }: Props = $props();
+
+  const server = call('/api/sign-in', v.object({ required: v.boolean() })).catch(() => null);
+  let isAsking = $state(false);
+  let isBusy = $state(false);
+  let problem = $state<string | null>(null);
+
+  async function recover(): Promise<void> {
+    isBusy = true;
+    problem = null;
+    try {
+      const room = await recoverLink(await classId());
+      new InstructorKey(parseRoomCode(room.code) ?? room.code).store(room.secret);
+      isAsking = false;
+      onrecovered(room);
+    } catch (error) {
+      problem = problemOf(error);
+    } finally {
+      isBusy = false;
+    }
+  }
+</script>
+
+{#await server then known}
+  {#if known?.required === true}
+    <Button onclick={() => (isAsking = true)}>{words.recover}</Button>
+  {:else if known !== null}
+    <p class="hint">{words.askOperator}</p>
+  {/if}
+{/await}
+
+{#if isAsking}
+  <Dialog title={words.recover} bind:open={isAsking}>
+    <p>{words.recoverText}</p>
+    {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+    <Button tone="primary" disabled={isBusy} onclick={recover}>{words.recoverConfirm}</Button>
+  </Dialog>
+{/if}
+
+<style>
+  .hint {
+    color: var(--ink-soft);
+  }
+  .problem {
+    color: var(--fail);
+  }
+</style>

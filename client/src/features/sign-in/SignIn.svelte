@@ -1,0 +1,19 @@
+<script lang="ts">
+  import { setSignInPrompt } from '../../net/sign-in.ts';
+
+  /** Shows the sign-in form whenever a request on this page is refused for lack of it. */
+  let waiting = $state.raw<readonly ((isSignedIn: boolean) => void)[]>([]);
+
+  setSignInPrompt(() => new Promise((resolve) => (waiting = [...waiting, resolve])));
+
+  const loadDialog = () => import('./SignInDialog.svelte');
+
+  function ondone(isSignedIn: boolean): void {
+    for (const resolve of waiting) resolve(isSignedIn);
+    waiting = [];
+  }
+</script>
+
+{#if waiting.length > 0}
+  {#await loadDialog() then { default: SignInDialog }}<SignInDialog {ondone} />{/await}
+{/if}

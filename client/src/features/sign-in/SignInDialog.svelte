@@ -1,0 +1,68 @@
+<script lang="ts">
+  import * as v from 'valibot';
+  import { readReply, withJson } from '../../net/reply.ts';
+  import { setSignInToken } from '../../net/sign-in.ts';
+  import { sendRequest } from '../../net/transport.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { problemOf } from './problem.ts';
+  import { accessWords as words } from './words.ts';
+
+  let { ondone }: { readonly ondone: (isSignedIn: boolean) => void } = $props();
+
+  let password = $state('');
+  let problem = $state<string | null>(null);
+  let isBusy = $state(false);
+  let input = $state<HTMLInputElement>();
+
+  // The dialog would focus its close button.
+  $effect(() => {
+    if (input !== undefined) setTimeout(() => input?.focus());
+  });
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isBusy) return;
+    isBusy = true;
+    problem = null;
+    try {
+      const sent = sendRequest('/api/sign-in', withJson('POST', { password }));
+      setSignInToken((await readReply(sent, v.object({ token: v.string() }))).token);
+      ondone(true);
+    } catch (error) {
+      problem = problemOf(error);
+      input?.select();
+    } finally {
+      isBusy = false;
+    }
+  }
+</script>
+
+<Dialog title={words.title} open onclose={() => ondone(false)}>
+  <form onsubmit={submit}>
+    <p>{words.why}</p>
+    <Field
+      label={words.password}
+      type="password"
+      autocomplete="current-password"
+      required
+      error={problem}
+      bind:value={password}
+      bind:element={input}
+    />
+    <Button type="submit" tone="primary" wide>{words.signIn}</Button>
+    <p class="students">{words.students}</p>
+  </form>
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+  .students {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** The requests that decided the answer, under the name of their run. */
+  const { lines }: { readonly lines: readonly EvidenceLine[] } = $props();
+
+  const LINES_MAX = 5;
+  const shown = $derived(lines.slice(-LINES_MAX));
+</script>
+
+<ul>
+  {#each shown as { run, who, action, outcome, got, error, waited }, index (index)}
+    {#if run !== null && run !== shown[index - 1]?.run}<li class="run">{words.run} <bdi>{run}</bdi></li>{/if}
+    <li>
+      <OutcomeMark {outcome} size="1.1em" />
+      <p>
+        <b><bdi>{who}</bdi>:</b>
+        <bdi>{action}</bdi> →
+        <b class={outcome}
+          >{outcome === 'ok' && got !== null ? words.returned(got) : words.outcomes[outcome]}</b
+        >
+        {#if waited !== undefined}<b class="info">{words.after(waited)}</b>{/if}
+        {#if error !== null}<small>{error}</small>{/if}
+      </p>
+    </li>
+  {/each}
+  {#if lines.length > shown.length}<li class="run">{words.moreRequests(lines.length - shown.length)}</li>{/if}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.25em;
+  }
+  li {
+    display: flex;
+    gap: 0.4em;
+  }
+  li :global(svg) {
+    margin-top: 0.08em;
+  }
+  .run {
+    display: block;
+    color: var(--ink-soft);
+    font-size: 0.9em;
+  }
+  .fail {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+  small {
+    display: block;
+    overflow: hidden;
+    color: var(--ink-faint);
+    font-size: 0.8em;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  p {
+    min-width: 0;
+  }
+</style>

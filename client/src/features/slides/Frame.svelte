@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { isSolo } from '../../ui/site.ts';
+  import Canvas from './Canvas.svelte';
+  import Fitted from './Fitted.svelte';
+  import { typedAddress, type JoinDetails } from './join-details.ts';
+  import { slideWords as words } from './words.ts';
+
+  /** What surrounds every slide: where the class is in the lesson, and how latecomers join. */
+  type Props = {
+    readonly section: string;
+    readonly title: string;
+    readonly progress: { readonly step: number; readonly steps: number } | null;
+    readonly join: JoinDetails;
+    readonly children: Snippet;
+  };
+  const { section, title, progress, join, children }: Props = $props();
+</script>
+
+<Canvas>
+  <div class="frame">
+    {#if progress !== null}
+      <div
+        class="progress"
+        role="img"
+        aria-label={words.progress(progress.step, progress.steps)}
+        style:width="{(100 * progress.step) / progress.steps}%"
+      ></div>
+    {/if}
+    <div class="top">
+      <p class="section">{section}</p>
+      <p class="title"><bdi>{title}</bdi></p>
+      {#if !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
+          <p class="join">
+            <span class={{ new: join.isNewAddress }}
+              >{join.isNewAddress ? words.newAddress : words.joinAt}</span
+            >
+            {typedAddress(join.url)}
+            <b>{join.code}</b>
+          </p>
+        </Fitted>{/if}
+    </div>
+    {@render children()}
+  </div>
+</Canvas>
+
+<style>
+  .frame {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.5em;
+  }
+  .progress {
+    position: absolute;
+    inset: 0 auto auto 0;
+    height: 0.25em;
+    background: var(--accent);
+    transition: width var(--gentle);
+  }
+  .top {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) fit-content(55%);
+    align-items: center;
+    gap: 0.6em;
+    color: var(--ink-faint);
+    font-size: 0.92em;
+    font-weight: 550;
+  }
+  .section,
+  .new {
+    padding: 0.15em 0.65em;
+    border-radius: var(--radius-pill);
+    background: var(--accent-tint);
+    color: var(--accent);
+    font-weight: 700;
+  }
+  .title {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .join {
+    text-align: end;
+  }
+  b {
+    margin-inline-start: 0.4em;
+    color: var(--ink);
+    font-size: 1.2em;
+    font-weight: 750;
+    letter-spacing: 0.03em;
+    white-space: nowrap;
+  }
+</style>

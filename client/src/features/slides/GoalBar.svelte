@@ -1,0 +1,35 @@
+<script lang="ts">
+  import type { GoalProgress } from '../../../../shared/teaching/slide.ts';
+  import Fitted from './Fitted.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** How many clusters have reached the goal. `showsText`: false where the goal is on the slide already. */
+  const { goal, showsText }: { readonly goal: GoalProgress; readonly showsText: boolean } = $props();
+</script>
+
+<div class={['goal', { reached: goal.reached > 0 }]}>
+  <b>{words.goal}</b>
+  <Fitted maxHeight="calc(3 * var(--unit))"
+    >{#if showsText}<p dir="auto">{goal.text}</p>{/if}</Fitted
+  >
+  <strong class="tabular" role="status">{words.goalProgress(goal.reached, goal.clusters)}</strong>
+</div>
+
+<style>
+  .goal {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0.8em;
+    padding: 0.45em 0.9em;
+    border-radius: 0.6em;
+    background: var(--accent-tint);
+    font-size: 1.1em;
+  }
+  .reached {
+    background: var(--ok-tint);
+  }
+  .reached strong {
+    color: var(--ok);
+  }
+</style>

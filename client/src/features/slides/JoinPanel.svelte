@@ -1,0 +1,104 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import QrCode from '../../ui/QrCode.svelte';
+  import Canvas from './Canvas.svelte';
+  import Fitted from './Fitted.svelte';
+  import { typedAddress, type JoinDetails } from './join-details.ts';
+  import { slideWords as words } from './words.ts';
+
+  /** How to join, as large as the wall. */
+  type Props = {
+    readonly title: string;
+    readonly join: JoinDetails;
+    readonly students: number;
+    /** Shown below the number of students. */
+    readonly children?: Snippet;
+  };
+  const { title, join, students, children }: Props = $props();
+</script>
+
+<Canvas>
+  <div class="panel">
+    <Fitted maxHeight="calc(6.6 * var(--unit))"><h2 dir="auto">{title}</h2></Fitted>
+    <div class="how">
+      <Fitted>
+        <div class="typed">
+          <p class={['label', { new: join.isNewAddress }]}>
+            {join.isNewAddress ? words.newAddress : words.joinAt}
+          </p>
+          <p class="address">{typedAddress(join.url)}</p>
+          <p class="label">{words.roomCode}</p>
+          <p class="code">{join.code}</p>
+        </div>
+      </Fitted>
+      <div class="qr-cell">
+        {#if join.url !== ''}<div class="qr"><QrCode text={join.url} label={words.qr(join.url)} /></div>{/if}
+      </div>
+    </div>
+    <div>
+      <p class="count tabular">{words.joined(students)}</p>
+      {@render children?.()}
+    </div>
+  </div>
+</Canvas>
+
+<style>
+  .panel {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.8em;
+    padding: 0.9em 0.6em 0.6em;
+  }
+  h2 {
+    padding-block: 0.06em;
+    font-size: 2.8em;
+    font-weight: 780;
+    letter-spacing: -0.03em;
+    line-height: 1.1;
+  }
+  .how {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
+    gap: 1.5em;
+  }
+  .typed {
+    align-self: center;
+  }
+  .label {
+    color: var(--ink-faint);
+    font-size: 1.25em;
+    font-weight: 550;
+  }
+  .new {
+    color: var(--accent);
+    font-weight: 750;
+  }
+  .address {
+    margin-bottom: 0.5em;
+    font-size: 2.1em;
+    font-weight: 650;
+    letter-spacing: -0.02em;
+  }
+  .code {
+    color: var(--accent);
+    font-size: 5.6em;
+    font-weight: 800;
+    line-height: 1.21;
+    white-space: nowrap;
+  }
+  .qr-cell {
+    display: grid;
+    place-items: center end;
+    container-type: size;
+  }
+  .qr {
+    width: 100cqmin;
+    overflow: hidden;
+    border-radius: 0.8em;
+    box-shadow: var(--shadow);
+  }
+  .count {
+    font-size: 1.6em;
+    font-weight: 650;
+  }
+</style>

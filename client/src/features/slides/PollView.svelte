@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { questionWords, type ToldQuestion } from '../../text/questions.ts';
+  import ChoiceVotes from './ChoiceVotes.svelte';
+  import Fitted from './Fitted.svelte';
+  import Frame from './Frame.svelte';
+  import Headline from './Headline.svelte';
+  import type { JoinDetails } from './join-details.ts';
+  import QuestionSlide from './QuestionSlide.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** A question of the teacher's own: the choices, then the votes, then what came true. */
+  type Props = { readonly poll: ToldQuestion; readonly title?: string; readonly join: JoinDetails };
+  const { poll, title = '', join }: Props = $props();
+
+  const right = $derived(poll.right ?? []);
+  const clusters = $derived(right.reduce((sum, count) => sum + count, 0));
+  const isGoal = $derived(poll.kind === 'goal');
+  const showsVotes = $derived(poll.is === 'graded' || (poll.is === 'revealed' && !isGoal));
+  /** Null before grading. */
+  const answer = $derived.by(() => {
+    if (poll.is !== 'graded') return null;
+    if (isGoal) return clusters === 0 ? questionWords.goalMissed : questionWords.goalReached;
+    const { found = null, unit = '' } = poll.span ?? {};
+    if (found !== null) return questionWords.cameOut(questionWords.number(found, unit));
+    const [first, ...others] = poll.choices.filter((_, index) => (right[index] ?? 0) > 0);
+    if (first === undefined) return words.noGrade;
+    return others.length === 0 ? first : words.clustersDiffer;
+  });
+</script>
+
+<Frame section={isGoal ? words.goal : words.poll} {title} progress={null} {join}>
+  {#if showsVotes}
+    <div class="votes">
+      <Headline text={answer ?? poll.text} />
+      <Fitted>
+        <div class="details">
+          {#if answer !== null}<p class="asked" dir="auto">{poll.text}</p>{/if}
+          {#if !isGoal}
+            <ChoiceVotes
+              choices={poll.choices}
+              isNumbered={poll.kind === 'choice'}
+              counts={poll.counts ?? []}
+              {right}
+            />
+            {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{words.bothVotes}</p>{/if}
+          {:else if clusters > 1}
+            <p>{words.goalReachedIn(clusters)}</p>
+          {/if}
+          {#if poll.by !== null}<p>{questionWords.by(poll.by)}</p>{/if}
+        </div>
+      </Fitted>
+    </div>
+  {:else}
+    <QuestionSlide
+      content={{
+        kind: 'question',
+        scene: null,
+        goal: null,
+        question: {
+          text: poll.text,
+          kind: poll.kind,
+          choices: poll.choices,
+          range: poll.span,
+          isOpen: poll.is === 'open',
+          round: poll.vote,
+          answered: poll.answered?.count ?? 0,
+          students: poll.answered?.of ?? 0,
+        },
+      }}
+    />
+  {/if}
+</Frame>
+
+<style>
+  .votes {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.6em;
+  }
+  .details {
+    display: flex;
+    flex-direction: column;
+    gap: 0.5em;
+    font-size: 1.35em;
+  }
+  .details > :global(ol) {
+    flex: 1 0 auto;
+  }
+  .legend {
+    color: var(--ink-faint);
+    font-size: 0.75em;
+    text-align: end;
+  }
+  .asked {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import type { Slide } from '../../../../shared/teaching/slide.ts';
+  import type { ToldQuestion } from '../../text/questions.ts';
+  import CompareSlide from './CompareSlide.svelte';
+  import DebriefSlide from './by-hand/DebriefSlide.svelte';
+  import MomentSlide from './by-hand/MomentSlide.svelte';
+  import PlotSlide from './by-hand/PlotSlide.svelte';
+  import RoundSlide from './by-hand/RoundSlide.svelte';
+  import Frame from './Frame.svelte';
+  import JoinPanel from './JoinPanel.svelte';
+  import PollView from './PollView.svelte';
+  import QuestionSlide from './QuestionSlide.svelte';
+  import ResultSlide from './ResultSlide.svelte';
+  import SceneSlide from './SceneSlide.svelte';
+  import SummarySlide from './SummarySlide.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** A lesson's slide. It fills its box, which needs a height, and scales with it. */
+  type Props = {
+    readonly slide: Slide;
+    /** The room code as it is shown: `K7M-2QD`. */
+    readonly code: string;
+    readonly joinUrl: string;
+    readonly isNewAddress?: boolean;
+    /** The class's current question. It covers the slide while `slide.hasPoll`. */
+    readonly poll?: ToldQuestion | null;
+  };
+  const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
+
+  const { content, lesson } = $derived(slide);
+  const join = $derived({ code, url: joinUrl, isNewAddress });
+</script>
+
+{#if slide.hasPoll && poll !== null}
+  <PollView {poll} title={lesson.title} {join} />
+{:else if content.kind === 'lobby'}
+  <JoinPanel title={lesson.title} {join} students={content.students} />
+{:else}
+  <Frame
+    section={slide.isReview ? words.review : (words.kinds[content.kind] ?? words.sections[slide.section])}
+    title={lesson.title}
+    progress={{ step: slide.index, steps: slide.count - 1 }}
+    {join}
+  >
+    {#if content.kind === 'scene'}
+      <SceneSlide {content} />
+    {:else if content.kind === 'round'}
+      <RoundSlide {content} />
+    {:else if content.kind === 'debrief'}
+      <DebriefSlide {content} />
+    {:else if content.kind === 'moment'}
+      <MomentSlide {content} />
+    {:else if content.kind === 'plot'}
+      <PlotSlide {content} />
+    {:else if content.kind === 'question'}
+      <QuestionSlide {content} />
+    {:else if content.kind === 'result'}
+      <ResultSlide {content} />
+    {:else if content.kind === 'compare'}
+      <CompareSlide {content} />
+    {:else}
+      <SummarySlide {content} />
+    {/if}
+  </Frame>
+{/if}

@@ -1,0 +1,127 @@
+<script lang="ts">
+  import DecisionFacts from '../../decisions/DecisionFacts.svelte';
+  import { describeDamage } from '../../../../../shared/analysis/damage.ts';
+  import { wordDecision } from '../../../text/decisions.ts';
+  import Caption from '../Caption.svelte';
+  import type { ContentOf } from '../content.ts';
+  import Fitted from '../Fitted.svelte';
+  import Picture from '../Picture.svelte';
+  import { roundWords as words } from './words.ts';
+
+  /** One decision as it stood on its student's phone, beside what the node could not know. */
+  const { content }: { readonly content: ContentOf<'moment'> } = $props();
+
+  const { moment } = $derived(content);
+  const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
+  const outcome = $derived.by(() => {
+    if (moment === null || text === null) return null;
+    const { move, damage } = moment;
+    return `${words.move(move)} ${damage === null ? text.option(move.option).effect : describeDamage(damage)}`;
+  });
+</script>
+
+<div class="moment">
+  <Caption caption={content.caption} {outcome} />
+  {#if moment === null || text === null}
+    <p class="empty" role="status">{content.isLoading ? words.loading : words.noMoment}</p>
+  {:else}
+    <div class="sides">
+      <h3>{words.saw(moment.move.node)}</h3>
+      <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
+      <div class="phone">
+        <Fitted>
+          <div class="screen">
+            <p class="title">{text.title}</p>
+            <div class="facts"><DecisionFacts facts={text.facts} /></div>
+            <ul>
+              {#each moment.move.options as option (option)}
+                {@const isChosen = option === moment.move.option}
+                <li class={{ chosen: isChosen }}>
+                  {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
+                </li>
+              {/each}
+            </ul>
+          </div>
+        </Fitted>
+      </div>
+      <Picture scene={moment.scene} isCompact />
+    </div>
+  {/if}
+</div>
+
+<style>
+  .moment {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.4em;
+  }
+  .empty {
+    place-self: center;
+    color: var(--ink-faint);
+  }
+  .sides {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / 15em minmax(0, 1fr);
+    gap: 0.3em 1em;
+  }
+  h3 {
+    display: flex;
+    justify-content: space-between;
+    font-size: 1.15em;
+    font-weight: 750;
+  }
+  h3 span {
+    color: var(--ink-soft);
+    font-size: 0.8em;
+    font-weight: 550;
+  }
+  .phone {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    padding: 0.7em;
+    border: 0.2em solid var(--ink);
+    border-radius: 1.1em;
+    background: var(--accent-tint);
+  }
+  .screen {
+    display: grid;
+    grid-template-rows: auto 1fr auto;
+    align-items: start;
+    gap: 0.5em;
+  }
+  .title {
+    font-size: 1.35em;
+    font-weight: 800;
+    line-height: 1.12;
+  }
+  .facts {
+    padding: 0.5em;
+    border-radius: 0.6em;
+    background: var(--surface);
+  }
+  ul {
+    display: grid;
+    gap: 0.3em;
+  }
+  li {
+    padding: 0.3em;
+    border: 0.08em solid var(--line-strong);
+    border-radius: 0.6em;
+    color: var(--ink-soft);
+    font-weight: 700;
+    text-align: center;
+  }
+  .chosen {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  small {
+    margin-inline-start: 0.6em;
+    font-size: 0.85em;
+    font-weight: 500;
+  }
+  small::before {
+    content: '← ';
+  }
+</style>

@@ -1,0 +1,143 @@
+<script lang="ts">
+  import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
+  import type { PlotPanel } from '../../../../../shared/teaching/slide.ts';
+  import Marker from './Marker.svelte';
+  import { roundWords as words } from './words.ts';
+
+  type Props = {
+    readonly panel: PlotPanel;
+    readonly labels: ScoreLabels;
+    readonly okMax: number;
+    readonly damageMax: number;
+  };
+  const { panel, labels, okMax, damageMax }: Props = $props();
+
+  const TICKS_MAX = 5;
+
+  /** Clusters with the same score share a marker, which counts them. */
+  const spots = $derived.by(() => {
+    const keyOf = ({ ok, damage }: RoundScore): string => `${ok} ${damage}`;
+    const distinct = new Map(panel.clusters.map((score) => [keyOf(score), score]));
+    return [...distinct].map(([key, score]) => {
+      return { key, score, count: panel.clusters.filter((other) => keyOf(other) === key).length };
+    });
+  });
+  const [first, second] = $derived(panel.bots);
+  const description = $derived(
+    [
+      ...spots.map(({ score, count }) => words.point(words.clusters(count), score, labels)),
+      ...panel.bots.map((bot) => words.point(bot.label, bot, labels)),
+    ].join(' '),
+  );
+
+  function ticks(max: number): number[] {
+    const step = [1, 2, 5, 10, 20, 50].find((one) => max / one <= TICKS_MAX) ?? max;
+    return Array.from({ length: Math.floor(max / step) + 1 }, (_, i) => i * step);
+  }
+  const x = (ok: number): string => `${(100 * ok) / okMax}%`;
+  const y = (damage: number): string => `${(100 * damage) / damageMax}%`;
+</script>
+
+<div class="panel">
+  <h3 dir="auto">{panel.label}</h3>
+  <div class="area" role="img" aria-label={description}>
+    {#each ticks(damageMax) as tick (tick)}
+      <div class="rule" style:bottom={y(tick)}><span class="tabular">{tick}</span></div>
+    {/each}
+    {#each ticks(okMax) as tick (tick)}<span class="tick tabular" style:left={x(tick)}>{tick}</span>{/each}
+    <div class="point ideal" style:left={x(panel.requests)} style:bottom={y(0)}>
+      ★<small>{words.ideal}</small>
+    </div>
+    {#if first !== undefined && second !== undefined}
+      <svg aria-hidden="true">
+        <line
+          x1={x(first.ok)}
+          y1={y(damageMax - first.damage)}
+          x2={x(second.ok)}
+          y2={y(damageMax - second.damage)}
+        />
+      </svg>
+    {/if}
+    {#each panel.bots as bot, i (i)}
+      <div class="point" style:left={x(bot.ok)} style:bottom={y(bot.damage)}>
+        <Marker shape={i === 0 ? 'square' : 'diamond'} />
+      </div>
+    {/each}
+    {#each [...spots].sort((a, b) => a.count - b.count) as { key, score, count } (key)}
+      <div class="point" style:left={x(score.ok)} style:bottom={y(score.damage)}>
+        <Marker shape="cluster" text={count > 1 ? String(count) : ''} />
+      </div>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .panel {
+    display: grid;
+    flex: 1;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    min-width: 0;
+    padding-top: 0.4em;
+    border: 1px solid var(--line);
+    border-radius: 0.7em;
+    background: var(--surface);
+  }
+  h3 {
+    font-size: 1em;
+    font-weight: 750;
+    text-align: center;
+  }
+  .area {
+    position: relative;
+    margin: 1.5em 1.5em 2.5em 2.3em;
+  }
+  .area > * {
+    position: absolute;
+  }
+  .rule {
+    inset-inline: 0;
+    border-top: 1px solid var(--line);
+  }
+  .rule span,
+  .tick {
+    color: var(--ink-soft);
+    font-size: 1.1em;
+    font-weight: 600;
+  }
+  .rule span {
+    position: absolute;
+    right: calc(100% + 1em);
+    translate: 0 -50%;
+    white-space: nowrap;
+  }
+  .tick {
+    top: calc(100% + 0.85em);
+    translate: -50% 0;
+    white-space: nowrap;
+  }
+  svg {
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+    stroke: var(--line-strong);
+    stroke-dasharray: 0.3em;
+    stroke-width: 0.1em;
+  }
+  .point {
+    translate: -50% 50%;
+  }
+  .ideal {
+    color: var(--ok);
+    font-size: 1.5em;
+    line-height: 1;
+  }
+  small {
+    position: absolute;
+    bottom: 100%;
+    left: 50%;
+    font-size: 0.65em;
+    font-weight: 700;
+    translate: -50% 0;
+    white-space: nowrap;
+  }
+</style>

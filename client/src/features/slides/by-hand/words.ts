@@ -1,0 +1,35 @@
+import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
+import type { ShownCluster } from '../../../../../shared/teaching/slide.ts';
+import { moveText } from '../../../text/decisions.ts';
+import { counted } from '../../../text/format.ts';
+
+/** Text on the slides about decisions by hand. They name nodes, never people. */
+export const roundWords = {
+  decide: 'Decide on your phone. You know only what your node knows.',
+  over: 'The round is over.',
+  cluster: (number: number): string => `Cluster ${number}`,
+  deciding: 'deciding',
+  progress: (share: number): string => `${Math.round(100 * share)}% of the round`,
+  finishedClusters: (finished: number, of: number): string => `${finished} of ${of} clusters have finished`,
+
+  loading: 'Replaying the round…',
+  shown: ({ shown, clusters }: ShownCluster): string =>
+    clusters > 1 ? `Cluster ${shown} of ${clusters}` : '',
+  inClass: (count: number): string => `${count} in the class`,
+  noDamage: ({ fail }: RoundScore, labels: ScoreLabels): string =>
+    fail === 0 ? 'Nothing broke.' : `Nothing broke, but there was a price. ${labels.fail}: ${fail}.`,
+  move: moveText,
+  byRule: 'The rule would have done that too.',
+  moreDamage: (count: number): string => `and ${count} more`,
+
+  saw: (node: string): string => `What ${node} saw`,
+  truth: 'What was really going on',
+  chosen: 'chosen',
+  noMoment: 'No node had anything to decide.',
+
+  yourClusters: (clusters: number): string => (clusters === 1 ? 'Your cluster' : 'Your clusters'),
+  ideal: 'ideal',
+  point: (who: string, { ok, damage }: RoundScore, labels: ScoreLabels): string =>
+    `${who}: ${labels.ok} ${ok}, ${labels.damage} ${damage}.`,
+  clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
+} as const;

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { check as t } from './words.ts';
+  import { common } from '../../text/common.ts';
+  import Button from '../../ui/Button.svelte';
+  import CopyText from '../../ui/CopyText.svelte';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { announce } from '../../ui/announce.svelte.ts';
+  import { runChecks, verdictOf, type Finding } from './checks.ts';
+
+  /** A test of whether this device can take part from this network, in plain words and before the class begins. */
+  let findings = $state.raw<readonly Finding[]>([]);
+  let running = $state(true);
+  const verdict = $derived(running ? null : verdictOf(findings));
+
+  void run();
+
+  async function run(): Promise<void> {
+    running = true;
+    findings = [];
+    await runChecks((found) => (findings = found));
+    running = false;
+    announce(t[verdictOf(findings)]);
+  }
+
+  const networkText = t.copyText(
+    location.hostname,
+    location.port || (location.protocol === 'https:' ? '443' : '80'),
+  );
+</script>
+
+<Page title="{t.title} · {common.product}">
+  <div class="card">
+    <h1>{t.title}</h1>
+    <p class="verdict">
+      {#if verdict === null}{t.running}{:else}<b>{t[verdict]}</b>{/if}
+    </p>
+    <ul>
+      {#each findings as finding (finding.name)}
+        <li>
+          <OutcomeMark outcome={finding.class} size={26} />
+          <div>
+            <p class="name">{t.names[finding.name]}</p>
+            <p class="text">{finding.text}</p>
+          </div>
+        </li>
+      {/each}
+    </ul>
+    <Button onclick={run} disabled={running} wide>{t.again}</Button>
+  </div>
+  <section>
+    <h2>{t.copyTitle}</h2>
+    <p>{networkText}</p>
+    <CopyText text={networkText} label={t.copyTitle} />
+  </section>
+</Page>
+
+<style>
+  .card,
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+  }
+  .card {
+    padding: var(--space-5) var(--space-4);
+  }
+  h1 {
+    font-size: var(--text-xl);
+  }
+  h2 {
+    font-size: var(--text-m);
+  }
+  .verdict {
+    min-height: 2.9em;
+    font-size: var(--text-l);
+  }
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-3) 0;
+    border-top: 1px solid var(--line);
+  }
+  .name {
+    font-weight: 650;
+  }
+  .text {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  section {
+    margin-top: var(--space-5);
+    font-size: var(--text-s);
+  }
+</style>

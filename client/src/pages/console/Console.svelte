@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { consoleWords } from './words.ts';
+  import { InstructorKey } from '../../net/instructor-key.ts';
+  import Door from './shell/Door.svelte';
+  import Connected from './shell/Connected.svelte';
+
+  /** The instructor's door: whoever has the room's key comes to its console. */
+  let { code: typed }: { readonly code: string } = $props();
+
+  const code = $derived(parseRoomCode(typed));
+  const key = $derived(code === null ? null : new InstructorKey(code));
+  let pasted: string | null = $state(null);
+  const secret = $derived(pasted ?? key?.take(location) ?? null);
+
+  /** A private link opened where this console is open already changes the fragment only. */
+  function onhashchange(): void {
+    pasted = key?.take(location) ?? pasted;
+  }
+</script>
+
+<svelte:head>
+  <title>{consoleWords.pageTitle(code === null ? typed : formatRoomCode(code))}</title>
+</svelte:head>
+<svelte:window {onhashchange} />
+
+{#if code === null || key === null}
+  <Door why="no-room" code={typed} />
+{:else if secret === null}
+  <Door why="no-key" {code} onkey={(given: string) => (pasted = given)} />
+{:else}
+  {#key secret}<Connected {code} {key} {secret} onkey={(given: string) => (pasted = given)} />{/key}
+{/if}

@@ -1,0 +1,101 @@
+<script lang="ts">
+  import Segmented from '../../../ui/Segmented.svelte';
+  import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
+  import Refused from '../shell/Refused.svelte';
+  import ClusterTile from './ClusterTile.svelte';
+  import { actWords } from './words.ts';
+
+  /** All clusters of the act: one is in view, and commands go to all of them or to that one. */
+  type Props = { readonly classroom: ConsoleClassroom; readonly inView: string };
+  let { classroom, inView }: Props = $props();
+
+  const words = actWords.clusters;
+  const { cues } = $derived(classroom);
+  const clusters = $derived(classroom.news?.clusters ?? []);
+  const wall = $derived(classroom.news?.wall ?? []);
+  const isMixed = $derived(new Set(clusters.map(({ system }) => system)).size > 1);
+
+  /** Another cluster that the wall shows alone, so that this one can be put beside it. */
+  const beside = $derived(wall.find((id) => id !== inView) ?? null);
+  const wallChoice = $derived(
+    wall.length === 0 ? 'all' : wall.length > 1 ? 'both' : wall[0] === inView ? 'one' : '',
+  );
+  const wallChoices = $derived([
+    { value: 'all', label: words.allOnWall },
+    { value: 'one', label: words.oneOnWall },
+    ...(beside === null ? [] : [{ value: 'both', label: words.both }]),
+  ]);
+
+  function showOnWall(choice: string): void {
+    const chosen = choice === 'all' ? [] : choice === 'both' && beside !== null ? [beside, inView] : [inView];
+    void cues.wall(chosen);
+  }
+</script>
+
+<section aria-label={words.title}>
+  <div class="choices">
+    <Segmented
+      compact
+      label={words.reach}
+      options={[
+        { value: 'all', label: words.all },
+        { value: 'one', label: words.one },
+      ]}
+      bind:value={classroom.reach}
+    />
+    <Segmented compact label={words.wall} options={wallChoices} bind:value={() => wallChoice, showOnWall} />
+  </div>
+  <ul class={{ many: clusters.length > 8 }}>
+    {#each clusters as cluster, i (cluster.id)}
+      <li>
+        <ClusterTile
+          {cluster}
+          number={i + 1}
+          showsSystem={isMixed}
+          isInView={cluster.id === inView}
+          isOnWall={wall.includes(cluster.id)}
+          onlook={() => void cues.look(cluster.id)}
+        />
+      </li>
+    {/each}
+  </ul>
+  <Refused commands={cues} control="look" />
+  <Refused commands={cues} control="wall" />
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-start;
+    gap: var(--space-1) var(--space-3);
+  }
+  .choices {
+    display: grid;
+    gap: var(--space-1);
+  }
+  .choices :global(fieldset) {
+    display: flex;
+    align-items: center;
+  }
+  .choices :global(legend) {
+    flex: none;
+    float: left;
+    width: 8.25rem;
+    white-space: nowrap;
+    margin: 0;
+    font-size: var(--text-xs);
+  }
+  ul {
+    display: grid;
+    flex: 1 1 24rem;
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
+    gap: var(--space-1);
+    max-height: 8.75rem;
+    padding: 2px;
+    overflow-y: auto;
+  }
+  .many {
+    grid-template-columns: repeat(auto-fill, minmax(8.25rem, 1fr));
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import UsersRound from '@lucide/svelte/icons/users-round';
+  import Button from '../../../ui/Button.svelte';
+  import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
+  import Refused from '../shell/Refused.svelte';
+  import { actWords } from './words.ts';
+
+  /** Students who found no free node, or share one, and the ways to make room. */
+  let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
+
+  const words = actWords.crowd;
+  const { cues } = $derived(classroom);
+  const waiting = $derived(classroom.news?.waiting ?? 0);
+  const overflow = $derived(classroom.news?.overflow);
+  const sharing = $derived(classroom.news?.sharing ?? []);
+  const shared = $derived(new Set(sharing.map(({ cluster, node }) => `${cluster} ${node}`)).size);
+  const isOver = $derived(classroom.news?.ended ?? false);
+</script>
+
+{#if !isOver && (waiting > 0 || shared > 0)}
+  <div class={{ alarm: waiting > 0 }}>
+    <UsersRound size={20} aria-hidden="true" />
+    <p role="status">
+      {#if waiting > 0}<strong>{words.waiting(waiting)}</strong>{/if}
+      {#if waiting > 0 && overflow !== 'refuse'}{words.welcome}{/if}
+      {#if shared > 0}{words.sharing(sharing.length, shared)}{/if}
+    </p>
+    {#if waiting > 0 && overflow === 'refuse'}
+      <Button size="s" tone="primary" onclick={() => void cues.overflow('share')}>{words.share}</Button>
+      <Button size="s" onclick={() => void cues.overflow('grow')}>{words.grow}</Button>
+    {/if}
+    <Button size="s" onclick={() => (classroom.overlay = 'act')}>{words.more}</Button>
+    <Refused commands={cues} control="overflow" />
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    padding: var(--space-1) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--text-s);
+  }
+  .alarm {
+    border: 2px solid var(--info);
+    background: var(--info-tint);
+  }
+  p {
+    flex: 1 1 14rem;
+  }
+</style>

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import ClusterForm from '../../../features/cluster-setup/ClusterForm.svelte';
+  import type { OpeningDraft } from '../../../features/cluster-setup/draft.svelte.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { outlookOf, startOf } from './next-act.ts';
+  import { actWords as words } from './words.ts';
+
+  /** The same people, with what they are to play next. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const { classroom } = $derived(desk);
+  const { cues, news } = $derived(classroom);
+
+  async function begin({ forms, overflow }: OpeningDraft): Promise<string | null> {
+    if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
+    const act = (news?.act ?? 0) + 1;
+    if (!(await cues.act(forms, overflow))) return cues.refusal('act');
+    classroom.overlay = null;
+    toasts.show(words.begun(act));
+    return null;
+  }
+</script>
+
+<Dialog
+  wide
+  title={words.next}
+  bind:open={() => classroom.overlay === 'act', (open: boolean) => (classroom.overlay = open ? 'act' : null)}
+>
+  <p>{words.text}</p>
+  {#if news !== null && desk.watch.fold !== null}
+    <ClusterForm
+      pairs
+      start={startOf(news, desk.watch.fold)}
+      submit={[words.begin, words.beginning]}
+      onsubmit={begin}
+    >
+      {#snippet outlook({ forms, overflow }: OpeningDraft)}
+        <p role="status">{words.outlook(outlookOf(forms, overflow, news))}</p>
+      {/snippet}
+    </ClusterForm>
+  {/if}
+</Dialog>
+
+<style>
+  p {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,69 @@
+import { belongingOf } from '../../../../../shared/classroom/recording-id.ts';
+import { counted, plural } from '../../../text/format.ts';
+import type { Outlook } from './next-act.ts';
+
+const PEOPLE = { one: 'student', other: 'students' };
+const NODES = { one: 'node', other: 'nodes' };
+
+/** Words about what a class plays: its acts, its clusters, and who finds no free node. */
+export const actWords = {
+  next: 'Next act',
+  begin: 'Start the next act',
+  beginning: 'Starting…',
+  /** The act that goes on ends with it. */
+  text: 'This ends the current act and saves its recording. The room code stays the same, so nobody has to rejoin.',
+  /** The tab with how the acts went that are over. */
+  results: 'Acts so far',
+  begun: (act: number): string => `Act ${act} has started.`,
+
+  outlook: ({ people, waiting, clusters, keeps, nodes }: Outlook): string => {
+    const sentences = [
+      people === 0
+        ? 'Nobody has joined yet, so bots play every node.'
+        : keeps
+          ? `${counted(people, PEOPLE)} ${plural(people, { one: 'keeps a node', other: 'keep their nodes' })}.`
+          : `${counted(people, PEOPLE)} ${plural(people, { one: 'moves', other: 'move' })} to the next act, on different nodes if necessary.`,
+    ];
+    if (clusters > 1) sentences.push(`There are ${clusters} clusters with ${nodes} nodes in total.`);
+    if (people > nodes) sentences.push(`Some students will share: there are ${counted(nodes, NODES)}.`);
+    else if (waiting > 0 && people + waiting <= nodes)
+      sentences.push(
+        `There is also room for ${waiting === 1 ? 'the student who is waiting' : `the ${waiting} who are waiting`}.`,
+      );
+    return sentences.join(' ');
+  },
+
+  crowd: {
+    waiting: (count: number): string => `${count} waiting for a free node.`,
+    welcome: 'They can join now.',
+    sharing: (people: number, nodes: number): string =>
+      `${counted(people, PEOPLE)} share ${counted(nodes, NODES)}.`,
+    share: 'Let them share nodes',
+    grow: 'Add more clusters',
+    more: 'Next act with more nodes',
+  },
+
+  clusters: {
+    title: 'Clusters',
+    number: (number: number): string => `Cluster ${number}`,
+    students: (count: number): string => counted(count, PEOPLE),
+    held: 'paused',
+    ended: 'ended',
+    onWall: 'on the wall',
+    writes: { ok: 'ok', refused: 'failed', lost: 'lost' },
+    reach: 'Send commands to',
+    all: 'All clusters',
+    one: 'This one',
+    wall: 'The wall shows',
+    allOnWall: 'All',
+    oneOnWall: 'This one',
+    both: 'Two side by side',
+  },
+
+  /** Some clusters did not take a command that the others took. */
+  notEverywhere: (refused: readonly { readonly cluster: string; readonly message: string }[]): string => {
+    const numbers = refused.map(({ cluster }) => belongingOf(cluster).cluster);
+    const reason = refused[0]?.message.replace(/^[\w.]+: /, '') ?? '';
+    return `Failed in ${plural(numbers.length, { one: 'cluster', other: 'clusters' })} ${numbers.join(', ')}: ${reason}.`;
+  },
+} as const;

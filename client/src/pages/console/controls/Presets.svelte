@@ -1,0 +1,51 @@
+<script lang="ts" generics="T extends string">
+  import Button from '../../../ui/Button.svelte';
+
+  /** Things done by one press, each with the sentence on what it models. */
+  type Props = {
+    readonly presets: readonly {
+      readonly id: T;
+      readonly name: string;
+      readonly models: string;
+      /** The whole of what the press does, where the name says only a part. */
+      readonly label?: string;
+    }[];
+    readonly disabled?: boolean;
+    readonly onpress: (id: T) => void;
+  };
+  let { presets, disabled = false, onpress }: Props = $props();
+  const id = $props.id();
+</script>
+
+<ul>
+  {#each presets as preset (preset.id)}
+    <li>
+      <Button
+        size="s"
+        {disabled}
+        aria-label={preset.label}
+        aria-describedby="{id}-{preset.id}"
+        onclick={() => onpress(preset.id)}
+      >
+        {preset.name}
+      </Button>
+      <p id="{id}-{preset.id}">{preset.models}</p>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--space-3);
+  }
+  li {
+    display: grid;
+    gap: var(--space-1);
+    justify-items: start;
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+  }
+</style>

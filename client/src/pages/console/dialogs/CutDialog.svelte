@@ -1,0 +1,47 @@
+<script lang="ts">
+  import Scissors from '@lucide/svelte/icons/scissors';
+  import { consoleWords } from '../words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { cutPairs, pairs } from '../groups/groups.ts';
+  import Refused from '../shell/Refused.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+
+  /** Where there are more than two groups: which one is cut off. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const words = consoleWords.cutting;
+  const names = $derived(desk.groups.filter(({ nodes }) => nodes.length > 0).map(({ name }) => name));
+
+  async function cut(between: readonly (readonly [string, string])[]): Promise<void> {
+    if (await desk.commands.give('cut-off', ...cutPairs(between, false))) desk.classroom.overlay = null;
+  }
+</script>
+
+<Dialog
+  title={words.title}
+  bind:open={
+    () => desk.classroom.overlay === 'cut', (open: boolean) => (desk.classroom.overlay = open ? 'cut' : null)
+  }
+>
+  <p>{words.text}</p>
+  <div class="groups">
+    {#each names as name (name)}
+      {@const others = names.filter((other) => other !== name)}
+      <Button tone="danger" onclick={() => cut(others.map((other) => [name, other]))}>
+        {#snippet icon()}<Scissors size={18} />{/snippet}
+        {words.off(name)}
+      </Button>
+    {/each}
+    <Button tone="danger" onclick={() => cut(pairs(names))}>{words.apart}</Button>
+  </div>
+  <Refused commands={desk.commands} control="cut-off" />
+</Dialog>
+
+<style>
+  .groups {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+</style>

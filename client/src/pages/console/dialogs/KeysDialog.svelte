@@ -1,0 +1,72 @@
+<script lang="ts">
+  import { consoleWords } from '../words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+
+  /** The list of single keys, and the switch for who cannot use them. */
+  type Props = { readonly desk: Desk; readonly shortcuts: Shortcuts };
+  let { desk, shortcuts }: Props = $props();
+
+  const words = consoleWords.keys;
+</script>
+
+<Dialog
+  title={words.title}
+  bind:open={
+    () => desk.classroom.overlay === 'keys',
+    (open: boolean) => (desk.classroom.overlay = open ? 'keys' : null)
+  }
+>
+  <dl>
+    {#each shortcuts.list as { key, label, text } (key)}
+      <dt><kbd>{label}</kbd></dt>
+      <dd>{text}</dd>
+    {/each}
+  </dl>
+  <label>
+    <input
+      type="checkbox"
+      bind:checked={() => shortcuts.enabled, (on: boolean) => (shortcuts.enabled = on)}
+    />
+    <span>{words.switch}<small>{words.switchText}</small></span>
+  </label>
+</Dialog>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
+  }
+  dt {
+    text-align: right;
+  }
+  kbd {
+    display: inline-block;
+    min-width: 2rem;
+    padding: 2px 8px;
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    text-align: center;
+  }
+  label {
+    display: flex;
+    align-items: start;
+    gap: var(--space-2);
+    font-weight: 600;
+    cursor: pointer;
+  }
+  input {
+    width: 1.3rem;
+    height: 1.3rem;
+    accent-color: var(--ink);
+  }
+  small {
+    display: block;
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+    font-weight: 400;
+  }
+</style>

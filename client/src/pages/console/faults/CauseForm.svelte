@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { CauseName, CAUSES_BETWEEN, commandsOfCause } from '../../../../../shared/simulate/causes.ts';
+  import { causeWords as words } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Presets from '../controls/Presets.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Failures of real networks, at a group or between two of them. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  let chosen = $state({ from: '', to: '' });
+  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
+  const from = $derived(groups.find(({ name }) => name === chosen.from) ?? groups[0]);
+  const others = $derived(groups.filter((group) => group !== from));
+  const to = $derived(others.find(({ name }) => name === chosen.to) ?? others[0]);
+  const running = $derived(
+    desk.roster
+      .filter(({ node, machine }) => machine !== 'down' && from?.nodes.includes(node))
+      .map(({ node }) => node),
+  );
+
+  const presets = $derived(
+    CauseName.options.map((cause) => {
+      const isBetween = CAUSES_BETWEEN.includes(cause);
+      const where = isBetween ? `${from?.name ?? ''} – ${to?.name ?? ''}` : (from?.name ?? '');
+      const { name, models } = words.causes[cause];
+      return { id: cause, isBetween, name, models, label: words.doNamed(name, where) };
+    }),
+  );
+
+  function strike(cause: CauseName): void {
+    if (from === undefined) return;
+    const place = {
+      from: { group: from.name },
+      to: { group: (to ?? from).name },
+      running,
+      everybody: desk.nodes,
+    };
+    void desk.commands.give('cause', ...commandsOfCause(cause, place));
+  }
+</script>
+
+{#snippet place(label: string, among: typeof groups, value: string, onchange: (name: string) => void)}
+  <label>
+    {label}
+    <select {value} onchange={(event) => onchange(event.currentTarget.value)}>
+      {#each among as { name } (name)}<option>{name}</option>{/each}
+    </select>
+  </label>
+{/snippet}
+
+<div class="form">
+  <p class="intro">{words.intro}</p>
+  <section>
+    <h3>{words.atTitle}</h3>
+    {@render place(words.at, groups, from?.name ?? '', (name) => (chosen.from = name))}
+    <Presets
+      presets={presets.filter(({ isBetween }) => !isBetween)}
+      disabled={from === undefined}
+      onpress={strike}
+    />
+  </section>
+  <section>
+    <h3>{words.betweenTitle}</h3>
+    {#if to === undefined}
+      <p class="intro">{words.needTwo}</p>
+    {:else}
+      {@render place(words.between(from?.name ?? ''), others, to.name, (name) => (chosen.to = name))}
+    {/if}
+    <Presets
+      presets={presets.filter(({ isBetween }) => isBetween)}
+      disabled={to === undefined}
+      onpress={strike}
+    />
+  </section>
+  <Refused commands={desk.commands} control="cause" />
+</div>
+
+<style>
+  .form,
+  section {
+    display: grid;
+    gap: var(--space-3);
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  .intro {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+  label {
+    display: grid;
+    gap: 2px;
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,168 @@
+<script lang="ts">
+  import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
+  import Scissors from '@lucide/svelte/icons/scissors';
+  import type { Flap } from '../../../../../shared/sim/command.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { cutPairs, healPairs, pairs, pairState } from '../groups/groups.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Segmented from '../../../ui/Segmented.svelte';
+  import FlapField from './FlapField.svelte';
+  import GroupChips from '../groups/GroupChips.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Cuts between groups: from each other, one against all others, or in one direction only. */
+  let { desk, first = $bindable() }: { readonly desk: Desk; first?: HTMLInputElement | undefined } = $props();
+
+  const words = faultWords.cut;
+  type Mode = 'between' | 'split';
+  let mode: Mode = $state('between');
+  let oneWay = $state(false);
+  const TRAFFIC = ['all', 'clients', 'replicas'] as const;
+  let traffic: (typeof TRAFFIC)[number] = $state('all');
+  let flap: Flap | undefined = $state.raw(undefined);
+
+  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
+  const chosen = $derived(desk.chosen.filter((name) => groups.some((group) => group.name === name)));
+  const between = $derived.by((): [string, string][] => {
+    if (mode === 'between') return pairs(chosen);
+    const others = groups.map((group) => group.name).filter((name) => !chosen.includes(name));
+    return chosen.flatMap((name) => others.map((other): [string, string] => [name, other]));
+  });
+  const what = $derived.by(() => {
+    const sign = oneWay ? '→' : '↔';
+    if (mode === 'between' && !oneWay) return chosen.join(` ${sign} `);
+    const [only] = between;
+    return only !== undefined && between.length === 1
+      ? only.join(` ${sign} `)
+      : `${chosen.join(' ')} ${sign} …`;
+  });
+  /** True when any link of the choice is cut, so that there is something to heal. */
+  const isCut = $derived.by(() => {
+    void desk.faults;
+    const world = desk.watch.fold?.world;
+    return between.some(([a, b]) => {
+      const from = groups.find((group) => group.name === a);
+      const to = groups.find((group) => group.name === b);
+      return (
+        world !== undefined && from !== undefined && to !== undefined && pairState(world, from, to) !== 'up'
+      );
+    });
+  });
+
+  const how = $derived({
+    ...(traffic === 'all' ? {} : { traffic }),
+    ...(flap === undefined ? {} : { flap }),
+  });
+
+  function setTraffic(chosen: string): void {
+    traffic = TRAFFIC.find((one) => one === chosen) ?? 'all';
+  }
+
+  async function cut(): Promise<void> {
+    if (await desk.commands.give('cut', ...cutPairs(between, oneWay, how))) desk.chosen = [];
+  }
+
+  async function heal(): Promise<void> {
+    if (await desk.commands.give('cut', ...healPairs(between))) desk.chosen = [];
+  }
+</script>
+
+<div class="form">
+  {#if groups.length < 2}
+    <p class="note">{words.needMoreGroups}</p>
+  {:else}
+    <GroupChips
+      legend={words.choose}
+      {groups}
+      {chosen}
+      onchange={(names: readonly string[]) => (desk.chosen = names)}
+      bind:first
+    />
+    {#if groups.length > 2}
+      <Segmented
+        label={faultWords.kinds}
+        hideLabel
+        compact
+        options={[
+          { value: 'between', label: words.between },
+          { value: 'split', label: words.split },
+        ]}
+        bind:value={mode}
+      />
+    {/if}
+    <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
+    <label class="traffic">
+      {words.traffic}
+      <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
+        {#each TRAFFIC as each (each)}
+          <option value={each}>{words.traffics[each]}</option>
+        {/each}
+      </select>
+    </label>
+    <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
+    {#if oneWay && chosen.length === 2}
+      <p class="direction">
+        {words.direction} <strong>{what}</strong>
+        <Button size="s" onclick={() => (desk.chosen = chosen.toReversed())} aria-label={words.swap}>
+          {#snippet icon()}<ArrowLeftRight size={16} />{/snippet}
+        </Button>
+      </p>
+    {/if}
+    <div class="actions">
+      <Button tone="danger" size="s" disabled={between.length === 0} onclick={cut}>
+        {#snippet icon()}<Scissors size={16} />{/snippet}
+        {between.length === 0 ? words.chooseFirst : words.doCut(what)}
+      </Button>
+      {#if isCut}<Button size="s" onclick={heal}>{words.doHeal(what)}</Button>{/if}
+    </div>
+    <Refused commands={desk.commands} control="cut" />
+  {/if}
+  {#if traffic !== 'all'}<p class="models">{words.trafficModels[traffic]}</p>{/if}
+  <p class="models">{oneWay ? words.oneWayModels : mode === 'split' ? words.splitModels : words.models}</p>
+</div>
+
+<style>
+  .form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  .check {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    width: fit-content;
+    min-height: 2rem;
+    font-size: var(--text-s);
+    cursor: pointer;
+  }
+  .check input {
+    width: 1.15rem;
+    height: 1.15rem;
+    accent-color: var(--ink);
+  }
+  .traffic {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+  }
+  .direction {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .models,
+  .note {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+</style>

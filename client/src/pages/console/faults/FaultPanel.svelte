@@ -1,0 +1,135 @@
+<script lang="ts">
+  import Crown from '@lucide/svelte/icons/crown';
+  import { LEADER } from '../../../../../shared/sim/command.ts';
+  import { hasMembership } from '../../../../../shared/systems/system.ts';
+  import { nodeFaultWords } from '../node/words.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Segmented from '../../../ui/Segmented.svelte';
+  import CauseForm from './CauseForm.svelte';
+  import CutForm from './CutForm.svelte';
+  import DistanceForm from './DistanceForm.svelte';
+  import MembersForm from './MembersForm.svelte';
+  import NodeActions from '../node/NodeActions.svelte';
+  import NodePicker from '../controls/NodePicker.svelte';
+  import QualityForm from './QualityForm.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import ShapeForm from './ShapeForm.svelte';
+  import StandingFaults from './StandingFaults.svelte';
+
+  /** The faults that stand, and the forms for making new ones. */
+  type Props = {
+    readonly desk: Desk;
+    /** The first box of the choice of groups, for the key that leads there. */
+    first?: HTMLInputElement | undefined;
+  };
+  let { desk, first = $bindable() }: Props = $props();
+
+  const words = faultWords;
+  let kind: 'cut' | 'shape' | 'cause' | 'quality' | 'node' | 'members' = $state('cut');
+  const hasMembers = $derived(desk.system !== null && hasMembership(desk.system));
+  let lone: string | null = $state(null);
+  const node = $derived(lone ?? desk.selected ?? desk.nodes[0] ?? null);
+
+  function isolate(name: string): void {
+    void desk.commands.give('isolate', { kind: 'isolate', node: name });
+  }
+</script>
+
+<div class="faults">
+  <StandingFaults {desk} />
+  <hr />
+  <Segmented
+    label={words.kinds}
+    hideLabel
+    compact
+    options={[
+      { value: 'cut', label: words.kind.cut },
+      { value: 'shape', label: words.kind.shape },
+      { value: 'cause', label: words.kind.cause },
+      { value: 'quality', label: words.kind.quality },
+      { value: 'node', label: words.kind.node },
+      ...(hasMembers ? [{ value: 'members' as const, label: words.kind.members }] : []),
+    ]}
+    bind:value={kind}
+  />
+  {#if kind === 'cut'}
+    <CutForm {desk} bind:first />
+    <hr />
+    <section>
+      <h3>{words.isolate.title}</h3>
+      <div class="row">
+        <NodePicker
+          label={words.isolate.node}
+          hideLabel
+          nodes={desk.nodes}
+          names={desk.names}
+          value={node}
+          onchange={(name: string) => (lone = name)}
+        />
+        <Button size="s" disabled={node === null} onclick={() => node !== null && isolate(node)}>
+          {words.isolate.button}
+        </Button>
+      </div>
+      {#if desk.system?.hasLeader}
+        <Button size="s" disabled={desk.leader === null} onclick={() => isolate(LEADER)}>
+          {#snippet icon()}<Crown size={16} />{/snippet}
+          {desk.leader === null ? words.isolate.noLeader : `${words.isolate.leader} (${desk.leader})`}
+        </Button>
+      {/if}
+      <Refused commands={desk.commands} control="isolate" />
+      <p class="models">{nodeFaultWords.models.isolate}</p>
+    </section>
+  {:else if kind === 'shape'}
+    <ShapeForm {desk} />
+  {:else if kind === 'cause'}
+    <CauseForm {desk} />
+  {:else if kind === 'quality'}
+    <QualityForm {desk} />
+    <hr />
+    <DistanceForm {desk} />
+  {:else if kind === 'members'}
+    <MembersForm {desk} />
+  {:else}
+    <NodePicker
+      label={words.isolate.node}
+      nodes={desk.nodes}
+      names={desk.names}
+      value={node}
+      onchange={(name: string) => (lone = name)}
+    />
+    {#if node !== null}<NodeActions {desk} {node} />{/if}
+  {/if}
+</div>
+
+<style>
+  .faults,
+  section {
+    display: grid;
+    gap: var(--space-3);
+    justify-items: start;
+  }
+  .faults > :global(*) {
+    width: 100%;
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  hr {
+    width: 100%;
+    margin: 0;
+    border: 0;
+    border-top: 1px solid var(--line);
+  }
+  .row {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    gap: var(--space-2);
+    width: 100%;
+  }
+  .models {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+</style>

@@ -1,0 +1,133 @@
+<script lang="ts">
+  import { membersOf } from '../../../../../shared/sim/members.ts';
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { latestVoters } from '../../../../../shared/systems/system.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import NodePicker from '../controls/NodePicker.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /**
+   * Members of the cluster, and its leader where one can be chosen: an administrator's command, and the node
+   * that gets it.
+   */
+  type Props = { readonly desk: Desk };
+  let { desk }: Props = $props();
+
+  const words = faultWords.members;
+  const control = 'members';
+  let chosen: NodeId | null = $state(null);
+  let chosenVia: NodeId | null = $state(null);
+  let chosenOptions: Record<string, string> = $state({});
+
+  /** Those who vote now, as those who run have it. */
+  const voters = $derived.by((): readonly NodeId[] => {
+    const { fold, situation } = desk.watch;
+    // The fold goes on in place; how the class stands is told anew whenever it did.
+    if (fold === null || situation === null) return [];
+    const running = desk.nodes.filter((node) => fold.world.node(node).up);
+    const views = running.map((node) => ({ node, view: fold.world.view(node) }));
+    return latestVoters(views, membersOf(fold.header));
+  });
+  const node = $derived(
+    chosen ?? desk.nodes.find((other) => !voters.includes(other)) ?? desk.nodes[0] ?? null,
+  );
+  const via = $derived(chosenVia ?? voters.find((other) => other !== node) ?? desk.nodes[0] ?? null);
+  const options = $derived(
+    (desk.system?.options ?? []).filter(({ kinds }) => kinds.includes('join') || kinds.includes('leave')),
+  );
+
+  function ask(kind: 'join' | 'leave' | 'lead'): void {
+    if (node === null || via === null) return;
+    const given = options.flatMap(({ name, kinds, ...option }) => {
+      const text = chosenOptions[name];
+      if (option.kind !== 'choice' || text === undefined || !kinds.includes(kind)) return [];
+      const choice = option.choices.find((value) => String(value) === text);
+      return choice === undefined || choice === option.default ? [] : [[name, choice] as const];
+    });
+    const operation = {
+      kind,
+      key: node,
+      ...(given.length === 0 ? {} : { options: Object.fromEntries(given) }),
+    };
+    void desk.commands.give(control, { kind: 'operate', node: via, operation });
+  }
+</script>
+
+<section aria-label={words.title}>
+  <p class="models">{words.models}</p>
+  <p>{words.now(voters)}</p>
+  <NodePicker
+    label={words.node}
+    nodes={desk.nodes}
+    names={desk.names}
+    value={node}
+    onchange={(name: NodeId) => (chosen = name)}
+  />
+  <NodePicker
+    label={words.via}
+    nodes={desk.nodes}
+    names={desk.names}
+    value={via}
+    onchange={(name: NodeId) => (chosenVia = name)}
+  />
+  {#each options as option (option.name)}
+    {#if option.kind === 'choice'}
+      <label>
+        <span>{option.name}</span>
+        <select
+          aria-describedby="members-{option.name}"
+          value={chosenOptions[option.name] ?? String(option.default)}
+          onchange={(event) => (chosenOptions[option.name] = event.currentTarget.value)}
+        >
+          {#each option.choices as choice (choice)}<option value={String(choice)}>{choice}</option>{/each}
+        </select>
+      </label>
+      <p class="models" id="members-{option.name}">{option.text}</p>
+    {/if}
+  {/each}
+  <div class="row">
+    <Button size="s" disabled={node === null || via === null} onclick={() => ask('join')}>
+      {words.join(node ?? '')}
+    </Button>
+    <Button size="s" disabled={node === null || via === null} onclick={() => ask('leave')}>
+      {words.leave(node ?? '')}
+    </Button>
+    {#if desk.system?.kinds.includes('lead')}
+      <Button size="s" disabled={node === null || via === null} onclick={() => ask('lead')}>
+        {words.lead(node ?? '')}
+      </Button>
+    {/if}
+  </div>
+  <Refused commands={desk.commands} {control} />
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-3);
+    justify-items: start;
+  }
+  section > :global(*) {
+    width: 100%;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  label {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  select {
+    font-weight: 400;
+  }
+  .models {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+</style>

@@ -1,0 +1,179 @@
+<script lang="ts">
+  import type { Side } from '../../../../../shared/sim/command.ts';
+  import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Delay, jitter, loss and duplication between two groups or two nodes. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const words = faultWords.quality;
+  /** `g:` and `n:` tell the group A from a node A. */
+  let from = $state('');
+  let to = $state('');
+  let oneWay = $state(false);
+  type Field = 'delay' | 'jitter' | 'loss' | 'duplication';
+  let values: { [field in Field]: number | null } = $state({
+    delay: null,
+    jitter: null,
+    loss: null,
+    duplication: null,
+  });
+  let problem: string | null = $state(null);
+
+  const fields: readonly { name: Field; label: string; text: string; unit: string; max: number }[] = [
+    { name: 'delay', label: words.delay, text: words.delayModels, unit: words.ms, max: 600_000 },
+    { name: 'jitter', label: words.jitter, text: words.jitterModels, unit: words.ms, max: 600_000 },
+    { name: 'loss', label: words.loss, text: words.lossModels, unit: words.percent, max: 100 },
+    {
+      name: 'duplication',
+      label: words.duplication,
+      text: words.duplicationModels,
+      unit: words.percent,
+      max: 100,
+    },
+  ];
+  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
+  const first = $derived(from !== '' ? from : groups[0] === undefined ? '' : `g:${groups[0].name}`);
+  const second = $derived(to !== '' ? to : groups[1] === undefined ? '' : `g:${groups[1].name}`);
+
+  function sideOf(choice: string): Side {
+    const name = choice.slice(2);
+    return choice.startsWith('g:') ? { group: name } : { nodes: [name] };
+  }
+
+  async function set(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    problem = first === second || second === '' ? words.sameSides : null;
+    const { delay, jitter, loss, duplication } = values;
+    if (fields.every(({ name }) => values[name] === null)) problem = words.empty;
+    if (problem !== null) return;
+    const command: InstructorCommand = {
+      kind: 'link',
+      from: sideOf(first),
+      to: sideOf(second),
+      oneWay,
+      ...(delay === null ? {} : { delay: Math.round(delay) }),
+      ...(jitter === null ? {} : { jitter: Math.round(jitter) }),
+      ...(loss === null ? {} : { loss: Math.round(loss * 10_000) }),
+      ...(duplication === null ? {} : { duplication: Math.round(duplication * 10_000) }),
+    };
+    await desk.commands.give('link', command);
+  }
+</script>
+
+{#snippet sides()}
+  <optgroup label={words.groups}>
+    {#each groups as group (group.name)}<option value="g:{group.name}">{group.name}</option>{/each}
+  </optgroup>
+  <optgroup label={words.nodes}>
+    {#each desk.nodes as node (node)}<option value="n:{node}">{node}</option>{/each}
+  </optgroup>
+{/snippet}
+
+<form onsubmit={set}>
+  <div class="sides">
+    <label
+      >{words.from}<select value={first} onchange={(event) => (from = event.currentTarget.value)}
+        >{@render sides()}</select
+      ></label
+    >
+    <span aria-hidden="true">{oneWay ? '→' : '↔'}</span>
+    <label
+      >{words.to}<select value={second} onchange={(event) => (to = event.currentTarget.value)}
+        >{@render sides()}</select
+      ></label
+    >
+  </div>
+  <div class="fields">
+    {#each fields as { name, label, text, unit, max } (name)}
+      <label title={text}>
+        <span>{label}</span>
+        <span class="number">
+          <input
+            type="number"
+            min="0"
+            {max}
+            step={unit === words.percent ? 'any' : 1}
+            inputmode="decimal"
+            aria-describedby="{name}-models"
+            bind:value={values[name]}
+          /><span>{unit}</span>
+        </span>
+        <span class="models" id="{name}-models">{text}</span>
+      </label>
+    {/each}
+  </div>
+  <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
+  <Button type="submit" size="s">{words.set}</Button>
+  {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+  <Refused commands={desk.commands} control="link" />
+  <p class="models">{words.models}</p>
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+    justify-items: start;
+  }
+  .sides {
+    display: grid;
+    grid-template-columns: 1fr auto 1fr;
+    align-items: end;
+    gap: var(--space-2);
+    width: 100%;
+  }
+  .sides > span {
+    padding-bottom: 0.4rem;
+  }
+  label {
+    display: grid;
+    gap: 2px;
+    font-size: var(--text-s);
+    font-weight: 600;
+    min-width: 0;
+  }
+  select,
+  input[type='number'] {
+    width: 100%;
+    font-weight: 500;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-3) var(--space-3);
+    width: 100%;
+  }
+  .number {
+    display: grid;
+    grid-template-columns: 1fr 1.6rem;
+    align-items: center;
+    gap: var(--space-1);
+    color: var(--ink-faint);
+  }
+  .check {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 2rem;
+    font-weight: 400;
+  }
+  .check input {
+    width: 1.15rem;
+    height: 1.15rem;
+    accent-color: var(--ink);
+  }
+  .models {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+    font-weight: 400;
+  }
+  .problem {
+    color: var(--fail);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

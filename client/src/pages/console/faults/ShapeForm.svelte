@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { Flap } from '../../../../../shared/sim/command.ts';
+  import { ShapeName } from '../../../../../shared/sim/shapes.ts';
+  import { shapeWords } from '../../../text/faults.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import FlapField from './FlapField.svelte';
+  import NodePicker from '../controls/NodePicker.svelte';
+  import Presets from '../controls/Presets.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Cuts the whole cluster into a shape by one press. Nodes count in their order, from the one that is chosen. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const words = faultWords.shape;
+  const id = $props.id();
+  let sides = $state(3);
+  let chosen: string | null = $state(null);
+  let flap: Flap | undefined = $state.raw(undefined);
+  const first = $derived(chosen ?? desk.nodes[0] ?? null);
+
+  const presets = ShapeName.options.map((shape) => ({
+    id: shape,
+    name: words.cutInto(shapeWords[shape].name),
+    models: shapeWords[shape].models,
+  }));
+
+  function cut(shape: ShapeName): void {
+    const start = Math.max(0, desk.nodes.indexOf(first ?? ''));
+    const nodes = [...desk.nodes.slice(start), ...desk.nodes.slice(0, start)];
+    void desk.commands.give('shape', {
+      kind: 'shape',
+      shape,
+      ...(shape === 'sides' ? { sides } : {}),
+      ...(start === 0 ? {} : { nodes }),
+      ...(flap === undefined ? {} : { flap }),
+    });
+  }
+</script>
+
+<div class="form">
+  <NodePicker
+    label={words.first}
+    nodes={desk.nodes}
+    names={desk.names}
+    value={first}
+    onchange={(node: string) => (chosen = node)}
+  />
+  <label for={id}>
+    {words.sides}
+    <input {id} type="number" min="2" max="26" step="1" required bind:value={sides} />
+  </label>
+  <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
+  <Presets {presets} onpress={cut} />
+  <Refused commands={desk.commands} control="shape" />
+</div>
+
+<style>
+  .form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  input {
+    width: 4.5rem;
+  }
+</style>

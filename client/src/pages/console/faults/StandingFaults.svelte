@@ -1,0 +1,106 @@
+<script lang="ts">
+  import Undo2 from '@lucide/svelte/icons/undo-2';
+  import { faultText } from '../../../text/faults.ts';
+  import { faultWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { undoAll, type StandingFault } from '../../../moments/faults.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Everything that is wrong with the cluster now, newest first, each with its own way back. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const newestFirst = $derived(desk.faults.toReversed());
+
+  function undo(fault: StandingFault): void {
+    void desk.commands.give(`undo ${fault.key}`, fault.undo);
+  }
+</script>
+
+<section aria-labelledby="standing-title">
+  <header>
+    <h3 id="standing-title">
+      {faultWords.standing}{desk.faults.length > 0 ? ` · ${desk.faults.length}` : ''}
+    </h3>
+    {#if desk.faults.length > 1}
+      <Button size="s" tone="quiet" onclick={() => desk.commands.give('undo-every', ...undoAll(desk.faults))}>
+        {faultWords.undoEvery}
+      </Button>
+    {/if}
+  </header>
+  <Refused commands={desk.commands} control="undo-every" />
+  {#if newestFirst.length === 0}
+    <p class="none">{faultWords.none}</p>
+  {:else}
+    <ul>
+      {#each newestFirst as fault (fault.key)}
+        {@const text = faultText(fault.what)}
+        <li>
+          <div class="what">
+            <strong>{text}</strong>
+            {#if fault.made !== null}<span class="since tabular">{faultWords.since(fault.made.at)}</span>{/if}
+          </div>
+          <Button size="s" aria-label={faultWords.undoNamed(text)} onclick={() => undo(fault)}>
+            {#snippet icon()}<Undo2 size={16} />{/snippet}
+            {faultWords.undo}
+          </Button>
+          <Refused commands={desk.commands} control="undo {fault.key}" />
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+    min-height: 2.25rem;
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  .none {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+  ul {
+    display: grid;
+    gap: var(--space-1);
+    max-height: 17rem;
+    overflow-y: auto;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+    padding: var(--space-1) var(--space-1) var(--space-1) var(--space-3);
+    border: 1px solid var(--line);
+    border-left: 4px solid var(--fail);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+  }
+  li :global([role='alert']) {
+    grid-column: 1 / -1;
+  }
+  .what {
+    display: grid;
+    min-width: 0;
+    line-height: 1.25;
+  }
+  strong {
+    overflow-wrap: anywhere;
+    font-size: var(--text-s);
+  }
+  .since {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+</style>

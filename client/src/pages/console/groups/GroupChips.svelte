@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { Group } from './groups.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import { groupLook } from '../../../ui/groups.ts';
+  import { groupWords } from './words.ts';
+
+  /** Groups to choose from, several at once: check boxes that look like what they stand for. */
+  type Props = {
+    readonly legend: string;
+    readonly groups: readonly Group[];
+    /** In the order of choice. */
+    readonly chosen: readonly string[];
+    readonly onchange: (chosen: readonly string[]) => void;
+    /** The first box, for who comes here by a key. */
+    first?: HTMLInputElement | undefined;
+  };
+  let { legend, groups, chosen, onchange, first = $bindable() }: Props = $props();
+  const boxes: HTMLInputElement[] = $state([]);
+
+  $effect(() => {
+    first = boxes[0];
+  });
+
+  function toggle(name: string): void {
+    onchange(chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
+  }
+</script>
+
+<fieldset>
+  <legend>{legend}</legend>
+  <div class="chips">
+    {#each groups as group, index (group.name)}
+      <label data-group={groupLook(group.name).hue}>
+        <input
+          bind:this={boxes[index]}
+          type="checkbox"
+          checked={chosen.includes(group.name)}
+          onchange={() => toggle(group.name)}
+        />
+        <GroupShape group={group.name} size={22} />
+        <span>{group.name}</span>
+        <span class="count tabular">{groupWords.count(group.nodes.length)}</span>
+      </label>
+    {/each}
+  </div>
+</fieldset>
+
+<style>
+  legend {
+    padding: 0;
+    margin-bottom: var(--space-1);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  label {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 2.5rem;
+    padding: 0 var(--space-3) 0 var(--space-1);
+    border: 2px solid var(--line);
+    border-radius: var(--radius-pill);
+    background: var(--surface);
+    font-weight: 650;
+    cursor: pointer;
+  }
+  label:has(:checked) {
+    border-color: var(--group-line);
+    background: var(--group-tint);
+  }
+  label:has(:focus-visible) {
+    outline: 3px solid var(--focus);
+    outline-offset: 1px;
+  }
+  input {
+    width: 1.1rem;
+    height: 1.1rem;
+    margin: 0 0 0 var(--space-1);
+    accent-color: var(--ink);
+    outline: none;
+  }
+  .count {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    font-weight: 500;
+  }
+</style>

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { groupWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { cutPairs, healPairs, pairs, pairState, type PairState } from './groups.ts';
+  import Button from '../../../ui/Button.svelte';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** The links between each two groups, as a list: what clicking a bundle in the picture does. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  type Pair = { readonly a: string; readonly b: string; readonly state: PairState };
+  const links = $derived.by((): Pair[] => {
+    void desk.faults;
+    const world = desk.watch.fold?.world;
+    if (world === undefined) return [];
+    const groups = desk.groups.filter((group) => group.nodes.length > 0);
+    return pairs(groups).map(([a, b]) => ({ a: a.name, b: b.name, state: pairState(world, a, b) }));
+  });
+</script>
+
+{#if links.length > 0}
+  <section aria-labelledby="links-title">
+    <h3 id="links-title">{groupWords.links}</h3>
+    <ul>
+      {#each links as { a, b, state } (`${a} ${b}`)}
+        <li>
+          <span class="pair"
+            ><GroupShape group={a} size={20} />{a} – <GroupShape group={b} size={20} />{b}</span
+          >
+          <span class="state" class:cut={state !== 'up'}>{groupWords.pair[state]}</span>
+          {#if state !== 'cut'}
+            <Button
+              size="s"
+              aria-label={groupWords.cutNamed(a, b)}
+              onclick={() => desk.commands.give('links', ...cutPairs([[a, b]], false))}
+              >{groupWords.cut}</Button
+            >
+          {/if}
+          {#if state !== 'up'}
+            <Button
+              size="s"
+              aria-label={groupWords.healNamed(a, b)}
+              onclick={() => desk.commands.give('links', ...healPairs([[a, b]]))}>{groupWords.heal}</Button
+            >
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    <Refused commands={desk.commands} control="links" />
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: 2px 0;
+    border-bottom: 1px solid var(--line);
+  }
+  .pair {
+    display: inline-flex;
+    flex: 1;
+    align-items: center;
+    gap: 3px;
+    font-weight: 600;
+  }
+  .state {
+    color: var(--ok);
+    font-size: var(--text-s);
+    font-weight: 650;
+  }
+  .cut {
+    color: var(--fail);
+  }
+</style>

@@ -1,0 +1,159 @@
+<script lang="ts">
+  import { groupWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { ARRANGEMENTS, arrange, freeName } from './groups.ts';
+  import Button from '../../../ui/Button.svelte';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import GroupLinks from './GroupLinks.svelte';
+  import NodePicker from '../controls/NodePicker.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Groups of nodes: ready-made arrangements, new groups, and the links between them. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  let name = $state('');
+  let problem: string | null = $state(null);
+  const suggested = $derived(freeName(desk.groups));
+
+  async function create(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const wanted = name.trim() === '' ? suggested : name.trim();
+    const taken = desk.shownGroups.some((group) => group.name === wanted);
+    problem = taken ? groupWords.taken(wanted) : null;
+    if (taken) return;
+    desk.showGroup(wanted);
+    if (await desk.commands.give('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
+  }
+</script>
+
+<div class="groups">
+  <section>
+    <h3>{groupWords.arrange}</h3>
+    <div class="row">
+      {#each ARRANGEMENTS as arrangement (arrangement)}
+        <Button
+          size="s"
+          onclick={() => desk.commands.give('arrange', ...arrange(arrangement, desk.nodes, desk.groups))}
+        >
+          {groupWords.arrangements[arrangement]}
+        </Button>
+      {/each}
+    </div>
+    <Refused commands={desk.commands} control="arrange" />
+  </section>
+  <section>
+    <h3>{groupWords.title}</h3>
+    <ul>
+      {#each desk.shownGroups as group (group.name)}
+        <li>
+          <GroupShape group={group.name} size={24} />
+          <strong>{group.name}</strong>
+          {#if group.nodes.length === 0}
+            <NodePicker
+              label={groupWords.putInto(group.name)}
+              hideLabel
+              nodes={desk.nodes}
+              names={desk.names}
+              value={null}
+              empty={groupWords.empty}
+              onchange={(node: string) =>
+                desk.commands.give('group', { kind: 'move', node, group: group.name })}
+            />
+            <Button
+              size="s"
+              tone="quiet"
+              aria-label={groupWords.hideNamed(group.name)}
+              onclick={() => desk.hideGroup(group.name)}
+            >
+              {groupWords.hide}
+            </Button>
+          {:else}
+            <span class="note">{groupWords.count(group.nodes.length)}</span>
+            <span class="members">{group.nodes.join(' ')}</span>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    <form onsubmit={create}>
+      <label>
+        <span>{groupWords.create}</span>
+        <input maxlength="48" autocomplete="off" placeholder={suggested} bind:value={name} />
+      </label>
+      <Button size="s" type="submit">{groupWords.createButton}</Button>
+    </form>
+    {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+    <Refused commands={desk.commands} control="group" />
+    <p class="note">{groupWords.hint}</p>
+  </section>
+  <GroupLinks {desk} />
+</div>
+
+<style>
+  .groups,
+  section {
+    display: grid;
+    gap: var(--space-3);
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  ul {
+    display: grid;
+    gap: 2px;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 2.25rem;
+    border-bottom: 1px solid var(--line);
+  }
+  .note {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+  li .note {
+    white-space: nowrap;
+  }
+  li > :global(.picker) {
+    flex: 1;
+  }
+  .members {
+    overflow: hidden;
+    min-width: 0;
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  form {
+    display: flex;
+    align-items: end;
+    gap: var(--space-2);
+  }
+  label {
+    display: grid;
+    flex: 1;
+    gap: 2px;
+    min-width: 0;
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+  input {
+    min-width: 0;
+  }
+  input::placeholder {
+    color: var(--ink-faint);
+    opacity: 1;
+  }
+  .problem {
+    color: var(--fail);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

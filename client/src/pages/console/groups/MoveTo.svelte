@@ -1,0 +1,50 @@
+<script lang="ts">
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { groupWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { groupOf } from './groups.ts';
+  import Button from '../../../ui/Button.svelte';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /** Moves a node to another group: what dragging does, for hands that do not drag. */
+  type Props = { readonly desk: Desk; readonly node: NodeId };
+  let { desk, node }: Props = $props();
+
+  const control = $derived(`move ${node}`);
+  const others = $derived(desk.shownGroups.filter((group) => group.name !== groupOf(desk.groups, node)));
+</script>
+
+{#if others.length > 0}
+  <div class="move">
+    <span id="move-label">{groupWords.moveTo}</span>
+    <div class="row" role="group" aria-labelledby="move-label">
+      {#each others as group (group.name)}
+        <Button
+          size="s"
+          onclick={() => desk.commands.give(control, { kind: 'move', node, group: group.name })}
+        >
+          {#snippet icon()}<GroupShape group={group.name} size={18} />{/snippet}
+          {group.name}
+        </Button>
+      {/each}
+    </div>
+    <Refused commands={desk.commands} {control} />
+  </div>
+{/if}
+
+<style>
+  .move {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--text-s);
+  }
+  span {
+    font-weight: 600;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { nodeFaultWords as words } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+
+  /** A node's clock: set wrong, running too fast or too slow, or moved once. */
+  type Props = { readonly desk: Desk; readonly node: NodeId; readonly control: string };
+  let { desk, node, control }: Props = $props();
+
+  let offset: number | null = $state(null);
+  /** Milliseconds gained in a second. */
+  let drift: number | null = $state(null);
+  let jump: number | null = $state(null);
+
+  function setClock(event: SubmitEvent): void {
+    event.preventDefault();
+    if (offset === null && drift === null) return;
+    void desk.commands.give(control, {
+      kind: 'skew',
+      node,
+      offset: Math.round(offset ?? 0),
+      ...(drift === null ? {} : { drift: Math.round(drift * 1000) }),
+    });
+  }
+
+  function jumpClock(event: SubmitEvent): void {
+    event.preventDefault();
+    if (jump !== null) void desk.commands.give(control, { kind: 'jump', node, by: Math.round(jump) });
+  }
+</script>
+
+<form onsubmit={setClock}>
+  <label>
+    <span>{words.skew}</span>
+    <input type="number" step="1" min="-86400000" max="86400000" bind:value={offset} />
+    <span class="unit">{words.skewUnit}</span>
+  </label>
+  <p>{words.models.skew}</p>
+  <label>
+    <span>{words.drift}</span>
+    <input type="number" step="any" min="-500" max="1000" bind:value={drift} />
+    <span class="unit">{words.driftUnit}</span>
+  </label>
+  <p>{words.models.drift}</p>
+  <Button size="s" type="submit">{words.skewSet}</Button>
+</form>
+<form onsubmit={jumpClock}>
+  <label>
+    <span>{words.jump}</span>
+    <input type="number" step="1" min="-86400000" max="86400000" required bind:value={jump} />
+    <span class="unit">{words.jumpUnit}</span>
+  </label>
+  <p>{words.models.jump}</p>
+  <Button size="s" type="submit">{words.jumpDo}</Button>
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-2);
+    justify-items: start;
+  }
+  label {
+    display: grid;
+    grid-template-columns: 6rem 6.5rem minmax(0, 1fr);
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  input {
+    width: 100%;
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+  }
+  .unit {
+    color: var(--ink-faint);
+    font-weight: 400;
+  }
+</style>

@@ -1,0 +1,92 @@
+<script lang="ts">
+  import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
+  import { rosterWords } from '../people/words.ts';
+  import { nodeWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import GroupBadge from '../../../ui/GroupBadge.svelte';
+  import OperationList from '../operations/OperationList.svelte';
+  import MoveTo from '../groups/MoveTo.svelte';
+  import NodeActions from './NodeActions.svelte';
+  import NodePicker from '../controls/NodePicker.svelte';
+  import NodeTruth from './NodeTruth.svelte';
+  import OperateForm from './OperateForm.svelte';
+
+  /** One node as it truly is, and what can be done at it: only the instructor sees this. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const found = $derived(desk.inspection);
+  const row = $derived(desk.roster.find((candidate) => candidate.node === desk.selected));
+</script>
+
+<div class="inspector">
+  <NodePicker
+    label={nodeWords.choose}
+    nodes={desk.nodes}
+    names={desk.names}
+    value={desk.selected}
+    empty="…"
+    onchange={(node: string) => desk.select(node)}
+  />
+  {#if found === null}
+    <p class="note">{nodeWords.none}</p>
+  {:else}
+    <p class="who">
+      <strong>{found.node}</strong>
+      <span class="role"
+        >{found.machine === 'up' ? clusterWords.role(found.role) : nodeWords[found.machine]}</span
+      >
+      <GroupBadge group={row?.group ?? null} />
+      <span class="note">{row?.name ?? rosterWords.bot}</span>
+    </p>
+    {#key found.node}
+      <section aria-labelledby="operate-title">
+        <h3 id="operate-title">{nodeWords.operate}</h3>
+        <OperateForm {desk} node={found.node} />
+        {#if found.operations.length > 0}
+          <OperationList operations={found.operations} hideNode />
+        {/if}
+      </section>
+      <NodeTruth {found} others={desk.nodes.length - 1} agrees={row?.agrees ?? null} />
+      <section aria-labelledby="node-faults-title">
+        <h3 id="node-faults-title">{nodeWords.faults}</h3>
+        <NodeActions {desk} node={found.node} />
+        <MoveTo {desk} node={found.node} />
+      </section>
+    {/key}
+  {/if}
+</div>
+
+<style>
+  .inspector,
+  section {
+    display: grid;
+    gap: var(--space-3);
+  }
+  section {
+    padding-top: var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+  .who {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  .who strong {
+    font-size: var(--text-l);
+  }
+  .role {
+    padding: 1px var(--space-2);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    font-size: var(--text-s);
+    font-weight: 650;
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  .note {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,144 @@
+<script lang="ts">
+  import { seconds } from '../../../text/faults.ts';
+  import { valueText } from '../../../text/operations.ts';
+  import { nodeWords } from './words.ts';
+  import type { Inspection } from './inspect.ts';
+
+  /** A node's data and inner state, and how much of the cluster it reaches. */
+  type Props = {
+    readonly found: Inspection;
+    readonly others: number;
+    readonly agrees: boolean | null;
+  };
+  let { found, others, agrees }: Props = $props();
+
+  const reach = $derived.by(() => {
+    if (found.reach.length === 0) return nodeWords.reachNobody;
+    return found.reach.length === others ? nodeWords.reachAll : found.reach.join(' ');
+  });
+  const rows = $derived<readonly (readonly [string, string])[]>([
+    ...(found.term === null ? [] : [[nodeWords.term, String(found.term)] as const]),
+    ...(found.term === null ? [] : [[nodeWords.takesForLeader, found.leader ?? nodeWords.nobody] as const]),
+    ...found.facts,
+    [
+      nodeWords.clock,
+      found.clockOffset === 0
+        ? nodeWords.exact
+        : `${found.clockOffset > 0 ? '+' : '−'}${seconds(Math.abs(found.clockOffset))}`,
+    ],
+    [nodeWords.reach, reach],
+    [
+      nodeWords.agrees,
+      agrees === null ? nodeWords.agreesUnknown : agrees ? nodeWords.agreesYes : nodeWords.agreesNo,
+    ],
+  ]);
+</script>
+
+<section aria-labelledby="data-title">
+  <h3 id="data-title">{nodeWords.data}</h3>
+  {#if found.data.length === 0}
+    <p class="note">{nodeWords.noData}</p>
+  {:else}
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{nodeWords.key}</th>
+          <th scope="col">{nodeWords.value}</th>
+          <th scope="col">{nodeWords.version}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each found.data as { key, values, version } (key)}
+          <tr class:siblings={values.length > 1}>
+            <th scope="row">{key}</th>
+            <td>
+              {#if values.length > 1}<span class="count">{nodeWords.siblings(values.length)}</span>{/if}
+              {#each values as value, index (index)}<span class="value">{valueText(value)}</span>{/each}
+            </td>
+            <td class="mono">{version}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+</section>
+<section aria-labelledby="facts-title">
+  <h3 id="facts-title">{nodeWords.facts}</h3>
+  <dl>
+    {#each rows as [label, text] (label)}
+      <dt>{label}</dt>
+      <dd class="tabular">{text}</dd>
+    {/each}
+  </dl>
+  <p class="note">{nodeWords.truth} {nodeWords.knowsText}</p>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  .note {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--text-s);
+  }
+  thead th {
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+    font-weight: 500;
+  }
+  th {
+    text-align: left;
+  }
+  th,
+  td {
+    padding: 0.2rem 0.5rem 0.2rem 0;
+    border-bottom: 1px solid var(--line);
+    vertical-align: baseline;
+    overflow-wrap: anywhere;
+  }
+  .siblings td,
+  .siblings th {
+    background: var(--info-tint);
+  }
+  .count {
+    display: block;
+    color: var(--info);
+    font-size: var(--text-xs);
+    font-weight: 650;
+  }
+  .value {
+    display: inline-block;
+    margin-right: var(--space-1);
+    padding: 0 var(--space-1);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+  }
+  .mono {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 2px var(--space-3);
+    font-size: var(--text-s);
+  }
+  dt {
+    color: var(--ink-faint);
+  }
+  dd {
+    overflow-wrap: anywhere;
+  }
+</style>

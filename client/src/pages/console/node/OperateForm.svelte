@@ -1,0 +1,182 @@
+<script lang="ts">
+  import { isAboutNode, type NodeId } from '../../../../../shared/sim/operation.ts';
+  import { systemFor } from '../../../../../shared/systems/system.ts';
+  import { keysOfWorkload, kindsOf, offerOf } from '../../../../../shared/workloads/workload.ts';
+  import { nodeWords } from './words.ts';
+  import type { Desk, OperateForm } from '../state/desk.svelte.ts';
+  import { has, offersOn, optionsFor, requestFrom } from '../../../features/request-form/request-draft.ts';
+  import Button from '../../../ui/Button.svelte';
+  import OptionField from '../../../features/request-form/OptionField.svelte';
+  import Refused from '../shell/Refused.svelte';
+
+  /**
+   * Runs an operation at a node as its student would, so that one person alone can try everything: what the
+   * workload offers, and what the store of the key can do besides.
+   */
+  type Props = { readonly desk: Desk; readonly node: NodeId };
+  let { desk, node }: Props = $props();
+
+  const id = $props.id();
+  const control = $derived(`operate ${node}`);
+  const form = $derived(desk.operateForm);
+  const workload = $derived(desk.workload);
+  const keys = $derived(workload === null ? [] : keysOfWorkload(workload));
+  const offered = $derived(workload === null ? [] : kindsOf(workload));
+  const kind = $derived(form.kind ?? offered[0] ?? 'read');
+  const key = $derived.by(() => {
+    if (form.key !== '') return form.key;
+    return (workload === null ? undefined : offerOf(workload, kind)?.keys[0]) ?? keys[0] ?? '';
+  });
+  const system = $derived(desk.system === null ? null : systemFor(desk.system, key));
+  const kinds = $derived(
+    [...new Set([...offered, ...(system?.kinds ?? [])])].filter((one) => !isAboutNode(one)),
+  );
+  const values = $derived.by(() => {
+    if (workload === null) return [];
+    const offers = offersOn(workload, key);
+    return (offers.find((offer) => offer.kind === kind) ?? offers[0])?.values ?? [];
+  });
+  const value = $derived(form.value === '' ? String(values[0] ?? '') : form.value);
+  const to = $derived(form.to !== '' ? form.to : (keys.find((other) => other !== key) ?? ''));
+  const options = $derived((system?.options ?? []).filter((option) => option.kinds.includes(kind)));
+
+  function change(changes: Partial<OperateForm>): void {
+    desk.operateForm = { ...form, ...changes };
+  }
+
+  function run(event: SubmitEvent): void {
+    event.preventDefault();
+    const { expected } = form;
+    const draft = { kind, key, value, expected, to };
+    const operation = requestFrom(draft, values, optionsFor(kind, options, form.options));
+    void desk.commands.give(control, { kind: 'operate', node, operation });
+  }
+</script>
+
+{#snippet keyField(label: string, chosen: string, onchange: (key: string) => void)}
+  <label>
+    {label}
+    {#if workload?.freeKeys}
+      <input
+        list="{id}-keys"
+        maxlength="48"
+        autocomplete="off"
+        value={chosen}
+        onchange={(event) => onchange(event.currentTarget.value.trim())}
+      />
+    {:else}
+      <select value={chosen} onchange={(event) => onchange(event.currentTarget.value)}>
+        {#each keys as each (each)}<option>{each}</option>{/each}
+      </select>
+    {/if}
+  </label>
+{/snippet}
+
+{#snippet valueField(label: string, typed: string, onchange: (value: string) => void)}
+  <label>
+    {label}
+    <input
+      list="{id}-values"
+      maxlength="200"
+      autocomplete="off"
+      value={typed}
+      onchange={(event) => onchange(event.currentTarget.value)}
+    />
+  </label>
+{/snippet}
+
+<form onsubmit={run}>
+  <div class="kinds" role="group" aria-label={nodeWords.kind}>
+    {#each kinds as candidate (candidate)}
+      <button
+        type="button"
+        aria-pressed={candidate === kind}
+        onclick={() => change({ kind: candidate, value: '' })}>{nodeWords.kinds[candidate]}</button
+      >
+    {/each}
+  </div>
+  <div class="fields">
+    {@render keyField(has(kind, 'to') ? nodeWords.from : nodeWords.key, key, (chosen) =>
+      change({ key: chosen, value: '' }),
+    )}
+    {#if has(kind, 'to')}{@render keyField(nodeWords.to, to, (chosen) => change({ to: chosen }))}{/if}
+    {#if has(kind, 'expected')}
+      {@render valueField(nodeWords.expected, form.expected, (typed) => change({ expected: typed }))}
+    {/if}
+    {#if has(kind, 'value')}
+      {@render valueField(nodeWords.value, value, (typed) => change({ value: typed }))}
+    {/if}
+    {#each options as option (option.name)}
+      <OptionField
+        compact
+        name={option.name}
+        domain={option}
+        text={option.text}
+        like={values}
+        value={form.options[option.name]}
+        onchange={(chosen) => {
+          const { [option.name]: _, ...rest } = form.options;
+          change({ options: chosen === undefined ? rest : { ...rest, [option.name]: chosen } });
+        }}
+      />
+    {/each}
+    <Button type="submit" size="s" tone="primary">{nodeWords.run(nodeWords.kinds[kind])}</Button>
+  </div>
+  <datalist id="{id}-keys"
+    >{#each keys as each (each)}<option value={each}></option>{/each}</datalist
+  >
+  <datalist id="{id}-values"
+    >{#each values as each (each)}<option value={each}></option>{/each}</datalist
+  >
+  <Refused commands={desk.commands} {control} />
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-2);
+  }
+  .kinds {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px;
+    width: fit-content;
+    max-width: 100%;
+    padding: 3px;
+    border-radius: var(--radius-m);
+    background: var(--sunken);
+  }
+  .kinds button {
+    min-height: 2.125rem;
+    padding: 0 var(--space-3);
+    border: 1.5px solid transparent;
+    border-radius: calc(var(--radius-m) - 3px);
+    background: none;
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .kinds button[aria-pressed='true'] {
+    border-color: var(--line-strong);
+    background: var(--surface);
+    color: var(--ink);
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr));
+    align-items: end;
+    gap: var(--space-2);
+  }
+  label {
+    display: grid;
+    gap: 2px;
+    min-width: 0;
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+  input,
+  select {
+    width: 100%;
+    min-width: 0;
+  }
+</style>

@@ -1,0 +1,174 @@
+<script lang="ts">
+  import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+  import { latency, seconds } from '../../../text/faults.ts';
+  import {
+    operationText,
+    optionsText,
+    outcomeWords,
+    resultText,
+    standingOf,
+  } from '../../../text/operations.ts';
+  import { listWords } from './words.ts';
+  import Outcome from './Outcome.svelte';
+
+  /** Operations as lines: when, where, what was asked, how it ended, the literal answer, how long it took. */
+  type Props = {
+    /** Newest first. */
+    readonly operations: readonly OperationRecord[];
+    readonly onselect?: (node: string) => void;
+    readonly hideNode?: boolean;
+  };
+  let { operations, onselect, hideNode = false }: Props = $props();
+</script>
+
+{#if operations.length === 0}
+  <p class="none">{listWords.none}</p>
+{:else}
+  <table class:single={hideNode}>
+    <thead class="unseen">
+      <tr>
+        <th scope="col">{listWords.at}</th>
+        {#if !hideNode}<th scope="col">{listWords.node}</th>{/if}
+        <th scope="col">{listWords.asked}</th>
+        <th scope="col">{listWords.outcome}</th>
+        <th scope="col">{listWords.answer}</th>
+        <th scope="col">{listWords.latency}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each operations as operation (operation.id)}
+        {@const standing = standingOf(operation)}
+        {@const request = operationText(operation) + optionsText(operation.options)}
+        {@const answer = operation.error ?? resultText(operation.result)}
+        <tr>
+          <td class="at tabular">{seconds(operation.invoked)}</td>
+          {#if !hideNode}
+            <td class="node">
+              {#if onselect === undefined}{operation.node}{:else}
+                <button type="button" onclick={() => onselect(operation.node)}>{operation.node}</button>
+              {/if}
+            </td>
+          {/if}
+          <td class="asked" title={request}>{request}</td>
+          <td class="outcome"><Outcome {standing} /></td>
+          <td class="answer" class:error={operation.error !== null} title={outcomeWords[standing].text}
+            >{answer}</td
+          >
+          <td class="latency tabular">
+            {operation.returned === null ? '' : latency(operation.returned - operation.invoked)}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+{/if}
+
+<style>
+  .none {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--text-s);
+  }
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+  tbody tr:first-child {
+    border-top: 0;
+  }
+  td {
+    padding: 0.28rem 0.5rem 0.28rem 0;
+    vertical-align: baseline;
+  }
+  .at,
+  .latency {
+    width: 1%;
+    color: var(--ink-faint);
+    font-size: var(--text-xs);
+    white-space: nowrap;
+  }
+  .latency {
+    text-align: right;
+    padding-right: 0;
+  }
+  .node,
+  .asked {
+    font-weight: 600;
+  }
+  .node button {
+    min-height: 1.5rem;
+    padding: 0 0.35rem;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+    font: inherit;
+    cursor: pointer;
+  }
+  .outcome {
+    vertical-align: middle;
+  }
+  .asked {
+    width: 1%;
+    max-width: 15rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .outcome,
+  .node {
+    width: 1%;
+    white-space: nowrap;
+  }
+  .answer {
+    width: auto;
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+  }
+  .error {
+    font-family: var(--font-mono);
+    font-size: var(--text-xs);
+  }
+  /* Where a row has no room, the answer goes below what was asked. */
+  .single tr,
+  .single tbody,
+  .single {
+    display: block;
+  }
+  .single tr {
+    display: grid;
+    grid-template-columns: auto 1fr auto;
+    gap: 0 var(--space-2);
+    align-items: center;
+    padding: 0.2rem 0;
+  }
+  .single td {
+    padding: 0;
+    width: auto;
+  }
+  .single .answer {
+    grid-column: 1 / 3;
+  }
+  @media (max-width: 40rem) {
+    table,
+    tbody {
+      display: block;
+    }
+    tr {
+      display: grid;
+      grid-template-columns: auto auto 1fr auto;
+      gap: 0 var(--space-2);
+      align-items: center;
+      padding: 0.3rem 0;
+    }
+    td {
+      padding: 0;
+    }
+    .answer {
+      grid-column: 1 / 4;
+      width: auto;
+    }
+  }
+</style>

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import { seconds } from '../../../text/faults.ts';
+  import { outcomeWords } from '../../../text/operations.ts';
+  import { listWords } from './words.ts';
+  import type { SideTally } from './history.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+
+  /** How many operations succeeded on each side since the sides are what they are. */
+  type Props = { readonly sides: readonly SideTally[]; readonly since: number | null };
+  let { sides, since }: Props = $props();
+  const classes = ['ok', 'fail', 'info', 'open'] as const;
+</script>
+
+<div class="totals">
+  <ul>
+    {#each sides as side (side.key)}
+      <li>
+        <span class="side">
+          {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
+          <span>{side.name}</span>
+        </span>
+        {#each classes as kind (kind)}
+          {#if side.tally[kind] > 0 || kind === 'ok' || kind === 'fail'}
+            <span class="count {kind}" title={outcomeWords[kind].text}
+              ><strong class="tabular">{side.tally[kind]}</strong> {outcomeWords[kind].word}</span
+            >
+          {/if}
+        {/each}
+      </li>
+    {/each}
+  </ul>
+  <p>{since === null || since === 0 ? listWords.sinceStart : listWords.sinceSides(seconds(since))}</p>
+</div>
+
+<style>
+  .totals {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    font-size: var(--text-xs);
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-4);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .side {
+    display: inline-flex;
+    align-items: center;
+    gap: 2px;
+    font-weight: 700;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .fail {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+  .open {
+    color: var(--pending);
+  }
+  p {
+    color: var(--ink-faint);
+  }
+</style>

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import WifiOff from '@lucide/svelte/icons/wifi-off';
+  import Button from '../../../ui/Button.svelte';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Refused from '../shell/Refused.svelte';
+  import { isMissed, rosterWords } from './words.ts';
+
+  /** Many have really lost their connection: a class that goes on without them loses them. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const { here, away } = $derived(desk.attendance);
+  const goesOn = $derived(desk.class !== null && !desk.class.held && !desk.class.ended);
+</script>
+
+{#if goesOn && isMissed(here, away)}
+  <div>
+    <WifiOff size={20} aria-hidden="true" />
+    <p role="status"><strong>{rosterWords.missed(away, here + away)}</strong> {rosterWords.missedText}</p>
+    <Button
+      size="s"
+      tone="primary"
+      onclick={() => desk.commands.give('missed', { kind: 'hold', held: true })}
+    >
+      {rosterWords.holdForThem}
+    </Button>
+    <Refused commands={desk.commands} control="missed" />
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    padding: 2px var(--space-3);
+    border: 2px solid var(--info);
+    border-radius: var(--radius-m);
+    background: var(--info-tint);
+    font-size: var(--text-s);
+  }
+  p {
+    flex: 1 1 14rem;
+  }
+</style>

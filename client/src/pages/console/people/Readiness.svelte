@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { isReady, readinessOf } from './readiness.ts';
+  import { rosterWords } from './words.ts';
+
+  /** All nodes at a glance, before a class begins: whose browser takes part, and how well. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const words = rosterWords.readiness;
+  const tiles = $derived(desk.roster.map((row) => ({ ...row, is: readinessOf(row) })));
+  const seated = $derived(tiles.filter(({ is }) => is !== 'free'));
+  const ready = $derived(seated.filter(({ is }) => isReady(is)).length);
+</script>
+
+{#if seated.length > 0}
+  <section aria-label={words.title}>
+    <p>{words.count(ready, seated.length)}</p>
+    <ul>
+      {#each tiles as { node, name, is } (node)}
+        <li>
+          <button
+            type="button"
+            class={is}
+            title={`${name ?? node}: ${words.states[is]}`}
+            aria-label={`${node}: ${words.states[is]}`}
+            onclick={() => desk.select(node)}>{words.signs[is]}</button
+          >
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-1);
+  }
+  p {
+    font-size: var(--text-s);
+    font-weight: 650;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px;
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: 1.5rem;
+    height: 1.5rem;
+    padding: 0;
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+    color: var(--ink-soft);
+    font-size: 0.75rem;
+    font-weight: 800;
+    line-height: 1;
+    cursor: pointer;
+  }
+  .ready,
+  .polls {
+    border-color: var(--ok);
+    background: var(--ok-tint);
+    color: var(--ok);
+  }
+  .forgets,
+  .slow {
+    border-color: var(--info);
+    background: var(--info-tint);
+    color: var(--info);
+  }
+  .differs,
+  .away {
+    border-color: var(--fail);
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+</style>

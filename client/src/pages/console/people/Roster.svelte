@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { rosterWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import { consoleWords } from '../words.ts';
+  import BotsChoice from './BotsChoice.svelte';
+  import PolicyChoice from './PolicyChoice.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import Readiness from './Readiness.svelte';
+  import RosterRow from './RosterRow.svelte';
+
+  /** Every seat: who has it, whether their browser is here, and what the node did last. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  /** More than this many seats, and somebody has to be looked for. */
+  const MANY = 14;
+
+  let sought = $state('');
+  let open: string | null = $state(null);
+  /** Real time, once a second, while anybody is away: an absence counts on. */
+  let clock = $state(Date.now());
+  const rows = $derived.by(() => {
+    const text = sought.trim().toLowerCase();
+    if (text === '') return desk.roster;
+    return desk.roster.filter(
+      ({ node, name }) => node.toLowerCase().includes(text) || (name ?? '').toLowerCase().includes(text),
+    );
+  });
+
+  $effect(() => {
+    if (desk.attendance.away === 0) return;
+    clock = Date.now();
+    const timer = setInterval(() => (clock = Date.now()), 1000);
+    return () => clearInterval(timer);
+  });
+</script>
+
+<div class="roster">
+  <Readiness {desk} />
+  {#if desk.nodes.length > MANY}
+    <input
+      type="search"
+      aria-label={rosterWords.filter}
+      placeholder={rosterWords.filter}
+      bind:value={sought}
+    />
+  {/if}
+  <ul>
+    {#each rows as row (row.node)}
+      <RosterRow
+        {desk}
+        {row}
+        {clock}
+        open={open === row.node}
+        ontoggle={() => (open = open === row.node ? null : row.node)}
+      />
+    {:else}
+      <li class="none">{rosterWords.noMatch}</li>
+    {/each}
+  </ul>
+  {#if desk.class?.locked}<p class="locked">{consoleWords.lock.locked} {consoleWords.lock.text}</p>{/if}
+  {#if desk.watch.readiness.blocked > 0}
+    <p class="blocked">
+      {rosterWords.blockedCount(desk.watch.readiness.blocked)}
+      <Button size="s" onclick={() => desk.commands.people('admit', { kind: 'admit' })}
+        >{rosterWords.admit}</Button
+      >
+    </p>
+    <Refused commands={desk.commands} control="admit" />
+  {/if}
+  <BotsChoice {desk} />
+  <PolicyChoice {desk} />
+</div>
+
+<style>
+  .roster {
+    display: grid;
+    gap: var(--space-2);
+  }
+  input {
+    width: 100%;
+    min-height: 2.5rem;
+  }
+  .blocked {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+    font-size: var(--text-s);
+  }
+  .locked,
+  .none {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+</style>

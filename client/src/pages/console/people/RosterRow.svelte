@@ -1,0 +1,225 @@
+<script lang="ts">
+  import Crown from '@lucide/svelte/icons/crown';
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import { absence, rosterWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import type { RosterRow } from './roster.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import Outcome from '../operations/Outcome.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import SeatActions from './SeatActions.svelte';
+
+  /** One seat as a line: a dot with a word, the node, the person, the group and the last operation. */
+  type Props = {
+    readonly desk: Desk;
+    readonly row: RosterRow;
+    /** Real time now, as `Date.now()` gives it. */
+    readonly clock: number;
+    readonly open: boolean;
+    readonly ontoggle: () => void;
+  };
+  let { desk, row, clock, open, ontoggle }: Props = $props();
+
+  const isShared = $derived(desk.sharers.has(row.node));
+  const who = $derived(row.name ?? row.node);
+  const hasNews = $derived(
+    row.presence === 'away' || row.machine !== 'up' || row.agrees === false || row.lastStanding !== null,
+  );
+  const presence = $derived.by(() => {
+    if (row.presence === 'away')
+      return rosterWords.away(absence(Math.max(0, clock - (row.awaySince ?? clock))));
+    return row.slow ? rosterWords.slow : rosterWords[row.presence];
+  });
+  const presenceText = $derived(
+    row.presence === 'away' ? rosterWords.awayText : row.slow ? rosterWords.slowText : undefined,
+  );
+</script>
+
+<li class:selected={desk.selected === row.node}>
+  <div class="line">
+    <button
+      type="button"
+      class="main"
+      class:tall={hasNews}
+      class:lost={row.presence === 'away'}
+      onclick={() => desk.select(row.node)}
+    >
+      <span class="seat">
+        <GroupShape group={row.group} size={20} />
+        <strong>{row.node}</strong>
+        {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{rosterWords.leads}</span
+          >{/if}
+      </span>
+      <span class="name" class:all={isShared}>{row.name ?? ''}</span>
+      <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
+        <span class="dot" aria-hidden="true"></span><span class="tabular">{presence}</span>
+      </span>
+      <span class="last" hidden={!hasNews}>
+        {#if row.machine !== 'up'}
+          <span class="machine">{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span>
+        {:else if row.agrees === false}
+          <span class="machine" title={rosterWords.disagreesText}>{rosterWords.disagrees}</span>
+        {:else if row.lastStanding !== null}
+          <span class="asked">{row.lastKind} {row.lastKey}</span><Outcome standing={row.lastStanding} bare />
+        {/if}
+      </span>
+    </button>
+    <button
+      type="button"
+      class="menu"
+      aria-label={rosterWords.menu(who)}
+      aria-expanded={open}
+      onclick={ontoggle}
+    >
+      <Ellipsis size={18} aria-hidden="true" />
+    </button>
+  </div>
+  {#if open}<SeatActions {desk} {row} onclose={ontoggle} />{/if}
+  <Refused commands={desk.commands} control="seat {row.node}" />
+</li>
+
+<style>
+  /* Off the screen a line costs nothing; three hundred seats are common in a lecture. */
+  li {
+    content-visibility: auto;
+    contain-intrinsic-size: auto 2.5rem;
+    border-bottom: 1px solid var(--line);
+  }
+  .selected {
+    background: var(--accent-tint);
+  }
+  .line {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+  }
+  button {
+    border: 0;
+    background: none;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  .main {
+    display: grid;
+    grid-template-columns: 4.6rem minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0 var(--space-2);
+    min-width: 0;
+    min-height: 2.4rem;
+    padding: 2px var(--space-1);
+    text-align: left;
+  }
+  .seat {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+  }
+  .tall .seat {
+    grid-row: 1 / 3;
+  }
+  .name {
+    display: -webkit-box;
+    overflow: hidden;
+    font-size: var(--text-s);
+    font-weight: 550;
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  /* Everybody at a shared node is to be seen. */
+  .name.all {
+    display: block;
+  }
+  .presence {
+    display: inline-flex;
+    align-items: center;
+    gap: 5px;
+    font-size: var(--text-xs);
+    white-space: nowrap;
+  }
+  .dot {
+    width: 9px;
+    height: 9px;
+    border: 2px solid var(--ink-faint);
+    border-radius: 50%;
+  }
+  .here {
+    color: var(--ok);
+    font-weight: 650;
+  }
+  .here .dot {
+    border-color: var(--ok);
+    background: var(--ok);
+  }
+  .bot {
+    color: var(--ink-faint);
+  }
+  /* A real disconnection: the grey stripes of the system banner, which no simulated cut has. */
+  .away {
+    padding: 1px 8px;
+    border-radius: var(--radius-pill);
+    background: repeating-linear-gradient(-45deg, var(--system) 0 7px, var(--system-stripe) 7px 14px);
+    color: var(--on-system);
+    font-weight: 650;
+  }
+  .away .dot {
+    border-color: var(--on-system);
+    border-style: dashed;
+  }
+  .slow {
+    color: var(--info);
+  }
+  .slow .dot {
+    border-color: var(--info);
+    background: none;
+  }
+  .last {
+    display: flex;
+    grid-column: 2 / 4;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+    min-height: 1.2rem;
+    min-width: 0;
+    font-size: var(--text-xs);
+  }
+  /* The line of a lost student needs its whole width: who, and for how long. */
+  .lost .name {
+    grid-column: 2 / 4;
+  }
+  .lost .presence {
+    grid-row: 2;
+    justify-self: start;
+  }
+  .lost .last {
+    grid-column: 3;
+    grid-row: 2;
+  }
+  /* How long somebody is away takes the place of what was asked; how that ended stays. */
+  .lost .asked,
+  .last[hidden] {
+    display: none;
+  }
+  .asked {
+    overflow: hidden;
+    color: var(--ink-soft);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .machine {
+    color: var(--fail);
+    font-weight: 650;
+  }
+  .menu {
+    display: grid;
+    place-items: center;
+    width: 2.5rem;
+    height: 2.4rem;
+    border-radius: var(--radius-s);
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,122 @@
+<script lang="ts">
+  import { rosterWords } from './words.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import type { RosterRow } from './roster.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import MoveTo from '../groups/MoveTo.svelte';
+
+  /** Actions on the person at a seat. Nothing here asks "are you sure": it tells how to go back. */
+  type Props = { readonly desk: Desk; readonly row: RosterRow; readonly onclose: () => void };
+  let { desk, row, onclose }: Props = $props();
+
+  const control = $derived(`seat ${row.node}`);
+  const isPerson = $derived(row.presence !== 'bot');
+  /** Everybody at a node that is shared; each of them can be meant. */
+  const sharers = $derived(desk.sharers.get(row.node) ?? []);
+  let chosen: string | null = $state(null);
+  const sharer = $derived(sharers.find(({ person }) => person === chosen) ?? sharers[0] ?? null);
+  const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
+  const ownName = $derived(sharer?.name ?? row.name);
+  const removeText = $derived(sharer === null ? rosterWords.removeText : rosterWords.removeOneText);
+  let renaming = $state(false);
+  let name = $state('');
+
+  function beginRenaming(): void {
+    name = ownName ?? '';
+    renaming = true;
+  }
+
+  async function rename(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const [before, person] = [ownName, who];
+    if (!(await desk.commands.people(control, { kind: 'rename', ...person, name }))) return;
+    renaming = false;
+    const back =
+      before === null
+        ? null
+        : {
+            label: rosterWords.renameBack,
+            run: () => void desk.commands.people(control, { kind: 'rename', ...person, name: before }),
+          };
+    toasts.show(rosterWords.renamed(name), 'plain', back);
+    onclose();
+  }
+
+  async function send(kind: 'remove' | 'block'): Promise<void> {
+    const [called, isShared] = [ownName ?? row.node, sharer !== null];
+    if (!(await desk.commands.people(control, { kind, ...who }))) return;
+    const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
+    toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called));
+    onclose();
+  }
+</script>
+
+<div class="actions">
+  {#if renaming}
+    <form onsubmit={rename}>
+      <label>
+        <span class="unseen">{rosterWords.renameLabel}</span>
+        <!-- svelte-ignore a11y_autofocus -->
+        <input bind:value={name} maxlength="200" autocomplete="off" autofocus />
+      </label>
+      <Button size="s" type="submit" tone="primary">{rosterWords.renameButton}</Button>
+      <Button size="s" tone="quiet" onclick={() => (renaming = false)}>{rosterWords.cancel}</Button>
+    </form>
+  {:else}
+    {#if sharer !== null}
+      <label class="who">
+        {rosterWords.who}
+        <select bind:value={() => sharer.person, (person: string) => (chosen = person)}>
+          {#each sharers as { person, name: each } (person)}<option value={person}>{each}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    <div class="row">
+      <Button size="s" onclick={() => desk.select(row.node)}>{rosterWords.inspect}</Button>
+      {#if isPerson}
+        <Button size="s" onclick={beginRenaming}>{rosterWords.rename}</Button>
+        <Button size="s" title={removeText} onclick={() => send('remove')}>{rosterWords.remove}</Button>
+        <Button size="s" tone="danger" title={rosterWords.blockText} onclick={() => send('block')}>
+          {rosterWords.block}
+        </Button>
+      {/if}
+    </div>
+    {#if isPerson}
+      <p>{rosterWords.remove}: {removeText} {rosterWords.block}: {rosterWords.blockText}</p>
+    {/if}
+    <MoveTo {desk} node={row.node} />
+  {/if}
+</div>
+
+<style>
+  .actions {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-2);
+    border-radius: var(--radius-s);
+    background: var(--sunken);
+  }
+  .row,
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  label {
+    flex: 1;
+  }
+  input {
+    width: 100%;
+    min-width: 6rem;
+  }
+  .who {
+    display: grid;
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+  }
+</style>

@@ -1,0 +1,18 @@
+import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+
+/** One of several students at the same node. */
+export type Sharer = Pick<ServerPayload<'classroom'>['sharing'][number], 'person' | 'name'>;
+
+/** The students of one cluster who are not alone at their node, by node; each in the order in which they came. */
+export function sharersOf(
+  news: Pick<ServerPayload<'classroom'>, 'sharing'> | null,
+  cluster: string,
+): ReadonlyMap<NodeId, readonly Sharer[]> {
+  const nodes = new Map<NodeId, Sharer[]>();
+  for (const { node, cluster: where, person, name } of news?.sharing ?? []) {
+    if (where !== cluster) continue;
+    nodes.set(node, [...(nodes.get(node) ?? []), { person, name }]);
+  }
+  return nodes;
+}

@@ -1,0 +1,74 @@
+import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '../../../../../shared/teaching/question.ts';
+import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
+import { draftWords as t } from './words.ts';
+
+/** What an instructor has typed, as far as they have. */
+export type QuestionDraft = {
+  readonly kind: 'choice' | 'number' | 'goal';
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly min: string;
+  readonly max: string;
+  readonly within: string;
+  /** 'none': nobody is right or wrong. */
+  readonly measure: MeasureName | 'none';
+  readonly unit: string;
+  readonly goal: GoalName;
+};
+
+/** What is wrong with a draft, by field. Choices are `choice-0`, `choice-1` and so on. */
+export type DraftErrors = Readonly<Record<string, string | undefined>>;
+
+/** The question that a draft makes, or what has to be corrected first. */
+export function checkDraft(draft: QuestionDraft): {
+  readonly question: Question | null;
+  readonly errors: DraftErrors;
+} {
+  const text = draft.text.trim();
+  const errors: Record<string, string> = {};
+  if (text === '') errors['text'] = t.noText;
+  if (text.length > TEXT_MAX) errors['text'] = t.tooLong(text.length, TEXT_MAX);
+  const answers =
+    draft.kind === 'goal'
+      ? { goal: GOALS[draft.goal] }
+      : draft.kind === 'choice'
+        ? choicesOf(draft, errors)
+        : numberOf(draft, errors);
+  return { question: Object.keys(errors).length === 0 ? { text, ...answers } : null, errors };
+}
+
+function choicesOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Question, 'choices'> {
+  const typed = draft.choices.map((choice) => choice.trim());
+  const choices = typed.filter((choice) => choice !== '');
+  if (choices.length < 2) errors[`choice-${typed.indexOf('')}`] = t.twoChoices;
+  typed.forEach(({ length }, index) => {
+    if (length > CHOICE_MAX) errors[`choice-${index}`] = t.tooLong(length, CHOICE_MAX);
+  });
+  return { choices: choices.map((text) => ({ text })) };
+}
+
+function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Question, 'number'> {
+  const min = parseWhole(draft.min);
+  const max = parseWhole(draft.max);
+  // An opinion poll has no tolerance, and its field is hidden.
+  const within = draft.measure === 'none' ? 0 : parseDecimal(draft.within);
+  if (Number.isNaN(min)) errors['min'] = t.notWhole(ANSWER_MAX);
+  if (Number.isNaN(max)) errors['max'] = t.notWhole(ANSWER_MAX);
+  if (max <= min) errors['max'] = t.notLarger(min);
+  if (Number.isNaN(within)) errors['within'] = t.notDecimal;
+  const unit = draft.unit.trim();
+  const of = draft.measure === 'none' ? {} : { of: MEASURES[draft.measure] };
+  return { number: { min, max, within, ...of, ...(unit === '' ? {} : { unit }) } };
+}
+
+/** NaN unless the text is a whole number that an answer can be. */
+function parseWhole(text: string): number {
+  const digits = text.normalize('NFKC').replace(/\s/g, '');
+  return /^\d+$/.test(digits) && Number(digits) <= ANSWER_MAX ? Number(digits) : NaN;
+}
+
+/** Takes a decimal point or comma. NaN for anything else. */
+function parseDecimal(text: string): number {
+  const digits = text.normalize('NFKC').trim().replace(',', '.');
+  return /^(\d{1,7}\.?|\d{0,7}\.\d+)$/.test(digits) ? Number(digits) : NaN;
+}

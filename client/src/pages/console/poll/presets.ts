@@ -1,0 +1,22 @@
+import type { Fact } from '../../../../../shared/teaching/fact.ts';
+import type { Measure } from '../../../../../shared/teaching/measure.ts';
+
+/** What a class can be asked to make happen, in any system and with any workload. */
+export const GOALS = {
+  stale: { mishap: 'stale read' },
+  lost: { mishap: 'lost acknowledged write' },
+  several: { mishap: 'concurrent values' },
+  refused: { ops: { class: 'fail' } },
+  open: { ops: { class: 'info' } },
+} as const satisfies Record<string, Fact>;
+export type GoalName = keyof typeof GOALS;
+
+/** Numbers that any run gives. */
+export const MEASURES = {
+  ok: { ops: { phase: 'during', class: 'ok' } },
+  failed: { ops: { phase: 'during', class: ['fail', 'info'] } },
+  share: { share: { phase: 'during' } },
+  slowest: { took: {} },
+  divergence: { divergence: true },
+} as const satisfies Record<string, Measure>;
+export type MeasureName = keyof typeof MEASURES;

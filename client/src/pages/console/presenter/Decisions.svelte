@@ -1,0 +1,94 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
+  import { presenterWords } from './words.ts';
+
+  /** The time limit for decisions by hand, and who is being waited for. Empty in an act without them. */
+  type Props = {
+    readonly classroom: ConsoleClassroom;
+    /** In the presenter view, Next does that. */
+    readonly canSkip?: boolean;
+  };
+  let { classroom, canSkip = false }: Props = $props();
+
+  const t = presenterWords.decisions;
+  const LIMITS = [15, 30, 60];
+  const NAMES_MAX = 6;
+  const { deciding, cues } = $derived(classroom);
+  const refusal = $derived(cues.refusal('decisions'));
+
+  function namesOf(students: readonly { name: string; node: string }[]): string {
+    const names = students.slice(0, NAMES_MAX).map(({ name, node }) => t.student(name, node));
+    return presenterWords.waitingNames(names, students.length - names.length);
+  }
+
+  async function setLimit(select: HTMLSelectElement): Promise<void> {
+    const isSet = await cues.decisionLimit(select.value === '' ? null : Number(select.value));
+    if (!isSet) select.value = String(deciding?.seconds ?? '');
+    // Otherwise the arrow keys and the clicker would go on changing the limit.
+    select.blur();
+  }
+</script>
+
+{#if deciding !== null}
+  <section class={{ strip: canSkip }} aria-label={t.title}>
+    <label>
+      {t.limit}
+      <select value={String(deciding.seconds ?? '')} onchange={(event) => void setLimit(event.currentTarget)}>
+        {#each new Set([...LIMITS, deciding.seconds ?? LIMITS[0]]) as seconds (seconds)}
+          <option value={String(seconds)}>{t.seconds(seconds ?? 0)}</option>
+        {/each}
+        <option value="">{t.noLimit}</option>
+      </select>
+    </label>
+    <div>
+      {#if deciding.waitingFor.length > 0}
+        <p><b>{t.waitingFor}</b> <bdi>{namesOf(deciding.waitingFor)}</bdi></p>
+      {:else}
+        <p>{t.nobody}</p>
+      {/if}
+      {#if deciding.sittingOut.length > 0}<p>
+          <b>{t.sittingOut}</b> <bdi>{namesOf(deciding.sittingOut)}</bdi>
+        </p>{/if}
+      {#if refusal !== null}<p role="alert">{refusal}</p>{/if}
+    </div>
+    {#if canSkip}
+      <Button size="s" disabled={deciding.waitingFor.length === 0} onclick={() => void cues.skipDecisions()}
+        >{t.skip}</Button
+      >
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--pending-tint);
+    font-size: var(--text-s);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-weight: 650;
+  }
+  select {
+    width: auto;
+    min-height: 2.25rem;
+  }
+  div {
+    flex: 1 1 100%;
+    overflow-wrap: anywhere;
+  }
+  .strip {
+    padding-block: var(--space-1);
+  }
+  .strip div {
+    flex-basis: 12rem;
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { questionWords } from '../../../text/questions.ts';
+  import Button from '../../../ui/Button.svelte';
+  import StepButtons from './StepButtons.svelte';
+  import type { LessonProps } from './props.ts';
+  import { waitingLines } from './waiting.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** The lesson in the full console, in as little height as possible. */
+  let { classroom, slide, notes }: LessonProps = $props();
+
+  const status = $derived.by(() => {
+    const { content } = slide;
+    if (content.kind === 'question')
+      return questionWords.answered(content.question.answered, content.question.students);
+    const waiting = waitingLines(notes).map(({ card }) => card);
+    if (waiting.length > 0) return `${t.waitingFor} ${waiting.join(', ')}`;
+    return 'caption' in content ? content.caption : slide.lesson.title;
+  });
+</script>
+
+<section aria-label={t.lesson}>
+  <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t.presenter}</Button>
+  <p title={status}><b>{t.sections[slide.section]}:</b> <bdi>{status}</bdi></p>
+  <div>
+    <StepButtons {classroom} {slide} {notes} look="compact">
+      <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
+        {t.menu.lessonMenu}
+      </Button>
+    </StepButtons>
+  </div>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    padding: var(--space-1) var(--space-2);
+    border: 2px solid var(--accent);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  p {
+    flex: 1 1 8rem;
+    overflow: hidden;
+    font-size: var(--text-s);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  @media (max-width: 64rem) {
+    div {
+      flex: 1 0 100%;
+    }
+  }
+</style>

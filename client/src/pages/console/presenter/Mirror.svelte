@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { removeKeyFromAddress } from '../../../net/instructor-key.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { theme } from '../../../ui/theme.svelte.ts';
+  import StepButtons from './StepButtons.svelte';
+  import WallView from './WallView.svelte';
+  import type { LessonProps } from './props.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** For a laptop that the projector mirrors: only the slide, and nothing that the class must not see. */
+  let { classroom, slide, notes, joinUrl }: LessonProps & { readonly joinUrl: string } = $props();
+
+  onMount(() => {
+    // The key is still in the address if this browser could not store it.
+    removeKeyFromAddress(location);
+    // As on the wall: a projector washes dark pages out.
+    if (theme.choice === 'auto') document.documentElement.dataset.theme = 'light';
+    return () => (document.documentElement.dataset.theme = theme.shown);
+  });
+
+  async function toggleFullScreen(): Promise<void> {
+    if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
+    else await document.exitFullscreen();
+  }
+</script>
+
+<div class="mirror">
+  <main><WallView {classroom} {slide} {joinUrl} /></main>
+  <footer>
+    <StepButtons {classroom} {slide} {notes} look="quiet">
+      <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
+        {t.menu.open}
+      </Button>
+      {#if document.fullscreenEnabled}
+        <Button size="s" tone="quiet" onclick={() => void toggleFullScreen()}>{t.fullScreen}</Button>
+      {/if}
+    </StepButtons>
+  </footer>
+</div>
+
+<style>
+  .mirror {
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: minmax(0, 1fr) auto;
+    min-height: 0;
+    background: var(--ground);
+  }
+  main {
+    position: relative;
+    overflow: hidden;
+  }
+  footer {
+    padding: 0 var(--space-2) 2px;
+  }
+</style>

@@ -1,0 +1,216 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import Notes from './Notes.svelte';
+  import Progress from './Progress.svelte';
+  import StepButtons from './StepButtons.svelte';
+  import WallView from './WallView.svelte';
+  import type { LessonProps } from './props.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** The console during a lesson: the wall, the teacher's notes, Back and Next. */
+  type Props = LessonProps & {
+    readonly joinUrl: string;
+    readonly isLinkSaved: boolean;
+    /** Problems of the server or the class. */
+    readonly alerts: Snippet;
+  };
+  let { classroom, slide, notes, joinUrl, isLinkSaved, alerts }: Props = $props();
+
+  const { code } = $derived(classroom);
+  const index = $derived(slide.index);
+  let main = $state<HTMLElement>();
+  let notesPane = $state<HTMLElement>();
+
+  $effect(() => {
+    void index;
+    // The notes scroll on a laptop, and all of `main` on a phone.
+    for (const scroller of [main, notesPane]) if (scroller !== undefined) scroller.scrollTop = 0;
+  });
+</script>
+
+<div class="presenter">
+  <header>
+    <div class="title">
+      <h1 dir="auto">{slide.lesson.title}</h1>
+      <p>{t.facts(classroom.news?.students ?? 0, slide.lesson.minutes, formatRoomCode(code))}</p>
+    </div>
+    <nav aria-label={t.views}>
+      <span class="wide">
+        <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code })} target="_blank">
+          {t.openWall}
+        </Button>
+        <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t.mirror}</Button>
+      </span>
+      <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t.allControls}</Button>
+      <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
+        {t.menu.open}
+      </Button>
+    </nav>
+  </header>
+  <div class="alerts">{@render alerts()}</div>
+  <main bind:this={main}>
+    <div class="stage">
+      <section class="wall" aria-label={t.wall}><WallView {classroom} {slide} {joinUrl} /></section>
+      <Progress sections={notes.sections} current={slide.section} />
+    </div>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <section class="notes" bind:this={notesPane} aria-label={t.notes} tabindex="0" data-scrolls>
+      <Notes {classroom} {slide} {notes} />
+      {#if !isLinkSaved && slide.section === 'lobby' && !slide.hasPoll}
+        <div>
+          <Button size="s" onclick={() => (classroom.overlay = 'private-link')}>{t.menu.privateLink}</Button>
+        </div>
+      {/if}
+    </section>
+  </main>
+  <footer>
+    <StepButtons {classroom} {slide} {notes} look="bar">
+      <span class="wide">
+        {#if notes.next.does === 'end'}
+          <Button onclick={() => void classroom.lessonControls.leave('free-play')}>{t.menu.freePlay}</Button>
+        {:else if !slide.hasPoll}
+          <Button onclick={() => void classroom.lessonControls.leave('restart')}>{t.menu.restart}</Button>
+        {/if}
+      </span>
+    </StepButtons>
+  </footer>
+</div>
+
+<style>
+  .presenter {
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: auto auto minmax(0, 1fr) auto;
+    min-height: 0;
+    background: var(--surface);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-5);
+    border-bottom: 1px solid var(--line);
+  }
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-4);
+    min-width: 0;
+  }
+  h1 {
+    max-width: 100%;
+    overflow: hidden;
+    font-size: var(--text-m);
+    line-height: 1.3;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .title p {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+  nav,
+  .wide {
+    display: flex;
+    flex: none;
+    gap: var(--space-1);
+  }
+  .alerts {
+    display: grid;
+    gap: var(--space-2);
+    padding: 0 var(--space-5);
+  }
+  main {
+    display: grid;
+    grid-template-columns: minmax(0, 13fr) minmax(0, 7fr);
+    grid-template-rows: minmax(0, 1fr);
+    gap: var(--space-5);
+    padding: var(--space-4) var(--space-5);
+  }
+  .stage {
+    display: grid;
+    align-content: start;
+    justify-items: center;
+    gap: var(--space-4);
+    container-type: size;
+  }
+  .stage > :global(*) {
+    width: min(100cqw, (100cqh - 3rem) * 16 / 9);
+  }
+  .wall {
+    position: relative;
+    aspect-ratio: 16 / 9;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+  }
+  .notes {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-4);
+    overflow-y: auto;
+  }
+  footer {
+    padding: var(--space-3) var(--space-5) calc(var(--space-3) + env(safe-area-inset-bottom));
+    border-top: 1px solid var(--line);
+  }
+  @media (max-width: 64rem) {
+    header,
+    main,
+    footer,
+    .alerts {
+      padding-inline: var(--space-3);
+    }
+    footer {
+      padding-block: var(--space-2) calc(var(--space-2) + env(safe-area-inset-bottom));
+    }
+    footer .wide {
+      display: none;
+    }
+  }
+  /* On a phone, the wall and the notes scroll together between the header and the buttons. */
+  @media (max-width: 64rem) and (orientation: portrait) {
+    main {
+      display: block;
+      padding-block: var(--space-2);
+      overflow-y: auto;
+    }
+    .stage {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-2);
+      margin-bottom: var(--space-2);
+      container-type: normal;
+    }
+    .stage > :global(*) {
+      width: 100%;
+    }
+    .notes {
+      overflow-y: visible;
+    }
+  }
+  @media (max-width: 44rem) {
+    .wide {
+      display: none;
+    }
+    h1 {
+      font-size: var(--text-s);
+    }
+    .title p {
+      overflow: hidden;
+      font-size: var(--text-xs);
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
+    nav :global(.button) {
+      min-height: 2.75rem;
+      padding-inline: var(--space-2);
+    }
+  }
+</style>

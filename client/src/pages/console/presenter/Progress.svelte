@@ -1,0 +1,52 @@
+<script lang="ts">
+  import type { Section } from '../../../../../shared/teaching/slide.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** The sections of the lesson, filled up to the current one. */
+  type Props = { readonly sections: readonly Section[]; readonly current: Section };
+  let { sections, current }: Props = $props();
+
+  const reached = $derived(sections.indexOf(current));
+</script>
+
+<ol aria-label={t.progress}>
+  {#each sections as section, index (section)}
+    <li class={{ reached: index <= reached }} aria-current={index === reached ? 'step' : undefined}>
+      <span>{t.sections[section]}</span>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: flex;
+    gap: var(--space-1);
+  }
+  li {
+    flex: 1 1 0;
+    min-width: 0;
+    padding-top: var(--space-1);
+    border-top: 6px solid var(--line);
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+    white-space: nowrap;
+  }
+  .reached {
+    border-color: var(--accent);
+  }
+  [aria-current] {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  @media (max-width: 56rem) {
+    [aria-current] {
+      flex: none;
+      min-width: 4.5rem;
+    }
+    li:not([aria-current]) span {
+      display: block;
+      height: 0;
+      overflow: hidden;
+    }
+  }
+</style>

@@ -1,0 +1,156 @@
+<script lang="ts">
+  import ArrowLeft from '@lucide/svelte/icons/arrow-left';
+  import ArrowRight from '@lucide/svelte/icons/arrow-right';
+  import type { Snippet } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { nextLabel } from './next-label.ts';
+  import type { LessonProps } from './props.ts';
+  import { presenterWords as t } from './words.ts';
+
+  /** Back and Next, with whatever the teacher must read before pressing again. */
+  type Props = LessonProps & {
+    /** `bar`: the foot of the presenter view. `quiet`: on a screen that the class sees. */
+    readonly look: 'bar' | 'compact' | 'quiet';
+    /** Further buttons, after Back. */
+    readonly children?: Snippet;
+  };
+  let { classroom, slide, notes, look, children }: Props = $props();
+
+  const { lessonControls: controls, cues } = $derived(classroom);
+  const size = $derived(look === 'bar' ? 'm' : 's');
+  const tone = $derived(look === 'quiet' ? 'quiet' : 'plain');
+  const action = $derived(controls.nextAction);
+  const isMain = $derived(look !== 'quiet' && action !== 'wait' && action !== 'skip-cards');
+  const message = $derived.by(() => {
+    const { content } = slide;
+    if (controls.isConfirmingClose && content.kind === 'question')
+      return cues.refusal('slide') ?? t.sparseVote(content.question.answered, content.question.students);
+    // The other views show a poll's refusals in its own bar.
+    return cues.refusal('slide') ?? (look === 'quiet' ? cues.refusal('question') : null);
+  });
+
+  function next(): void {
+    if (action !== 'end') controls.next();
+    else if (controls.canGoNext) classroom.overlay = 'lessons';
+  }
+</script>
+
+<!-- `aria-disabled`, not `disabled`: a disabled button would lose the keyboard focus after every press. -->
+<div class={['steps', look]} role="group" aria-label={t.steps}>
+  <span class={['back', { idle: !controls.hasPrevious }]}>
+    <Button
+      {size}
+      {tone}
+      aria-disabled={!controls.isConfirmingClose && (controls.isBusy || !controls.hasPrevious)}
+      onclick={() => controls.back()}
+    >
+      {#snippet icon()}<ArrowLeft size={18} aria-hidden="true" />{/snippet}
+      {controls.isConfirmingClose ? t.keepVoting : t.back}
+    </Button>
+  </span>
+  {@render children?.()}
+  <div class="message">
+    {#if message !== null}<p role="alert">{message}</p>{/if}
+  </div>
+  {#if notes.canVoteAgain && !slide.hasPoll && !controls.isConfirmingClose}
+    <span class="again">
+      <Button {size} {tone} aria-disabled={controls.isBusy} onclick={() => controls.voteAgain()}>
+        {t.voteAgain}
+      </Button>
+    </span>
+  {/if}
+  <span class={['next', { idle: action === 'wait' }]}>
+    <Button
+      size={look === 'bar' ? 'l' : 's'}
+      tone={isMain ? 'primary' : tone}
+      aria-disabled={!controls.canGoNext}
+      onclick={next}
+    >
+      {#snippet icon()}<ArrowRight size={18} aria-hidden="true" />{/snippet}
+      {nextLabel(controls, slide, notes)}
+    </Button>
+  </span>
+</div>
+
+<style>
+  .steps {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  span {
+    display: grid;
+    flex: none;
+  }
+  .next :global(.button) {
+    flex-direction: row-reverse;
+  }
+  .idle :global(.button.button) {
+    border-color: var(--line);
+    color: var(--ink-faint);
+    cursor: default;
+  }
+  .message {
+    flex: 1;
+    display: flex;
+    justify-content: flex-end;
+    min-width: 0;
+  }
+  p {
+    padding: var(--space-1) var(--space-3);
+    border-left: 4px solid var(--info);
+    border-radius: var(--radius-s);
+    background: var(--info-tint);
+    font-size: var(--text-s);
+    font-weight: 650;
+    line-height: 1.25;
+  }
+  .bar {
+    gap: var(--space-3);
+  }
+  /* A fixed width keeps the button under the pointer when its label changes. */
+  .bar .next {
+    width: 26rem;
+  }
+  .compact .next {
+    min-width: 13rem;
+  }
+  .quiet :global(.button.button) {
+    color: var(--ink-faint);
+    font-weight: 500;
+  }
+  .quiet .idle :global(.button.button) {
+    border-color: transparent;
+  }
+  @media (max-width: 64rem) {
+    .steps {
+      flex-wrap: wrap;
+      gap: var(--space-2);
+    }
+    .message {
+      display: contents;
+    }
+    p,
+    .bar .again {
+      order: -1;
+      flex: 1 0 100%;
+    }
+    .steps .next {
+      flex: 1 1 7rem;
+      width: auto;
+      min-width: 0;
+    }
+    .compact .next {
+      flex-basis: 13rem;
+    }
+    .bar :global(.button.button) {
+      padding-inline: var(--space-3);
+      font-size: var(--text-m);
+    }
+  }
+  @media (max-width: 24rem) {
+    .steps :global(svg) {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,149 @@
+import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
+import type { SlideCue } from '../../../../../shared/wire/slides.ts';
+import type { ClassroomState } from '../../../live/classroom.svelte.ts';
+import type { Connection } from '../../../net/connection.ts';
+import type { Cues } from '../state/cues.svelte.ts';
+
+/** A second press within this time is part of a double click. */
+const DOUBLE_PRESS_MS = 500;
+/** Skipping cards and closing a nearly empty vote can't be undone, so they must have been on offer for this long. */
+const READING_MS = 1500;
+
+export type NextAction = PresenterNotes['next']['does'] | 'reveal-poll' | 'dismiss-poll';
+/** The ways to abandon a lesson. */
+export type Discard = 'restart' | 'another' | 'free-play';
+
+/** The teacher's presses in a lesson, from any view, button or key, guarded against accidents. */
+export class LessonControls {
+  /** A question to the teacher that has to be answered before a lesson in progress is abandoned. */
+  discarding: { readonly kind: Discard; readonly resolve: (isConfirmed: boolean) => void } | null =
+    $state.raw(null);
+
+  readonly #classroom: ClassroomState;
+  readonly #cues: Cues;
+  readonly #doublePress = new Cooldown();
+  readonly #newCards = new Cooldown();
+  /** The slide and round that the presses refer to. */
+  #position = '';
+  #hadCards = false;
+  #isWarned = $state(false);
+
+  constructor(classroom: ClassroomState, cues: Cues, connection: Pick<Connection, 'on' | 'onStatus'>) {
+    this.#classroom = classroom;
+    this.#cues = cues;
+    connection.on('slide', ({ slide, notes }) => this.#observe(slide, notes));
+    connection.onStatus(({ kind }) => {
+      if (kind === 'online' && !cues.isPending('slide')) cues.dismiss('slide');
+    });
+  }
+
+  get nextAction(): NextAction {
+    const { slide, notes, question } = this.#classroom;
+    if (slide?.hasPoll !== true) return notes?.next.does ?? 'wait';
+    const isHidden = question?.is === 'open' || question?.is === 'closed';
+    return isHidden && question.kind !== 'goal' ? 'reveal-poll' : 'dismiss-poll';
+  }
+
+  /** Next was pressed on a nearly empty vote: it now asks whether to close it. */
+  get isConfirmingClose(): boolean {
+    return this.#isWarned && this.#closesSparseVote;
+  }
+
+  /** A press was made a moment ago, or has no answer yet. */
+  get isBusy(): boolean {
+    return this.#doublePress.isActive || this.#cues.isPending('slide') || this.#cues.isPending('question');
+  }
+
+  get canGoNext(): boolean {
+    const action = this.nextAction;
+    return !this.isBusy && action !== 'wait' && !(action === 'skip-cards' && this.#newCards.isActive);
+  }
+
+  get hasPrevious(): boolean {
+    return (this.#classroom.slide?.index ?? 0) > 0;
+  }
+
+  get isInProgress(): boolean {
+    const { slide } = this.#classroom;
+    return slide !== null && (slide.isReview || (slide.section !== 'lobby' && slide.section !== 'summary'));
+  }
+
+  next(): void {
+    const action = this.nextAction;
+    if (!this.canGoNext || action === 'end') return;
+    if (action === 'reveal-poll' || action === 'dismiss-poll') {
+      this.#doublePress.start(DOUBLE_PRESS_MS);
+      void this.#cues.question(action === 'reveal-poll' ? 'reveal' : 'dismiss');
+    } else if (this.#closesSparseVote && !this.#isWarned) {
+      this.#isWarned = true;
+      this.#doublePress.start(READING_MS);
+    } else {
+      this.#move(action === 'skip-cards' ? 'skip-cards' : 'next');
+    }
+  }
+
+  back(): void {
+    if (this.isConfirmingClose) {
+      this.#isWarned = false;
+      this.#doublePress.start(DOUBLE_PRESS_MS);
+    } else if (!this.isBusy && this.hasPrevious) {
+      this.#move('back');
+    }
+  }
+
+  voteAgain(): void {
+    if (!this.isBusy) this.#move('vote-again');
+  }
+
+  async leave(move: 'restart' | 'free-play'): Promise<void> {
+    if (!this.isInProgress && this.isBusy) return;
+    if (await this.confirmDiscard(move)) this.#move(move);
+  }
+
+  /** Resolves to true at once if no lesson is in progress. */
+  confirmDiscard(kind: Discard): Promise<boolean> {
+    if (!this.isInProgress) return Promise.resolve(true);
+    this.answerDiscard(false);
+    return new Promise((resolve) => (this.discarding = { kind, resolve }));
+  }
+
+  answerDiscard(isConfirmed: boolean): void {
+    this.discarding?.resolve(isConfirmed);
+    this.discarding = null;
+  }
+
+  get #closesSparseVote(): boolean {
+    const next = this.#classroom.notes?.next;
+    return this.nextAction === 'slide' && next?.does === 'slide' && next.closesSparseVote;
+  }
+
+  #move(move: SlideCue['move']): void {
+    const { slide, notes } = this.#classroom;
+    if (slide === null || notes === null) return;
+    this.#doublePress.start(DOUBLE_PRESS_MS);
+    void this.#cues.slide({ kind: 'slide', move, act: notes.act, from: slide.index });
+  }
+
+  #observe(slide: Slide | null, notes: PresenterNotes | null): void {
+    const round = slide?.content.kind === 'question' ? slide.content.question.round : 0;
+    const position = [notes?.act, slide?.index, round, slide?.hasPoll].join();
+    const hasCards = notes?.next.does === 'skip-cards';
+    const hasMoved = position !== this.#position;
+    if (hasCards && (hasMoved || !this.#hadCards)) this.#newCards.start(READING_MS);
+    if (hasMoved) this.#isWarned = false;
+    if (hasMoved && !this.#cues.isPending('slide')) this.#cues.dismiss('slide');
+    this.#position = position;
+    this.#hadCards = hasCards;
+  }
+}
+
+class Cooldown {
+  isActive = $state(false);
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  start(ms: number): void {
+    clearTimeout(this.#timer);
+    this.isActive = true;
+    this.#timer = setTimeout(() => (this.isActive = false), ms);
+  }
+}

@@ -1,0 +1,20 @@
+import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
+import type { LessonControls } from './lesson-controls.svelte.ts';
+import { presenterWords } from './words.ts';
+
+const t = presenterWords.next;
+
+/** The label of Next, which says what a press will do. */
+export function nextLabel(
+  { nextAction, isConfirmingClose }: Pick<LessonControls, 'nextAction' | 'isConfirmingClose'>,
+  { content, isReview }: Slide,
+  { next }: PresenterNotes,
+): string {
+  if (nextAction !== 'slide') return t[nextAction];
+  if (isConfirmingClose) return t.closeAnyway;
+  if (isReview || next.does !== 'slide') return t.review;
+  if (content.kind === 'lobby') return t.start;
+  const isVoting = content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal';
+  if (isVoting) return next.to === 'result' ? t.closeAndAnswer : t.closeAndRun;
+  return t.to[next.to];
+}

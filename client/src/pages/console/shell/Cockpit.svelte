@@ -1,0 +1,163 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { isSolo } from '../../../ui/site.ts';
+  import { consoleWords } from '../words.ts';
+  import MomentBanner from './MomentBanner.svelte';
+  import SituationStrip from './SituationStrip.svelte';
+  import { controlsOf } from '../controls/controls.ts';
+  import { consoleKeys } from '../controls/keys.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import ClusterStrip from '../acts/ClusterStrip.svelte';
+  import Absent from '../people/Absent.svelte';
+  import Crowd from '../acts/Crowd.svelte';
+  import NextAct from '../acts/NextAct.svelte';
+  import QuestionBar from '../poll/QuestionBar.svelte';
+  import Decisions from '../presenter/Decisions.svelte';
+  import LessonStrip from '../presenter/LessonStrip.svelte';
+  import CutDialog from '../dialogs/CutDialog.svelte';
+  import Checklist from './Checklist.svelte';
+  import KillDialog from '../dialogs/KillDialog.svelte';
+  import Essentials from '../controls/Essentials.svelte';
+  import Header from './Header.svelte';
+  import KeysDialog from '../dialogs/KeysDialog.svelte';
+  import LinksDialog from '../dialogs/LinksDialog.svelte';
+  import Stage from './Stage.svelte';
+  import Troubles from './Troubles.svelte';
+  import Workbench from './Workbench.svelte';
+
+  /** The whole console: what is always in sight, the picture, and the panels around it. */
+  type Props = {
+    readonly desk: Desk;
+    /** Asks the teacher to save the private link, until they have. */
+    readonly privateLink: Snippet;
+    readonly onrotated: (secret: string) => void;
+  };
+  let { desk, privateLink, onrotated }: Props = $props();
+
+  const narrow = new MediaQuery('max-width: 64rem');
+  let firstGroup: HTMLInputElement | undefined = $state();
+  const { lesson, poll } = $derived(desk.classroom);
+  const controls = controlsOf(
+    () => desk,
+    () => void chooseGroups(),
+  );
+  const shortcuts = consoleKeys(controls);
+
+  async function chooseGroups(): Promise<void> {
+    desk.classroom.panels.show('faults');
+    await tick();
+    firstGroup?.scrollIntoView({ block: 'nearest' });
+    firstGroup?.focus();
+  }
+</script>
+
+<svelte:window
+  onkeydown={(event: KeyboardEvent) => void shortcuts.press(event)}
+  onpointerdown={(event: PointerEvent) => shortcuts.point(event)}
+/>
+
+<div class="cockpit" class:narrow={narrow.current}>
+  <div class="top">
+    <Header {desk} />
+    <Troubles {desk} />
+    {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
+    <Decisions classroom={desk.classroom} canSkip />
+    {@render privateLink()}
+    <Absent {desk} />
+    <Crowd classroom={desk.classroom} />
+    {#if poll !== null}<QuestionBar classroom={desk.classroom} question={poll} />{/if}
+    <MomentBanner {desk} />
+    <!-- The list is for a first lesson, and several clusters need the room. -->
+    {#if lesson === null && !desk.classroom.isMany && !isSolo}<Checklist
+        checklist={desk.classroom.checklist}
+      />{/if}
+  </div>
+  <section class="essentials" aria-label={consoleWords.essentials.title}>
+    <Essentials {desk} {controls} {shortcuts} />
+  </section>
+  <main class={{ several: desk.classroom.isMany }}>
+    {#if desk.classroom.isMany}<ClusterStrip classroom={desk.classroom} inView={desk.recording} />{/if}
+    <div class="situation">
+      {#if desk.watch.situation !== null}<SituationStrip situation={desk.watch.situation} />{/if}
+    </div>
+    <!-- What is half filled in or laid out in a panel is about one cluster. -->
+    {#key desk}
+      <Workbench {desk} narrow={narrow.current} bind:firstGroup>
+        {#snippet picture()}<Stage {desk} />{/snippet}
+      </Workbench>
+    {/key}
+  </main>
+</div>
+
+<CutDialog {desk} />
+<LinksDialog {desk} {onrotated} />
+<KeysDialog {desk} {shortcuts} />
+<NextAct {desk} />
+<KillDialog {desk} />
+
+<style>
+  .cockpit {
+    display: grid;
+    grid-template-rows: auto auto minmax(0, 1fr);
+    gap: var(--space-2);
+    height: 100vh;
+    height: 100dvh;
+    min-height: 40rem;
+    padding: var(--space-2) var(--space-4) var(--space-3);
+  }
+  .top {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  main {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr);
+    gap: var(--space-2);
+    min-height: 0;
+  }
+  .several {
+    grid-template-rows: auto auto minmax(0, 1fr);
+  }
+  .situation {
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  /* In one hand: everything scrolls but the controls, which stay under the thumb. */
+  .narrow {
+    display: block;
+    height: auto;
+    min-height: 100dvh;
+    padding: var(--space-2) var(--space-3) calc(8.5rem + env(safe-area-inset-bottom));
+  }
+  .narrow .top {
+    margin-bottom: var(--space-2);
+  }
+  .narrow .situation {
+    position: sticky;
+    z-index: 15;
+    top: 0;
+    margin: 0 calc(-1 * var(--space-3));
+    border-width: 0 0 1px;
+    border-radius: 0;
+    box-shadow: var(--shadow);
+  }
+  .narrow main {
+    display: block;
+  }
+  .narrow .essentials {
+    position: fixed;
+    z-index: 20;
+    inset: auto 0 0;
+    padding: var(--space-2) var(--space-2) calc(var(--space-2) + env(safe-area-inset-bottom));
+    border-top: 1px solid var(--line-strong);
+    background: var(--surface);
+    box-shadow: var(--shadow);
+  }
+  .narrow :global(.button.s) {
+    min-height: 2.75rem;
+  }
+</style>

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { consoleWords } from '../words.ts';
+  import type { InstructorKey } from '../../../net/instructor-key.ts';
+  import { fetchQuestions } from '../../../net/questions.ts';
+  import { connectConsole } from '../state/connect.svelte.ts';
+  import SystemBanner from '../../../live/SystemBanner.svelte';
+  import Door from './Door.svelte';
+  import Views from './Views.svelte';
+  import Gone from './Gone.svelte';
+  import PodiumBar from './PodiumBar.svelte';
+
+  /** A console with a key: connected, turned away at the door, or sent away. */
+  type Props = {
+    readonly code: string;
+    readonly key: InstructorKey;
+    readonly secret: string;
+    readonly onkey: (secret: string) => void;
+  };
+  let { code, key, secret: given, onkey }: Props = $props();
+
+  // A changed key must not take the console down.
+  let secret = $state(untrack(() => given));
+  const connected = connectConsole(
+    untrack(() => code),
+    () => secret,
+  );
+  onDestroy(() => connected.close());
+
+  const { connection } = connected.classroom;
+  const reconnect = (): void => connected.reconnect();
+  const { status } = $derived(connection);
+  const { ending, cues } = $derived(connected.classroom);
+  const desk = $derived(connected.desk);
+  /** A slide needs no cluster, so it stays on screen while the next act's recording loads. */
+  const isSlideView = $derived(connected.classroom.shownView !== 'controls');
+  const isReady = $derived(desk !== null && (isSlideView || desk.watch.fold !== null));
+
+  $effect(() => {
+    if (status.kind === 'online') key.accept(secret, location);
+    if (status.kind === 'refused' && status.reason === 'ended') void acceptAfterClass(secret);
+  });
+
+  /** An ended class refuses sockets, so the key is checked over HTTP. Its report and deleting it need the key. */
+  async function acceptAfterClass(candidate: string): Promise<void> {
+    const questions = await fetchQuestions(code, candidate).catch(() => null);
+    if (questions !== null) key.accept(candidate, location);
+  }
+
+  /** Comes in with the new secret at once: only then do the other consoles lose their rights. */
+  function onrotated(fresh: string): void {
+    key.accept(fresh, location);
+    secret = fresh;
+    reconnect();
+  }
+</script>
+
+<div class={{ fill: isSlideView && status.kind !== 'refused' }}>
+  <SystemBanner {connection} />
+  {#if status.kind === 'refused'}
+    {#if status.reason === 'not-allowed'}
+      <Door why="wrong-key" {code} {onkey} />
+    {:else if status.reason === 'no-room' || status.reason === 'ended' || status.reason === 'reload'}
+      <Door why={status.reason} {code} closed={status.closed} replay={desk?.recording ?? null} />
+    {/if}
+  {:else if !isReady && status.kind !== 'gone'}
+    <p class="opening">
+      {status.kind === 'connecting' && status.failed ? consoleWords.unreachable : consoleWords.opening}
+    </p>
+  {:else}
+    {#if status.kind === 'gone'}<Gone
+        reason={status.reason}
+        recording={desk?.recording ?? null}
+        {reconnect}
+      />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
+        {cues}
+        {code}
+        {secret}
+        isShown={ending.podium !== null}
+      />{/if}
+    {#if desk !== null && isReady}<Views {desk} {key} {secret} {onrotated} />{/if}
+  {/if}
+</div>
+
+<style>
+  /* Banners take their height from the slide, so that Back and Next stay in view. */
+  .fill {
+    display: flex;
+    flex-direction: column;
+    height: 100vh;
+    height: 100dvh;
+  }
+  .opening {
+    padding: var(--space-6);
+    color: var(--ink-faint);
+    text-align: center;
+  }
+</style>

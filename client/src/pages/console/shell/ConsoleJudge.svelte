@@ -1,0 +1,88 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { Promises } from '../../../../../shared/checker/scorecard.ts';
+  import { promiseOf } from '../../../features/analysis/promises.ts';
+  import { judgeWords as words } from '../../../features/analysis/words.ts';
+  import { momentsOf } from '../../../moments/key-moments.ts';
+  import { fetchRecording } from '../../../net/recordings.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Files from '../../../features/report/Files.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import Refused from './Refused.svelte';
+  import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
+
+  /** The judge while a class goes on: told what is new every few seconds, as long as somebody looks. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  /** Real milliseconds. */
+  const JUDGE_EVERY = 2000;
+  const { judging, since, recollection } = $derived(desk.judge);
+  const entries = $derived(recollection.entriesWith(desk.watch.entries));
+
+  function judge(inFull: boolean): void {
+    if (desk.watch.fold !== null) desk.judge.judge(desk.watch.fold, inFull);
+  }
+
+  function promise(promises: Promises): void {
+    void desk.commands.give('promise', { kind: 'promise', ...promiseOf(promises) });
+  }
+
+  $effect(() => {
+    if (since !== null) untrack(() => desk.recollect());
+  });
+  onMount(() => {
+    judge(false);
+    const timer = setInterval(() => judge(false), JUDGE_EVERY);
+    return () => {
+      clearInterval(timer);
+      desk.judge.stop();
+    };
+  });
+</script>
+
+{#if judging === null}
+  <p>{words.waiting}</p>
+{:else}
+  <JudgePanel {judging} at={desk.watch.now} end={desk.watch.now} onseek={null} onpromise={promise}>
+    {#snippet first()}
+      <p class="models">
+        <Button onclick={() => judge(true)}>{words.askAll}</Button>
+        <span>{words.asOf(judging.judged?.asOf ?? null)}</span>
+      </p>
+      {#if since !== null && recollection.recalled === null}
+        <p class="models">
+          {#if recollection.share === null}
+            <span>{words.seenSince(since)}</span>
+            <Button onclick={() => desk.recollect()}>{words.recollect}</Button>
+          {:else}
+            <span>{words.recollecting(Math.floor(recollection.share * 100))}</span>
+          {/if}
+        </p>
+      {/if}
+      <Refused commands={desk.commands} control="promise" />
+    {/snippet}
+    {#if judging.judged !== null && desk.watch.fold !== null}
+      {@const { header } = desk.watch.fold}
+      <h3>{words.files}</h3>
+      <Files
+        script={{ header, entries, until: desk.watch.now }}
+        judged={judging.judged}
+        moments={momentsOf(entries)}
+        names={desk.names}
+        question={desk.classroom.question}
+        record={() => fetchRecording(header.id)}
+      />
+    {/if}
+  </JudgePanel>
+{/if}
+
+<style>
+  .models {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+</style>

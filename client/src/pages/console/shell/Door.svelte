@@ -1,0 +1,110 @@
+<script lang="ts">
+  import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
+  import { classIdOf } from '../../../net/classes.ts';
+  import { consoleWords } from '../words.ts';
+  import ClassSummary from '../../../features/results/ClassSummary.svelte';
+  import type { ClosedClass } from '../../../net/status.ts';
+  import { common } from '../../../text/common.ts';
+  import { classPath, pathOf } from '../../../ui/router.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import { readKey } from '../../../net/instructor-key.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import Page from '../../../ui/Page.svelte';
+
+  /** Why there is no console behind this address, and what to do. */
+  type Props = {
+    readonly why: 'no-room' | 'no-key' | 'wrong-key' | 'ended' | 'reload';
+    readonly code: string;
+    /** Takes a key that the person has. */
+    readonly onkey?: (secret: string) => void;
+    readonly closed?: ClosedClass | undefined;
+    readonly replay?: string | null;
+  };
+  let { why, code, onkey, closed, replay: known = null }: Props = $props();
+
+  const words = consoleWords.door;
+  const room = $derived(parseRoomCode(code));
+  const obstacle = $derived(closed?.obstacle ?? null);
+  const replay = $derived(known ?? closed?.recording ?? null);
+  const title = $derived(
+    {
+      'no-room': words.noRoomTitle(room === null ? code : formatRoomCode(room)),
+      'no-key': words.noSecretTitle,
+      'wrong-key': words.wrongTitle,
+      ended: obstacle === null ? words.endedTitle : common.stuck,
+      reload: words.reloadTitle,
+    }[why],
+  );
+  const text = $derived(
+    {
+      'no-room': words.noRoom,
+      'no-key': words.noSecret,
+      'wrong-key': words.wrong,
+      ended:
+        obstacle === null
+          ? words.ended
+          : `${common.obstacle(obstacle)} ${words.remedy(obstacle, closed?.recording ?? null)}`,
+      reload: words.reload,
+    }[why],
+  );
+  const asksKey = $derived(why === 'no-key' || why === 'wrong-key');
+  let pasted = $state('');
+  let problem: string | null = $state(null);
+
+  function enter(event: SubmitEvent): void {
+    event.preventDefault();
+    const secret = readKey(pasted);
+    problem = secret === null ? words.noKeyInText : null;
+    if (secret === null) return;
+    onkey?.(secret);
+  }
+</script>
+
+<Page {title}>
+  <div class="door card">
+    <h1>{title}</h1>
+    <p>{text}</p>
+    {#if obstacle !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}
+    {#if asksKey && onkey !== undefined}
+      <form onsubmit={enter}>
+        <Field
+          label={words.paste}
+          type="password"
+          autocomplete="off"
+          required
+          error={problem}
+          bind:value={pasted}
+        />
+        <Button type="submit" tone="primary" wide>{words.pasteButton}</Button>
+      </form>
+      <RecoverLink classId={() => classIdOf(code)} onrecovered={({ secret }) => onkey(secret)} />
+    {/if}
+    {#if why === 'reload'}<Button tone="primary" wide onclick={() => location.reload()}
+        >{words.reloadButton}</Button
+      >{/if}
+    {#if replay !== null}
+      <Button href={pathOf({ name: 'replay', id: replay })} tone="primary" wide>{words.replay}</Button>
+      {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{words.manage}</Button>{/if}
+    {:else if why === 'ended' || why === 'no-room'}
+      <Button href={pathOf({ name: 'recordings' })} wide>{words.recordings}</Button>
+    {/if}
+    <Button href={pathOf({ name: 'home' })} wide>{words.home}</Button>
+  </div>
+</Page>
+
+<style>
+  .door,
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+  h1 {
+    font-size: var(--text-xl);
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import Plug from '@lucide/svelte/icons/plug';
+  import { consoleWords } from '../words.ts';
+  import type { GoneReason } from '../../../net/status.ts';
+  import { pathOf } from '../../../ui/router.ts';
+  import Button from '../../../ui/Button.svelte';
+
+  /** This console was sent away for good; what it shows below stands still. */
+  type Props = {
+    readonly reason: GoneReason;
+    readonly recording: string | null;
+    readonly reconnect: () => void;
+  };
+  let { reason, recording, reconnect }: Props = $props();
+
+  const words = consoleWords.gone;
+  const text = $derived(reason === 'removed' || reason === 'blocked' ? words.other : words[reason]);
+</script>
+
+<div class="gone" role="alert">
+  <Plug size={22} aria-hidden="true" />
+  <p>{text}</p>
+  {#if reason === 'ended' && recording !== null}
+    <Button size="s" href={pathOf({ name: 'replay', id: recording })}>{consoleWords.door.replay}</Button>
+  {:else if reason === 'superseded' || reason === 'flooding'}
+    <Button size="s" onclick={reconnect}>{words.reopen}</Button>
+  {/if}
+</div>
+
+<style>
+  .gone {
+    position: sticky;
+    z-index: 30;
+    top: 0;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-4);
+    background: repeating-linear-gradient(-45deg, var(--system) 0 14px, var(--system-stripe) 14px 28px);
+    color: var(--on-system);
+    font-weight: 650;
+  }
+</style>

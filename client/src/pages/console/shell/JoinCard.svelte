@@ -1,0 +1,88 @@
+<script lang="ts">
+  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { consoleWords } from '../words.ts';
+  import QrCode from '../../../ui/QrCode.svelte';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Refused from './Refused.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+
+  /** How students come in, large enough to be held up to a camera. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const words = consoleWords.joinCard;
+  const url = $derived(desk.joinUrl);
+  const isOnlyHere = $derived(url !== null && /\/\/(localhost|127\.|\[::1\])/.test(url));
+  /** The server has every screen show it, this one too. */
+  async function choose(list: HTMLSelectElement): Promise<void> {
+    const isChosen = await desk.commands.people('address', { kind: 'address', url: list.value });
+    if (!isChosen) list.value = url ?? '';
+  }
+  const address = $derived(url?.replace(/^https?:\/\//, '') ?? '');
+</script>
+
+<Dialog
+  title={words.title}
+  bind:open={
+    () => desk.classroom.overlay === 'join',
+    (open: boolean) => (desk.classroom.overlay = open ? 'join' : null)
+  }
+>
+  {#if url === null}
+    <p>{words.noAddress}</p>
+  {:else}
+    <div class="qr"><QrCode text={url} label={words.qr(url)} /></div>
+    <p class="address">{address}</p>
+    <p class="code mono">{formatRoomCode(desk.classroom.code)}</p>
+    {#if isOnlyHere}<p class="only">{words.onlyHere}</p>{/if}
+    {#if desk.watch.joinUrls.length > 1}
+      <label>
+        {words.address}
+        <select value={url} onchange={(event) => void choose(event.currentTarget)}>
+          {#each desk.watch.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
+        </select>
+        <span>{words.addressHelp}</span>
+      </label>
+      <Refused commands={desk.commands} control="address" />
+    {/if}
+  {/if}
+</Dialog>
+
+<style>
+  .qr {
+    width: min(20rem, 100%);
+    margin: 0 auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+  }
+  .address {
+    font-size: var(--text-l);
+    font-weight: 650;
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+  .code {
+    font-size: var(--text-3xl);
+    font-weight: 800;
+    text-align: center;
+  }
+  .only {
+    padding: var(--space-1) var(--space-2);
+    border-left: 4px solid var(--fail);
+    font-size: var(--text-s);
+  }
+  label {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  select {
+    width: 100%;
+    min-height: var(--target);
+    border-radius: var(--radius-m);
+  }
+  label span {
+    color: var(--ink-faint);
+    font-weight: 400;
+  }
+</style>

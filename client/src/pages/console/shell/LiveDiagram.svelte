@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Fold } from '../../../../../shared/engine/door.ts';
+  import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
+  import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
+  import { exactTime } from '../../../text/format.ts';
+  import { everyFrame } from '../../../ui/frames.ts';
+  import type { Watch } from '../../../live/watch.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { Diagram } from '../../../diagrams/spacetime/diagram-state.svelte.ts';
+  import View from '../../../diagrams/spacetime/Diagram.svelte';
+  import type { LivePast } from '../../../diagrams/spacetime/live-past.ts';
+
+  /** The diagram of a class that goes on: it follows the class until somebody looks back, and as soon as asked again. */
+  type Props = {
+    readonly fold: Fold;
+    readonly watch: Watch;
+    readonly past: LivePast;
+    readonly picture: Picture;
+  };
+  let { fold, watch, past, picture }: Props = $props();
+
+  /** The time in view at first, real milliseconds at the pace of the class. */
+  const SPAN_MS = 5000;
+  const pace = untrack(() => (watch.fold?.class.pacePerMille ?? 1000) / 1000);
+  const diagram = untrack(() => new Diagram(fold, past, SPAN_MS * pace));
+  const calm = new MediaQuery('prefers-reduced-motion: reduce');
+  let at = $state(untrack(() => watch.shown));
+
+  $effect(() =>
+    everyFrame(() => {
+      if (watch.shown === at && !diagram.following) return;
+      at = watch.shown;
+      if (!diagram.following) return;
+      if (calm.current) diagram.turnTo(at);
+      else diagram.show(at);
+    }),
+  );
+
+  function lookAt(time: number): void {
+    diagram.following = false;
+    diagram.show(time);
+  }
+</script>
+
+<div class="live">
+  <View {diagram} groups={picture.groups} {at} onseek={lookAt} onseeksoon={lookAt} explained={false} />
+  <p class={['state', { back: !diagram.following }]}>
+    {#if diagram.following}
+      {words.live}
+    {:else}
+      <span role="status">{words.lookingBack}</span>
+      <Button size="s" tone="primary" onclick={() => (diagram.following = true)}>{words.followAgain}</Button>
+    {/if}
+    <span class="kept">{words.keptSince(exactTime(diagram.begin))}</span>
+  </p>
+</div>
+
+<style>
+  .live {
+    display: grid;
+    grid-template-rows: minmax(0, 1fr) auto;
+    gap: var(--space-1);
+    height: 100%;
+    min-height: 0;
+  }
+  .state {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-3);
+    min-height: 2.25rem;
+    font-size: var(--text-s);
+    font-weight: 650;
+    color: var(--ok);
+  }
+  .back {
+    color: var(--info);
+  }
+  .kept {
+    margin-left: auto;
+    font-size: var(--text-xs);
+    font-weight: 400;
+    color: var(--ink-faint);
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { clockTime } from '../../../text/format.ts';
+  import { momentWords as words } from '../../../text/moments.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+
+  /** Says on the console that everybody, or after the class the wall alone, looks at a moment of the past, and leads back. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const isOver = $derived(desk.class?.ended ?? false);
+</script>
+
+{#if desk.watch.moment !== null}
+  {@const at = clockTime(desk.watch.moment.at)}
+  <div role="status">
+    <p>{isOver ? words.wallShows(at) : words.everybodySees(at)}</p>
+    <Button size="s" tone="primary" onclick={() => void desk.commands.show('moment', null)}
+      >{isOver ? words.backToEnd : words.back}</Button
+    >
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-2) var(--space-4);
+    border-left: 6px solid var(--accent);
+    background: var(--accent-tint);
+  }
+  p {
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { clockTime } from '../../../text/format.ts';
+  import { momentWords as words } from '../../../text/moments.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import MomentItem from '../../../features/analysis/MomentItem.svelte';
+  import Refused from './Refused.svelte';
+
+  /** The moments of this class, newest first. Everybody can be shown each of them, and the present again. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const control = 'moment';
+  const newestFirst = $derived([...desk.moments.list].reverse());
+  const shownAt = $derived(desk.watch.moment?.at ?? null);
+  const isOver = $derived(desk.class?.ended ?? false);
+
+  $effect(() => {
+    if (desk.judge.since !== null) untrack(() => desk.recollect());
+  });
+
+  async function show(at: number): Promise<void> {
+    const isStill = isOver || (desk.class?.held ?? false);
+    if (!isStill && !(await desk.commands.give(control, { kind: 'hold', held: true }))) return;
+    await desk.commands.show(control, at);
+  }
+</script>
+
+<section aria-label={words.title}>
+  <p class="note">{isOver ? words.over : words.text}</p>
+  <Refused commands={desk.commands} {control} />
+  {#if newestFirst.length === 0}<p>{words.none}</p>{/if}
+  <ol>
+    {#each newestFirst as moment, index (newestFirst.length - index)}
+      {@const at = Math.floor(moment.at)}
+      <MomentItem sign={moment.sign} isCurrent={at === shownAt}>
+        <div>
+          <span class="tabular">{clockTime(moment.at)}</span>
+          <span class="text" title={moment.text}>{moment.text}</span>
+          {#if at === shownAt}
+            <Button
+              size="s"
+              tone="primary"
+              aria-label={isOver ? words.backToEnd : words.back}
+              onclick={() => void desk.commands.show(control, null)}
+            >
+              {words.backShort}
+            </Button>
+          {:else}
+            <Button
+              size="s"
+              disabled={desk.commands.isPending(control)}
+              aria-label={isOver ? words.showWallNamed(at, moment.text) : words.showNamed(at, moment.text)}
+              onclick={() => void show(at)}
+            >
+              {isOver ? words.showWall : words.show}
+            </Button>
+          {/if}
+        </div>
+      </MomentItem>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+  }
+  .note {
+    color: var(--ink-soft);
+  }
+  ol {
+    display: grid;
+    gap: 2px;
+  }
+  div {
+    display: grid;
+    grid-template-columns: 3.6rem minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 2.75rem;
+    padding: var(--space-1) var(--space-2);
+  }
+  .text {
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 6;
+    line-clamp: 6;
+  }
+</style>

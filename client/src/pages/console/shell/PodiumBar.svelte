@@ -1,0 +1,36 @@
+<script lang="ts">
+  import GradebookButton from '../../../features/report/GradebookButton.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import type { Cues } from '../state/cues.svelte.ts';
+  import Refused from './Refused.svelte';
+  import { consoleWords } from '../words.ts';
+
+  /** After a class with lessons: the podium on the wall, and the gradebook. */
+  type Props = {
+    readonly cues: Cues;
+    readonly isShown: boolean;
+    readonly code: string;
+    readonly secret: string;
+  };
+  const { cues, isShown, code, secret }: Props = $props();
+
+  const words = consoleWords.podium;
+</script>
+
+<section aria-label={words.title}>
+  <p role="status">{isShown ? words.shown : words.hidden}</p>
+  <Button size="s" onclick={() => cues.podium(!isShown)}>{isShown ? words.hide : words.show}</Button>
+  <GradebookButton {code} {secret} size="s" />
+  <Refused commands={cues} control="podium" />
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-2) var(--space-4);
+    background: var(--accent-tint);
+  }
+</style>

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import KeyRound from '@lucide/svelte/icons/key-round';
+  import { consoleWords } from '../words.ts';
+  import Button from '../../../ui/Button.svelte';
+  import CopyText from '../../../ui/CopyText.svelte';
+
+  /** The private link, shown until it is kept and never again. Hidden like a password: walls have eyes. */
+  type Props = { readonly link: string; readonly onkept: () => void };
+  let { link, onkept }: Props = $props();
+
+  const words = consoleWords.recovery;
+  let shown = $state(false);
+</script>
+
+<section class="recovery" aria-labelledby="recovery-title">
+  <KeyRound size={18} aria-hidden="true" />
+  <div class="text">
+    <h2 id="recovery-title">{words.title}</h2>
+    <p>{words.text}</p>
+  </div>
+  <div class="link">
+    {#key shown}<CopyText
+        text={link}
+        label={consoleWords.links.privateTitle}
+        secret={!shown}
+        size="s"
+      />{/key}
+  </div>
+  <Button size="s" aria-pressed={shown} onclick={() => (shown = !shown)}>{words.show}</Button>
+  <Button size="s" tone="primary" onclick={onkept}>{words.done}</Button>
+</section>
+
+<style>
+  .recovery {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-3);
+    padding: 2px var(--space-3);
+    border: 1.5px solid var(--info);
+    border-radius: var(--radius-m);
+    background: var(--info-tint);
+  }
+  .recovery > :global(svg) {
+    color: var(--info);
+  }
+  .text {
+    display: flex;
+    flex: 1 1 18rem;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-2);
+  }
+  .link {
+    flex: 1 1 16rem;
+    min-width: 0;
+    max-width: 24rem;
+  }
+  h2 {
+    font-size: var(--text-s);
+  }
+  p {
+    font-size: var(--text-xs);
+  }
+</style>

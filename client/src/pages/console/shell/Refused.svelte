@@ -1,0 +1,22 @@
+<script lang="ts">
+  import type { Standings } from '../state/standings.svelte.ts';
+
+  /** Why a control's last request did not happen, right where it was asked. */
+  type Props = { readonly commands: Pick<Standings, 'refusal'>; readonly control: string };
+  let { commands, control }: Props = $props();
+  const text = $derived(commands.refusal(control));
+</script>
+
+{#if text !== null}<p role="alert">{text}</p>{/if}
+
+<style>
+  p {
+    padding: var(--space-1) var(--space-2);
+    border-left: 4px solid var(--fail);
+    border-radius: var(--radius-s);
+    background: var(--fail-tint);
+    color: var(--fail);
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+</style>

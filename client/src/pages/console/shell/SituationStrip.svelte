@@ -1,0 +1,176 @@
+<script lang="ts">
+  import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import Crown from '@lucide/svelte/icons/crown';
+  import Hourglass from '@lucide/svelte/icons/hourglass';
+  import Layers2 from '@lucide/svelte/icons/layers-2';
+  import OctagonX from '@lucide/svelte/icons/octagon-x';
+  import PowerOff from '@lucide/svelte/icons/power-off';
+  import RefreshCw from '@lucide/svelte/icons/refresh-cw';
+  import Split from '@lucide/svelte/icons/split';
+  import type { Headline, SideReport, Situation } from '../../../../../shared/analysis/situation.ts';
+  import KeyServices from '../../../diagrams/stage/cluster/KeyServices.svelte';
+  import { headlineTones as tones } from '../../../diagrams/stage/cluster/tones.ts';
+  import { whyOf } from '../../../diagrams/stage/cluster/late.ts';
+  import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
+  import { sentence } from '../../../text/format.ts';
+  import { sideName } from '../../../text/faults.ts';
+  import { situationWords } from '../words.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+
+  /** The cluster in words, the same as on the wall: one headline, one sentence, and every side by itself. */
+  let { situation }: { readonly situation: Situation } = $props();
+
+  /** More sides than this and they are counted, not listed. */
+  const SIDES_MAX = 6;
+  const marks = {
+    quorum: CircleCheck,
+    serving: CircleCheck,
+    electing: Hourglass,
+    partly: Layers2,
+    healing: RefreshCw,
+    conflicts: Layers2,
+    'no-quorum': OctagonX,
+    down: PowerOff,
+    'split-brain': Split,
+  } as const;
+  const Mark = $derived(marks[situation.headline]);
+  const shown = $derived(situation.sides.slice(0, SIDES_MAX));
+
+  function markOf(side: SideReport): (typeof marks)[Headline] {
+    return marks[side.state];
+  }
+</script>
+
+<section class="situation" aria-label={situationWords.title}>
+  <p class="headline {tones[situation.headline]}" data-headline={situation.headline}>
+    <Mark size={22} aria-hidden="true" />
+    <strong>
+      {clusterWords.headline[situation.headline]}{situation.headline === 'conflicts'
+        ? ` ${situation.conflicts}`
+        : ''}
+    </strong>
+  </p>
+  <p class="text">{whyOf(situation)}</p>
+  <ul>
+    {#each shown as side (side.nodes.join(' '))}
+      {@const SideMark = markOf(side)}
+      <li class={tones[side.state]} title={sentence(side.text)}>
+        {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
+        <span class="name">{sideName(side)}</span>
+        <span class="count tabular">{situationWords.nodes(side.nodes.length)}</span>
+        <span class="state"><SideMark size={15} aria-hidden="true" />{clusterWords.headline[side.state]}</span
+        >
+        {#if side.leader !== null}
+          <span class="leader"><Crown size={14} aria-hidden="true" />{situationWords.leads(side.leader)}</span
+          >
+        {/if}
+        <span class="keys"><KeyServices keys={side.keys} most={4} /></span>
+      </li>
+    {/each}
+    {#if situation.sides.length > SIDES_MAX}
+      <li>{situationWords.more(situation.sides.length - SIDES_MAX)}</li>
+    {/if}
+  </ul>
+  {#if situation.conflicts > 0 && situation.headline !== 'conflicts'}
+    <p class="conflicts">{clusterWords.headline.conflicts} {situation.conflicts}</p>
+  {/if}
+</section>
+
+<style>
+  .situation {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-3);
+  }
+  .headline {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-1) var(--space-3);
+    border: 2px solid currentColor;
+    border-radius: var(--radius-m);
+    font-size: var(--text-l);
+    letter-spacing: 0.01em;
+    white-space: nowrap;
+  }
+  .text {
+    flex: 1 1 14rem;
+    min-width: 0;
+    font-size: var(--text-s);
+    line-height: 1.3;
+  }
+  .situation > ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .situation > ul > li {
+    display: inline-flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-1);
+    padding: 2px var(--space-2);
+    border: 1.5px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--text-xs);
+  }
+  .name {
+    font-weight: 700;
+  }
+  .count,
+  .leader {
+    color: var(--ink-soft);
+  }
+  .state,
+  .leader {
+    display: inline-flex;
+    align-items: center;
+    gap: 3px;
+    white-space: nowrap;
+  }
+  .state {
+    font-weight: 700;
+  }
+  .headline.ok {
+    background: var(--ok-tint);
+    color: var(--ok);
+  }
+  .headline.info {
+    background: var(--info-tint);
+    color: var(--info);
+  }
+  .headline.fail {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  li.ok .state {
+    color: var(--ok);
+  }
+  li.info .state {
+    color: var(--info);
+  }
+  li.fail .state {
+    color: var(--fail);
+  }
+  @media (max-width: 64rem) {
+    .situation {
+      gap: var(--space-1) var(--space-2);
+    }
+    .headline {
+      padding: 0 var(--space-2);
+      font-size: var(--text-m);
+    }
+    .text {
+      flex-basis: 100%;
+      order: 3;
+      font-size: var(--text-xs);
+    }
+  }
+  .conflicts {
+    color: var(--info);
+    font-size: var(--text-s);
+    font-weight: 700;
+  }
+</style>

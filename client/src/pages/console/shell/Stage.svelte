@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { consoleWords } from '../words.ts';
+  import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
+  import Results from '../../../features/results/Results.svelte';
+  import { actWords } from '../acts/words.ts';
+  import LiveDiagram from './LiveDiagram.svelte';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import PictureFrame from './PictureFrame.svelte';
+  import Tabs from './Tabs.svelte';
+
+  /** The middle of the console: the cluster as it stands, or what happened lately as a space-time diagram. */
+  let { desk }: { readonly desk: Desk } = $props();
+
+  const past = $derived(desk.classroom.news?.past ?? []);
+  const tabs = $derived([
+    { value: 'cluster' as const, label: words.cluster },
+    { value: 'diagram' as const, label: words.title },
+    ...(past.length === 0 ? [] : [{ value: 'results' as const, label: actWords.results }]),
+  ]);
+  const fold = $derived(desk.watch.fold);
+</script>
+
+<div class="stage">
+  <Tabs label={words.views} panel="stage" {tabs} bind:value={desk.classroom.panels.stage} />
+  <div class="panel" id="stage" role="tabpanel" aria-labelledby="stage-{desk.classroom.panels.stage}">
+    {#if desk.classroom.panels.stage === 'cluster'}
+      <PictureFrame {desk} />
+    {:else if desk.classroom.panels.stage === 'results'}
+      <div class="results"><Results acts={past} /></div>
+    {:else if fold === null || desk.picture === null}
+      <p>{consoleWords.notReady}</p>
+    {:else}
+      {#key fold}
+        <!-- Should the drawing fail, everything else must go on: the class is running. -->
+        <svelte:boundary onerror={(error: unknown) => console.error(error)}>
+          <LiveDiagram {fold} watch={desk.watch} past={desk.past} picture={desk.picture} />
+          {#snippet failed()}<p>{consoleWords.pictureFailed}</p>{/snippet}
+        </svelte:boundary>
+      {/key}
+    {/if}
+  </div>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr);
+    min-height: 0;
+    height: 100%;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    overflow: hidden;
+  }
+  .panel {
+    min-height: 0;
+  }
+  .panel > :global(.live) {
+    padding: var(--space-2);
+  }
+  .results {
+    height: 100%;
+    padding: var(--space-3) var(--space-4);
+    overflow-y: auto;
+  }
+  p {
+    padding: var(--space-4);
+    color: var(--ink-faint);
+  }
+</style>

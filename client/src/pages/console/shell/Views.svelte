@@ -1,0 +1,80 @@
+<script lang="ts">
+  import type { InstructorKey } from '../../../net/instructor-key.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import Cockpit from './Cockpit.svelte';
+  import EndDialog from '../dialogs/EndDialog.svelte';
+  import JoinCard from './JoinCard.svelte';
+  import Recovery from './Recovery.svelte';
+  import Troubles from './Troubles.svelte';
+  import { attend } from '../state/attend.svelte.ts';
+  import type { Desk } from '../state/desk.svelte.ts';
+  import AskDialog from '../poll/AskDialog.svelte';
+  import DiscardDialog from '../presenter/DiscardDialog.svelte';
+  import LessonDialog from '../presenter/LessonDialog.svelte';
+  import LessonMenu from '../presenter/LessonMenu.svelte';
+  import Mirror from '../presenter/Mirror.svelte';
+  import Presenter from '../presenter/Presenter.svelte';
+  import { pressSlideKey } from '../presenter/slide-keys.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
+  type Props = {
+    readonly desk: Desk;
+    readonly key: InstructorKey;
+    readonly secret: string;
+    readonly onrotated: (secret: string) => void;
+  };
+  let { desk, key, secret, onrotated }: Props = $props();
+
+  const { classroom } = $derived(desk);
+  const { lesson, shownView } = $derived(classroom);
+  const joinUrl = $derived(desk.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }));
+  let savedSecret = $state<string | null>(null);
+  const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isKept(secret));
+
+  function markLinkSaved(): void {
+    key.setKept(secret);
+    savedSecret = secret;
+    classroom.setOverlay('private-link', false);
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (lesson !== null) pressSlideKey(event, classroom.lessonControls, shownView === 'controls');
+  }
+
+  $effect(() => attend(desk));
+</script>
+
+<svelte:window {onkeydown} />
+
+{#snippet privateLink()}
+  {#if !isLinkSaved}<Recovery link={key.linkTo(secret, desk.origin)} onkept={markLinkSaved} />{/if}
+{/snippet}
+
+{#if lesson === null || shownView === 'controls'}
+  <Cockpit {desk} {privateLink} {onrotated} />
+{:else if shownView === 'mirror'}
+  <Mirror {classroom} {...lesson} {joinUrl} />
+{:else}
+  <Presenter {classroom} {...lesson} {joinUrl} {isLinkSaved}>
+    {#snippet alerts()}<Troubles {desk} />{/snippet}
+  </Presenter>
+{/if}
+
+<!-- The menu comes first, so that it closes before the dialog that it opens takes the focus. -->
+<LessonMenu {classroom} {isLinkSaved} />
+<LessonDialog {classroom} {secret} />
+<DiscardDialog {classroom} />
+<AskDialog {classroom} />
+{#if !isSolo}<JoinCard {desk} />{/if}
+<EndDialog {desk} />
+<Dialog
+  title={consoleWords.links.privateTitle}
+  bind:open={
+    () => classroom.overlay === 'private-link', (open: boolean) => classroom.setOverlay('private-link', open)
+  }
+>
+  {@render privateLink()}
+</Dialog>

@@ -1,0 +1,76 @@
+import { ClassroomState } from '../../../live/classroom.svelte.ts';
+import { ConnectionState } from '../../../live/connection.svelte.ts';
+import type { Connection } from '../../../net/connection.ts';
+import { recall, remember } from '../../../ui/storage.ts';
+import { isSolo } from '../../../ui/site.ts';
+import { Checklist } from './checklist-state.svelte.ts';
+import { Cues } from './cues.svelte.ts';
+import { Panels } from './panels.svelte.ts';
+import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
+
+/** Dialogs that can lie over the console. */
+export type Overlay =
+  'join' | 'cut' | 'links' | 'keys' | 'act' | 'ask' | 'kill' | 'end' | 'menu' | 'lessons' | 'private-link';
+
+/** How the console shows a lesson: with notes, as the slide alone, or with all controls. */
+const VIEWS = ['presenter', 'mirror', 'controls'] as const;
+export type View = (typeof VIEWS)[number];
+
+/** All that a console keeps as long as it is open, whichever cluster it looks at and whatever the class plays. */
+export class ConsoleClassroom extends ClassroomState {
+  readonly code: string;
+  readonly connection: ConnectionState;
+  readonly cues: Cues;
+  readonly lessonControls: LessonControls;
+  readonly checklist: Checklist;
+  readonly panels = new Panels();
+  overlay: Overlay | null = $state(null);
+  /** Where there are several clusters, the ones that commands go to. */
+  reach: 'all' | 'one' = $state('all');
+  /** The lesson being given; null in free play and after the class. */
+  readonly lesson = $derived(
+    this.slide === null || this.notes === null || this.news?.ended === true
+      ? null
+      : { slide: this.slide, notes: this.notes },
+  );
+  /** A question of the teacher's own. The lesson's questions follow its slides instead. */
+  readonly poll = $derived(this.slide === null || this.slide.hasPoll ? this.question : null);
+  #view: View = $state('presenter');
+
+  constructor(code: string, connection: Connection) {
+    super();
+    this.code = code;
+    this.connection = new ConnectionState(connection);
+    this.cues = new Cues(connection);
+    this.lessonControls = new LessonControls(this, this.cues, connection);
+    this.#view =
+      VIEWS.find((view) => view === recall(`view:${code}`, 'tab')) ?? (isSolo ? 'controls' : 'presenter');
+    const kept = `checklist:${code}`;
+    this.checklist = new Checklist(recall(kept), (text) => remember(kept, text));
+  }
+
+  /** The view that the teacher has chosen. It survives a reload, which must not put the notes on a mirrored screen. */
+  get view(): View {
+    return this.#view;
+  }
+
+  set view(view: View) {
+    this.#view = view;
+    remember(`view:${this.code}`, view, 'tab');
+  }
+
+  get shownView(): View {
+    return this.lesson === null ? 'controls' : this.#view;
+  }
+
+  /** A dialog reports that it has closed a moment later, when another one may be open already. */
+  setOverlay(overlay: Overlay, isOpen: boolean): void {
+    if (isOpen) this.overlay = overlay;
+    else if (this.overlay === overlay) this.overlay = null;
+  }
+
+  /** Whether commands go to every cluster of the act. */
+  get isEverywhere(): boolean {
+    return this.isMany && this.reach === 'all';
+  }
+}

@@ -1,0 +1,108 @@
+import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
+import type { SlideCue } from '../../../../../shared/wire/slides.ts';
+import type { Answer, Connection } from '../../../net/connection.ts';
+import { newReference } from '../../../net/reference.ts';
+import { Standings } from './standings.svelte.ts';
+
+/** How long a cue whose answer was lost with the connection waits for the connection to be back. */
+const RETRY_MS = 15_000;
+
+type ActCue = Extract<Cue, { kind: 'act' }>;
+
+/** Cues of this console, which the whole classroom follows whichever cluster is in view. */
+export class Cues extends Standings {
+  readonly #connection: Pick<Connection, 'ask' | 'status' | 'onStatus'>;
+  /** By control, a cue of which nobody knows whether it was followed. */
+  readonly #unsure = new Map<string, { readonly ref: string; readonly text: string }>();
+
+  constructor(connection: Pick<Connection, 'ask' | 'status' | 'onStatus'>) {
+    super();
+    this.#connection = connection;
+  }
+
+  /** Begins the next act with the same people: one cluster for each form. */
+  act(forms: ActCue['forms'], overflow: Overflow): Promise<boolean> {
+    return this.#call('act', { kind: 'act', forms, overflow });
+  }
+
+  /** Says what becomes of students who find no free node. */
+  overflow(overflow: Overflow): Promise<boolean> {
+    return this.#call('overflow', { kind: 'overflow', overflow });
+  }
+
+  /** The clusters that the wall shows, at most two; none: all of them. */
+  wall(clusters: readonly string[]): Promise<boolean> {
+    return this.#call('wall', { kind: 'wall', clusters: [...clusters] });
+  }
+
+  /** Moves through the lesson, or out of it. */
+  slide(cue: SlideCue): Promise<boolean> {
+    return this.#call('slide', cue);
+  }
+
+  /** `seconds`: null for no limit. */
+  decisionLimit(seconds: number | null): Promise<boolean> {
+    return this.#call('decisions', { kind: 'decision-limit', seconds });
+  }
+
+  skipDecisions(): Promise<boolean> {
+    return this.#call('decisions', { kind: 'skip-decisions' });
+  }
+
+  podium(shown: boolean): Promise<boolean> {
+    return this.#call('podium', { kind: 'podium', shown });
+  }
+
+  /** Asks everybody a question of the instructor's own. */
+  ask(question: Extract<Cue, { kind: 'ask' }>['question']): Promise<boolean> {
+    return this.#call('ask', { kind: 'ask', question });
+  }
+
+  /** Takes the question that is asked a step further. */
+  question(kind: 'close' | 'again' | 'reveal' | 'grade' | 'dismiss'): Promise<boolean> {
+    return this.#call('question', { kind });
+  }
+
+  /** Has this console look at another cluster. Its recording follows. */
+  look(cluster: string): Promise<boolean> {
+    return this.settle('look', () => this.#connection.ask('look', { cluster }));
+  }
+
+  /**
+   * One cue under one reference, also when the instructor presses again after an answer that never came: the act that
+   * may have begun must not be followed by its twin.
+   */
+  #call(control: string, cue: Cue): Promise<boolean> {
+    return this.settle(control, async () => {
+      const text = JSON.stringify(cue);
+      const before = this.#unsure.get(control);
+      const ref = before?.text === text ? before.ref : newReference();
+      const answer = await this.#ask({ ref, cue });
+      if (!answer.ok && answer.code === 'no-answer') this.#unsure.set(control, { ref, text });
+      else this.#unsure.delete(control);
+      return answer;
+    });
+  }
+
+  async #ask(payload: { ref: string; cue: Cue }): Promise<Answer<'cue'>> {
+    const answer = await this.#connection.ask('cue', payload);
+    if (answer.ok || answer.code !== 'no-answer') return answer;
+    return (await this.#online()) ? this.#connection.ask('cue', payload) : answer;
+  }
+
+  /** Waits until the connection stands; false when it does not for long. */
+  async #online(): Promise<boolean> {
+    if (this.#connection.status.kind === 'online') return true;
+    return new Promise((resolve) => {
+      const end = (isOnline: boolean): void => {
+        clearTimeout(timer);
+        stop();
+        resolve(isOnline);
+      };
+      const timer = setTimeout(() => end(false), RETRY_MS);
+      const stop = this.#connection.onStatus((status) => {
+        if (status.kind === 'online') end(true);
+      });
+    });
+  }
+}

@@ -1,0 +1,210 @@
+import type { Side } from '../../../../../shared/sim/command.ts';
+import type { System } from '../../../../../shared/systems/system.ts';
+import type { Workload } from '../../../../../shared/workloads/workload.ts';
+import type { NodeId, OperationRecord, Options } from '../../../../../shared/sim/operation.ts';
+import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
+import { LiveJudge } from '../../../features/analysis/live-judge.svelte.ts';
+import type { Connection } from '../../../net/connection.ts';
+import { LivePast } from '../../../diagrams/spacetime/live-past.ts';
+import { Commands } from './commands.svelte.ts';
+import { forEveryCluster } from '../acts/everywhere.ts';
+import type { ConsoleClassroom } from './console-classroom.svelte.ts';
+import { FaultList, type StandingFault } from '../../../moments/faults.ts';
+import { groupOf, groupsOf, type Group } from '../groups/groups.ts';
+import { History, latest, SideTallies, type SideTally } from '../operations/history.ts';
+import { inspect, type Inspection } from '../node/inspect.ts';
+import { countHere, Roster, type RosterRow, type Told } from '../people/roster.ts';
+import { sharersOf, type Sharer } from '../people/sharers.ts';
+import { steady } from './steady.ts';
+import { Healed, type Undoing } from './undoing.svelte.ts';
+import type { Draft } from '../../../features/request-form/request-draft.ts';
+import { LiveMoments } from './live-moments.svelte.ts';
+import { Watch } from '../../../live/watch.svelte.ts';
+
+/** An operation as it is filled in; empty texts stand for the workload's first key, value and other key. */
+export type OperateForm = Omit<Draft, 'kind'> & {
+  readonly kind: OperationRecord['kind'] | null;
+  readonly options: Options;
+};
+
+/** The length of the console's list of operations. */
+const LISTED_MAX = 60;
+
+/**
+ * Everything an instructor's console knows of the cluster it looks at, and what can be asked of it. Another cluster has
+ * another desk, so that nothing of two runs is ever mixed. Everything that follows from the fold is derived, and changes
+ * only when it differs.
+ */
+export class Desk {
+  readonly classroom: ConsoleClassroom;
+  /** The recording of the cluster. */
+  readonly recording: string;
+  readonly watch: Watch;
+  readonly commands: Commands;
+  readonly history = new History();
+  readonly judge = new LiveJudge();
+  /** The latest part of the class, for the diagram. */
+  readonly past = new LivePast();
+  readonly moments = new LiveMoments();
+  readonly healed = new Healed();
+
+  /** The node whose inspector is open. */
+  selected: NodeId | null = $state(null);
+  /** The groups chosen for the next cut, in the order of choice. */
+  chosen: readonly string[] = $state.raw([]);
+  /** The contents of the form for operations; they stay while one goes from node to node. */
+  operateForm: OperateForm = $state.raw({
+    kind: null,
+    key: '',
+    value: '',
+    expected: '',
+    to: '',
+    options: {},
+  });
+
+  readonly #stops: readonly (() => void)[];
+  readonly #faultList = new FaultList();
+  readonly #roster = new Roster();
+  readonly #sideTallies = new SideTallies();
+  /** Groups without members that were put away. */
+  #hidden: readonly string[] = $state.raw([]);
+  readonly #told: Told = $derived.by(() => ({
+    people: this.watch.people,
+    readiness: this.watch.readiness,
+    at: Date.now(),
+  }));
+  readonly #readFaults = steady(() => {
+    const { fold, entries } = this.watch;
+    return fold === null ? [] : this.#faultList.read(fold, entries);
+  });
+  readonly #readGroups = steady(() => (this.watch.fold === null ? [] : groupsOf(this.watch.fold.world)));
+  readonly #readOperations = steady(() =>
+    this.watch.fold === null ? [] : latest(this.watch.fold, LISTED_MAX),
+  );
+  readonly #inspect = steady(() => {
+    const { fold } = this.watch;
+    return fold === null || this.selected === null ? null : inspect(fold, this.selected);
+  });
+  readonly #readTallies = steady(() => {
+    const { fold, situation } = this.watch;
+    return fold === null || situation === null ? [] : this.#sideTallies.read(fold, situation.sides);
+  });
+  readonly #readClass = steady(() => this.watch.fold?.class ?? null);
+
+  #lastPicture: Picture | null = null;
+  /** While the recording comes anew the last picture stays: a blank one would say that the cluster is gone. */
+  readonly picture: Picture | null = $derived.by(
+    () => (this.#lastPicture = this.watch.picture ?? this.#lastPicture),
+  );
+  readonly faults: readonly StandingFault[] = $derived.by(() => this.#follow(this.#readFaults));
+  /** What the button Undo takes back; null when there is nothing. */
+  readonly undoing: Undoing | null = $derived(this.healed.undoing(this.faults));
+  readonly groups: readonly Group[] = $derived.by(() => this.#follow(this.#readGroups));
+  readonly operations: readonly OperationRecord[] = $derived.by(() => this.#follow(this.#readOperations));
+  readonly class = $derived.by(() => this.#follow(this.#readClass));
+  readonly roster: readonly RosterRow[] = $derived.by(() =>
+    this.#follow(() => {
+      if (this.watch.fold === null) return [];
+      this.history.read(this.watch.fold);
+      return this.#roster.read(this.watch.fold, this.#told, this.history);
+    }),
+  );
+  readonly attendance = $derived(countHere(this.roster));
+  readonly leader: NodeId | null = $derived.by(() =>
+    this.#follow(() => this.watch.fold?.world.leader ?? null),
+  );
+  readonly system: System | null = $derived.by(() => this.watch.fold?.plan.system ?? null);
+  readonly workload: Workload | null = $derived.by(() => this.watch.fold?.plan.workload ?? null);
+  readonly nodes: readonly NodeId[] = $derived.by(() => this.watch.fold?.header.nodes ?? []);
+  /** Where students join: the address that the wall shows as well. */
+  readonly joinUrl: string | null = $derived.by(() => this.watch.joinUrls[0] ?? null);
+
+  readonly inspection: Inspection | null = $derived.by(() => this.#follow(this.#inspect));
+  readonly tallies: readonly SideTally[] = $derived.by(() => this.#follow(this.#readTallies));
+  /** People's names by node, for labels; bots have none. */
+  readonly names: Readonly<Record<NodeId, string>> = $derived(namesOf(this.roster));
+  /** Everybody who is not alone at their node, by node. */
+  readonly sharers: ReadonlyMap<NodeId, readonly Sharer[]> = $derived.by(() =>
+    sharersOf(this.classroom.news, this.recording),
+  );
+  /** Groups to choose from: all but empty ones that were put away. */
+  readonly shownGroups: readonly Group[] = $derived(
+    this.groups.filter((group) => group.nodes.length > 0 || !this.#hidden.includes(group.name)),
+  );
+
+  constructor(classroom: ConsoleClassroom, connection: Connection, recording: string) {
+    this.classroom = classroom;
+    this.recording = recording;
+    this.watch = new Watch({ askAnew: () => connection.reconnect(), onlooker: this.past });
+    this.commands = new Commands(connection, recording, {
+      get isEverywhere() {
+        return classroom.isEverywhere;
+      },
+      translate: (command) =>
+        this.watch.fold === null ? [command] : forEveryCluster(command, this.watch.fold),
+    });
+    this.#stops = [this.watch.follow(connection), this.watch.start()];
+  }
+
+  /** Another cluster is looked at from now on. */
+  stop(): void {
+    for (const stop of this.#stops) stop();
+    this.commands.close();
+    this.judge.stop();
+  }
+
+  /** Opens the inspector of a node, or closes it. */
+  select(node: NodeId | null): void {
+    this.selected = node;
+    const { panels } = this.classroom;
+    if (node !== null) panels.show('node');
+    else if (panels.right === 'node') panels.show('faults');
+  }
+
+  /** Has it worked out what this page did not see of the class, where that is anything. */
+  recollect(): void {
+    const { since, recollection } = this.judge;
+    const { fold } = this.watch;
+    if (since !== null && recollection.recalled === null && fold !== null)
+      void recollection.recall(fold.header.id);
+  }
+
+  /** Virtual time from which operations are counted by side. */
+  get talliedSince(): number {
+    void this.tallies;
+    return this.#sideTallies.since;
+  }
+
+  /** Where other devices reach this server: an address that says `localhost` is of no use to them. */
+  get origin(): string {
+    return this.joinUrl === null ? location.origin : new URL(this.joinUrl).origin;
+  }
+
+  /** A group of the picture as a command names it; the nameless one is whoever is in none. */
+  sideOf(group: string): Side {
+    if (group !== '') return { group };
+    return { nodes: this.nodes.filter((node) => groupOf(this.groups, node) === null) };
+  }
+
+  hideGroup(name: string): void {
+    this.#hidden = [...this.#hidden, name];
+  }
+
+  showGroup(name: string): void {
+    this.#hidden = this.#hidden.filter((other) => other !== name);
+  }
+
+  /** Reads from the fold whenever it has moved on. */
+  #follow<T>(read: () => T): T {
+    // A command takes effect without time passing, and time passes without a command.
+    void this.watch.now;
+    void this.watch.entries;
+    return read();
+  }
+}
+
+function namesOf(roster: readonly RosterRow[]): Record<NodeId, string> {
+  const names: Record<NodeId, string> = {};
+  for (const { node, name } of roster) if (name !== null) names[node] = name;
+  return names;
+}

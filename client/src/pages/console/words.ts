@@ -1,0 +1,291 @@
+import { unreachable } from '../../../../shared/base/assert.ts';
+import type { Obstacle } from '../../../../shared/wire/obstacle.ts';
+import type { LossPolicy } from '../../../../shared/engine/command.ts';
+import type { BotLoad } from '../../../../shared/wire/watch.ts';
+import type { Headline } from '../../../../shared/analysis/situation.ts';
+import type { News } from './state/announcer.ts';
+import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { counted } from '../../text/format.ts';
+import { common } from '../../text/common.ts';
+import { faultText, sideName } from '../../text/faults.ts';
+
+/** The words of the instructor's console, without those of its panels. */
+export const consoleWords = {
+  title: 'Console',
+  pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
+  opening: 'Opening the classroom…',
+  unreachable: 'Can’t reach the server. Retrying…',
+  door: {
+    noSecretTitle: 'This page is for the instructor',
+    noSecret:
+      'This browser doesn’t have the instructor key for this room. Open the private link you were given when you opened the classroom.',
+    wrongTitle: 'Wrong instructor key',
+    wrong: 'The instructor key in this link is wrong or out of date. Open the most recent private link.',
+    noRoomTitle: (code: string): string => `No room with code ${code}`,
+    noRoom: 'Check the code. If this was your class, find it under Recordings, which shows what is missing.',
+    manage: 'Results, export and deletion',
+    endedTitle: 'This class has ended',
+    ended: 'Its recording can be replayed.',
+    /** `id`: of its recording, where the server could say. */
+    remedy: (obstacle: Obstacle, id: string | null): string => {
+      const file = `${id ?? 'ID'}.jsonl`;
+      switch (obstacle.kind) {
+        case 'damaged':
+          return `Restore ${file} from a backup if you have one. The replay shows the class up to that line.`;
+        case 'version':
+          return 'Run that version of the server again.';
+        case 'swapped':
+          return `Find the correct ${file}, and restore the original names of both files.`;
+        case 'unwritable':
+          return `Give the server write permission for ${file}.`;
+        case 'people':
+          return `Restore ${id ?? 'ID'}.people.json, or run the version that wrote it.`;
+        case 'unplayable':
+          return 'See the server log for where it fails.';
+        default:
+          return unreachable(obstacle);
+      }
+    },
+    comesBack: 'This page and all phones will reconnect automatically once the class can resume.',
+    reloadTitle: 'The console has been updated',
+    reload: 'The server was updated since this page was loaded.',
+    reloadButton: 'Reload this page',
+    replay: 'Open the replay',
+    home: 'Open a new classroom',
+    noKeyInText: 'No key found. Paste the whole private link.',
+    recordings: 'Recordings',
+    paste: 'Private console link or key',
+    pasteButton: 'Use this key',
+  },
+  gone: {
+    superseded: 'This console is now open in another tab or on another device.',
+    rotated:
+      'The instructor key was changed on another console, so this one can no longer control the class. Open the new private link.',
+    draining: 'The server is restarting. This page will reconnect automatically.',
+    ended: 'The class has ended.',
+    flooding: 'The server disconnected this console because it sent too many requests.',
+    other: 'The server closed this console.',
+    reopen: 'Use it here',
+  },
+  header: {
+    server: (name: string): string => `on ${name}`,
+    serverText: 'The server that hosts this class. If it fails, another server takes over.',
+    room: 'Room',
+    join: 'Join at',
+    wall: 'Open the wall',
+    nextAct: 'Next act',
+    ask: 'Ask',
+    lessons: 'Lessons',
+    people: 'Students',
+    screens: 'Other screens',
+    inClusters: (students: number, clusters: number): string =>
+      `${counted(students, { one: 'student', other: 'students' })} in ${clusters} clusters`,
+    inClustersText: 'students in all clusters',
+    peopleText: 'connected students, out of all seats',
+    recording: 'Recording',
+    ended: 'Ended',
+    clock: 'Virtual time',
+    links: 'Links and keys',
+    replay: 'Replay',
+    end: 'End class',
+
+    usually: 'usually called',
+  },
+  joinCard: {
+    title: 'Join',
+    address: 'Address in the QR code',
+    addressHelp: 'Students must be able to reach this address from their network.',
+    onlyHere:
+      'This address works only on this computer. Connect to a network, or open this page at an address that other devices can reach.',
+    qr: (url: string): string => `QR code of ${url}`,
+    noAddress: 'The server’s address is not known yet.',
+  },
+  links: {
+    title: 'Links and keys',
+    join: 'For students',
+    screen: 'For the wall',
+    manage: 'Name, keep or export this class',
+    privateTitle: 'Your private console link',
+    privateWarning: 'Anybody with this link has full control of the class. Don’t show it on the wall.',
+    shown: 'The link is shown only once in this browser. Change the key to get a new one.',
+    rotate: 'Change the instructor key',
+    rotateText: 'This creates a new private link. Other consoles will lose control of the class.',
+  },
+  recovery: {
+    title: 'Keep your private link',
+    text: 'It brings you back to this console. Do not show it on the wall.',
+    show: 'Show',
+    done: 'I have saved it',
+  },
+  lock: {
+    locked: 'This classroom is locked.',
+    text: 'Locking keeps new students out. Students who have already joined can stay and reconnect.',
+  },
+  kill: {
+    open: 'Kill the real server',
+    ask: 'The cluster on the wall is simulated, but the server running this class is real. Ask the class first: what happens to your nodes and your writes if that server dies now?',
+    sees: 'Screens will freeze for a few seconds, then resume with every acknowledged operation intact. The wall names the three mechanisms behind this failover:',
+    parts: [
+      [
+        'A lease:',
+        'the server owns this class for four seconds at a time. If it stops renewing the lease, another server can take over.',
+      ],
+      ['A fencing token:', 'each new owner gets a new token. The store rejects writes from earlier owners.'],
+      [
+        'A log:',
+        'every command is logged before it is acknowledged, so the next owner can rebuild the same state.',
+      ],
+    ],
+    others: 'Other classes on that server will fail over too.',
+    confirm: 'Kill it',
+    cancel: 'Cancel',
+  },
+  end: {
+    title: 'End this class?',
+    text: 'This ends the class permanently for every student. The recordings are kept.',
+    confirm: 'End the class',
+    cancel: 'Cancel',
+  },
+  podium: {
+    title: 'Podium',
+    hidden: 'The wall shows what the class learned, without names.',
+    shown: 'The wall shows the names of the students with the most right answers.',
+    show: 'Show the podium',
+    hide: 'Hide the podium',
+  },
+  essentials: {
+    title: 'Controls',
+    hold: 'Pause time',
+    goOn: 'Resume time',
+    step: 'Step',
+    stepText: 'Runs the next event while time is paused.',
+    stepOne: 'Runs the next event in the cluster you are viewing, while time is paused.',
+    pace: 'Pace',
+    slower: 'Slower',
+    faster: 'Faster',
+    paceText: (pace: string): string => `${pace} of real time`,
+    cut: 'Cut',
+    heal: 'Heal all',
+    join: 'Join',
+    names: 'Names',
+    namesText: 'Names on the wall',
+    lock: 'Lock',
+    undo: 'Undo',
+    undoNamed: (what: string): string => `Undo last: ${what}`,
+    nothingToUndo: 'There is nothing to undo.',
+    help: 'Keyboard shortcuts',
+  },
+  cutting: {
+    title: 'Cut',
+    text: 'Creates a network partition: no messages get from one side to the other.',
+    off: (group: string): string => `${group} from all others`,
+    apart: 'All groups from each other',
+  },
+  keys: {
+    space: 'Space',
+    title: 'Keyboard shortcuts',
+    switch: 'Single-key shortcuts',
+    switchText:
+      'Shortcuts are disabled while you type in a field. Turn them off here if you use voice control.',
+    hold: 'Pause or resume time',
+    step: 'Next event, while time is paused',
+    slower: 'Slower',
+    faster: 'Faster',
+    cut: 'Cut the links between groups',
+    heal: 'Heal all links',
+    join: 'Show the QR code for joining',
+    names: 'Names on the wall',
+    lock: 'Lock or unlock the classroom',
+    undo: 'Undo the last fault or heal',
+    help: 'Show this list',
+  },
+  checklist: {
+    title: 'First lesson',
+    hide: 'Hide',
+    show: 'Checklist',
+    steps: {
+      wall: ['Open the wall', 'Press “Open the wall” and drag the new window to the projector.'],
+      students: ['Students join', 'They scan the QR code on the wall. Bots play the remaining nodes.'],
+      groups: ['Create groups', 'Drag nodes between groups, or use “Quick arrange” under Groups.'],
+      cut: ['Cut', 'Press C and choose the groups to separate. Ask first: which side can still write?'],
+      heal: ['Heal', 'Press H. Watch how the two sides reconcile their data.'],
+      act: ['Next act', 'Press “Next act” and choose another system. Everybody stays in the class.'],
+      replay: ['Replay', 'Open “Replay” at the top and go back to the start of the partition.'],
+    },
+    done: 'done',
+    allDone: 'You have completed every step.',
+  },
+  tabs: {
+    label: 'Panels',
+    left: 'People and groups',
+    right: 'Faults and nodes',
+    people: 'People',
+    groups: 'Groups',
+    faults: 'Faults',
+    node: 'Node',
+    operations: 'Operations',
+  },
+  trouble: (why: string): string =>
+    `The server can’t write the recording, so it is rejecting all commands: ${why}`,
+  policy: {
+    title: 'When a student’s browser loses its connection',
+    keep: ['Keep', 'The node keeps running without its student.'],
+    pause: ['Pause', 'The node is paused, with its state intact, until the browser reconnects.'],
+    crash: ['Crash', 'The node crashes, and restarts from disk when the browser reconnects.'],
+  } satisfies Record<LossPolicy | 'title', string | readonly [string, string]>,
+  bots: {
+    title: 'Bots',
+    off: 'Off',
+    slow: 'Slow',
+    busy: 'Busy',
+    text: 'Nodes without a student read and write automatically.',
+  } satisfies Record<BotLoad | 'title' | 'text', string>,
+  picture: 'The cluster',
+  notReady: 'Nothing to show yet.',
+  pictureFailed: 'Couldn’t draw the picture. The class is still running.',
+  drawAgain: 'Redraw',
+  stopped: (why: string): string => `This console has stopped updating: ${why}`,
+} as const;
+
+/** Why something was refused. The server's own reason begins with the field's name, which a person need not read. */
+export function refusalText(code: keyof typeof common.refusal, message: string): string {
+  if (code !== 'refused' || message === '') return common.refusal[code];
+  const reason = message.replace(/^[\w.]+: /, '');
+  return `Couldn’t do that: ${reason}.`;
+}
+
+/** A headline for the ear: some readers spell out what is written in capitals. */
+function spoken(headline: Headline): string {
+  const word = clusterWords.headline[headline];
+  return word.charAt(0) + word.slice(1).toLowerCase();
+}
+
+/** News of the class, as it is said aloud. */
+export function newsText(news: News): string {
+  switch (news.kind) {
+    case 'fault':
+      return `${faultText(news.fault.what)}.`;
+    case 'undone':
+      return `Undone: ${faultText(news.fault.what)}.`;
+    case 'whole':
+      return 'All faults have been cleared.';
+    case 'leader':
+      return news.node === null ? 'There is no leader now.' : `${news.node} is now the leader.`;
+    case 'held':
+      return news.held ? 'Time is paused.' : 'Time has resumed.';
+    case 'side':
+      return `${sideName(news.side)}: ${spoken(news.side.state).toLowerCase()}. ${news.side.text}`;
+    case 'headline':
+      return `${spoken(news.situation.headline)}. ${news.situation.text}`;
+    default:
+      return unreachable(news);
+  }
+}
+
+/** Words of the strip above the tabs, which shows the sides of the cluster. */
+export const situationWords = {
+  title: 'Cluster status',
+  nodes: (count: number): string => (count === 1 ? '1 node' : `${count} nodes`),
+  leads: (node: string): string => `leader: ${node}`,
+  more: (count: number): string => `and ${count} more sides`,
+} as const;

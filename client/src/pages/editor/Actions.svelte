@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { saveText } from '../../ui/download.ts';
+  import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
+  import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
+  import { homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
+  import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { markDownloaded } from './drafts/draft-store.ts';
+  import { getSession } from './session.svelte.ts';
+  import { editorWords as t } from './words.ts';
+
+  /** What can be done with a draft. Only saving works while it has a problem. */
+  const session = getSession();
+  const { draft, lesson, isReady } = $derived(session);
+  let isSharing = $state(false);
+
+  function save(): void {
+    saveText(`${lesson.id === '' ? 'lesson' : lesson.id}.json`, 'application/json', lessonFileText(lesson));
+    markDownloaded(draft.id);
+  }
+</script>
+
+<div class="actions">
+  {#if !isStaticSite}<TeachButton
+      label={t.teach}
+      {lesson}
+      title={lesson.words.title}
+      disabled={!isReady}
+    />{/if}
+  <Button href={isReady ? soloLink(lesson) : undefined} target="_blank" disabled={!isReady}
+    >{lessonsWords.tryAlone}</Button
+  >
+  <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t.share}</Button>
+  <Button onclick={save}>{t.save}</Button>
+  <Button disabled={!draft.canUndo} onclick={() => draft.undo()}>{t.undo}</Button>
+</div>
+
+<Dialog title={t.share} bind:open={isSharing}>
+  <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(lesson)} />
+  <p>{t.shareText}</p>
+</Dialog>
+
+<style>
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .actions > :global(.button) {
+    flex-grow: 1;
+    min-height: 2.5rem;
+    padding: 0 var(--space-3);
+    font-size: var(--text-s);
+  }
+</style>

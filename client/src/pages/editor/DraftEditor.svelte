@@ -1,0 +1,154 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import Actions from './Actions.svelte';
+  import { Draft } from './drafts/draft.svelte.ts';
+  import { watchOtherTabs } from './drafts/other-tabs.ts';
+  import Findings from './Findings.svelte';
+  import ClosingForm from './forms/ClosingForm.svelte';
+  import ClusterForm from './forms/ClusterForm.svelte';
+  import ExplanationForm from './forms/ExplanationForm.svelte';
+  import QuestionForm from './forms/QuestionForm.svelte';
+  import RunsForm from './forms/RunsForm.svelte';
+  import SlidesForm from './forms/SlidesForm.svelte';
+  import StepsForm from './forms/StepsForm.svelte';
+  import { EditorSession, setSession } from './session.svelte.ts';
+  import Status from './Status.svelte';
+  import { checkWords, editorWords as t } from './words.ts';
+
+  /** The forms of one draft, beside what the bots make of it. */
+  let { id, json }: { readonly id: string; readonly json: string } = $props();
+
+  /** Real milliseconds without a change before the bots start. */
+  const PLAY_AFTER = 250;
+
+  const draft = untrack(() => new Draft(id, json));
+  const session = setSession(new EditorSession(draft));
+  let isOpenElsewhere = $state(false);
+
+  const notices = $derived(
+    [draft.failure, draft.conflict, isOpenElsewhere ? ('otherTab' as const) : null].flatMap((name) =>
+      name === null ? [] : t[name],
+    ),
+  );
+
+  $effect(() => {
+    const changed = draft.json;
+    const field = document.activeElement;
+    untrack(() =>
+      draft.commit(
+        field?.matches('textarea, input:not([type=radio], [type=checkbox])') === true ? field : null,
+      ),
+    );
+    const timer = setTimeout(() => session.bots.play(changed), PLAY_AFTER);
+    return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    // Without the router, which would rebuild the forms under the cursor.
+    if (draft.id !== id) history.replaceState(null, '', pathOf({ name: 'editor', id: draft.id }));
+    isOpenElsewhere = false;
+    return watchOtherTabs(draft.id, (isOpen) => (isOpenElsewhere = isOpen));
+  });
+
+  onDestroy(() => session.bots.stop());
+</script>
+
+<svelte:window onstorage={() => draft.refresh()} />
+
+<h1>{t.title}</h1>
+<div class="editor">
+  <div class="forms">
+    <QuestionForm />
+    <ClusterForm />
+    <StepsForm />
+    <SlidesForm />
+    <RunsForm />
+    <ExplanationForm />
+    <ClosingForm />
+  </div>
+  <div class="side">
+    <div class="status">
+      {#each notices as notice (notice)}<p class="notice" role="alert">{notice}</p>{/each}
+      <Status />
+    </div>
+    <section class="card" aria-labelledby="findings">
+      <h2 id="findings">{checkWords.title}</h2>
+      <Findings />
+      <Actions />
+      <p class="soft">{checkWords.reread} {draft.failure === null ? t.stored : ''}</p>
+    </section>
+  </div>
+</div>
+
+<style>
+  h1 {
+    margin-bottom: var(--space-4);
+    font-size: var(--text-xl);
+  }
+  .editor {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-4);
+  }
+  .forms,
+  .status,
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  .forms {
+    gap: var(--space-4);
+  }
+  /* In one column the findings come first, and the status stays at the bottom of the screen. */
+  .side {
+    display: contents;
+  }
+  section {
+    order: -1;
+  }
+  .status {
+    position: sticky;
+    bottom: var(--space-2);
+  }
+  :global(html):has(.editor) {
+    scroll-padding-bottom: 8rem;
+  }
+  h2 {
+    font-size: var(--text-m);
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+  }
+  .notice {
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--info);
+    border-radius: var(--radius-s);
+    background: var(--info-tint);
+    font-size: var(--text-s);
+  }
+  @media (min-width: 60rem) {
+    .editor {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) 23rem;
+      align-items: start;
+    }
+    .side {
+      position: sticky;
+      top: var(--space-3);
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-2);
+      max-height: calc(100vh - 2 * var(--space-3));
+      overflow-y: auto;
+    }
+    section {
+      order: 0;
+    }
+    .status {
+      position: static;
+    }
+  }
+</style>

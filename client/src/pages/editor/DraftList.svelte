@@ -1,0 +1,81 @@
+<script lang="ts">
+  import * as v from 'valibot';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { deleteDraft, failureOf, listDrafts, type StoredDraft } from './drafts/draft-store.ts';
+  import RemoveButton from './fields/RemoveButton.svelte';
+  import Row from './fields/Row.svelte';
+  import { editorWords as t } from './words.ts';
+
+  const Summary = v.pipe(
+    v.string(),
+    v.parseJson(),
+    v.object({ words: v.object({ title: v.string(), question: v.string() }) }),
+  );
+
+  let drafts = $state.raw(listDrafts());
+  let doomed = $state.raw<StoredDraft | null>(null);
+
+  function summaryOf({ json }: StoredDraft): { title: string; question: string } {
+    const parsed = v.safeParse(Summary, json);
+    const { title = '', question = '' } = parsed.success ? parsed.output.words : {};
+    return { title: title.trim() === '' ? t.untitled : title, question };
+  }
+
+  function remove(): void {
+    if (doomed !== null) deleteDraft(doomed.id);
+    doomed = null;
+    drafts = listDrafts();
+  }
+</script>
+
+<svelte:window onstorage={() => (drafts = listDrafts())} />
+
+{#if drafts.length === 0}
+  <p>{t.noDrafts}</p>
+{:else}
+  <ul>
+    {#each drafts as draft (draft.id)}
+      {@const { title, question } = summaryOf(draft)}
+      <li>
+        <div>
+          <a href={pathOf({ name: 'editor', id: draft.id })}>{title}</a>
+          {#if failureOf(draft.id) !== null}<b>({t.unstored})</b>{/if}
+          <p>{question}</p>
+        </div>
+        <RemoveButton label={t.deleteDraft(title)} onclick={() => (doomed = draft)} />
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<Dialog title={t.deleteTitle} bind:open={() => doomed !== null, () => (doomed = null)}>
+  {#if doomed !== null}<p>{t.deleteText(summaryOf(doomed).title)}</p>{/if}
+  <Row>
+    <Button onclick={() => (doomed = null)}>{t.keep}</Button>
+    <Button tone="danger" onclick={remove}>{t.delete}</Button>
+  </Row>
+</Dialog>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    padding: var(--space-2) 0;
+    border-top: 1px solid var(--line);
+  }
+  a {
+    font-weight: 650;
+  }
+  li,
+  p {
+    overflow-wrap: anywhere;
+  }
+  li p,
+  b {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { saveText } from '../../ui/download.ts';
+  import Button from '../../ui/Button.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { serverPath } from '../../ui/server-path.ts';
+  import DraftEditor from './DraftEditor.svelte';
+  import { loadDraft } from './drafts/draft-store.ts';
+  import EditorStart from './EditorStart.svelte';
+  import { editorWords as t } from './words.ts';
+
+  /** `/editor` and `/editor/ID`. */
+  let { id }: { readonly id: string | null } = $props();
+
+  const json = $derived(id === null ? null : loadDraft(id));
+</script>
+
+<Page title={t.title} wide>
+  {#snippet links()}
+    <nav aria-label={t.title}>
+      {#if json !== null}<a href={pathOf({ name: 'editor', id: null })}>{t.allDrafts}</a>{/if}
+      <a href={serverPath('/manual/teaching/writing-a-lesson.html')} target="_blank">{t.help}</a>
+    </nav>
+  {/snippet}
+  {#if id === null || json === null}
+    <EditorStart {id} />
+  {:else}
+    <svelte:boundary>
+      <DraftEditor {id} {json} />
+      {#snippet failed()}
+        <p role="alert">{t.damaged}</p>
+        <Button onclick={() => saveText('lesson.json', 'application/json', loadDraft(id) ?? json)}
+          >{t.save}</Button
+        >
+      {/snippet}
+    </svelte:boundary>
+  {/if}
+</Page>
+
+<style>
+  nav {
+    display: flex;
+    gap: var(--space-4);
+  }
+  a {
+    padding: var(--space-3) 0;
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import ScenePicture from '../../diagrams/stage/scene/ScenePicture.svelte';
+  import Button from '../../ui/Button.svelte';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import { removeOutcome } from './edits.ts';
+  import { letterOf } from './problems.ts';
+  import { getSession } from './session.svelte.ts';
+  import { checkWords as t } from './words.ts';
+
+  /** What came of the draft when bots played it, with one-press fixes. */
+  const session = getSession();
+  const { lesson, played, isPlaying } = $derived(session);
+  const answer = $derived(played?.answer ?? null);
+  const scene = $derived(played?.slides.find(({ kind }) => kind === 'result')?.scene ?? null);
+  const untrue = $derived(
+    played?.slides.flatMap(({ id, isUntrue }) => (isUntrue && id !== null ? id : [])) ?? [],
+  );
+</script>
+
+{#if played !== null}
+  {#if scene !== null}<div class="picture"><ScenePicture {scene} /></div>{/if}
+  {#if lesson.goal !== undefined}
+    <p><b>{answer === null ? t.goalMissed : t.goalReached}</b></p>
+  {:else if lesson.number !== undefined}
+    {#if answer !== null}<p><b>{t.number(answer, lesson.words.unit ?? '')}</b></p>{/if}
+  {:else}
+    <ul>
+      {#each played.choices as is, i (i)}
+        <li class={{ right: is === true }}>
+          {#if is === true}<OutcomeMark outcome="ok" size={18} />{:else}<span></span>{/if}
+          <p>
+            <b>{letterOf(i)}</b>
+            {lesson.words.choices[i]}:
+            <i>{is === null ? t.untested : is ? t.comesTrue : t.isFalse}</i>
+          </p>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  {#if answer !== null && lesson.goal === undefined && Math.abs(answer - (lesson.expected ?? 0)) > (lesson.number?.within ?? 0)}
+    <Button size="s" disabled={isPlaying} onclick={() => (lesson.expected = answer)}>
+      {t.accept(lesson.number === undefined ? letterOf(answer) : String(answer))}
+    </Button>
+  {/if}
+  {#if untrue.length > 0}
+    <Button size="s" disabled={isPlaying} onclick={() => untrue.forEach((id) => removeOutcome(lesson, id))}>
+      {t.removeOutcomes(untrue.length)}
+    </Button>
+  {/if}
+{/if}
+
+<style>
+  .picture {
+    height: 10rem;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 18px minmax(0, 1fr);
+    align-items: center;
+    gap: var(--space-2);
+    padding: 2px var(--space-2);
+    border-radius: var(--radius-s);
+  }
+  p {
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  i {
+    color: var(--ink-soft);
+    font-style: normal;
+  }
+  .right {
+    background: var(--ok-tint);
+  }
+  .right i {
+    color: var(--ok);
+    font-weight: 700;
+  }
+</style>

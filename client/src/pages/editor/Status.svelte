@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import { getSession } from './session.svelte.ts';
+  import { checkWords as t } from './words.ts';
+
+  /** Whether the draft is ready, or what is wrong and where. */
+  const session = getSession();
+  const { problem, isPlaying } = $derived(session);
+
+  async function show(): Promise<void> {
+    const place = document.querySelector('[data-problem]');
+    const folded = place?.querySelector(':scope > details');
+    if (folded instanceof HTMLDetailsElement) folded.open = true;
+    await tick();
+    place?.scrollIntoView({ block: 'center' });
+    place?.querySelector<HTMLElement>('input, select, textarea, summary')?.focus({ preventScroll: true });
+  }
+</script>
+
+<div class={['status', problem !== null ? 'wrong' : isPlaying ? 'playing' : 'ready']}>
+  <p role="status" aria-busy={isPlaying}>
+    <b>{isPlaying ? t.playing : problem === null ? t.ready : t.notReady}</b>
+    {#if problem !== null}{problem.where}: {problem.text}{/if}
+  </p>
+  {#if problem?.anchor != null}<Button size="s" onclick={() => void show()}>{t.show}</Button>{/if}
+</div>
+
+<style>
+  .status {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--pending);
+    border-radius: var(--radius-s);
+    background: var(--pending-tint);
+    font-size: var(--text-s);
+  }
+  .ready {
+    border-color: var(--ok);
+    background: var(--ok-tint);
+  }
+  .wrong {
+    border-color: var(--fail);
+    background: var(--fail-tint);
+  }
+  p {
+    flex: 1 1 10rem;
+    overflow-wrap: anywhere;
+  }
+</style>

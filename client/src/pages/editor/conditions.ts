@@ -1,0 +1,197 @@
+import { equal } from '../../../../shared/base/json.ts';
+import type { Became, Fact, Span, Which } from '../../../../shared/teaching/fact.ts';
+import { judgeWords } from '../../features/analysis/words.ts';
+import { valueText } from '../../text/operations.ts';
+import { conditionWords as t } from './words.ts';
+
+/* A lesson's facts in the terms of the forms: as options to pick, and as sentences. */
+
+export type ConditionKind = keyof typeof t.kinds;
+export type Quantity = 'every' | 'last' | 'some' | 'none' | 'exactly' | Span;
+export type OutcomeKind = keyof typeof t.outcomes;
+
+type RequestFact = Extract<Fact, { ops: Which }>;
+
+/** A fact about requests: how many of which requests end how. */
+export type RequestForm = {
+  readonly quantity: Quantity;
+  /** For `exactly`. */
+  readonly count: number;
+  readonly which: Which;
+  readonly outcome: Became;
+  readonly run: string | undefined;
+};
+
+export const OUTCOMES = {
+  succeeds: { class: 'ok' },
+  fails: { class: ['fail', 'info'] },
+  refused: { class: 'fail' },
+  unknown: { class: 'info' },
+  stale: { stale: true },
+  lost: { lost: true },
+  sent: {},
+} satisfies Partial<Record<OutcomeKind, Became>>;
+
+/** Null for a fact that the forms can only describe. */
+export function kindOf(fact: Fact): ConditionKind | null {
+  if ('ops' in fact) return 'requests';
+  const kinds = ['distinct', 'held', 'mishap', 'verdict', 'split', 'all', 'any', 'not'] as const;
+  return kinds.find((kind) => kind in fact) ?? null;
+}
+
+/** The condition that replaces `fact` when another kind is picked. A combination takes it in. */
+export function conditionOfKind(kind: ConditionKind, fact: Fact, key: string): Fact {
+  const parts = 'all' in fact ? fact.all : 'any' in fact ? fact.any : [fact];
+  switch (kind) {
+    case 'requests':
+      return requestCondition('every');
+    case 'held':
+      return { held: key, is: '' };
+    case 'distinct':
+      return { held: key, distinct: 2 };
+    case 'mishap':
+      return { mishap: 'stale read' };
+    case 'verdict':
+      return { verdict: 'linearizable' };
+    case 'split':
+      return { split: true };
+    case 'all':
+      return { all: parts };
+    case 'any':
+      return { any: parts };
+    case 'not':
+      return { not: fact };
+  }
+}
+
+export function requestCondition(quantity: Quantity): Fact {
+  return factOf({ quantity, count: 1, which: {}, outcome: OUTCOMES.succeeds, run: undefined });
+}
+
+export function formOf(fact: RequestFact): RequestForm {
+  const common = { count: 1, run: fact.run };
+  if ('are' in fact) return { ...common, quantity: 'every', which: fact.ops, outcome: fact.are };
+  if ('last' in fact) return { ...common, quantity: 'last', which: fact.ops, outcome: fact.last };
+  const parts = { ...common, ...splitWhich(fact.ops) };
+  if (typeof fact.count !== 'number') return { ...parts, quantity: fact.count ?? 'some' };
+  return fact.count === 0
+    ? { ...parts, quantity: 'none' }
+    : { ...parts, quantity: 'exactly', count: fact.count };
+}
+
+export function factOf({ quantity, count, which, outcome, run }: RequestForm): Fact {
+  if (quantity === 'every') return { ops: which, are: outcome, run };
+  if (quantity === 'last') return { ops: which, last: outcome, run };
+  const counts = { some: undefined, none: 0, exactly: count };
+  return {
+    ops: { ...which, ...outcome },
+    count: typeof quantity === 'string' ? counts[quantity] : quantity,
+    run,
+  };
+}
+
+/** What was asked, and what became of it. */
+export function splitWhich({
+  at,
+  phase,
+  kind,
+  key,
+  value,
+  ...outcome
+}: Which): Pick<RequestForm, 'which' | 'outcome'> {
+  return { which: { at, phase, kind, key, value }, outcome };
+}
+
+/** Null for an outcome that the forms can only describe. */
+export function outcomeKindOf(outcome: Became): OutcomeKind | null {
+  if (Object.keys(outcome).join() === 'got') return Array.isArray(outcome.got) ? 'items' : 'returns';
+  const kinds = Object.keys(OUTCOMES) as (keyof typeof OUTCOMES)[];
+  return kinds.find((kind) => equal(OUTCOMES[kind], outcome)) ?? null;
+}
+
+/** A fact as a clause: "every read at n1 during the fault returns red". */
+export function describeFact(fact: Fact, isNested = false): string {
+  const list = (parts: readonly Fact[], word: string): string => {
+    const text = parts.map((part) => describeFact(part, parts.length > 1)).join(word);
+    return isNested && parts.length > 1 ? `(${text})` : text;
+  };
+  if ('all' in fact) return list(fact.all, t.and);
+  if ('any' in fact) return list(fact.any, t.or);
+  if ('not' in fact) return t.not(describeFact(fact.not, true));
+  if ('none' in fact) return t.inNoRun(describeFact(fact.none, true));
+  if ('greater' in fact) {
+    const [larger = '', smaller = ''] = fact.greater.map(({ share, run }) =>
+      t.inRun(describeWhich(share), run),
+    );
+    return t.greater(larger, smaller);
+  }
+  return t.inRun(describeSimple(fact), fact.run);
+}
+
+function describeSimple(
+  fact: Exclude<
+    Fact,
+    { all: unknown } | { any: unknown } | { not: unknown } | { none: unknown } | { greater: unknown }
+  >,
+): string {
+  if ('ops' in fact) {
+    const { quantity, count, which, outcome } = formOf(fact);
+    const many = quantity === 'exactly' ? t.exactly(count) : describeQuantity(quantity);
+    return `${many} ${describeWhich(which)} ${describeOutcome(outcome)}`;
+  }
+  if ('share' in fact) return t.share(describeWhich(fact.share), describeSpan(fact));
+  if ('distinct' in fact) return t.distinct(fact.held, fact.distinct);
+  if ('held' in fact) return t.held(fact.held, valueText(fact.is));
+  if ('mishap' in fact) return t.mishap(fact.mishap);
+  if ('verdict' in fact) return t.verdict(judgeWords.consistencies[fact.verdict], fact.is !== 'violated');
+  if ('divergence' in fact) return t.divergence(describeSpan(fact.divergence));
+  return t.split(fact.split);
+}
+
+export function describeQuantity(quantity: Quantity): string {
+  return typeof quantity === 'string' ? t.quantities[quantity] : describeSpan(quantity);
+}
+
+function describeSpan({ min, max }: Span): string {
+  return t.span(min, max);
+}
+
+function describeWhich(given: Which): string {
+  const {
+    which: { kind = t.request, value, key, at, phase },
+    outcome,
+  } = splitWhich(given);
+  return [
+    [kind].flat().join(t.or),
+    value === undefined ? '' : t.ofValue(valueText(value)),
+    key === undefined ? '' : t.onKey(key),
+    at === undefined ? '' : t.at([at].flat().join(t.or)),
+    phase === undefined ? '' : t.phases[phase],
+    Object.keys(outcome).length === 0 ? '' : t.that(describeOutcome(outcome)),
+  ]
+    .filter((part) => part !== '')
+    .join(' ');
+}
+
+export function describeOutcome(outcome: Became): string {
+  const kind = outcomeKindOf(outcome);
+  if (kind !== null && outcome.got === undefined) return t.outcomes[kind];
+  const { class: classes = [], got, has = [], lacks = [], values, took, error, stale, lost } = outcome;
+  const byClass = { ok: t.outcomes.succeeds, fail: t.outcomes.refused, info: t.outcomes.unknown };
+  return [
+    [classes]
+      .flat()
+      .map((one) => byClass[one])
+      .join(t.or),
+    got === undefined ? '' : t.returns(valueText(got)),
+    has.length === 0 ? '' : t.has(valueText(has)),
+    lacks.length === 0 ? '' : t.lacks(valueText(lacks)),
+    values === undefined ? '' : t.values(values),
+    took === undefined ? '' : t.took(describeSpan(took)),
+    error === undefined ? '' : t.error(error),
+    stale === undefined ? '' : stale ? t.outcomes.stale : t.notStale,
+    lost === undefined ? '' : lost ? t.outcomes.lost : t.notLost,
+  ]
+    .filter((part) => part !== '')
+    .join(t.and);
+}

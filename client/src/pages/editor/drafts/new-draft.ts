@@ -1,0 +1,30 @@
+import * as v from 'valibot';
+import { isDeeper } from '../../../../../shared/base/json.ts';
+import { describeIssue } from '../../../../../shared/simulate/explain.ts';
+import { LessonError } from '../../../../../shared/teaching/lesson-error.ts';
+import { Lesson } from '../../../../../shared/teaching/lesson.ts';
+import { checkLimits } from '../../../../../shared/teaching/limits.ts';
+import { createDraft } from './draft-store.ts';
+
+const DEPTH_MAX = 32;
+const ID_MAX = 40;
+
+/**
+ * Makes a draft of a lesson file and returns its ID. The file may have mistakes that the forms can correct, such as an
+ * empty text; it must have the shape of a lesson and keep to the limits. Throws LessonError.
+ */
+export function draftFromFile(file: object): string {
+  if (isDeeper(file, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
+  const parsed = v.safeParse(Lesson, file);
+  if (!parsed.typed) {
+    const issue = parsed.issues.find(({ kind }) => kind === 'schema') ?? parsed.issues[0];
+    throw new LessonError(...describeIssue(issue));
+  }
+  checkLimits(parsed.output);
+  return createDraft(JSON.stringify(parsed.output));
+}
+
+/** A copy gets an ID of its own, so that its results are not taken for those of the built-in lesson. */
+export function draftFromBuiltIn(file: { readonly id: string }): string {
+  return draftFromFile({ ...file, id: `my-${file.id.replace(/^\d+-/, '')}`.slice(0, ID_MAX) });
+}

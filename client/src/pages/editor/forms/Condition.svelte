@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { Fact } from '../../../../../shared/teaching/fact.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { conditionOfKind, describeFact, kindOf, requestCondition } from '../conditions.ts';
+  import RemoveButton from '../fields/RemoveButton.svelte';
+  import Row from '../fields/Row.svelte';
+  import Select from '../fields/Select.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { keysOf } from '../steps.ts';
+  import { labelledOptions } from '../values.ts';
+  import { conditionWords as t } from '../words.ts';
+  import SimpleCondition from './SimpleCondition.svelte';
+
+  /** Edits a fact, and the facts that it combines. */
+  let { fact: root, onchange: replace }: { readonly fact: Fact; readonly onchange: (fact: Fact) => void } =
+    $props();
+
+  const session = getSession();
+  const key = $derived(keysOf(session.lesson.script)[0] ?? '');
+</script>
+
+{#snippet parts(facts: readonly Fact[], onchange: (facts: readonly Fact[]) => void)}
+  {#each facts as part, i (i)}
+    {@render condition(
+      part,
+      (changed) => onchange(facts.map((one, j) => (j === i ? changed : one))),
+      facts.length > 1 ? () => onchange(facts.filter((_, j) => j !== i)) : null,
+    )}
+  {/each}
+  <Row><Button size="s" onclick={() => onchange([...facts, requestCondition('every')])}>{t.add}</Button></Row>
+{/snippet}
+
+{#snippet condition(fact: Fact, onchange: (fact: Fact) => void, onremove: (() => void) | null)}
+  <div class="condition">
+    <Row>
+      <Select
+        label={t.kind}
+        options={labelledOptions(t.kinds)}
+        value={kindOf(fact)}
+        other={t.fromFile}
+        onchange={(kind) => onchange(conditionOfKind(kind, fact, key))}
+      />
+      {#if onremove !== null}<RemoveButton label={t.remove} onclick={onremove} />{/if}
+    </Row>
+    {#if 'all' in fact}
+      {@render parts(fact.all, (all) => onchange({ all }))}
+    {:else if 'any' in fact}
+      {@render parts(fact.any, (any) => onchange({ any }))}
+    {:else if 'not' in fact}
+      {@render condition(fact.not, (not) => onchange({ not }), null)}
+    {:else if 'none' in fact || 'greater' in fact || kindOf(fact) === null}
+      <p>{describeFact(fact)}</p>
+    {:else}
+      <SimpleCondition {fact} {onchange} />
+    {/if}
+  </div>
+{/snippet}
+
+{@render condition(root, replace, null)}
+
+<style>
+  .condition {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    padding-left: var(--space-3);
+    border-left: 3px solid var(--line);
+  }
+  p {
+    font-size: var(--text-s);
+  }
+</style>

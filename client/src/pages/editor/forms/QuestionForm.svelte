@@ -1,0 +1,37 @@
+<script lang="ts">
+  import Segmented from '../../../ui/Segmented.svelte';
+  import { questionKindOf, setQuestionKind } from '../edits.ts';
+  import Place from '../fields/Place.svelte';
+  import Section from '../fields/Section.svelte';
+  import WordsInput from '../fields/WordsInput.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { labelledOptions } from '../values.ts';
+  import { formWords as t } from '../words.ts';
+  import ChoicesForm from './ChoicesForm.svelte';
+  import NumberForm from './NumberForm.svelte';
+  import Rule from './Rule.svelte';
+
+  const session = getSession();
+  const { lesson } = $derived(session);
+  const options = labelledOptions(t.kinds).map(([value, label]) => ({ value, label }));
+</script>
+
+<Section title={t.question}>
+  <WordsInput name="title" />
+  <WordsInput name="question" rows={2} />
+  <Segmented
+    label={t.asks}
+    compact
+    {options}
+    bind:value={() => questionKindOf(lesson), (kind) => setQuestionKind(lesson, kind)}
+  />
+  {#if lesson.number !== undefined}
+    <NumberForm />
+  {:else if lesson.goal !== undefined}
+    <Place at="goal"
+      ><Rule lead={t.reachedIf} fact={lesson.goal} onchange={(goal) => (lesson.goal = goal)} /></Place
+    >
+  {:else}
+    <ChoicesForm />
+  {/if}
+</Section>

@@ -1,0 +1,113 @@
+<script lang="ts">
+  import { MISHAP_KINDS } from '../../../../../shared/analysis/judge.ts';
+  import type { Fact, SimpleFact } from '../../../../../shared/teaching/fact.ts';
+  import { MAIN } from '../../../../../shared/teaching/scripts.ts';
+  import { judgeWords } from '../../../features/analysis/words.ts';
+  import { describeQuantity, factOf, formOf } from '../conditions.ts';
+  import ItemsInput from '../fields/ItemsInput.svelte';
+  import NumberInput from '../fields/NumberInput.svelte';
+  import Row from '../fields/Row.svelte';
+  import Select from '../fields/Select.svelte';
+  import ValueInput from '../fields/ValueInput.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { keysOf } from '../steps.ts';
+  import { labelledOptions, plainOptions, type Option } from '../values.ts';
+  import { conditionWords as t } from '../words.ts';
+  import OutcomeFields from './OutcomeFields.svelte';
+  import RequestFilter from './RequestFilter.svelte';
+
+  /** The fields of a condition about one run. */
+  let { fact, onchange }: { readonly fact: SimpleFact; readonly onchange: (fact: Fact) => void } = $props();
+
+  const session = getSession();
+  const { script, runs = {}, words } = $derived(session.lesson);
+  const runOptions = $derived<Option<string | undefined>[]>([
+    [undefined, t.ownRun],
+    ...Object.keys(runs).map((name): Option<string> => [name, words.runs?.[name] ?? name]),
+  ]);
+  const verdicts = labelledOptions({ ok: t.holds, violated: t.violated });
+  const splits: Option<boolean>[] = [
+    [true, t.occurs],
+    [false, t.doesNotOccur],
+  ];
+</script>
+
+<Row>
+  {#if 'ops' in fact}
+    {@const form = formOf(fact)}
+    <Select
+      label={t.labels.quantity}
+      options={labelledOptions(t.quantities)}
+      value={form.quantity}
+      other={describeQuantity(form.quantity)}
+      onchange={(quantity) => onchange(factOf({ ...form, quantity }))}
+    />
+    {#if form.quantity === 'exactly'}
+      <NumberInput
+        label={t.labels.count}
+        value={form.count}
+        onchange={(count) => onchange(factOf({ ...form, count }))}
+      />
+    {/if}
+    <RequestFilter which={form.which} onchange={(which) => onchange(factOf({ ...form, which }))} />
+    <OutcomeFields outcome={form.outcome} onchange={(outcome) => onchange(factOf({ ...form, outcome }))} />
+  {:else if 'held' in fact}
+    <Select
+      label={t.labels.key}
+      options={plainOptions(keysOf(script))}
+      value={fact.held}
+      onchange={(held) => onchange({ ...fact, held })}
+    />
+    {#if 'distinct' in fact}
+      <NumberInput
+        label={t.labels.distinct}
+        value={fact.distinct}
+        onchange={(distinct) => onchange({ ...fact, distinct })}
+      />
+    {:else if typeof fact.is === 'object' && fact.is !== null}
+      <ItemsInput items={fact.is} onchange={(is) => onchange({ ...fact, is })} />
+    {:else}
+      <ValueInput
+        label={t.labels.held}
+        value={fact.is}
+        onchange={(is) => onchange({ ...fact, is: is ?? '' })}
+      />
+    {/if}
+  {:else if 'mishap' in fact}
+    <Select
+      label={t.labels.mishap}
+      options={plainOptions(MISHAP_KINDS)}
+      value={fact.mishap}
+      onchange={(mishap) => onchange({ ...fact, mishap })}
+    />
+  {:else if 'verdict' in fact}
+    <Select
+      label={t.labels.model}
+      options={labelledOptions(judgeWords.consistencies)}
+      value={fact.verdict}
+      onchange={(verdict) => onchange({ ...fact, verdict })}
+    />
+    <Select
+      label={t.labels.is}
+      options={verdicts}
+      value={fact.is ?? 'ok'}
+      onchange={(is) => onchange({ ...fact, is })}
+    />
+  {:else if 'split' in fact}
+    <Select
+      label={t.labels.split}
+      options={splits}
+      value={fact.split}
+      onchange={(split) => onchange({ ...fact, split })}
+    />
+  {/if}
+  {#if runOptions.length > 1 || fact.run !== undefined}
+    <Select
+      label={t.labels.run}
+      width={10}
+      options={runOptions}
+      value={fact.run === MAIN ? undefined : fact.run}
+      onchange={(run) => onchange({ ...fact, run })}
+    />
+  {/if}
+</Row>

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import ScenePicture from '../../../diagrams/stage/scene/ScenePicture.svelte';
+  import Item from '../fields/Item.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { formWords as t, problemWords } from '../words.ts';
+  import SlideFields from './SlideFields.svelte';
+
+  /** A slide's caption, which opens into its picture and its form. `id`: the key of its texts. */
+  let { index, id }: { readonly index: number; readonly id: string } = $props();
+
+  const session = getSession();
+  const played = $derived(session.played?.slides.find((slide) => (slide.id ?? slide.kind) === id));
+  let open = $state(false);
+</script>
+
+<Item at="slides[{index}]" label={problemWords.slide(index + 1)}>
+  <details bind:open>
+    <summary>
+      <b>{index + 1}</b>
+      {t.slideKinds[id] ?? session.lesson.words.slides?.[id]?.caption}
+      {#if played?.isUntrue === true}<span>{t.untrue}</span>{/if}
+    </summary>
+    {#if open}
+      <div class="fields">
+        {#if ['scene', 'question', 'result'].includes(session.lesson.slides?.[index]?.kind ?? '')}
+          <div class="picture">
+            {#if played?.scene != null}<ScenePicture scene={played.scene} />{/if}
+          </div>
+        {/if}
+        <SlideFields {index} />
+      </div>
+    {/if}
+  </details>
+</Item>
+
+<style>
+  summary {
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  span {
+    padding: 1px var(--space-2);
+    border-radius: var(--radius-pill);
+    background: var(--fail-tint);
+    color: var(--fail);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    margin-top: var(--space-3);
+  }
+  .picture {
+    height: 13rem;
+  }
+</style>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import { slideWords, useAutomaticSlides, useOwnSlides } from '../edits.ts';
+  import NumberInput from '../fields/NumberInput.svelte';
+  import Place from '../fields/Place.svelte';
+  import Row from '../fields/Row.svelte';
+  import Section from '../fields/Section.svelte';
+  import TextInput from '../fields/TextInput.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { unlessEmpty } from '../values.ts';
+  import { formWords as t } from '../words.ts';
+  import SlideForm from './SlideForm.svelte';
+
+  const session = getSession();
+  const { lesson, played } = $derived(session);
+  const automatic = $derived(
+    played?.slides.flatMap(({ kind, words }) => words.caption ?? t.slideKinds[kind] ?? []) ?? [],
+  );
+</script>
+
+<Section title={t.slides} text={lesson.slides === undefined ? t.automatic : t.staged}>
+  <Place at="slides">
+    <TextInput
+      label={t.lobbySay}
+      rows={2}
+      value={lesson.words.slides?.['lobby']?.say}
+      onchange={(text) => (slideWords(lesson, 'lobby').say = unlessEmpty(text))}
+    />
+    {#if lesson.slides === undefined}
+      <NumberInput
+        label={t.asksAt}
+        hint={t.asksAtHint}
+        scale={1000}
+        value={lesson.asks}
+        onchange={(at) => (lesson.asks = at)}
+        onclear={() => (lesson.asks = undefined)}
+      />
+      <ol>
+        {#each automatic as caption, i (i)}<li>{caption}</li>{/each}
+      </ol>
+      <Row>
+        <Button size="s" disabled={session.isPlaying || played === null} onclick={() => useOwnSlides(lesson)}
+          >{t.ownSlides}</Button
+        >
+      </Row>
+    {:else}
+      {#each lesson.slides as slide, index (index)}
+        <SlideForm {index} id={'id' in slide ? slide.id : slide.kind} />
+      {/each}
+      <Row><Button size="s" onclick={() => useAutomaticSlides(lesson)}>{t.automaticSlides}</Button></Row>
+    {/if}
+  </Place>
+</Section>
+
+<style>
+  ol {
+    padding-left: 1.75em;
+    font-size: var(--text-s);
+    list-style: decimal;
+    overflow-wrap: anywhere;
+  }
+</style>

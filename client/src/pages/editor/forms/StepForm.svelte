@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { LEADER } from '../../../../../shared/sim/command.ts';
+  import type { Step } from '../../../../../shared/simulate/script.ts';
+  import { answerText, operationWords, standingOf } from '../../../text/operations.ts';
+  import OutcomeMark from '../../../ui/OutcomeMark.svelte';
+  import { nodesOf, setStep } from '../edits.ts';
+  import Item from '../fields/Item.svelte';
+  import NumberInput from '../fields/NumberInput.svelte';
+  import Preserved from '../fields/Preserved.svelte';
+  import RemoveButton from '../fields/RemoveButton.svelte';
+  import Row from '../fields/Row.svelte';
+  import Select from '../fields/Select.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { stepKindsOf, stepOfKind, type EditableKind } from '../steps.ts';
+  import { plainOptions, type Option } from '../values.ts';
+  import { formWords as t, problemWords } from '../words.ts';
+  import FaultFields from './FaultFields.svelte';
+  import RequestFields from './RequestFields.svelte';
+
+  let { step, index }: { readonly step: Step; readonly index: number } = $props();
+
+  /** The fields that have a control, besides time, action and node. */
+  const EDITED: Readonly<Record<string, readonly string[] | undefined>> = {
+    request: ['key', 'value', 'expected', 'to', 'options'],
+    cut: ['between', 'from', 'to'],
+    heal: ['between', 'from', 'to'],
+    link: ['from', 'to', 'delay', 'loss'],
+    crash: ['disk'],
+    skew: ['offset'],
+  };
+  const LABELS: Readonly<Record<string, string | undefined>> = { ...operationWords, ...t.events };
+
+  const session = getSession();
+  const { script } = $derived(session.lesson);
+  const label = $derived(problemWords.step(index + 1));
+  const kinds = $derived(
+    stepKindsOf(script).map((kind): Option<EditableKind> => [kind, LABELS[kind] ?? kind]),
+  );
+  const nodes = $derived<Option<string>[]>([
+    ...plainOptions(nodesOf(script)),
+    ...(step.do === 'isolate' ? [[LEADER, t.leader] as const] : []),
+  ]);
+  const operation = $derived(session.played?.requests.get(index));
+  const onchange = (changed: Step): void => setStep(session.lesson, index, changed);
+</script>
+
+<Item at="script.steps[{index}]" {label}>
+  <div class="step">
+    <b aria-hidden="true">{index + 1}</b>
+    <div class="fields">
+      <Row>
+        <NumberInput label={t.at} scale={1000} value={step.at} onchange={(at) => onchange({ ...step, at })} />
+        <Select
+          label={t.action}
+          width={9}
+          options={kinds}
+          value={step.do}
+          other={LABELS[step.do] ?? step.do}
+          onchange={(kind) => onchange(stepOfKind(kind, step.at, script, step))}
+        />
+        {#if 'node' in step}
+          <Select
+            label={t.node}
+            width={4}
+            options={nodes}
+            value={step.node}
+            onchange={(node) => onchange({ ...step, node })}
+          />
+        {/if}
+        {#if 'key' in step}<RequestFields {step} {onchange} />{:else}<FaultFields {step} {onchange} />{/if}
+      </Row>
+      <Preserved
+        of={step}
+        edited={['at', 'do', 'node', ...(EDITED['key' in step ? 'request' : step.do] ?? [])]}
+      />
+      {#if 'key' in step}
+        <p>
+          {#if operation !== undefined}
+            {@const [outcome, answer] = [standingOf(operation), answerText(operation)]}
+            <OutcomeMark {outcome} size={16} />
+            <span>{t.withBots} {t.outcomes[outcome]}{answer === '' ? '' : ` (${answer})`}</span>
+          {/if}
+        </p>
+      {/if}
+    </div>
+    <RemoveButton label={t.removeNamed(label)} onclick={() => script.steps.splice(index, 1)} />
+  </div>
+</Item>
+
+<style>
+  .step {
+    display: grid;
+    grid-template-columns: 1.25rem minmax(0, 1fr) auto;
+    align-items: start;
+    gap: var(--space-1);
+  }
+  .step > b,
+  .step > :global(button) {
+    margin-top: 1.4rem;
+  }
+  b {
+    color: var(--ink-faint);
+    line-height: 2.25rem;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 1.45em;
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import { setStep } from '../edits.ts';
+  import NumberInput from '../fields/NumberInput.svelte';
+  import Place from '../fields/Place.svelte';
+  import Row from '../fields/Row.svelte';
+  import Section from '../fields/Section.svelte';
+  import { getSession } from '../session.svelte.ts';
+  import { stepOfKind } from '../steps.ts';
+  import { fieldLabels, formWords as t } from '../words.ts';
+  import StepForm from './StepForm.svelte';
+
+  /** Virtual milliseconds between the last step and a new one. */
+  const GAP = 2000;
+
+  const session = getSession();
+  const { lesson } = $derived(session);
+  const { script } = $derived(lesson);
+  const isSorted = $derived(script.steps.every(({ at }, i) => at >= (script.steps[i - 1]?.at ?? 0)));
+
+  function add(): void {
+    const at = Math.max(0, ...script.steps.map((step) => step.at)) + GAP;
+    setStep(lesson, script.steps.length, stepOfKind('read', at, script));
+  }
+</script>
+
+<Section title={t.steps} text={t.stepsText}>
+  {#each script.steps as step, index (index)}<StepForm {step} {index} />{/each}
+  <Row>
+    <Button size="s" onclick={add}>{t.addStep}</Button>
+    {#if !isSorted}<Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}>{t.sort}</Button
+      >{/if}
+  </Row>
+  <Place at="script.until">
+    <NumberInput
+      label={fieldLabels['script.until']}
+      scale={1000}
+      value={script.until}
+      onchange={(until) => (script.until = until)}
+    />
+  </Place>
+</Section>

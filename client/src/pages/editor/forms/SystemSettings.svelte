@@ -1,0 +1,48 @@
+<script lang="ts">
+  import type { Script } from '../../../../../shared/simulate/script.ts';
+  import type { Settings } from '../../../net/http.ts';
+  import Knobs from '../../../features/cluster-setup/Knobs.svelte';
+  import { opening } from '../../../features/cluster-setup/words.ts';
+  import Preserved from '../fields/Preserved.svelte';
+  import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
+
+  type Props = {
+    readonly system: string;
+    readonly knobs: Script['knobs'];
+    readonly onchange: (knobs: Script['knobs']) => void;
+  };
+  let { system, knobs = {}, onchange }: Props = $props();
+
+  const found = $derived(systemOf({ system }));
+  const offered = $derived(
+    (found?.knobs ?? []).map((knob) =>
+      knob.kind === 'choice' ? { ...knob, choices: [...knob.choices] } : knob,
+    ),
+  );
+  let open = $state(false);
+</script>
+
+{#if found !== undefined}
+  <details bind:open>
+    <summary>{opening.settings(found.title)}</summary>
+    {#if open}
+      <Knobs
+        knobs={offered}
+        values={knobs as Settings}
+        onchange={(name, value) => onchange({ ...knobs, [name]: value })}
+      />
+    {/if}
+  </details>
+  <Preserved
+    of={knobs}
+    edited={found.knobs.flatMap(({ name, forScripts }) => (forScripts === true ? [] : name))}
+  />
+{/if}
+
+<style>
+  summary {
+    padding: var(--space-1) 0;
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

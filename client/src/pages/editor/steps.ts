@@ -1,0 +1,78 @@
+import { currentEngine } from '../../../../shared/engine/engines.ts';
+import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '../../../../shared/sim/operation.ts';
+import type { Script, Step } from '../../../../shared/simulate/script.ts';
+import { kindsOf, offerOf, type Workload } from '../../../../shared/workloads/workload.ts';
+import { systemOf } from '../../features/lesson-from-run/system-of.ts';
+import { nodesOf } from './edits.ts';
+import type { Option } from './values.ts';
+
+/** The faults and repairs that the forms can create. Steps of other kinds are kept, and can be moved or removed. */
+const EVENTS = ['cut', 'heal', 'isolate', 'link', 'crash', 'restart', 'pause', 'resume', 'skew'] as const;
+
+export type EditableKind = (typeof EVENTS)[number] | OperationKind;
+
+export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<string> => [id, title]);
+
+function workloadOf({ workload = 'key-value' }: Script): Workload | undefined {
+  return currentEngine.workloads.find(({ id }) => id === workload);
+}
+
+/** Everything that a step of this script can do: the requests first. */
+export function stepKindsOf(script: Script): EditableKind[] {
+  const workload = workloadOf(script);
+  const requests = [...(workload === undefined ? [] : kindsOf(workload)), ...(systemOf(script)?.kinds ?? [])];
+  return [...new Set([...requests, ...EVENTS])];
+}
+
+/** The keys that the script uses, then those that its workload suggests. */
+export function keysOf(script: Script): string[] {
+  const used = script.steps.flatMap((step) => ('key' in step ? step.key : []));
+  return [...new Set([...used, ...(workloadOf(script)?.offers.flatMap(({ keys }) => keys) ?? [])])];
+}
+
+/** Groups, then nodes. */
+export function placesOf(script: Script): string[] {
+  return [...Object.keys(script.groups ?? {}), ...nodesOf(script)];
+}
+
+/** A step of a kind, with as much of the `old` one as fits. */
+export function stepOfKind(kind: EditableKind, at: number, script: Script, old?: Step): Step {
+  const node = old !== undefined && 'node' in old ? old.node : 'n1';
+  const [from = 'n1', to = 'n2'] = Object.keys(script.groups ?? {}).length > 1 ? placesOf(script) : [];
+  switch (kind) {
+    case 'cut':
+      return { at, do: kind, between: [from, to] };
+    case 'heal':
+      return { at, do: kind };
+    case 'link':
+      return { at, do: kind, from, to, delay: 500 };
+    case 'skew':
+      return { at, do: kind, node, offset: 10_000 };
+    case 'isolate':
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return { at, do: kind, node };
+    default:
+      return isAboutNode(kind)
+        ? { at, do: kind, node }
+        : { at, do: kind, node, ...requestFields(kind, script, old) };
+  }
+}
+
+function requestFields(kind: OperationKind, script: Script, old: Step | undefined) {
+  const workload = workloadOf(script);
+  const offer = workload === undefined ? undefined : offerOf(workload, kind);
+  const candidates = [...(old !== undefined && 'key' in old ? [old.key] : []), ...keysOf(script)];
+  const fits = (one: string): boolean =>
+    offer === undefined || workload?.freeKeys === true || offer.keys.includes(one);
+  const key = candidates.find(fits) ?? '';
+  const { must } = OPERATION_FIELDS[kind];
+  return {
+    key,
+    ...(must.includes('value') ? { value: offer?.values[0] ?? '' } : {}),
+    ...(must.includes('expected') ? { expected: null } : {}),
+    ...(must.includes('to') ? { to: offer?.keys.find((one) => one !== key) ?? 'n1' } : {}),
+  };
+}

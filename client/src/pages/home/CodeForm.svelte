@@ -1,0 +1,38 @@
+<script lang="ts">
+  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { join as t } from '../../text/join.ts';
+  import { pathOf } from '../../ui/router.ts';
+  import { router } from '../../ui/router.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+
+  /** The student's way in: the code; the name is asked for at the classroom's own door. */
+  let code = $state('');
+  let wrong = $state(false);
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    const parsed = parseRoomCode(code);
+    wrong = parsed === null;
+    if (parsed !== null) router.go(pathOf({ name: 'join', code: formatRoomCode(parsed) }));
+  }
+</script>
+
+<form onsubmit={submit} novalidate>
+  <Field
+    label={t.code}
+    hint={t.codeHint}
+    error={wrong ? t.badCode : null}
+    bind:value={code}
+    oninput={() => (wrong = false)}
+    mono
+    autocomplete="off"
+    autocapitalize="characters"
+    spellcheck="false"
+    enterkeyhint="go"
+    maxlength={200}
+    placeholder={t.codePlaceholder}
+  >
+    {#snippet aside()}<Button type="submit" tone="primary">{t.join}</Button>{/snippet}
+  </Field>
+</form>

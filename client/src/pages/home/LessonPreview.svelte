@@ -1,0 +1,228 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { saveText } from '../../ui/download.ts';
+  import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
+  import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
+  import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
+  import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
+  import { homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { numberOf } from '../../features/lesson-picker/sections.ts';
+  import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
+  import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import ScenePicture from '../../diagrams/stage/scene/ScenePicture.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { theme } from '../../ui/theme.svelte.ts';
+  import PreviewNotes from './PreviewNotes.svelte';
+  import { previewWords as t } from './words.ts';
+
+  /** A built-in lesson on one printable page, with the answer folded away. */
+  let { id }: { readonly id: string } = $props();
+
+  const bots = new BotPlayer();
+  const lesson = $derived(CATALOGUE.find((entry) => entry.id === id));
+  const earlier = $derived(CATALOGUE.filter((entry) => lesson?.guide?.after.includes(numberOf(entry))));
+  const slides = $derived(bots.result?.played?.slides ?? []);
+  const setup = $derived(slides.find(({ kind }) => kind === 'question')?.scene ?? null);
+  /** Slides that discuss or compare runs would give the answer away. */
+  const steps = $derived(
+    slides
+      .slice(
+        0,
+        slides.findIndex(({ kind }) => kind === 'result'),
+      )
+      .filter(({ kind }) => ['lobby', 'scene', 'question'].includes(kind)),
+  );
+
+  onMount(() => {
+    if (lesson !== undefined) bots.play(JSON.stringify(lesson.file));
+    return () => bots.stop();
+  });
+
+  /** Paper is white, whatever the screen is. */
+  function setTheme(shown: string): void {
+    document.documentElement.dataset.theme = shown;
+  }
+</script>
+
+<svelte:window onbeforeprint={() => setTheme('light')} onafterprint={() => setTheme(theme.shown)} />
+
+<Page title={lesson?.file.words.title ?? t.unknown} wide>
+  {#snippet links()}<a class="screen" href={pathOf({ name: 'home' })}>{t.all}</a>{/snippet}
+  {#if lesson === undefined}
+    <h1>{t.unknown}</h1>
+    <p>{t.unknownText}</p>
+  {:else}
+    {@const { file, guide, minutes, systemTitle } = lesson}
+    {@const { words, number, script } = file}
+    <div class="preview">
+      <header>
+        <p class="eyebrow">{t.lesson(numberOf(lesson))}</p>
+        <h1>{words.title}</h1>
+        <p class="soft">{t.needs(minutes, systemTitle, Number(script.nodes))}</p>
+      </header>
+      <div class="actions card screen">
+        <div class="buttons">
+          {#if !isStaticSite}<TeachButton label={t.teach} lesson={id} title={words.title} />{/if}
+          <Button href={soloLink(id)}>{lessonsWords.tryAlone}</Button>
+          <Button href={pathOf({ name: 'editor', id })}>{t.edit}</Button>
+          <Button onclick={() => print()}>{t.print}</Button>
+          <Button onclick={() => saveText(`${id}.json`, 'application/json', lessonFileText(file))}>
+            {t.download}
+          </Button>
+        </div>
+        <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(id)} />
+      </div>
+      <article>
+        {#if guide !== null}
+          <h2>{t.goal}</h2>
+          <p>{t.goalText(guide.goal)}</p>
+          <h2>{t.prerequisites}</h2>
+          {#each earlier as entry (entry.id)}
+            <p>
+              <a href={pathOf({ name: 'lesson', id: entry.id })}
+                >{t.lesson(numberOf(entry))}: {entry.file.words.title}</a
+              >
+            </p>
+          {:else}
+            <p>{t.noPrerequisites}</p>
+          {/each}
+        {/if}
+        <h2>{t.question}</h2>
+        <p class="question">{words.question}</p>
+        {#if setup !== null}<div class="picture"><ScenePicture scene={setup} /></div>{/if}
+        {#if number !== undefined}
+          <p>{t.number(number.min, number.max, words.unit ?? '')}</p>
+        {:else if words.choices.length > 0}
+          <ol class="choices">
+            {#each words.choices as choice (choice)}<li>{choice}</li>{/each}
+          </ol>
+        {/if}
+        <h2>{t.steps}</h2>
+        {#if slides.length === 0}
+          <p role="status">{bots.result?.problem?.text ?? t.playing}</p>
+        {:else}
+          <ol>
+            {#each steps as { kind, words: { caption } }, i (i)}
+              <li>{caption ?? t.slides[kind]}</li>
+            {/each}
+          </ol>
+          <p class="soft">{t.rest}</p>
+        {/if}
+        <details class="card">
+          <summary>{t.answer} <span class="soft screen">{t.answerText}</span></summary>
+          <PreviewNotes {file} {slides} answer={bots.result?.played?.answer ?? null} />
+        </details>
+      </article>
+    </div>
+  {/if}
+</Page>
+
+<style>
+  .preview {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--space-4) var(--space-6);
+  }
+  h1 {
+    margin: var(--space-1) 0;
+    font-size: var(--text-2xl);
+  }
+  h2 {
+    margin: var(--space-5) 0 var(--space-2);
+    font-size: var(--text-l);
+    break-after: avoid;
+  }
+  h2:first-child {
+    margin-top: 0;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    font-weight: 400;
+  }
+  .question {
+    font-size: var(--text-m);
+    font-weight: 600;
+  }
+  .picture {
+    aspect-ratio: 5 / 2;
+    min-height: 11rem;
+    max-width: 100%;
+    margin: var(--space-3) 0;
+    break-inside: avoid;
+  }
+  ol {
+    margin-bottom: var(--space-2);
+    padding-left: 1.75em;
+    list-style: decimal;
+  }
+  li {
+    margin-top: var(--space-1);
+  }
+  .choices {
+    list-style: upper-alpha;
+  }
+  .actions {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .buttons > :global(*) {
+    flex-grow: 1;
+  }
+  details {
+    margin-top: var(--space-5);
+  }
+  summary {
+    font-size: var(--text-l);
+    font-weight: 700;
+  }
+  summary span {
+    display: block;
+  }
+  details[open] summary {
+    margin-bottom: var(--space-3);
+  }
+  @media screen and (min-width: 56rem) {
+    .preview {
+      grid-template: auto 1fr / minmax(0, 1fr) 21rem;
+    }
+    .actions {
+      position: sticky;
+      top: var(--space-4);
+      grid-area: 1 / 2 / 3;
+    }
+  }
+  @media print {
+    :global(html):has(.preview) {
+      background: none;
+      font-size: 11pt;
+    }
+    .preview {
+      display: block;
+      print-color-adjust: exact;
+    }
+    .preview .screen,
+    a.screen,
+    details:not([open]) {
+      display: none;
+    }
+    header {
+      margin-bottom: var(--space-4);
+    }
+    details {
+      padding: 0;
+      border: 0;
+      break-before: page;
+    }
+  }
+</style>

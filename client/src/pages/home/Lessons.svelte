@@ -1,0 +1,52 @@
+<script lang="ts">
+  import LessonPicker from '../../features/lesson-picker/LessonPicker.svelte';
+  import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
+  import { openClass } from '../../features/lesson-picker/open-class.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import OpenForm from './OpenForm.svelte';
+  import { home as t } from './words.ts';
+
+  function playAlone(lesson: LessonSource): Promise<void> {
+    location.assign(soloLink(lesson));
+    return Promise.resolve();
+  }
+</script>
+
+<section aria-labelledby="lessons">
+  <header>
+    <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
+    <p>{t.lessonsText}</p>
+  </header>
+  {#if !isStaticSite}
+    <details>
+      <summary>{t.free}</summary>
+      <OpenForm />
+    </details>
+  {/if}
+  <LessonPicker hasLinks canTeach={!isStaticSite} start={isStaticSite ? playAlone : openClass} />
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  h2 {
+    scroll-margin-top: var(--space-4);
+    font-size: var(--text-2xl);
+    outline: none;
+  }
+  header p {
+    margin-top: var(--space-1);
+    color: var(--ink-soft);
+  }
+  summary {
+    padding: var(--space-2) 0;
+    font-weight: 650;
+  }
+  details[open] {
+    max-width: 46rem;
+    margin-bottom: var(--space-5);
+  }
+</style>

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import type { CatalogueEntry } from '../../features/lesson-picker/catalogue.ts';
+  import type { PlayedSlide } from '../../features/lesson-picker/dry-run.ts';
+  import ScenePicture from '../../diagrams/stage/scene/ScenePicture.svelte';
+  import { previewWords as t } from './words.ts';
+
+  /** The part of a preview that gives the answer away. */
+  type Props = {
+    readonly file: CatalogueEntry['file'];
+    readonly slides: readonly PlayedSlide[];
+    readonly answer: number | null;
+  };
+  let { file, slides, answer }: Props = $props();
+
+  const { words, goal, apply } = $derived(file);
+  const right = $derived(
+    answer === null || goal !== undefined ? null : (words.choices[answer] ?? `${answer} ${words.unit ?? ''}`),
+  );
+  const result = $derived(slides.find(({ kind }) => kind === 'result')?.scene ?? null);
+</script>
+
+<div class="notes">
+  {#if right !== null}<p class="right">{t.right}: {right}</p>{/if}
+  {#if words.headline !== undefined}<p><b>{words.headline}</b></p>{/if}
+  {#if result !== null}<div class="picture"><ScenePicture scene={result} /></div>{/if}
+  <h3>{t.why}</h3>
+  <p>{words.explains}</p>
+  {#if words.term !== undefined}<p><b>{words.term.name}.</b> {words.term.definition}</p>{/if}
+  <h3>{t.hint}</h3>
+  <p>{words.hint}</p>
+  <h3>{t.notes}</h3>
+  <ol>
+    {#each slides as { kind, words: { caption, outcome, say, faq = [] } }, i (i)}
+      <li>
+        <p><b>{caption ?? t.slides[kind]}</b> {outcome}</p>
+        {#if say !== undefined}<p class="soft">{t.say}: {say}</p>{/if}
+        {#each faq as entry (entry.question)}<p class="soft"><i>{entry.question}</i> {entry.answer}</p>{/each}
+      </li>
+    {/each}
+  </ol>
+  {#if words.apply !== undefined && apply !== undefined}
+    <h3>{t.closing}</h3>
+    <p>{words.apply.question}</p>
+    <p><b>{words.apply.choices[apply.expected]}.</b> {words.apply.explains}</p>
+  {/if}
+  <h3>{t.interview}</h3>
+  <p><i>{words.interview}</i> {words.answer}</p>
+</div>
+
+<style>
+  .notes > :global(* + *) {
+    margin-top: var(--space-2);
+  }
+  .right {
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--ok);
+    background: var(--ok-tint);
+    font-weight: 700;
+  }
+  .picture {
+    aspect-ratio: 5 / 2;
+    min-height: 11rem;
+    max-width: 100%;
+    break-inside: avoid;
+  }
+  .notes h3 {
+    margin-top: var(--space-5);
+    font-size: var(--text-m);
+    break-after: avoid;
+  }
+  ol {
+    padding-left: 1.75em;
+    list-style: decimal;
+  }
+  li {
+    margin-bottom: var(--space-3);
+    break-inside: avoid;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,138 @@
+import type { Command } from '../../../../shared/engine/command.ts';
+import type { Fold } from '../../../../shared/engine/door.ts';
+import { foldOf } from '../../../../shared/engine/engines.ts';
+import { compileScript } from '../../../../shared/simulate/compile.ts';
+
+export type DemoSide = 'A' | 'B';
+
+/** What the demonstration has come to. */
+export type DemoPhase = 'agreed' | 'spreading' | 'cut' | 'split' | 'healing' | 'overwritten';
+
+export type DemoView = {
+  readonly phase: DemoPhase;
+  readonly isCut: boolean;
+  readonly sides: readonly {
+    readonly name: DemoSide;
+    readonly nodes: readonly { readonly id: string; readonly value: string }[];
+    /** The colour that this side would write next. */
+    readonly next: string;
+  }[];
+  /** Messages that carry a write across the link. `progress` runs from 0 at A to 1 at B. */
+  readonly messages: readonly { readonly id: string; readonly progress: number; readonly value: string }[];
+  /** A confirmed write that the last repair discarded. */
+  readonly overwritten: string | null;
+};
+
+const GROUPS = { A: ['n1', 'n2'], B: ['n3', 'n4'] } as const;
+const COLOURS = { A: ['blue', 'purple'], B: ['green', 'gold'] } as const;
+const KEY = 'colour';
+const [A, B] = [{ group: 'A' }, { group: 'B' }];
+/** Slow enough to watch a message cross. Milliseconds, as are the next two. */
+const LINK_DELAY = 700;
+const WRITE_AFTER_CUT = { A: 500, B: 1400 };
+/** Long enough for every retry to get through. */
+const SETTLES_WITHIN = 4000;
+
+/** The start page's cluster: four nodes of the real last-write-wins system, in two groups. */
+export class DemoCluster {
+  readonly #fold: Fold;
+  #planned: { readonly at: number; readonly side: DemoSide }[] = [];
+  #busyUntil = 0;
+  /** What the sides held when the link was last repaired; forgotten at the next action. */
+  #conflict: readonly string[] = [];
+
+  constructor() {
+    const groups = { A: [...GROUPS.A], B: [...GROUPS.B] };
+    const script = { seed: 1, system: 'last-write-wins', nodes: 4, groups, steps: [], until: 0 };
+    this.#fold = foldOf(compileScript(script).header);
+    this.#apply({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: KEY, value: 'red' } });
+    this.#fold.advance(SETTLES_WITHIN);
+    this.#apply({ kind: 'link', from: A, to: B, oneWay: false, delay: LINK_DELAY, jitter: 0 });
+  }
+
+  /** Whether time has to pass for the picture to catch up with the last action. */
+  get isBusy(): boolean {
+    return this.#fold.now < this.#busyUntil;
+  }
+
+  /** After a cut, a client on each side writes, so that one press is enough to see a split brain. */
+  toggleLink(): void {
+    const { now } = this.#fold;
+    if (this.#isCut()) {
+      this.#apply({ kind: 'heal', between: null });
+      this.#planned = [];
+      this.#conflict = [...new Set([this.#valueAt('n1'), this.#valueAt('n4')])];
+    } else {
+      this.#apply({ kind: 'cut', from: A, to: B, oneWay: false });
+      this.#planned = (['A', 'B'] as const).map((side) => ({ at: now + WRITE_AFTER_CUT[side], side }));
+    }
+  }
+
+  write(side: DemoSide): void {
+    const operation = { kind: 'write', key: KEY, value: this.#nextColour(side) } as const;
+    this.#apply({ kind: 'operate', node: writerOf(side), operation });
+  }
+
+  advance(milliseconds: number): void {
+    this.#fold.advance(this.#fold.now + milliseconds);
+    const due = this.#planned.filter(({ at }) => at <= this.#fold.now);
+    this.#planned = this.#planned.filter((write) => !due.includes(write));
+    for (const { side } of due) this.write(side);
+  }
+
+  get view(): DemoView {
+    const sides = (['A', 'B'] as const).map((name) => ({
+      name,
+      nodes: GROUPS[name].map((id) => ({ id, value: this.#valueAt(id) })),
+      next: this.#nextColour(name),
+    }));
+    const values = new Set(sides.flatMap(({ nodes }) => nodes.map(({ value }) => value)));
+    const overwritten = this.#conflict.find((value) => !values.has(value)) ?? null;
+    const phase = this.#phase(values.size === 1, overwritten !== null);
+    const messages = phase === 'spreading' || phase === 'healing' ? this.#messages() : [];
+    return { phase, isCut: this.#isCut(), sides, messages, overwritten };
+  }
+
+  #phase(isAgreed: boolean, isOverwritten: boolean): DemoPhase {
+    if (this.#isCut()) return isAgreed || this.#planned.length > 0 ? 'cut' : 'split';
+    if (isAgreed) return isOverwritten ? 'overwritten' : 'agreed';
+    return this.#conflict.length > 1 ? 'healing' : 'spreading';
+  }
+
+  #messages(): DemoView['messages'] {
+    const { now, world } = this.#fold;
+    const isInA = (node: string): boolean => GROUPS.A.some((id) => id === node);
+    return world
+      .flights()
+      .filter(({ from, to, waits }) => waits !== true && isInA(from) !== isInA(to))
+      .map(({ from, to, number, sentAt, at }) => {
+        const share = Math.min(1, Math.max(0, (now - sentAt) / (at - sentAt)));
+        const progress = isInA(from) ? share : 1 - share;
+        return { id: `${from} ${to} ${number}`, progress, value: this.#valueAt(from) };
+      });
+  }
+
+  #apply(command: Command): void {
+    const { seq, now } = this.#fold;
+    this.#fold.apply({ seq: seq + 1, at: now, command, ref: null });
+    this.#busyUntil = now + SETTLES_WITHIN;
+    this.#conflict = [];
+  }
+
+  #nextColour(side: DemoSide): string {
+    const [first, second] = COLOURS[side];
+    return this.#valueAt(writerOf(side)) === first ? second : first;
+  }
+
+  #valueAt(node: string): string {
+    return String(this.#fold.world.view(node).data[KEY]?.values[0] ?? '');
+  }
+
+  #isCut(): boolean {
+    return this.#fold.world.isCut('n1', 'n4');
+  }
+}
+
+function writerOf(side: DemoSide): string {
+  return side === 'A' ? 'n1' : 'n4';
+}

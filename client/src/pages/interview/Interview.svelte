@@ -1,0 +1,116 @@
+<script lang="ts">
+  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+  import { happenedIn, questionWords } from '../../text/questions.ts';
+  import { HttpError } from '../../net/http.ts';
+  import { fetchQuestions } from '../../net/questions.ts';
+  import Button from '../../ui/Button.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { isStaticSite } from '../../ui/site.ts';
+  import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
+  import { soloLink } from '../../features/lesson-picker/links.ts';
+  import { openClass } from '../../features/lesson-picker/open-class.ts';
+  import { sectionsOf } from '../../features/lesson-picker/sections.ts';
+  import { lessonsWords as t } from '../../features/lesson-picker/words.ts';
+
+  /** `/interview` and `/interview/CODE`: a question for each lesson, with what the run of a class says to it. */
+  let { code }: { readonly code: string | null } = $props();
+
+  const room = $derived(code === null ? null : parseRoomCode(code));
+  let failure = $state<string | null>(null);
+
+  /** What came true in a class, by lesson. A class that nobody knows any more has tried nothing. */
+  async function found(at: string | null): Promise<ReadonlyMap<string, PastQuestion>> {
+    const questions = at === null ? [] : await fetchQuestions(at).catch(() => []);
+    // Reversed, so that a lesson's prediction wins over its closing question, which no run decides.
+    return new Map(
+      [...questions]
+        .reverse()
+        .flatMap((question) =>
+          question.lesson === null || happenedIn(question) === null ? [] : [[question.lesson, question]],
+        ),
+    );
+  }
+
+  async function play(id: string, title: string): Promise<void> {
+    failure = null;
+    try {
+      await openClass(id, title);
+    } catch (error) {
+      failure = error instanceof HttpError && error.message !== '' ? error.message : t.unreachable;
+    }
+  }
+</script>
+
+<Page title={t.interview}>
+  <h1>{t.interview}</h1>
+  <p>{t.interviewLead} {room === null ? '' : t.interviewClass(formatRoomCode(room))}</p>
+  {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
+  {#await found(room) then tried}
+    {#each sectionsOf(CATALOGUE, 'topic') as section (section.title)}
+      <h2>{section.title}</h2>
+      {#each section.lessons as { id, file } (id)}
+        {@const { title, interview, answer } = file.words}
+        {@const question = tried.get(id)}
+        <details open={question !== undefined}>
+          <summary>{interview}</summary>
+          <p><b>{t.answer}:</b> {answer}</p>
+          {#if question !== undefined}
+            <div class="evidence">
+              <p><b>{t.evidence}</b></p>
+              <p class="soft">{question.text}</p>
+              <p>{happenedIn(question)}</p>
+              {#if question.by !== null}<p class="soft">{questionWords.by(question.by)}</p>{/if}
+              {#if question.why !== null}<p>{question.why}</p>{/if}
+            </div>
+          {:else}
+            <p class="soft">{room === null ? '' : t.notTried} {title}</p>
+            {#if isStaticSite}<Button size="s" href={soloLink(id)}>{t.tryAlone}</Button>{:else}<Button
+                size="s"
+                onclick={() => void play(id, title)}>{t.play}</Button
+              >{/if}
+          {/if}
+        </details>
+      {/each}
+    {/each}
+  {/await}
+</Page>
+
+<style>
+  h1 {
+    font-size: var(--text-2xl);
+  }
+  h2 {
+    margin: var(--space-5) 0 var(--space-2);
+    font-size: var(--text-l);
+  }
+  details {
+    border-bottom: 1px solid var(--line);
+  }
+  details[open] {
+    padding-bottom: var(--space-3);
+  }
+  details p {
+    margin-top: var(--space-1);
+  }
+  summary {
+    padding: var(--space-3) 0;
+    font-weight: 650;
+    cursor: pointer;
+  }
+  .evidence {
+    margin: var(--space-2) 0;
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--ok);
+    background: var(--ok-tint);
+    overflow-wrap: anywhere;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .failure {
+    color: var(--fail);
+    font-weight: 650;
+  }
+</style>

@@ -1,0 +1,131 @@
+<script lang="ts">
+  import { keysOf } from '../../../../shared/base/table.ts';
+  import type { Knowledge } from './knowledge.ts';
+  import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+  import { wordDecision } from '../../text/decisions.ts';
+  import DecisionFacts from '../../features/decisions/DecisionFacts.svelte';
+  import { valueText } from '../../text/operations.ts';
+  import { replayWords as words } from './words.ts';
+
+  /** The knowledge of one node at this moment: its replica, and when it heard from whom. */
+  let { knowledge }: { readonly knowledge: Knowledge } = $props();
+
+  const view = $derived(knowledge.view);
+  const keys = $derived(keysOf(view.data));
+  /** More peers than anybody reads. */
+  const HEARD_MAX = 24;
+</script>
+
+<!-- A part that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section class="card" aria-labelledby="knows" tabindex="0">
+  <h2 id="knows">{words.knows(knowledge.node)}</h2>
+  {#if !knowledge.up}
+    <p>{words.down}</p>
+  {:else}
+    {#if knowledge.decision !== null}
+      {@const { title, facts } = wordDecision(knowledge.decision, knowledge.node)}
+      <h3>{title}</h3>
+      <DecisionFacts {facts} />
+    {/if}
+    <dl>
+      <div>
+        <dt>{words.role}</dt>
+        <dd>{clusterWords.role(view.role)}</dd>
+      </div>
+      {#if view.term !== null}
+        <div>
+          <dt>{words.term}</dt>
+          <dd>{view.term}</dd>
+        </div>
+        <div>
+          <dt>{words.believes}</dt>
+          <dd>{view.leader ?? words.nobody}</dd>
+        </div>
+      {/if}
+      {#each view.facts as [label, fact] (label)}<div>
+          <dt>{label}</dt>
+          <dd>{fact}</dd>
+        </div>{/each}
+    </dl>
+    <h3>{words.data}</h3>
+    {#if keys.length === 0}<p>{words.noData}</p>{/if}
+    <ul class="data">
+      {#each keys as key (key)}
+        {@const held = view.data[key]}
+        {#if held}
+          <li class={{ conflict: held.values.length > 1 }}>
+            <strong>{key}</strong>
+            <span>{held.values.map(valueText).join(' | ')}</span>
+            <small class="mono">{held.version}</small>
+          </li>
+        {/if}
+      {/each}
+    </ul>
+    <h3>{words.heardFrom}</h3>
+    <ul class="heard">
+      {#each knowledge.heard.slice(0, HEARD_MAX) as { node, ago, silentFor } (node)}
+        <li class={{ silent: ago === null || ago > 1500 }}>
+          <strong>{node}</strong>
+          <span class="tabular">{ago === null ? words.silentFor(silentFor) : words.ago(ago)}</span>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+    font-size: var(--text-s);
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  h3 {
+    margin-top: var(--space-1);
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  dl,
+  .heard {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr));
+    gap: var(--space-1) var(--space-3);
+  }
+  dl div,
+  .heard li {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--space-2);
+  }
+  dt {
+    color: var(--ink-soft);
+  }
+  dd {
+    font-weight: 700;
+  }
+  .data {
+    display: grid;
+    gap: var(--space-1);
+  }
+  .data li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+    overflow-wrap: anywhere;
+  }
+  .data small {
+    margin-left: auto;
+    color: var(--ink-faint);
+  }
+  .conflict {
+    padding: 0 var(--space-2);
+    border-left: 4px solid var(--info);
+    background: var(--info-tint);
+  }
+  .silent span {
+    color: var(--info);
+  }
+</style>

@@ -1,0 +1,109 @@
+<script module lang="ts">
+  /** Verdicts stay while one looks at another panel. */
+  const kept = new WeakMap<ReplayRun, Judging>();
+
+  function judgingOf(run: ReplayRun): Judging {
+    const judging = kept.get(run) ?? new Judging(promisedIn(run.recording.entries));
+    kept.set(run, judging);
+    return judging;
+  }
+</script>
+
+<script lang="ts">
+  import { onDestroy, onMount } from 'svelte';
+  import { planOf } from '../../../../shared/engine/engines.ts';
+  import MakeLesson from '../../features/lesson-from-run/MakeLesson.svelte';
+  import type { Move } from '../../../../shared/sim/decision.ts';
+  import { revealFor } from '../../features/analysis/fates.ts';
+  import { Judging } from '../../features/analysis/judging.svelte.ts';
+  import { promisedIn } from '../../features/analysis/promises.ts';
+  import { recordingText } from '../../features/analysis/recording-text.ts';
+  import { saveText } from '../../ui/download.ts';
+  import { judgeWords as words } from '../../features/analysis/words.ts';
+  import type { ReplayRun } from './replay-run.svelte.ts';
+  import type { JudgedTab } from './tab.ts';
+  import CompareSystems from '../../features/analysis/CompareSystems.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Files from '../../features/report/Files.svelte';
+  import JudgePanel from '../../features/analysis/JudgePanel.svelte';
+  import DamageList from '../../features/analysis/DamageList.svelte';
+  import Reveal from '../../features/analysis/Reveal.svelte';
+  import WhatIf from '../../features/analysis/WhatIf.svelte';
+
+  /** The judge of a recording: what he says of it, what would have been, and what to take along. */
+  let { run, tab }: { readonly run: ReplayRun; readonly tab: JudgedTab } = $props();
+
+  const { header, entries } = $derived(run.recording);
+  const script = $derived({ header, entries, until: run.end });
+  const judging = $derived(judgingOf(run));
+  const judge = (): void => judging.judge(script);
+  onMount(() => {
+    if (judging.judged === null) judge();
+  });
+  onDestroy(() => judging.stop());
+
+  function replay({ node, opened }: Move): void {
+    run.playing = false;
+    run.seenBy = node;
+    run.seek(opened);
+  }
+
+  const revealed = $derived(
+    run.seenBy === null || judging.judged === null
+      ? null
+      : revealFor(run.seenBy, judging.judged.operations, judging.judged.judgement, planOf(header).system),
+  );
+</script>
+
+{#if tab === 'judge'}
+  <JudgePanel {judging} at={run.at} end={run.end} onseek={(at) => run.seek(at)} onpromise={null}>
+    {#snippet first()}
+      {#if judging.judged?.findings !== undefined}
+        <h3>{words.damage}</h3>
+        <DamageList findings={judging.judged.findings} onreplay={replay} />
+      {/if}
+      {#if revealed !== null && run.seenBy !== null}
+        <h3>{words.reveal(run.seenBy)}</h3>
+        <Reveal node={run.seenBy} {revealed} onseek={(at) => run.seek(at)} />
+      {/if}
+    {/snippet}
+  </JudgePanel>
+{:else}
+  <!-- A part that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <section aria-label={words.title} tabindex="0">
+    {#if tab === 'what-if'}
+      <WhatIf {judging} {script} at={run.at} moments={run.moments} foldAt={(at) => run.foldAt(at)} />
+      {#if judging.other !== null && judging.other.script !== null}
+        {@const other = judging.other.script}
+        <Button
+          onclick={() => saveText(`${header.id}-what-if.jsonl`, 'application/x-ndjson', recordingText(other))}
+        >
+          {words.save}
+        </Button>
+      {/if}
+    {:else if tab === 'compare'}
+      <CompareSystems {judging} {script} />
+    {:else if judging.judged !== null}
+      <Files
+        {script}
+        judged={judging.judged}
+        moments={run.moments}
+        names={{}}
+        record={() => Promise.resolve(run.recording)}
+      />
+      <div><MakeLesson load={() => Promise.resolve(run.recording)} /></div>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    align-content: start;
+    gap: var(--space-3);
+    min-height: 0;
+    overflow: auto;
+    overscroll-behavior: contain;
+  }
+</style>

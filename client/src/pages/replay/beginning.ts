@@ -1,0 +1,16 @@
+import { isFault } from '../../../../shared/teaching/grading.ts';
+import type { Recording } from '../../../../shared/recording/recording.ts';
+
+/** Virtual milliseconds before something happens, so that it is seen to happen. */
+const BEFORE = 2000;
+
+/**
+ * Where a replay opens, virtual milliseconds: shortly before the first fault, or else the first request. Before that a class
+ * joins, and a viewer would look at a picture in which nothing happens.
+ */
+export function beginningOf({ entries }: Pick<Recording, 'entries'>): number {
+  const first =
+    entries.find(({ command }) => isFault(command)) ??
+    entries.find(({ command }) => command.kind === 'operate');
+  return Math.max(0, (first?.at ?? 0) - BEFORE);
+}

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { saveBlob, saveText } from '../../../ui/download.ts';
+  import { exportClass } from '../../../net/classes.ts';
+  import { InstructorKey } from '../../../net/instructor-key.ts';
+  import { fetchQuestions } from '../../../net/questions.ts';
+  import GradebookButton from '../../../features/report/GradebookButton.svelte';
+  import { questionsCsv } from '../../../features/report/questions.ts';
+  import Button from '../../../ui/Button.svelte';
+  import CopyText from '../../../ui/CopyText.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import { listWords as words } from './words.ts';
+
+  /** What only a class's instructor can download and do. */
+  type Props = {
+    readonly id: string;
+    readonly code: string;
+    readonly secret: string;
+    /** The private link was just replaced, so the instructor has no copy of it yet. */
+    readonly isRecovered: boolean;
+    readonly ondelete: () => void;
+  };
+  let { id, code, secret, isRecovered, ondelete }: Props = $props();
+
+  let isExporting = $state(false);
+  const complain = (error: unknown): void => toasts.show(problemOf(error), 'fail');
+
+  async function saveQuestions(): Promise<void> {
+    const questions = await fetchQuestions(code, secret, true);
+    if (questions.length === 0) toasts.show(words.noQuestions, 'fail');
+    else saveText(`${code}-questions.csv`, 'text/csv', questionsCsv(questions));
+  }
+
+  async function saveArchive(): Promise<void> {
+    isExporting = true;
+    try {
+      saveBlob(`quorum-call-${id}.zip`, await exportClass(id, secret));
+    } finally {
+      isExporting = false;
+    }
+  }
+</script>
+
+<section class="card">
+  <h2>{words.results}</h2>
+  <div class="buttons">
+    <GradebookButton {code} {secret} />
+    <Button onclick={() => void saveQuestions().catch(complain)}>{words.questions}</Button>
+    <Button disabled={isExporting} onclick={() => void saveArchive().catch(complain)}
+      >{words.exportAll}</Button
+    >
+  </div>
+  <p>{words.resultsHint}</p>
+  {#if isRecovered}
+    <p role="status">{words.newLink}</p>
+    <CopyText
+      text={new InstructorKey(code).linkTo(secret, location.origin)}
+      label={words.privateLink}
+      secret
+    />
+  {/if}
+  <div class="buttons last">
+    <Button href={pathOf({ name: 'console', code })}>{words.console}</Button>
+    <Button tone="danger" onclick={ondelete}>{words.removeClass}</Button>
+  </div>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-3);
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .last {
+    justify-content: space-between;
+    margin-top: auto;
+  }
+</style>

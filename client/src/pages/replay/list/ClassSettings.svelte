@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { CLASS_NAME_MAX, type ClassSummary } from '../../../../../shared/wire/class-list.ts';
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { changeClass } from '../../../net/classes.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import { listWords as words } from './words.ts';
+
+  /** The form for a class's name and for how long it is kept. */
+  type Props = {
+    readonly summary: ClassSummary;
+    readonly secret: string;
+    readonly onchanged: (summary: ClassSummary) => void;
+  };
+  let { summary, secret, onchanged }: Props = $props();
+
+  const USUAL_DAYS = [30, 60, 90, 180];
+  const id = $props.id();
+  let name = $state(untrack(() => summary.name ?? ''));
+  let keepDays = $state(untrack(() => summary.keepDays));
+  const choices = $derived.by(() => {
+    const { keepDaysMin: min, keepDaysMax: max } = summary;
+    return [min, summary.keepDays, ...USUAL_DAYS, max]
+      .filter((days, i, all) => days >= min && days <= max && all.indexOf(days) === i)
+      .sort((a, b) => a - b);
+  });
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    try {
+      onchanged(await changeClass(summary.id, secret, { name, keepDays }));
+      toasts.show(words.saved, 'ok');
+    } catch (error) {
+      toasts.show(problemOf(error), 'fail');
+    }
+  }
+</script>
+
+<form class="card" onsubmit={save}>
+  <h2>{words.settings}</h2>
+  <Field label={words.name} hint={words.nameHint} maxlength={CLASS_NAME_MAX} dir="auto" bind:value={name} />
+  <div class="keep">
+    <label for={id}>{words.keep}</label>
+    <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
+      {#each choices as days (days)}<option value={days}>{words.days(days)}</option>{/each}
+    </select>
+    <p id="{id}-hint">{choices.length === 1 ? words.keepFixed : words.keepHint}</p>
+  </div>
+  <div><Button type="submit" tone="primary">{words.save}</Button></div>
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  .keep {
+    display: grid;
+    gap: var(--space-1);
+  }
+  label {
+    font-weight: 600;
+  }
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--ink);
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { currentEngine } from '../../../../../shared/engine/engines.ts';
+  import type { ListedRecording } from '../../../../../shared/wire/class-list.ts';
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { saveBlob } from '../../../ui/download.ts';
+  import { downloadRecording } from '../../../net/recordings.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import { common } from '../../../text/common.ts';
+  import { listWords as words } from './words.ts';
+
+  /** One recording: what was played, and what can be done with it. */
+  type Props = {
+    readonly recording: ListedRecording;
+    /** Its act and cluster. */
+    readonly title: string;
+    /** Null where it cannot be deleted now. */
+    readonly ondelete: (() => void) | null;
+  };
+  let { recording, title, ondelete }: Props = $props();
+
+  const { systems, workloads } = currentEngine;
+  const details = $derived(
+    [
+      systems.find(({ id }) => id === recording.system)?.title ?? recording.system,
+      workloads.find(({ id }) => id === recording.workload)?.title ?? recording.workload,
+      words.nodes(recording.nodes),
+      words.size(recording.bytes),
+    ].join(' · '),
+  );
+
+  /** A plain link could not carry the proof that a server with a password needs. */
+  async function download(): Promise<void> {
+    try {
+      saveBlob(`quorum-call-${recording.id}.jsonl`, await downloadRecording(recording.id));
+    } catch (error) {
+      toasts.show(problemOf(error), 'fail');
+    }
+  }
+</script>
+
+<div class="row">
+  <div>
+    <p class="title">{title}</p>
+    <p>{details}</p>
+    <p class="mono">{recording.id}{recording.live ? ` · ${words.live}` : ''}</p>
+    {#if recording.damaged !== null}<p class="damaged">{common.stuck}: {recording.damaged}</p>{/if}
+  </div>
+  <div class="do">
+    <Button tone="primary" href={pathOf({ name: 'replay', id: recording.id })}>{words.replay}</Button>
+    <Button tone="quiet" onclick={download}>{words.download}</Button>
+    {#if ondelete !== null}
+      <Button tone="quiet" aria-label={words.removeNamed(recording.id)} onclick={ondelete}>
+        {words.remove}
+      </Button>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+  }
+  .title {
+    font-size: var(--text-l);
+    font-weight: 700;
+  }
+  .mono {
+    font-size: var(--text-s);
+    color: var(--ink-faint);
+    overflow-wrap: anywhere;
+  }
+  .damaged {
+    color: var(--fail);
+  }
+  .do {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+  }
+</style>

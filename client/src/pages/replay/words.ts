@@ -1,0 +1,80 @@
+import type { Mended } from '../../../../shared/recording/brought.ts';
+import type { Damage } from '../../../../shared/recording/read.ts';
+import { clockTime, counted } from '../../text/format.ts';
+
+const ENTRIES = { one: 'entry', other: 'entries' };
+
+/** Words of the replay and of the list of recordings. */
+export const replayWords = {
+  pageTitle: (id: string): string => `Replay ${id} · Quorum Call`,
+  loading: 'Loading the recording…',
+  notFound: 'There is no recording with this name on this server.',
+  notYours:
+    'This recording is only for the students of its class and for instructors. Open it in the browser that you joined with, or reload this page to sign in.',
+  unreachable: 'Couldn’t load the recording. Check your connection, then try again.',
+  tooNew: (why: string): string => `This recording can’t be played here: ${why}.`,
+
+  dropTitle: 'Open a recording',
+  dropText: 'Drop a recording file here, or choose one. It opens in this browser and is not uploaded.',
+  choose: 'Choose a file',
+
+  unreadable: (file: string, why: string): string => `${file} ${why}.`,
+  mended: (what: readonly Mended[]): string =>
+    `This file was re-saved with ${what.join(' and ')}. Its content is unchanged.`,
+
+  damageTitle: 'This recording is damaged.',
+  damage: (damage: Damage): string => `Line ${damage.line}: ${damage.message}.`,
+  torn: 'The last line of the file is incomplete, as happens after a crash. Everything before it is intact.',
+  playable: (entries: number, end: number): string =>
+    `You can play the ${counted(entries, ENTRIES)} before it, up to ${clockTime(end)}.`,
+  unplayable: 'None of it can be played.',
+  disagrees: (at: number): string =>
+    `From ${clockTime(at)} on, this replay differs from the original run: its digest doesn’t match the recorded one.`,
+  checking: (percent: number): string => `Verifying the run: ${percent} %`,
+  checked: 'All recorded digests match.',
+
+  controls: 'Playback',
+  play: 'Play',
+  pause: 'Pause',
+  start: 'Go to start',
+  end: 'Go to end',
+  back: 'Previous frame',
+  frame: 'Next frame',
+  event: 'Next event',
+  speed: 'Speed',
+  position: 'Time',
+  positionText: (at: number, end: number): string => `${clockTime(at)} of ${clockTime(end)}`,
+  keys: 'Space plays or pauses, ← and → skip one second, . goes to the next event, and Home and End go to the start and end.',
+
+  captions: {
+    title: 'Lesson steps',
+    step: (number: number, count: number): string => `Step ${number} of ${count}`,
+    after: 'No more lesson steps.',
+    back: 'Previous step',
+    next: 'Next step',
+  },
+
+  seenBy: 'As seen by',
+  truth: 'the whole cluster',
+  knows: (node: string): string => `What ${node} knows`,
+  beside: 'Show the whole cluster alongside',
+  down: 'This node is down, so it has no state to show.',
+  role: 'Role',
+  term: 'Term',
+  believes: 'Known leader',
+  nobody: 'nobody',
+  heardFrom: 'Heard from',
+  ago: (ms: number): string => (ms < 1000 ? `${ms} ms ago` : `${(ms / 1000).toFixed(1)} s ago`),
+  silentFor: (ms: number): string => `not in the last ${(ms / 1000).toFixed(1)} s`,
+  data: 'Data',
+  noData: 'no data',
+
+  moments: 'Moments',
+  noMoments: 'Nothing has happened in this recording.',
+  operations: 'Operations',
+  noOperations: 'No operations so far.',
+  ofNode: (node: string): string => `Operations of ${node}`,
+  columns: { at: 'At', node: 'Node', what: 'Operation', outcome: 'Outcome', took: 'Latency' },
+
+  recordings: 'Recordings',
+} as const;

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Problem from './Problem.svelte';
+  import Room from './Room.svelte';
+  import type { HomeworkHooks } from './homework-hooks.ts';
+  import { SoloClass, type ClassSpec } from './solo-class.svelte.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** Starts or resumes a class in this tab, and shows it or says why not. */
+  type Props = { readonly spec: ClassSpec; readonly homework?: HomeworkHooks | null };
+  let { spec, homework = null }: Props = $props();
+
+  const solo = new SoloClass(untrack(() => spec));
+  const { state } = $derived(solo);
+  onDestroy(() => solo.close());
+</script>
+
+{#if state.kind === 'running'}
+  {#key state}
+    <Room
+      keys={state.keys}
+      post={state.post}
+      storage={solo.storage}
+      {homework}
+      onstartover={() => solo.startOver()}
+    />
+  {/key}
+{:else if state.kind === 'elsewhere'}
+  <Problem title={t.problem.elsewhere} text={t.problem.elsewhereText}>
+    <Button tone="primary" wide onclick={() => solo.useHere()}>{t.problem.useHere}</Button>
+  </Problem>
+{:else if state.kind === 'refused'}
+  <Problem title={t.problem.refused} text={t.problem.refusedText(state.message)} />
+{:else if state.kind === 'failed'}
+  <Problem title={t.problem.failed} text={t.problem.failedText}>
+    <Button tone="primary" wide onclick={() => location.reload()}>{t.problem.reload}</Button>
+    <Button wide onclick={() => solo.startOver()}>{t.startOver}</Button>
+  </Problem>
+{:else}
+  <p role="status">{t.starting}</p>
+{/if}
+
+<style>
+  p {
+    padding: var(--space-8) var(--space-4);
+    color: var(--ink-faint);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Student from '../student/Student.svelte';
+  import { StudentState } from '../student/student-state.svelte.ts';
+  import { SeatToken } from '../student/token.ts';
+  import LiveRegion from '../../ui/LiveRegion.svelte';
+  import Button from '../../ui/Button.svelte';
+  import type { PaneHost, PhoneTask } from './pane-host.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** A student's page whose seat is already taken. It tells solo.html when it needs attention. */
+  let { host, index }: { readonly host: PaneHost; readonly index: number } = $props();
+
+  const student = untrack(() => {
+    const token = new SeatToken(host.keys.code, '?seat=new');
+    token.value = host.keys.tokens[index] ?? null;
+    return new StudentState(host.keys.code, token);
+  });
+
+  const task = $derived.by((): PhoneTask | null => {
+    const { activity } = student.lesson;
+    if (student.ended) return null;
+    if (activity?.card || student.turns.turn?.open) return 'turn';
+    if (student.voting.openQuestion?.mine === null) return 'vote';
+    return activity?.task === 'goal' ? 'goal' : null;
+  });
+  const label = $derived(student.lesson.activity?.role ?? student.seat.picture?.id ?? null);
+
+  $effect(() => {
+    if (label !== null) untrack(() => host.report)(index, { label, task });
+  });
+</script>
+
+{#if student.phase === 'seated'}
+  <Student {student} />
+{:else if student.ended}
+  <p class="notice">{t.phone.ended}</p>
+{:else if student.phase !== 'resuming'}
+  <div class="notice">
+    <p>{t.phone.noSeat}</p>
+    {#if student.phase === 'door'}
+      <Button onclick={() => void student.join(null)}>{t.phone.joinAgain}</Button>
+    {/if}
+  </div>
+{/if}
+<LiveRegion />
+
+<style>
+  .notice {
+    display: grid;
+    gap: var(--space-4);
+    padding: var(--space-6) var(--space-4);
+    color: var(--ink-soft);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { common, pages } from '../../text/common.ts';
+
+  /** Says why there is no class on this page. `children`: buttons that may help. */
+  type Props = { readonly title: string; readonly text: string; readonly children?: Snippet };
+  let { title, text, children }: Props = $props();
+</script>
+
+<Page title="{title} · {common.product}">
+  <div class="card" role="alert">
+    <h1>{title}</h1>
+    <p dir="auto">{text}</p>
+    {@render children?.()}
+    <Button href={pathOf({ name: 'home' })} wide>{pages.toStart}</Button>
+  </div>
+</Page>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--space-4);
+    overflow-wrap: anywhere;
+  }
+  h1 {
+    font-size: var(--text-xl);
+  }
+</style>

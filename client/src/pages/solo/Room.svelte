@@ -1,0 +1,263 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+  import { pressSlideKey } from '../console/presenter/slide-keys.ts';
+  import StorageNotice from './homework/StorageNotice.svelte';
+  import { lessonResultOf } from './homework/lesson-result.ts';
+  import type { PostToWorker } from '../../net/port-transport.ts';
+  import { fetchQuestions } from '../../net/questions.ts';
+  import { parseRoute, pathOf, routePathIn } from '../../ui/router.ts';
+  import { common } from '../../text/common.ts';
+  import LessonStage from './LessonStage.svelte';
+  import Phones from './Phones.svelte';
+  import RoomHeader from './RoomHeader.svelte';
+  import Steps from './Steps.svelte';
+  import Switcher from './Switcher.svelte';
+  import type { HomeworkHooks } from './homework-hooks.ts';
+  import { offerPaneHost, paneUrl } from './pane-host.ts';
+  import { PhoneRack } from './phone-rack.svelte.ts';
+  import { connectPresenter } from './presenter.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** All screens of a running class, side by side, or one at a time where there is no room. */
+  type Props = {
+    readonly keys: ClassKeys;
+    readonly post: PostToWorker;
+    readonly storage: 'saved' | 'blocked' | 'full';
+    readonly homework: HomeworkHooks | null;
+    readonly onstartover: () => void;
+  };
+  const props: Props = $props();
+  const { keys, post, homework } = untrack(() => ({ ...props }));
+  const { code } = keys;
+
+  const presenter = connectPresenter(keys, homework !== null);
+  const { classroom } = presenter;
+  const { lesson, lessonControls: controls } = $derived(classroom);
+  const rack = new PhoneRack(keys.tokens.length, homework !== null);
+  const narrow = new MediaQuery('max-width: 50rem');
+  const wide = new MediaQuery('min-width: 80rem');
+
+  /** The address of a screen that was opened on top of the lesson or the console. */
+  let opened = $state<URL | null>(null);
+  let wantsPhone = $state(false);
+  const isPhoneView = $derived(narrow.current && wantsPhone);
+  const consoleUrl = new URL(pathOf({ name: 'console', code }), location.href);
+  const isKnown = $derived(classroom.news !== null || classroom.connection.status.kind === 'refused');
+  const page = $derived(opened ?? (isKnown && lesson === null ? consoleUrl : null));
+  const storage = $derived(props.storage === 'saved' && homework?.isUnstored() ? 'unstored' : props.storage);
+  const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t.freePlay : ''));
+
+  offerPaneHost({
+    keys,
+    post,
+    navigate,
+    report: (phone, status) => untrack(() => rack.report(phone, status)),
+  });
+  onDestroy(() => {
+    offerPaneHost(undefined);
+    presenter.close();
+  });
+
+  /** Screens of this class exist only in this tab, so they open in place. */
+  function navigate(address: string): void {
+    const url = new URL(address, location.href);
+    const route = parseRoute(routePathIn(url));
+    const isOfClass = ['screen', 'console', 'replay', 'recordings', 'interview'].includes(route.name);
+    if (!isOfClass) return location.assign(url);
+    opened = url;
+    wantsPhone = false;
+  }
+
+  const places = $derived(wide.current && homework === null ? 2 : 1);
+  $effect(() => {
+    const count = places;
+    untrack(() => rack.setPlaces(count));
+  });
+
+  // Everybody has joined, so the lobby has nothing to wait for.
+  $effect(() => {
+    if (lesson?.slide.section === 'lobby' && !lesson.slide.isReview && controls.canGoNext)
+      untrack(() => controls.next());
+  });
+
+  const position = $derived(lesson === null ? null : `${lesson.notes.act} ${lesson.slide.index}`);
+  const isSceneOver = $derived(rack.task === null && controls.nextAction === 'slide');
+  const kind = $derived(lesson?.slide.content.kind);
+  /** A homework's questions and their answers are on the first phone alone. */
+  const isFirstPhoneOnly = $derived(
+    homework !== null &&
+      rack.task !== 'goal' &&
+      (kind === 'question' || kind === 'result' || kind === 'summary'),
+  );
+
+  // The wall comes back for each new slide, and to show how a scene ended.
+  $effect(() => {
+    void position;
+    wantsPhone = false;
+  });
+  $effect(() => {
+    if (isSceneOver && kind !== 'question') wantsPhone = false;
+  });
+  $effect(() => {
+    if (isFirstPhoneOnly && rack.task !== 'turn') untrack(() => rack.show(0));
+  });
+
+  $effect(() => {
+    if (homework !== null && position !== null) void untrack(() => reportResult(homework));
+  });
+
+  async function reportResult({ onresult }: HomeworkHooks): Promise<void> {
+    const slide = lesson?.slide;
+    if (slide === undefined) return;
+    const questions = await fetchQuestions(code, keys.tokens[0]);
+    onresult(lessonResultOf(slide, questions));
+  }
+
+  // The presenter's button for another lesson.
+  $effect(() => {
+    if (classroom.overlay !== 'lessons') return;
+    classroom.overlay = null;
+    location.assign(`${pathOf({ name: 'home' })}#lessons`);
+  });
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (lesson !== null && page === null && homework === null) pressSlideKey(event, controls, false);
+  }
+</script>
+
+<svelte:head><title>{title === '' ? common.product : `${title} · ${common.product}`}</title></svelte:head>
+<svelte:window {onkeydown} />
+
+<div class={['room', { narrow: narrow.current, 'phone-view': isPhoneView }]}>
+  <RoomHeader
+    {title}
+    {homework}
+    back={opened === null ? null : lesson === null ? t.backToConsole : t.backToLesson}
+    onback={() => (opened = null)}
+    oncontrols={lesson === null || page !== null ? null : () => (opened = consoleUrl)}
+    onstartover={props.onstartover}
+  />
+  <div class="notice">
+    <StorageNotice {storage} isHomework={homework !== null} />
+    {#if lesson === null && classroom.news?.act === 1 && !classroom.news.ended && opened === null}<p
+        class="hint"
+      >
+        {t.freePlayHint}
+      </p>{/if}
+  </div>
+  <div class="switcher">
+    <Switcher
+      {rack}
+      stage={narrow.current ? (page === null ? t.wall : t.console) : null}
+      {isFirstPhoneOnly}
+      bind:wantsPhone
+    />
+  </div>
+  <main>
+    {#if page !== null}
+      {#key page.href}
+        <iframe
+          title={t.console}
+          src={paneUrl({ kind: 'page', path: routePathIn(page), search: page.search })}
+        ></iframe>
+      {/key}
+    {:else if lesson !== null}
+      <LessonStage {classroom} {...lesson} hasNotes={homework === null} />
+    {/if}
+  </main>
+  <aside aria-label={t.phones}><Phones {rack} /></aside>
+  {#if lesson !== null && page === null}
+    <footer>
+      <Steps
+        {classroom}
+        {...lesson}
+        {homework}
+        task={rack.task}
+        onphone={narrow.current && !wantsPhone ? () => (wantsPhone = true) : null}
+      />
+    </footer>
+  {/if}
+</div>
+
+<style>
+  .room {
+    display: grid;
+    grid-template:
+      'header header' auto
+      'notice notice' auto
+      'main switcher' auto
+      'main phones' minmax(0, 1fr)
+      'footer phones' auto / minmax(0, 1fr) auto;
+    height: 100vh;
+    height: 100dvh;
+    overflow: hidden;
+    background: var(--surface);
+  }
+  .narrow {
+    grid-template:
+      'header' auto
+      'notice' auto
+      'switcher' auto
+      'main' minmax(0, 1fr)
+      'footer' auto / minmax(0, 1fr);
+  }
+  .notice {
+    grid-area: notice;
+  }
+  .hint {
+    padding: var(--space-1) var(--space-3);
+    background: var(--accent-tint);
+    font-size: var(--text-s);
+  }
+  .switcher,
+  aside {
+    border-left: 1px solid var(--line);
+    background: var(--sunken);
+  }
+  .switcher {
+    grid-area: switcher;
+    /* The phones decide how wide the column is. */
+    contain: inline-size;
+  }
+  main {
+    grid-area: main;
+    min-height: 0;
+  }
+  iframe {
+    display: block;
+    width: 100%;
+    height: 100%;
+    border: 0;
+  }
+  aside {
+    --phone-width: 20.5rem;
+    grid-area: phones;
+    min-height: 0;
+    padding: 0 var(--space-2) var(--space-2);
+  }
+  footer {
+    grid-area: footer;
+    min-width: 0;
+    padding: var(--space-2) var(--space-3) calc(var(--space-2) + env(safe-area-inset-bottom));
+    border-top: 1px solid var(--line);
+  }
+  .narrow .switcher {
+    border-left: 0;
+  }
+  /* Hidden frames keep their size, and so their layout. */
+  .narrow aside {
+    --phone-width: 100%;
+    grid-area: main;
+    padding: 0;
+    border-left: 0;
+    visibility: hidden;
+  }
+  .phone-view aside {
+    visibility: visible;
+  }
+  .phone-view main {
+    visibility: hidden;
+  }
+</style>

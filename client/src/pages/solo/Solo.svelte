@@ -1,0 +1,52 @@
+<script lang="ts">
+  import { LessonLinkError } from '../../features/lesson-picker/links.ts';
+  import LiveRegion from '../../ui/LiveRegion.svelte';
+  import Toasts from '../../ui/Toasts.svelte';
+  import { router } from '../../ui/router.svelte.ts';
+  import { common } from '../../text/common.ts';
+  import ClassPage from './ClassPage.svelte';
+  import Homework from './Homework.svelte';
+  import Problem from './Problem.svelte';
+  import { FREE_PLAY_CLASS, parseAddress, trialClass, type SoloAddress } from './address.ts';
+  import { soloWords as t } from './words.ts';
+
+  /** solo.html: a class without a server, homework, or the teacher's table of results. */
+  const address = readAddress();
+  const loadResults = () => import('./homework/Results.svelte');
+
+  // The product's other screens belong to another page.
+  router.confine('/', (to) => location.assign(to));
+
+  function readAddress(): SoloAddress | LessonLinkError {
+    try {
+      return parseAddress(location);
+    } catch (error) {
+      if (error instanceof LessonLinkError) return error;
+      throw error;
+    }
+  }
+</script>
+
+<!-- Links to two lesson files differ only in their fragments. -->
+<svelte:window onhashchange={() => location.reload()} />
+
+{#if address instanceof LessonLinkError}
+  <Problem title={t.problem.badLink} text={address.message} />
+{:else if address.kind === 'incomplete'}
+  <Problem title={t.problem.badLink} text={t.problem.incomplete} />
+{:else if address.kind === 'results'}
+  {#await loadResults() then { default: Results }}
+    <Results />
+  {:catch}
+    <Problem title={t.problem.failed} text={common.loadFailed} />
+  {/await}
+{:else if address.kind === 'free'}
+  <ClassPage spec={FREE_PLAY_CLASS} />
+{:else if address.kind === 'try'}
+  <ClassPage spec={trialClass(address.lesson)} />
+{:else}
+  <Homework {address} />
+{/if}
+
+<Toasts />
+<LiveRegion />

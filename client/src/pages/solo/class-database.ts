@@ -1,0 +1,135 @@
+import type { Chunk, FileChange } from '../../../../shared/wire/solo.ts';
+import { serverPath } from '../../ui/server-path.ts';
+
+/** Sites below different paths of one host keep their classes apart. */
+const NAME = `quorum-call-solo:${serverPath('/')}`;
+/** By class key, file and index. */
+const CHUNKS = 'chunks';
+/** By class key. */
+const OWNERS = 'owners';
+/** Trying out each edit of a draft leaves a class behind. Beyond this many, the oldest are deleted. */
+const DISPOSABLE_MAX = 20;
+
+type Owner = {
+  readonly key: string;
+  readonly tab: string;
+  readonly since: number;
+  readonly isDisposable: boolean;
+};
+
+/** Another tab has taken the class over. Nothing was written. */
+export class Superseded extends Error {
+  override readonly name = 'Superseded';
+}
+
+/**
+ * The files of one solo class in IndexedDB. Only the tab that claimed the class last can write: every transaction checks
+ * the owner, so even a tab that was frozen meanwhile overwrites nothing.
+ */
+export class ClassDatabase {
+  readonly #db: IDBDatabase;
+  readonly #owner: Owner;
+  #isClaimed = false;
+
+  private constructor(db: IDBDatabase, owner: Owner) {
+    this.#db = db;
+    this.#owner = owner;
+  }
+
+  /** Rejects where the browser blocks storage. */
+  static async open(key: string, tab: string, isDisposable: boolean): Promise<ClassDatabase> {
+    return new ClassDatabase(await openDatabase(), { key, tab, since: Date.now(), isDisposable });
+  }
+
+  /** Claims the class and reads it. A full storage refuses the claim; the next write then tries again. */
+  async claim(): Promise<Chunk[]> {
+    await this.write([]).catch(() => undefined);
+    const chunks = this.#db.transaction(CHUNKS).objectStore(CHUNKS);
+    return resultOf(chunks.getAll(below(this.#owner.key)) as IDBRequest<Chunk[]>);
+  }
+
+  /** Writes all changes or none. Rejects with Superseded, or with the browser's error. */
+  async write(changes: readonly FileChange[]): Promise<void> {
+    const { key, tab, since } = this.#owner;
+    const transaction = this.#db.transaction([CHUNKS, OWNERS], 'readwrite');
+    const [chunks, owners] = [transaction.objectStore(CHUNKS), transaction.objectStore(OWNERS)];
+    const done = completionOf(transaction);
+    try {
+      const owner = await resultOf(owners.get(key) as IDBRequest<Owner | undefined>);
+      const isLost = this.#isClaimed ? owner?.tab !== tab : changes.length > 0 && (owner?.since ?? 0) > since;
+      if (isLost) throw new Superseded();
+      if (!this.#isClaimed) {
+        owners.put(this.#owner);
+        await this.#deleteOldest(chunks, owners);
+      }
+      for (const change of changes) {
+        if (change.index === 0) chunks.delete(below(key, change.file));
+        if (change.text !== null) chunks.put(change, [key, change.file, change.index]);
+      }
+    } catch (error) {
+      done.catch(() => undefined);
+      if (transaction.error === null) transaction.abort();
+      throw error;
+    }
+    await done;
+    this.#isClaimed = true;
+  }
+
+  /** Deletes the class. */
+  async clear(): Promise<void> {
+    const transaction = this.#db.transaction(CHUNKS, 'readwrite');
+    transaction.objectStore(CHUNKS).delete(below(this.#owner.key));
+    await completionOf(transaction);
+  }
+
+  close(): void {
+    this.#db.close();
+  }
+
+  async #deleteOldest(chunks: IDBObjectStore, owners: IDBObjectStore): Promise<void> {
+    const all = await resultOf(owners.getAll() as IDBRequest<Owner[]>);
+    const disposable = all.filter(({ isDisposable }) => isDisposable).sort((a, b) => b.since - a.since);
+    for (const { key } of disposable.slice(DISPOSABLE_MAX)) {
+      chunks.delete(below(key));
+      owners.delete(key);
+    }
+  }
+}
+
+/** Deletes every class whose key starts with `prefix`. A tab that is running one of them is superseded. */
+export async function deleteClasses(prefix: string): Promise<void> {
+  const db = await openDatabase();
+  const transaction = db.transaction([CHUNKS, OWNERS], 'readwrite');
+  const end = `${prefix}\uffff`;
+  transaction.objectStore(CHUNKS).delete(IDBKeyRange.bound([prefix], [end]));
+  transaction.objectStore(OWNERS).delete(IDBKeyRange.bound(prefix, end));
+  await completionOf(transaction).finally(() => db.close());
+}
+
+function openDatabase(): Promise<IDBDatabase> {
+  const request = indexedDB.open(NAME, 1);
+  request.onupgradeneeded = () => {
+    request.result.createObjectStore(CHUNKS);
+    request.result.createObjectStore(OWNERS, { keyPath: 'key' });
+  };
+  return resultOf(request);
+}
+
+/** All keys that start with `prefix`. An array sorts after any string or number. */
+function below(...prefix: string[]): IDBKeyRange {
+  return IDBKeyRange.bound(prefix, [...prefix, []]);
+}
+
+function resultOf<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error ?? new Error('IndexedDB failed'));
+  });
+}
+
+function completionOf(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(transaction.error ?? new Error('IndexedDB aborted'));
+  });
+}

@@ -1,0 +1,44 @@
+import * as v from 'valibot';
+import { COURSES, SEMESTER } from '../../../../../shared/lessons/courses.ts';
+import { english } from '../../../../../shared/lessons/english/index.ts';
+import { LESSONS } from '../../../../../shared/lessons/index.ts';
+import type { CourseId, LessonSource } from '../../../features/lesson-picker/links.ts';
+import { numberOf } from '../../../features/lesson-picker/sections.ts';
+import { homeworkWords as t } from './words.ts';
+
+export type AssignedLesson = {
+  /** Its results are stored under this key. */
+  readonly key: string;
+  readonly source: LessonSource;
+  readonly title: string;
+  readonly minutes: number | null;
+};
+
+export type Assignment = { readonly title: string; readonly lessons: readonly AssignedLesson[] };
+
+const Labelled = v.object({ minutes: v.number(), words: v.object({ title: v.string() }) });
+
+export function courseAssignment(course: CourseId): Assignment {
+  const numbers: readonly number[] = course === 'semester' ? SEMESTER.flat() : COURSES[course];
+  const ids = numbers.flatMap((number) => LESSONS.find((lesson) => numberOf(lesson) === number)?.id ?? []);
+  return { title: t.courses[course], lessons: ids.map((id) => assigned(id, id)) };
+}
+
+export function lessonAssignment(key: string, source: LessonSource): Assignment {
+  const lesson = assigned(key, source);
+  return { title: lesson.title, lessons: [lesson] };
+}
+
+function assigned(key: string, source: LessonSource): AssignedLesson {
+  const file =
+    typeof source === 'string'
+      ? { ...LESSONS.find(({ id }) => id === source), words: english[source] }
+      : source;
+  const { success, output } = v.safeParse(Labelled, file);
+  return {
+    key,
+    source,
+    title: success ? output.words.title : t.untitled,
+    minutes: success ? output.minutes : null,
+  };
+}

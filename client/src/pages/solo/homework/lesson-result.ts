@@ -1,0 +1,22 @@
+import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
+import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
+import { answerText } from '../../../text/questions.ts';
+import type { LessonResult } from './result-file.ts';
+
+const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
+
+/** How far a student has come at `slide`. `questions`: as the class reports them to that student. */
+export function lessonResultOf(slide: Slide, questions: readonly PastQuestion[]): LessonResult {
+  const graded = AFTER_GRADING.includes(slide.section) ? questions : [];
+  return {
+    id: slide.lesson.id,
+    title: slide.lesson.title,
+    isFinished: slide.index === slide.count - 1,
+    questions: graded.map((question) => {
+      const { text, kind, right, mine, isRight } = question;
+      if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
+      const last = mine?.at(-1) ?? null;
+      return { text, answer: last === null ? null : answerText(question, last), isRight };
+    }),
+  };
+}

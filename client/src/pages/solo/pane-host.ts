@@ -1,0 +1,55 @@
+import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import type { PostToWorker } from '../../net/port-transport.ts';
+import { serverPath } from '../../ui/server-path.ts';
+
+/** What the lesson is waiting for on a phone. */
+export type PhoneTask = 'turn' | 'vote' | 'goal';
+
+export type PhoneStatus = {
+  /** The node, or its name in the story. */
+  readonly label: string;
+  readonly task: PhoneTask | null;
+};
+
+/** What solo.html offers to its frames. They share its origin, so they call it directly. */
+export interface PaneHost {
+  readonly keys: ClassKeys;
+  readonly post: PostToWorker;
+  /** Goes to an address of the product. */
+  readonly navigate: (address: string) => void;
+  readonly report: (phone: number, status: PhoneStatus) => void;
+}
+
+export type PaneTarget =
+  | { readonly kind: 'phone'; readonly index: number }
+  /** `search` is the query that the page would have, with its `?`. */
+  | { readonly kind: 'page'; readonly path: string; readonly search?: string };
+
+type HostWindow = { quorumCallSolo?: PaneHost | undefined };
+
+export function offerPaneHost(host: PaneHost | undefined): void {
+  (window as HostWindow).quorumCallSolo = host;
+}
+
+/** Null unless this page is a frame of solo.html. */
+export function paneHost(): PaneHost | null {
+  try {
+    return (parent as HostWindow).quorumCallSolo ?? null;
+  } catch {
+    // The parent has another origin.
+    return null;
+  }
+}
+
+export function paneUrl(target: PaneTarget): string {
+  const query = new URLSearchParams(target.kind === 'page' ? target.search : '');
+  if (target.kind === 'page') query.set('page', target.path);
+  else query.set('phone', String(target.index));
+  return serverPath(`/pane.html?${query}`);
+}
+
+export function paneTarget(search: string): PaneTarget {
+  const query = new URLSearchParams(search);
+  const path = query.get('page');
+  return path === null ? { kind: 'phone', index: Number(query.get('phone')) } : { kind: 'page', path };
+}

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { student as t } from './words.ts';
+  import type { NodePicture } from './node-picture.ts';
+  import type { Seat } from './seat.svelte.ts';
+  import Operation from './Operation.svelte';
+  import OperationForm from './OperationForm.svelte';
+  import Sending from './Sending.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { eye } from '../../ui/icons.ts';
+
+  /** The bottom of the screen, in the reach of a thumb: what came of the last thing, and the next one to do. */
+  type Props = { readonly seat: Seat; readonly picture: NodePicture; readonly enabled: boolean };
+  let { seat, picture, enabled }: Props = $props();
+
+  const asked = $derived(seat.asks.list.at(-1));
+  const latest = $derived(picture.operations[0]);
+</script>
+
+<section class="dock" aria-label={t.operate}>
+  {#if seat.news?.held}
+    <p class="held"><Icon path={eye} size={24} />{t.held}</p>
+  {:else if asked !== undefined}
+    <div class="latest"><Sending ask={asked} ondismiss={() => seat.asks.dismiss(asked.ref)} /></div>
+  {:else if latest !== undefined}
+    <div class="latest"><Operation record={latest} now={seat.clock.now} brief /></div>
+  {/if}
+  <!-- The form stays: what somebody was typing is there when time goes on. -->
+  {#key picture.workload.id}
+    <OperationForm
+      workload={picture.workload}
+      system={picture.system}
+      node={picture.id}
+      name={seat.news?.name ?? ''}
+      {enabled}
+      onperform={(request) => seat.asks.press(request)}
+    />
+  {/key}
+</section>
+
+<style>
+  .dock {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  .latest {
+    display: block;
+    min-height: 2.75rem;
+    padding: var(--space-1) 0;
+  }
+  @media (max-height: 30rem) and (min-width: 34rem), (max-height: 24rem) {
+    .latest {
+      display: none;
+    }
+  }
+  .held {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: var(--space-3);
+    min-height: 2.75rem;
+    font-size: var(--text-l);
+    font-weight: 750;
+  }
+</style>

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import { clockTime } from '../../text/format.ts';
+  import { laterCards } from './cards.ts';
+  import { student as t } from './words.ts';
+  import type { NodePicture } from './node-picture.ts';
+  import type { Seat } from './seat.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { eye, flag, pause, powerOff } from '../../ui/icons.ts';
+
+  /** Events of the exercise that concern the class or this node: cards in the page, never a banner. */
+  type Props = {
+    readonly seat: Seat;
+    readonly picture: NodePicture;
+    readonly code: string;
+    readonly ended: boolean;
+    /** The moment of the past that is shown, virtual milliseconds; null: the present. */
+    readonly lookingAt: number | null;
+    /** A lesson changes the pace all the time, which is nothing to tell. */
+    readonly showsPace: boolean;
+  };
+  let { seat, picture, code, ended, lookingAt, showsPace }: Props = $props();
+  const news = $derived(seat.news);
+</script>
+
+{#if ended}
+  <section class="notice end">
+    <Icon path={flag} size={26} />
+    <div>
+      <h2>{t.ended}</h2>
+      <p>{t.endedText}</p>
+      {#await laterCards() then { AfterClass }}
+        <AfterClass {code} node={picture.id} cluster={seat.part?.cluster ?? 1} />
+      {/await}
+    </div>
+  </section>
+{:else if lookingAt !== null}
+  <section class="notice held">
+    <Icon path={eye} size={30} />
+    <div role="status">
+      <h2>{t.nodeAt(clockTime(lookingAt))}</h2>
+      <p>{t.nodeAtText}</p>
+    </div>
+  </section>
+{:else if news?.held}
+  <section class="notice held">
+    <Icon path={eye} size={30} />
+    <div>
+      <h2>{t.held}</h2>
+      <p>{t.heldText}</p>
+    </div>
+  </section>
+{:else if showsPace && news !== null && news.pacePerMille !== 1000}
+  <p class="pace">{t.pace(news.pacePerMille)}</p>
+{/if}
+
+{#if !picture.up}
+  <section class="notice own">
+    <Icon path={powerOff} size={26} />
+    <div>
+      <h2>{t.crashed}</h2>
+      <p>{t.crashedText}</p>
+    </div>
+  </section>
+{:else if picture.paused}
+  <section class="notice own">
+    <Icon path={pause} size={26} />
+    <div>
+      <h2>{t.frozen}</h2>
+      <p>{t.frozenText}</p>
+    </div>
+  </section>
+{/if}
+
+<style>
+  .notice {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: var(--space-3);
+    padding: var(--space-4);
+    border: 2px solid var(--line-strong);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .notice > div {
+    display: grid;
+    justify-items: start;
+    gap: var(--space-1);
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  p {
+    color: var(--ink-soft);
+  }
+  .end {
+    border-color: var(--ink);
+  }
+  .held {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .held p {
+    color: inherit;
+    opacity: 0.9;
+  }
+  .held h2 {
+    font-size: var(--text-2xl);
+  }
+  .own {
+    border-style: dashed;
+    border-color: var(--group-line, var(--line-strong));
+    background: var(--group-tint, var(--surface));
+  }
+  .pace {
+    justify-self: start;
+    padding: 2px var(--space-3);
+    border-radius: var(--radius-pill);
+    background: var(--sunken);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { common } from '../../text/common.ts';
+  import { operationText, outcomeWords } from '../../text/operations.ts';
+  import { student as t } from './words.ts';
+  import type { Ask } from './asks.svelte.ts';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { x } from '../../ui/icons.ts';
+
+  /** An operation that the node has not taken yet, or that the classroom did not take. */
+  let { ask, ondismiss }: { readonly ask: Ask; readonly ondismiss: () => void } = $props();
+  const standing = $derived(ask.refused !== null ? 'refused' : ask.recorded ? 'open' : 'sending');
+  const word = $derived(standing === 'open' ? outcomeWords.open.word : t.asks[standing]);
+</script>
+
+<div class={['sending', { refused: ask.refused !== null }]} data-outcome={standing}>
+  <OutcomeMark outcome={ask.refused === null ? 'open' : 'fail'} size={26} />
+  <div>
+    <p class="line">
+      <span class="request">{operationText(ask.request)}</span>
+      <b>{word}</b>
+    </p>
+    {#if ask.refused !== null}<p class="why" role="alert">{common.refusal[ask.refused]}</p>{/if}
+  </div>
+  {#if ask.refused !== null}
+    <button type="button" aria-label={t.dismiss} onclick={ondismiss}><Icon path={x} size={20} /></button>
+  {/if}
+</div>
+
+<style>
+  .sending {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: start;
+    gap: var(--space-3);
+  }
+  .request {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  b {
+    padding: 0 0.5em;
+    border-radius: var(--radius-pill);
+    background: var(--pending-tint);
+    color: var(--pending);
+    font-size: var(--text-s);
+  }
+  .refused b {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  .why {
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: var(--target);
+    height: var(--target);
+    margin-top: calc(-1 * var(--space-3));
+    border: 0;
+    background: none;
+    cursor: pointer;
+  }
+</style>

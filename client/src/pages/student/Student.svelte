@@ -1,0 +1,134 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import SystemBanner from '../../live/SystemBanner.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { announce } from '../../ui/announce.svelte.ts';
+  import { groupLook } from '../../ui/groups.ts';
+  import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
+  import { common } from '../../text/common.ts';
+  import NextAct from './NextAct.svelte';
+  import NodeScreen from './NodeScreen.svelte';
+  import TopBar from './TopBar.svelte';
+  import { announceNode } from './announce-node.svelte.ts';
+  import { showTopOfPage, vibrate } from './attention.ts';
+  import { decisionScreen, laterCards } from './cards.ts';
+  import { glossary } from './glossary.svelte.ts';
+  import LessonScreen from './lesson/LessonScreen.svelte';
+  import { focusOf, headlineOf } from './lesson/focus.ts';
+  import LostVoteNotice from './question/LostVoteNotice.svelte';
+  import { voteWords } from './question/words.ts';
+  import type { StudentState } from './student-state.svelte.ts';
+  import { student as t } from './words.ts';
+
+  /** A seated student's page: the lesson's current step, or the node itself. */
+  let { student }: { readonly student: StudentState } = $props();
+
+  const { seat, voting, lesson } = $derived(student);
+  /** A moment of the past, where the instructor has everybody look at one. */
+  const moment = $derived(student.moment.shown);
+  const picture = $derived(moment?.picture ?? seat.picture);
+  const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question));
+  /** A moment of the past is shown on the node's own screen, unless a question is open. */
+  const hasLessonScreen = $derived(
+    lesson.activity !== null && focus !== null && (moment === null || voting.openQuestion !== null),
+  );
+  const isByHand = $derived(student.turns.turn !== null && !student.ended);
+  /** A decision, or the list of one's moves, takes the page's place. */
+  let isCovered = $state(false);
+  let isNodeOpen = $state(false);
+  let arePredictionsOpen = $state(false);
+
+  function showNode(isOpen: boolean): void {
+    isNodeOpen = isOpen;
+    showTopOfPage();
+  }
+
+  // Views are sent many times over: only a new card, round or result interrupts the student.
+  const interruption = $derived(focus?.id ?? null);
+  $effect(() => {
+    if (interruption === null) return;
+    untrack(() => {
+      if (focus === null) return;
+      showNode(false);
+      if (focus.kind === 'turn' || voting.openQuestion !== null) vibrate();
+      announce(headlineOf(focus), focus.kind === 'turn' ? 'assertive' : 'polite');
+    });
+  });
+
+  // svelte-ignore state_referenced_locally
+  announceNode(student);
+  const wakeLock = new ScreenWakeLock();
+  onDestroy(() => wakeLock.stop());
+</script>
+
+<svelte:head><title>{t.title(picture?.id ?? '', common.product)}</title></svelte:head>
+
+{#if glossary.Dialog !== null && picture !== null}
+  <glossary.Dialog
+    tapped={glossary.tapped}
+    system={picture.system}
+    onclose={() => (glossary.tapped = null)}
+  />
+{/if}
+
+{#if arePredictionsOpen}
+  <Dialog bind:open={arePredictionsOpen} title={voteWords.predictions}>
+    {#await laterCards()}
+      <p>{voteWords.loading}</p>
+    {:then { Predictions }}
+      <Predictions code={student.code} />
+    {:catch}
+      <p role="alert">{voteWords.loadFailed}</p>
+    {/await}
+  </Dialog>
+{/if}
+
+<div class="screen" data-group={student.group === null ? undefined : groupLook(student.group).hue}>
+  <SystemBanner connection={student.connection} />
+  <TopBar
+    {student}
+    awake={wakeLock.isHeld}
+    onback={hasLessonScreen && isNodeOpen ? () => showNode(false) : null}
+    onpredictions={() => (arePredictionsOpen = true)}
+  />
+  {#if voting.lost !== null}<LostVoteNotice lost={voting.lost} ondismiss={() => voting.dismissLost()} />{/if}
+  {#if isByHand && picture !== null}
+    {#await decisionScreen() then { default: DecisionScreen }}
+      <DecisionScreen {student} node={picture.id} oncover={(covers) => (isCovered = covers)} />
+    {:catch}
+      <p role="alert">{t.decisionsFailed}</p>
+    {/await}
+  {/if}
+  {#if picture !== null}
+    <div class="page" hidden={isCovered}>
+      {#if hasLessonScreen && !isNodeOpen && lesson.activity !== null && focus !== null}
+        <LessonScreen
+          {student}
+          {picture}
+          {focus}
+          activity={lesson.activity}
+          onnode={() => showNode(true)}
+          onpredictions={() => (arePredictionsOpen = true)}
+        />
+      {:else}
+        {#if seat.changedAct && lesson.activity === null}<NextAct
+            {picture}
+            onseen={() => seat.seeAct()}
+          />{/if}
+        <NodeScreen {student} {picture} onback={() => showNode(false)} />
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .screen {
+    display: flex;
+    flex-direction: column;
+    min-height: 100vh;
+    min-height: 100dvh;
+  }
+  .page:not([hidden]) {
+    display: contents;
+  }
+</style>

@@ -1,0 +1,176 @@
+<script lang="ts">
+  import { common } from '../../text/common.ts';
+  import { student as t } from './words.ts';
+  import type { StudentState } from './student-state.svelte.ts';
+  import GroupShape from '../../ui/GroupShape.svelte';
+  import type SeatMenu from './SeatMenu.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { arrowLeft, menu } from '../../ui/icons.ts';
+  import { lessonWords } from './lesson/words.ts';
+
+  /** The student's node, name and group: always in sight. */
+  type Props = {
+    readonly student: StudentState;
+    readonly awake: boolean;
+    /** Leads from the node's internals back to the lesson; null where there is no such way. */
+    readonly onback: (() => void) | null;
+    readonly onpredictions: () => void;
+  };
+  let { student, awake, onback, onpredictions }: Props = $props();
+
+  let menuOpen = $state(false);
+  let hasFailed = $state(false);
+  let Menu = $state.raw<typeof SeatMenu | null>(null);
+  const connection = $derived(student.connection);
+  const word = $derived(connection.word);
+  const part = $derived(student.seat.part);
+  const group = $derived(student.group);
+  const activity = $derived(student.lesson.activity);
+  const place = $derived(activity?.role ?? (group === null ? null : common.group(group)));
+  const places = $derived([
+    ...(place !== null ? [place] : activity === null ? [common.noGroup] : []),
+    ...(part !== null && part.clusters > 1 ? [t.cluster(part.cluster, part.clusters)] : []),
+  ]);
+
+  /** Most people never open it: it is fetched then. */
+  async function openMenu(): Promise<void> {
+    try {
+      Menu ??= (await import('./SeatMenu.svelte')).default;
+      menuOpen = true;
+      hasFailed = false;
+    } catch {
+      hasFailed = true;
+    }
+  }
+</script>
+
+<header translate="no">
+  {#if onback !== null}
+    <button type="button" class="back" aria-label={lessonWords.back} onclick={onback}>
+      <Icon path={arrowLeft} size={24} />
+    </button>
+  {:else if group !== null || activity === null}
+    <GroupShape {group} size={40} />
+  {/if}
+  <div class="who">
+    <h1>
+      <span class="node">{student.seat.picture?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
+      <span class="name">{student.seat.news?.name ?? ''}</span>
+    </h1>
+    <p class="group">
+      {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
+    </p>
+  </div>
+  <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
+  <button type="button" aria-label={t.menu} onclick={openMenu}><Icon path={menu} size={24} /></button>
+</header>
+{#if hasFailed}<p class="failed" role="alert">{common.loadFailed}</p>{/if}
+
+{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onpredictions} />{/if}
+
+<style>
+  header {
+    position: sticky;
+    top: 0;
+    z-index: 20;
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: 3.5rem;
+    padding: env(safe-area-inset-top) var(--space-1) 0 var(--space-3);
+    background: var(--surface);
+    border-bottom: 3px solid var(--group, var(--line));
+  }
+  .who {
+    flex: 1;
+    min-width: 0;
+    line-height: 1.2;
+  }
+  h1 {
+    /* Room for the marks above and below letters, which would be cut off with what is too long. */
+    line-height: 1.6;
+    overflow: hidden;
+    font-size: var(--text-m);
+    font-weight: 500;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  .node {
+    font-weight: 800;
+  }
+  .name {
+    color: var(--ink-soft);
+  }
+  .group span {
+    display: inline-block;
+    margin-right: 0.3em;
+    overflow-wrap: anywhere;
+  }
+  .group {
+    font-size: var(--text-xs);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-xs);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+  /* A full dot and an empty ring: the word beside it says the same. */
+  .dot {
+    width: 0.75rem;
+    height: 0.75rem;
+    border: 2px solid var(--ink-soft);
+    border-radius: 50%;
+  }
+  .online .dot {
+    border-color: var(--ok);
+    background: var(--ok);
+  }
+  /* On a narrow phone the full dot says enough, and the group and cluster fit on one line. */
+  @media (max-width: 22rem) {
+    header {
+      gap: var(--space-2);
+    }
+    .online {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  /* With a font twice as large the node and the name matter more than the word beside the dot. */
+  @media (max-width: 16rem) {
+    .line {
+      gap: 0;
+      font-size: 0;
+    }
+    .dot {
+      width: 12px;
+      height: 12px;
+    }
+  }
+  .failed {
+    padding: var(--space-2) var(--space-3);
+    color: var(--fail);
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: var(--target);
+    height: var(--target);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  .back,
+  .back:hover {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+</style>

@@ -1,0 +1,101 @@
+import { common } from '../../text/common.ts';
+import { student as t } from './words.ts';
+import { fate } from './fate-words.ts';
+import type { SeenOperation } from './fate.ts';
+import type { StudentState } from './student-state.svelte.ts';
+import { announce } from '../../ui/announce.svelte.ts';
+
+/** A role that is gone again within this time is an election under way, not news. Real milliseconds. */
+const SETTLED_MS = 700;
+/** Longer than the nodes behind one cut need to fall silent one after the other. Real milliseconds. */
+const SILENCE_MS = 2000;
+
+/**
+ * Says once what a person who looks would see happen: outcomes, role, group, everybody held, the node down.
+ * Called while a component is made; it ends with the component.
+ */
+export function announceNode(student: StudentState): void {
+  const { seat } = student;
+  const told = {
+    node: '',
+    ended: new Set<string>(),
+    role: '',
+    up: true,
+    paused: false,
+    group: '',
+    held: false,
+    silence: false,
+  };
+  let begun = false;
+
+  $effect(() => {
+    if (seat.picture === null) return;
+    const { id: node, operations } = seat.picture;
+    const ended = operations.filter(({ returned }) => returned !== null);
+    // Operations that ended before somebody sat here are no news.
+    const news = ended.filter(({ id }) => node === told.node && !told.ended.has(id));
+    told.node = node;
+    told.ended = new Set(ended.map(({ id }) => id));
+    for (const record of news.toReversed()) announce(outcomeText(record));
+  });
+
+  // Pictures come many times a second: only another text may begin the wait anew.
+  const role = $derived.by(() => {
+    const view = seat.picture?.view;
+    return view === undefined ? null : t.say.role(common.role(view.role), view.term);
+  });
+  $effect(() => {
+    const text = role;
+    if (text === null) return;
+    if (!begun) told.role = text;
+    begun = true;
+    const timer = setTimeout(() => {
+      if (text === told.role) return;
+      told.role = text;
+      announce(text);
+    }, SETTLED_MS);
+    return () => clearTimeout(timer);
+  });
+
+  // A cut, as far as a node can notice one, and its end: each is said once, when all that fall silent have.
+  const silence = $derived.by(() => {
+    const silent = seat.picture?.peers.filter((peer) => peer.silent) ?? [];
+    return silent.length === 0 ? null : fate.noAnswer(silent.map(({ id }) => id));
+  });
+  $effect(() => {
+    const text = silence;
+    if ((text !== null) === told.silence) return;
+    const timer = setTimeout(() => {
+      told.silence = text !== null;
+      announce(text ?? t.say.allAnswer);
+    }, SILENCE_MS);
+    return () => clearTimeout(timer);
+  });
+
+  $effect(() => {
+    const { up = true, paused = false } = seat.picture ?? {};
+    if (up === told.up && paused === told.paused) return;
+    told.up = up;
+    told.paused = paused;
+    announce(!up ? t.crashed : paused ? t.frozen : t.back);
+  });
+
+  $effect(() => {
+    const { group } = student;
+    const { held = false, ended = false } = seat.news ?? {};
+    if (held !== told.held) {
+      told.held = held;
+      if (held) announce(`${t.held}. ${t.heldText}`, 'assertive');
+      else announce(t.released);
+    }
+    if (group !== null && group !== told.group) {
+      told.group = group;
+      announce(t.say.group(common.group(group)));
+    }
+    if (ended) announce(t.ended);
+  });
+}
+
+function outcomeText(record: SeenOperation): string {
+  return [fate[record.class](record), record.reason, record.error].filter(Boolean).join(' ');
+}

@@ -1,0 +1,161 @@
+import type { OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
+import type { Answer, Connection } from '../../net/connection.ts';
+import { keepAsks, keptAsks } from './kept-asks.ts';
+import { newReference } from '../../net/reference.ts';
+
+/** Something that was asked and that the node has not taken yet, or that was refused. */
+export type Ask = {
+  readonly ref: string;
+  readonly request: OperationRequest;
+  /** True once the classroom has taken it: it then waits for the node alone. */
+  readonly recorded: boolean;
+  /** Why it certainly will not happen; null while it is under way. */
+  readonly refused: Exclude<Extract<Answer<'operate'>, { ok: false }>['code'], 'no-answer'> | null;
+};
+
+/** Nobody means the second of two presses that come so close. */
+const SLIP_MS = 500;
+
+/** Something that was asked and has no outcome yet. */
+type Open = {
+  readonly request: OperationRequest;
+  /** The id of the node's operation that it became; null until the classroom has said so. */
+  operation: string | null;
+  readonly end: (record: OperationRecord | null) => void;
+};
+
+/**
+ * Operations that this page has asked of its node. Each ask has a reference of its own: when the answer is lost with the connection
+ * it is asked again under the same one, and happens once. The classroom says which operation a reference became, so
+ * that two people who ask the same each see their own outcome, however long the node takes.
+ */
+export class Asks {
+  #list = $state.raw<readonly Ask[]>([]);
+  readonly #ask: Connection['ask'];
+  readonly #asking = new Set<string>();
+  readonly #open = new Map<string, Open>();
+  /** The node that is asked, in one life of the server; null until the page has a seat. */
+  #place: string | null = null;
+  /** The latest press that was taken; real milliseconds. */
+  #pressed = { text: '', at: -Infinity };
+
+  constructor(ask: Connection['ask']) {
+    this.#ask = ask;
+  }
+
+  get list(): readonly Ask[] {
+    return this.#list;
+  }
+
+  /** Asks for an operation. The promise ends with its record once it has an outcome, or null if it never ran. */
+  perform(request: OperationRequest): Promise<OperationRecord | null> {
+    const ref = newReference();
+    this.#list = [...this.#list, { ref, request, recorded: false, refused: null }];
+    return new Promise((end) => {
+      this.#open.set(ref, { request, operation: null, end });
+      void this.#send(ref, request);
+    });
+  }
+
+  /** Asks for what a button says. A finger that slips, or has no patience with a slow line, buys and pays once. */
+  press(request: OperationRequest): void {
+    const text = JSON.stringify(request);
+    const at = performance.now();
+    const isAgain = text === this.#pressed.text && at - this.#pressed.at < SLIP_MS;
+    const isUnderWay = this.#list.some(
+      (ask) => !ask.recorded && ask.refused === null && JSON.stringify(ask.request) === text,
+    );
+    if (isAgain || isUnderWay) return;
+    this.#pressed = { text, at };
+    void this.perform(request);
+  }
+
+  /** Asks again for everything of which nobody has said what became of it. */
+  resend(): void {
+    for (const [ref, { request, operation }] of this.#open)
+      if (operation === null) void this.#send(ref, request);
+  }
+
+  /**
+   * Says which node is asked, in which life of the server. Another life may have lost with the power what an earlier one
+   * had recorded, so everything is asked again; also what this page had asked before it was loaded anew.
+   */
+  sitAt(place: string): void {
+    if (place === this.#place) return;
+    if (this.#place === null) for (const { ref, request } of keptAsks(place)) this.#takeUp(ref, request);
+    this.#place = place;
+    for (const open of this.#open.values()) open.operation = null;
+    this.resend();
+  }
+
+  #takeUp(ref: string, request: OperationRequest): void {
+    this.#open.set(ref, { request, operation: null, end: () => undefined });
+    this.#list = [...this.#list, { ref, request, recorded: true, refused: null }];
+  }
+
+  /** The classroom has recorded an ask as this operation of the node. */
+  becomes(ref: string, operation: string): void {
+    const open = this.#open.get(ref);
+    if (open === undefined) return;
+    open.operation = operation;
+    this.#mark(ref, { recorded: true });
+    this.#keep();
+  }
+
+  /** Finds what was asked among the operations that the node has taken. */
+  follow(operations: readonly OperationRecord[]): void {
+    for (const [ref, { operation }] of this.#open) {
+      const record = operation === null ? undefined : operations.findLast(({ id }) => id === operation);
+      if (record === undefined) continue;
+      this.#hide(ref);
+      if (record.returned !== null) this.#end(ref, { ...record });
+    }
+  }
+
+  dismiss(ref: string): void {
+    this.#hide(ref);
+    this.#end(ref, null);
+  }
+
+  /** Puts everything away: it was asked of another node. */
+  clear(): void {
+    for (const ref of [...this.#open.keys()]) this.#end(ref, null);
+    this.#list = [];
+  }
+
+  async #send(ref: string, request: OperationRequest): Promise<void> {
+    if (this.#asking.has(ref)) return;
+    this.#asking.add(ref);
+    const answer = await this.#ask('operate', { ref, request });
+    this.#asking.delete(ref);
+    if (answer.ok) {
+      // Its name comes before the answer, or never: it was asked too long ago.
+      if (this.#open.get(ref)?.operation === null) this.dismiss(ref);
+      return;
+    }
+    // Nobody knows whether it was recorded. The next connection will: it is asked again then.
+    if (answer.code === 'no-answer') return;
+    this.#mark(ref, { refused: answer.code });
+    this.#end(ref, null);
+  }
+
+  #mark(ref: string, change: Partial<Ask>): void {
+    this.#list = this.#list.map((ask) => (ask.ref === ref ? { ...ask, ...change } : ask));
+  }
+
+  #hide(ref: string): void {
+    if (this.#list.some((ask) => ask.ref === ref)) this.#list = this.#list.filter((ask) => ask.ref !== ref);
+  }
+
+  #end(ref: string, record: OperationRecord | null): void {
+    this.#open.get(ref)?.end(record);
+    if (this.#open.delete(ref)) this.#keep();
+  }
+
+  #keep(): void {
+    if (this.#place === null) return;
+    const recorded = [...this.#open].filter(([, { operation }]) => operation !== null);
+    const asks = recorded.map(([ref, { request }]) => ({ ref, request }));
+    keepAsks(this.#place, asks);
+  }
+}

@@ -1,0 +1,135 @@
+<script lang="ts">
+  import type { Turn } from '../../../../../shared/teaching/decision-view.ts';
+  import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
+  import { wordDecision } from '../../../text/decisions.ts';
+  import Countdown from './Countdown.svelte';
+  import type { Deciding } from './deciding.svelte.ts';
+  import { turnWords as t } from './words.ts';
+
+  /** One open decision: what the node knows, the time left, and a button for each option. */
+  type Props = {
+    readonly node: string;
+    readonly open: NonNullable<Turn['open']>;
+    readonly turn: Turn;
+    readonly since: number;
+    readonly deciding: Deciding;
+  };
+  let { node, open, turn, since, deciding }: Props = $props();
+
+  /** A second tap on the previous card must not answer this one unread. */
+  const READING_MS = 400;
+  let isArmed = $state(false);
+  $effect(() => {
+    const timer = setTimeout(() => (isArmed = true), READING_MS);
+    return () => clearTimeout(timer);
+  });
+
+  const text = $derived(wordDecision(open, node));
+  const { tap } = $derived(deciding);
+</script>
+
+<main aria-label={t.yourDecision}>
+  <div class="content">
+    <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isHeld={turn.isHeld} />
+    <h2>{text.title}</h2>
+    <div class="card"><DecisionFacts facts={text.facts} /></div>
+  </div>
+  <div class="options">
+    <p role="status">
+      {#if tap !== null}{tap.isRetrying ? t.retrying : t.sending}{/if}
+    </p>
+    {#each open.options as option (option)}
+      <button
+        type="button"
+        class={{ other: tap !== null && tap.option !== option }}
+        disabled={!isArmed || tap !== null}
+        onclick={() => deciding.choose(option)}
+      >
+        {text.option(option).button}
+      </button>
+    {/each}
+  </div>
+</main>
+
+<style>
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    align-items: center;
+    background: var(--accent-tint);
+    overflow-wrap: anywhere;
+  }
+  .content,
+  .options {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    width: 100%;
+    max-width: 36rem;
+    padding: var(--space-4) var(--space-4) 0;
+  }
+  .content {
+    flex: 1;
+    align-content: start;
+  }
+  h2 {
+    font-size: var(--text-2xl);
+    font-weight: 800;
+    line-height: 1.15;
+  }
+  .card {
+    font-size: var(--text-l);
+  }
+  .options {
+    position: sticky;
+    bottom: 0;
+    padding-block: 0 calc(var(--space-4) + env(safe-area-inset-bottom));
+    background: var(--accent-tint);
+  }
+  p {
+    font-size: var(--text-s);
+    font-weight: 650;
+    text-align: center;
+  }
+  /* All options look alike: none is the suggested one. */
+  button {
+    min-height: 4.25rem;
+    padding: var(--space-1) var(--space-4);
+    border: 2px solid transparent;
+    border-radius: var(--radius-l);
+    background: var(--ink);
+    color: var(--on-ink);
+    font-size: var(--text-xl);
+    font-weight: 750;
+    line-height: 1.15;
+  }
+  button:active:enabled {
+    transform: translateY(1px);
+  }
+  .other {
+    border-color: var(--line-strong);
+    background: var(--surface);
+    color: var(--ink-soft);
+  }
+  @media (max-height: 42rem) {
+    .content,
+    .options {
+      gap: var(--space-2);
+    }
+    .content {
+      padding-top: var(--space-2);
+    }
+    h2 {
+      font-size: var(--text-xl);
+    }
+    .card {
+      padding: var(--space-2) var(--space-3);
+      font-size: var(--text-m);
+    }
+    button {
+      min-height: 3.25rem;
+      font-size: var(--text-l);
+    }
+  }
+</style>

@@ -1,0 +1,186 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { wordDecision } from '../../../text/decisions.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { announce } from '../../../ui/announce.svelte.ts';
+  import { showTopOfPage, vibrate } from '../attention.ts';
+  import type { StudentState } from '../student-state.svelte.ts';
+  import DecisionCard from './DecisionCard.svelte';
+  import MoveList from './MoveList.svelte';
+  import { Deciding } from './deciding.svelte.ts';
+  import { turnWords as t } from './words.ts';
+
+  /** A phone whose student makes the node's decisions. Where it has little to say, it is a strip above the usual page. */
+  type Props = {
+    readonly student: StudentState;
+    readonly node: string;
+    /** Says whether it needs the whole page. */
+    readonly oncover: (covers: boolean) => void;
+  };
+  let { student, node, oncover }: Props = $props();
+
+  const { turns, lesson } = $derived(student);
+  // svelte-ignore state_referenced_locally
+  const deciding = new Deciding(student.turns);
+  const { turn } = $derived(turns);
+  const open = $derived(turn?.open ?? null);
+  const isAsking = $derived(student.voting.openQuestion !== null || lesson.activity?.hasPoll === true);
+  const stage = $derived(isAsking || student.moment.shown !== null ? null : (turn?.stage ?? null));
+  const [latest, ...earlier] = $derived([...turns.rounds].reverse());
+  let hasRejoinFailed = $state(false);
+
+  $effect(() => oncover(open !== null || stage !== null));
+  onDestroy(() => {
+    oncover(false);
+    deciding.stop();
+  });
+
+  const openId = $derived(open?.id);
+  $effect(() => {
+    void openId;
+    untrack(() => {
+      deciding.observe(open);
+      if (open === null) return;
+      showTopOfPage();
+      vibrate();
+      announce(wordDecision(open, node).title, 'assertive');
+    });
+  });
+
+  const caption = $derived(lesson.activity?.caption ?? null);
+  $effect(() => {
+    void caption;
+    untrack(() => deciding.clear());
+  });
+
+  const made = $derived(
+    deciding.moves.map((move) => t.did(t.you, wordDecision(move, node).option(move.option).deed)),
+  );
+
+  async function rejoin(): Promise<void> {
+    deciding.mishap = null;
+    hasRejoinFailed = !(await turns.connection.ask('rejoin', {})).ok;
+  }
+</script>
+
+{#snippet sittingOut()}
+  <section class="card notice">
+    <p><b>{t.sittingOut}</b> {t.sittingOutText}</p>
+    {#if hasRejoinFailed}<p role="alert">{t.rejoinFailed}</p>{/if}
+    <Button size="l" tone="primary" wide onclick={rejoin}>{t.rejoin}</Button>
+  </section>
+{/snippet}
+
+{#snippet status()}
+  {#if turn?.isSittingOut === true}
+    {@render sittingOut()}
+  {:else if deciding.mishap !== null}
+    <p class="card notice" role="status">{t.mishaps[deciding.mishap]}</p>
+  {/if}
+{/snippet}
+
+{#if turn !== null && open !== null}
+  {#key open.id}<DecisionCard {node} {open} {turn} since={turns.receivedAt} {deciding} />{/key}
+{:else if stage === 'debrief'}
+  <main>
+    {#if turn?.isSittingOut === true}{@render sittingOut()}{/if}
+    {#if latest !== undefined}<p class="label" dir="auto">{latest.label}</p>{/if}
+    <h2>{t.yourMoves}</h2>
+    {#if latest === undefined}<p>{t.loading}</p>{:else}<MoveList moves={latest.moves} />{/if}
+    {#each earlier as { label, moves }, i (i)}
+      <details>
+        <summary>{label}</summary>
+        <MoveList {moves} />
+      </details>
+    {/each}
+  </main>
+{:else if stage !== null}
+  <main>
+    {@render status()}
+    <h2>{stage === 'played' ? t.played : t.ready}</h2>
+    <p class="soft">
+      {stage === 'played' ? t.playedText : turn?.isWaiting === true ? t.waiting : t.readyText}
+    </p>
+    {#if caption !== null}<p dir="auto">{caption}</p>{/if}
+    {#if made.length > 0}
+      <section class="card">
+        <h3 class="eyebrow">{t.yourMoves}</h3>
+        {#each made as text, i (i)}<p class={{ soft: i > 0 }}>{text}</p>{/each}
+      </section>
+    {/if}
+  </main>
+{:else if !isAsking}
+  <aside aria-label={t.yourMoves}>
+    {@render status()}
+    {#if lesson.activity?.allowsFreePlay !== false}
+      {#if turn?.isWaiting === true}<p class="card notice" role="status">{t.waiting}</p>{/if}
+      {#if made.length > 0}
+        <details class="card">
+          <summary>{made[0]}</summary>
+          {#each made.slice(1) as text, i (i)}<p class="soft">{text}</p>{/each}
+        </details>
+      {/if}
+    {/if}
+  </aside>
+{/if}
+
+<style>
+  main,
+  aside {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-3);
+    width: 100%;
+    max-width: 36rem;
+    margin: 0 auto;
+    overflow-wrap: anywhere;
+  }
+  main {
+    flex: 1;
+    padding: var(--space-5) var(--space-4);
+  }
+  aside {
+    padding-inline: var(--space-3);
+  }
+  aside > :global(:first-child) {
+    margin-top: var(--space-3);
+  }
+  h2 {
+    font-size: var(--text-2xl);
+    font-weight: 800;
+    line-height: 1.15;
+  }
+  .label {
+    color: var(--accent);
+    font-weight: 750;
+  }
+  .soft {
+    color: var(--ink-soft);
+  }
+  .notice {
+    display: grid;
+    gap: var(--space-3);
+    border-color: var(--info);
+    background: var(--info-tint);
+  }
+  summary {
+    padding-block: var(--space-3);
+    font-weight: 650;
+  }
+  details.card {
+    padding-block: 0;
+  }
+  details.card p:last-child {
+    padding-bottom: var(--space-3);
+  }
+  @media (max-height: 42rem) {
+    main {
+      gap: var(--space-2);
+      padding-top: var(--space-3);
+    }
+    h2 {
+      font-size: var(--text-xl);
+    }
+  }
+</style>

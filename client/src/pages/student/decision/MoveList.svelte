@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { OwnRound } from '../../../../../shared/teaching/decision-view.ts';
+  import { describeDamage } from '../../../../../shared/analysis/damage.ts';
+  import { wordDecision } from '../../../text/decisions.ts';
+  import { turnWords as t } from './words.ts';
+
+  /** A node's moves. Those that did no damage all look alike: none of them is right or wrong. */
+  type Props = { readonly moves: OwnRound['moves'] };
+  let { moves }: Props = $props();
+</script>
+
+<ol>
+  {#each moves as move, i (i)}
+    {@const text = wordDecision(move, move.node)}
+    <li class={['card', { damaging: move.caused.length > 0 }]}>
+      <b>{t.did(move.by === 'student' ? t.you : t.rule, text.option(move.option).deed)}</b>
+      {#each move.caused as damage, j (j)}<p class="damage">{t.caused(describeDamage(damage))}</p>{/each}
+      {#each move.nearby as damage, j (j)}<p>{t.nearby(describeDamage(damage))}</p>{/each}
+      {#if move.caused.length + move.nearby.length === 0}<p>{text.option(move.option).effect}</p>{/if}
+    </li>
+  {:else}
+    <li>{t.noMoves}</li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    gap: var(--space-2);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .card {
+    padding: var(--space-2) var(--space-3);
+  }
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .damaging {
+    border-color: var(--info);
+    background: var(--info-tint);
+  }
+  .damage {
+    color: var(--info);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,81 @@
+import type { SeenDecision, Turn } from '../../../../../shared/teaching/decision-view.ts';
+import { newReference } from '../../../net/reference.ts';
+import type { Turns } from './turns.svelte.ts';
+
+/** Real milliseconds before a choice is sent again. */
+const RETRY_MS = 1000;
+const MOVES_MAX = 20;
+
+type Open = NonNullable<Turn['open']>;
+type Tap = {
+  readonly decision: Open;
+  readonly option: string;
+  readonly ref: string;
+  readonly isRetrying: boolean;
+};
+export type MadeMove = SeenDecision & { readonly option: string };
+
+/** `late`: the tap came after the decision was over. `missed`: it went without a tap. */
+export type Mishap = 'late' | 'missed';
+
+/** A student's taps on decisions, and what became of the latest. */
+export class Deciding {
+  /** The moves that the server has accepted from this page, newest first. */
+  moves: readonly MadeMove[] = $state.raw([]);
+  mishap: Mishap | null = $state(null);
+  #tap: Tap | null = $state.raw(null);
+  #seen: Open | null = null;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  readonly #turns: Pick<Turns, 'turn' | 'connection'>;
+
+  constructor(turns: Pick<Turns, 'turn' | 'connection'>) {
+    this.#turns = turns;
+  }
+
+  /** The tap on the open decision, while it is on its way. */
+  get tap(): Tap | null {
+    return this.#tap?.decision.id === this.#turns.turn?.open?.id ? this.#tap : null;
+  }
+
+  choose(option: string): void {
+    const decision = this.#turns.turn?.open ?? null;
+    if (decision === null || this.tap !== null) return;
+    this.#tap = { decision, option, ref: newReference(), isRetrying: false };
+    this.mishap = null;
+    void this.#send(this.#tap);
+  }
+
+  /** To be called whenever the open decision changes. */
+  observe(open: Open | null): void {
+    const before = this.#seen;
+    this.#seen = open;
+    if (before !== null && before.id !== open?.id && before.id !== this.#tap?.decision.id)
+      this.mishap = 'missed';
+  }
+
+  /** Forgets the moves of an earlier round. */
+  clear(): void {
+    this.moves = [];
+    this.mishap = null;
+  }
+
+  stop(): void {
+    clearTimeout(this.#retry);
+    this.#tap = null;
+  }
+
+  /** The server counts a `ref` once, so sending it again is always safe. */
+  async #send(tap: Tap): Promise<void> {
+    const { decision, option, ref } = tap;
+    const answer = await this.#turns.connection.ask('decide', { ref, decision: decision.id, option });
+    if (answer.ok) this.moves = [{ ...decision, option }, ...this.moves].slice(0, MOVES_MAX);
+    if (this.#tap?.ref !== ref) return;
+    if (answer.ok) return;
+    if (answer.code === 'refused' || answer.code === 'ended') {
+      this.mishap = 'late';
+      return;
+    }
+    this.#tap = { ...tap, isRetrying: true };
+    this.#retry = setTimeout(() => this.#tap?.ref === ref && void this.#send(tap), RETRY_MS);
+  }
+}

@@ -1,0 +1,121 @@
+import { keysOf, lookUp } from '../../../../shared/base/table.ts';
+import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import type { System } from '../../../../shared/systems/system.ts';
+import { valueText } from '../../text/operations.ts';
+import { fate as t } from './fate-words.ts';
+import type { Peer } from './contacts.ts';
+
+/** What has to be known of a node to explain what it was asked. */
+type Node = {
+  readonly id: NodeId;
+  readonly system: System;
+  readonly view: ReplicaView;
+  readonly peers: readonly Peer[];
+};
+
+/** An operation with what its node can say about it, in plain sentences that may be empty. */
+export type SeenOperation = OperationRecord & {
+  /** Why it waits, or why it ended so. */
+  readonly reason: string;
+  /** What has become of it since. */
+  readonly since: string;
+};
+
+/** The reasons as they were when operations ended: a minute later everybody answers again. */
+export class Reasons {
+  readonly #begun: number;
+  #ended: ReadonlyMap<string, string> = new Map();
+
+  /** `begun`: operations that had ended by then were not watched. Virtual time. */
+  constructor(begun: number) {
+    this.#begun = begun;
+  }
+
+  /** Operations as they are shown, with what can be said now. */
+  tell(operations: readonly OperationRecord[], node: Node): SeenOperation[] {
+    const seen = operations.map((record) => ({
+      ...record,
+      reason: this.#ended.get(record.id) ?? this.#reasonNow(record, node),
+      since: afterwards(record, node),
+    }));
+    const ended = seen.filter(({ returned }) => returned !== null);
+    this.#ended = new Map(ended.map(({ id, reason }) => [id, reason]));
+    return seen;
+  }
+
+  #reasonNow(record: OperationRecord, node: Node): string {
+    return record.returned !== null && record.returned <= this.#begun ? '' : reasonOf(record, node);
+  }
+}
+
+/** What this node can say about why an operation waits, failed or ended unknown, or why its answer may be old. */
+function reasonOf(record: OperationRecord, node: Node): string {
+  const told = /(?:held|taken) by (\S+)$/.exec(record.error ?? '')?.[1];
+  const holder = record.returned === null && record.kind === 'lock' ? firstInLine(record.key, node) : told;
+  if (holder !== undefined && holder !== node.id) return t.has(holder, record);
+  const silent = silentOf(node);
+  if (record.returned !== null && record.class === 'ok') {
+    return record.kind === 'read' && silent.length > 0 && askedNobody(record, node)
+      ? `${t.maybeOld} ${t.noAnswer(silent)}`
+      : '';
+  }
+  const tooFew = minorityText(node);
+  if (tooFew !== '') return tooFew;
+  if (silent.length > 0) return t.noAnswer(silent);
+  return node.system.hasLeader && node.view.leader === null ? t.noLeader : '';
+}
+
+/**
+ * What became of an operation of which nobody could tell, as far as the node's own data show it. Empty while others are
+ * silent: what a node holds that is cut off may be undone.
+ */
+function afterwards(record: OperationRecord, node: Node): string {
+  if (record.returned === null || record.class !== 'info' || silentOf(node).length > 0) return '';
+  if (node.system.hasLeader && node.view.leader === null) return '';
+  const held = lookUp(node.view.data, record.key)?.values;
+  if (held === undefined || held.length !== 1) return '';
+  const [value = null] = held;
+  const isThere =
+    record.value !== null && (Array.isArray(value) ? value.includes(record.value) : value === record.value);
+  return (isThere ? t.isThere : t.isOther)(record.key, valueText(value));
+}
+
+/** Who has a lock for which people stand in line, each with an entry below it: the one with the lowest number. */
+function firstInLine(lock: string, { view: { data } }: Node): string | undefined {
+  const line = keysOf(data).flatMap((name) => {
+    const place = /-lock-(\d+)$/.exec(name)?.[1] ?? /\d+/.exec(data[name]?.version ?? '')?.[0];
+    // The value is a client's name, and begins with that of its node.
+    const node = String(data[name]?.values[0]).split('-')[0];
+    return name.startsWith(`${lock}/`) && node !== undefined ? [{ place: Number(place), node }] : [];
+  });
+  return line.sort((a, b) => a.place - b.place)[0]?.node;
+}
+
+/** An answer that came at once came from the node's own copy, unless it alone decides. */
+function askedNobody({ invoked, returned }: OperationRecord, { view }: Node): boolean {
+  return returned === invoked && !['leader', 'primary', 'master'].includes(view.role);
+}
+
+/** Why no majority can decide anything now; empty where one can, or where none is needed. */
+export function minorityText(node: Node): string {
+  const { answer, all, needed } = quorumOf(node, silentOf(node));
+  return answer < needed ? t.tooFew(answer, all, needed) : '';
+}
+
+/** Those whose silence matters: nobody's, where the leader is heard. */
+function silentOf({ peers, view }: Node): NodeId[] {
+  if (peers.some(({ id, silent }) => id === view.leader && !silent)) return [];
+  return peers.filter(({ silent }) => silent).map(({ id }) => id);
+}
+
+/** How many of those who decide answer, and how many have to; 0 where no majority of all is needed. */
+function quorumOf(
+  { id, system, view, peers }: Node,
+  silent: readonly NodeId[],
+): { readonly answer: number; readonly all: number; readonly needed: number } {
+  const voters = view.members?.voters ?? [id, ...peers.map((peer) => peer.id)];
+  const answer = voters.filter((node) => !silent.includes(node)).length;
+  const decides = system.family === 'majority' && system.hasLeader;
+  return { answer, all: voters.length, needed: decides ? Math.floor(voters.length / 2) + 1 : 0 };
+}

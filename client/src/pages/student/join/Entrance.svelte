@@ -1,0 +1,133 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { common } from '../../../text/common.ts';
+  import { join as t } from '../../../text/join.ts';
+  import { refusalText } from '../../../text/refusals.ts';
+  import type { ConnectionStatus } from '../../../net/status.ts';
+  import { pathOf } from '../../../ui/router.ts';
+  import { router } from '../../../ui/router.svelte.ts';
+  import { StudentState } from '../student-state.svelte.ts';
+  import { SeatToken } from '../token.ts';
+  import { persistently } from '../../../ui/persistently.ts';
+  import { announce } from '../../../ui/announce.svelte.ts';
+  import Student from '../Student.svelte';
+  import Page from '../../../ui/Page.svelte';
+  import JoinCard from './JoinCard.svelte';
+
+  /** `/j` and `/j/CODE`: the door, and behind it the student's own node. */
+  let { code }: { readonly code: string | null } = $props();
+
+  const loadGone = () => persistently(async () => (await import('./Gone.svelte')).default);
+  const room = $derived(code === null ? null : parseRoomCode(code));
+  let student = $state.raw<StudentState | null>(null);
+  let joining = $state(false);
+  let refused = $state<string | null>(null);
+
+  // A classroom is entered when its code is known: the connection is up before the name is typed.
+  $effect(() => {
+    const entered = room;
+    untrack(() => {
+      if (student?.code === entered) return;
+      student?.stop();
+      student = entered === null ? null : new StudentState(entered, new SeatToken(entered, location.search));
+    });
+  });
+  onDestroy(() => student?.stop());
+
+  const codeError = $derived.by(() => {
+    if (code !== null && room === null) return t.badCode;
+    if (student === null) return null;
+    return doorError(student.connection.status, student.code);
+  });
+
+  const isClosed = $derived.by(() => {
+    const status = student?.connection.status;
+    return status?.kind === 'refused' && status.reason === 'ended';
+  });
+
+  function doorError(status: ConnectionStatus, at: string): string | null {
+    if (status.kind === 'refused') {
+      // Somebody with a seat has no wrong code.
+      if (status.reason === 'no-room')
+        return (student?.phase === 'door' ? t.noRoom : t.lostRoom)(formatRoomCode(at));
+      return refusalText(status);
+    }
+    if (status.kind === 'connecting' && status.failed) return t.offline;
+    return status.kind === 'lost' ? t.offline : null;
+  }
+
+  async function enter(typed: string, name: string): Promise<void> {
+    const wanted = parseRoomCode(typed);
+    if (wanted === null || joining) return;
+    joining = true;
+    refused = null;
+    if (student?.code !== wanted) {
+      student?.stop();
+      student = new StudentState(wanted, new SeatToken(wanted, location.search));
+      router.go(pathOf({ name: 'join', code: wanted }) + location.search, 'replace');
+    }
+    const current = student;
+    // Somebody who comes back through the door with a code has a seat already.
+    if (current.phase === 'door') {
+      const answer = await current.join(name.trim() === '' ? null : name);
+      // Somebody who waited for a free node has gone to another classroom.
+      if (student !== current) return;
+      if (answer.ok) announce(t.joinedAs(answer.name, answer.node));
+      else if (answer.code === 'no-answer') refused = t.noAnswer;
+      else if (answer.code !== 'offline') refused = common.refusal[answer.code];
+    }
+    joining = false;
+  }
+
+  function changeCode(): void {
+    refused = null;
+    joining = false;
+    router.go(pathOf({ name: 'join', code: null }) + location.search, 'replace');
+  }
+</script>
+
+{#if student === null || student.phase === 'door'}
+  <Page title="{t.join} · {common.product}">
+    <JoinCard
+      code={room}
+      typed={room === null ? (code ?? '') : ''}
+      {codeError}
+      refused={refused ?? (student?.lostSeat ? t.lostSeat : null)}
+      closed={isClosed}
+      {joining}
+      waiting={student?.waiting ?? false}
+      onjoin={enter}
+      onchange={changeCode}
+    />
+  </Page>
+{:else if student.phase === 'gone'}
+  {#await loadGone() then Gone}<Gone {student} {codeError} />{/await}
+{:else if student.phase === 'seated'}
+  <Student {student} />
+{:else}
+  {@const text = codeError ?? (student.seat.changedAct ? t.nextAct : t.finding)}
+  <div class="wait">
+    {#key text}<p>{text}</p>{/key}
+    <!-- Seen only by somebody who waits for long. -->
+    <a href={pathOf({ name: 'check' })}>{common.connection.test}</a>
+  </div>
+{/if}
+
+<style>
+  .wait {
+    padding: var(--space-7) var(--space-4);
+    color: var(--ink-soft);
+    text-align: center;
+  }
+  a {
+    display: inline-block;
+    padding: var(--space-4);
+    animation: appear 1ms 8s backwards;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+</style>

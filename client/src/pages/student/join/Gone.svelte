@@ -1,0 +1,55 @@
+<script lang="ts">
+  import { common } from '../../../text/common.ts';
+  import { later as t } from '../later-words.ts';
+  import type { StudentState } from '../student-state.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Page from '../../../ui/Page.svelte';
+  import { laterCards } from '../cards.ts';
+  import { pathOf } from '../../../ui/router.ts';
+
+  /** Why this page no longer is a node, and the one thing to do about it. */
+  type Props = { readonly student: StudentState; readonly codeError: string | null };
+  let { student, codeError }: Props = $props();
+
+  const status = $derived(student.connection.status);
+  const reason = $derived(status.kind === 'gone' || status.kind === 'refused' ? status.reason : null);
+  const text = $derived(status.kind === 'gone' ? common.gone[status.reason] : (codeError ?? ''));
+
+  function joinAgain(): void {
+    student.forget();
+    student.useHere();
+  }
+</script>
+
+<Page title={common.product}>
+  <div class="card" role="alert">
+    <h1>{text}</h1>
+    {#if reason === 'superseded'}
+      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t.gone.useHere}</Button>
+    {:else if reason === 'flooding'}
+      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t.gone.comeBack}</Button>
+    {:else if reason === 'removed' || reason === 'not-allowed'}
+      <Button tone="primary" size="l" wide onclick={joinAgain}>{t.gone.joinAgain}</Button>
+    {:else if reason === 'reload'}
+      <Button tone="primary" size="l" wide onclick={() => location.reload()}>{common.reload}</Button>
+    {:else if reason === 'ended'}
+      {#await laterCards() then { AfterClass }}
+        <AfterClass code={student.code} />
+      {/await}
+    {:else}
+      <Button tone="primary" size="l" wide href={pathOf({ name: 'home' })}>{t.gone.toStart}</Button>
+    {/if}
+  </div>
+</Page>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--space-5);
+    padding: var(--space-5) var(--space-4) var(--space-4);
+    box-shadow: var(--shadow);
+  }
+  h1 {
+    font-size: var(--text-xl);
+  }
+</style>

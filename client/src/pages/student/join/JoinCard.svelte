@@ -1,0 +1,170 @@
+<script lang="ts">
+  import { formatRoomCode, parseRoomCode, type RoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { common } from '../../../text/common.ts';
+  import { join as t } from '../../../text/join.ts';
+  import { laterCards } from '../cards.ts';
+  import { recall, remember } from '../../../ui/storage.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { dices } from '../../../ui/icons.ts';
+  import { pathOf } from '../../../ui/router.ts';
+
+  type Props = {
+    /** The classroom that the address names; null: it is still to be typed. */
+    readonly code: RoomCode | null;
+    readonly typed: string;
+    readonly codeError: string | null;
+    readonly refused: string | null;
+    /** Nobody can join the class any more, or for now. */
+    readonly closed: boolean;
+    readonly joining: boolean;
+    /** Every node has its student, and this page asks for one by itself. */
+    readonly waiting: boolean;
+    readonly onjoin: (code: string, name: string) => void;
+    readonly onchange: () => void;
+  };
+  let { code, typed, codeError, refused, closed, joining, waiting, onjoin, onchange }: Props = $props();
+
+  // svelte-ignore state_referenced_locally
+  let entered = $state(typed);
+  let name = $state(recall('name') ?? '');
+  let wrongCode = $state(false);
+  let nameField = $state<HTMLInputElement>();
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    wrongCode = code === null && parseRoomCode(entered) === null;
+    if (wrongCode) return;
+    remember('name', name.trim() === '' ? null : name.trim());
+    onjoin(code ?? entered, name);
+  }
+
+  async function pick(): Promise<void> {
+    const names = await import('../../../../../shared/classroom/names-offered.ts').catch(() => null);
+    // Without a connection nobody can join either, and the page says so.
+    if (names === null) return;
+    name = names.offerName(crypto.getRandomValues(new Uint32Array(1))[0] ?? 0);
+    nameField?.focus();
+  }
+</script>
+
+<form class="card" onsubmit={submit} novalidate>
+  <h1>{t.title}</h1>
+  {#if code === null}
+    <Field
+      label={t.code}
+      hint={t.codeHint}
+      error={wrongCode || (typed !== '' && entered === typed) ? t.badCode : null}
+      bind:value={entered}
+      oninput={() => (wrongCode = false)}
+      mono
+      autocomplete="off"
+      autocapitalize="characters"
+      spellcheck="false"
+      enterkeyhint="next"
+      maxlength={200}
+      placeholder={t.codePlaceholder}
+    />
+  {:else}
+    <div class="code">
+      <p class="label">{t.code}</p>
+      <p class="big mono">{formatRoomCode(code)}</p>
+      <Button tone="quiet" onclick={onchange}>{t.change}</Button>
+    </div>
+  {/if}
+  {#if !closed}
+    <Field
+      label={t.name}
+      hint={t.nameHint}
+      bind:value={name}
+      bind:element={nameField}
+      autocomplete="nickname"
+      enterkeyhint="go"
+      maxlength={100}
+    >
+      {#snippet aside()}
+        <Button onclick={pick} aria-label={t.pick} title={t.pick}>
+          {#snippet icon()}<Icon path={dices} size={22} />{/snippet}
+        </Button>
+      {/snippet}
+    </Field>
+  {/if}
+  {#if waiting}
+    <div class="waiting" role="status">
+      <p><b>{t.waiting}</b></p>
+      <p>{t.waitingText}</p>
+    </div>
+  {/if}
+  {#if codeError !== null || refused !== null}
+    <!-- Made anew for each text: a browser that translates would leave the old one. -->
+    {#key refused ?? codeError}<p class="error" role="alert">{refused ?? codeError}</p>{/key}
+  {/if}
+  {#if closed && code !== null}
+    {#await laterCards() then { AfterClass }}
+      <AfterClass {code} />
+    {/await}
+  {:else}
+    <Button type="submit" tone="primary" size="l" wide disabled={joining}>
+      {#if waiting}<span>{t.asking}</span>{:else if joining}<span>{t.joining}</span>{:else}<span
+          >{t.join}</span
+        >{/if}
+    </Button>
+    <p class="small">{t.recorded} <a href={pathOf({ name: 'check' })}>{common.connection.test}</a></p>
+  {/if}
+</form>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    padding: var(--space-5) var(--space-4) var(--space-4);
+    box-shadow: var(--shadow);
+  }
+  h1 {
+    font-size: var(--text-xl);
+  }
+  .code {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+  }
+  .label {
+    grid-column: 1 / -1;
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .big {
+    font-size: var(--text-2xl);
+    font-weight: 700;
+    letter-spacing: 0.04em;
+  }
+  .error {
+    padding: var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--fail-tint);
+    color: var(--fail);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .waiting {
+    padding: var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--pending-tint);
+    color: var(--pending);
+  }
+  .small {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+  @media (max-height: 36rem) {
+    form {
+      gap: var(--space-3);
+      padding-top: var(--space-3);
+    }
+    h1 {
+      font-size: var(--text-l);
+    }
+  }
+</style>

@@ -1,0 +1,217 @@
+<script lang="ts">
+  import type { Activity } from '../../../../../shared/teaching/slide.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dock from '../Dock.svelte';
+  import Notices from '../Notices.svelte';
+  import type { NodePicture } from '../node-picture.ts';
+  import QuestionCard from '../question/QuestionCard.svelte';
+  import ResultCard from '../question/ResultCard.svelte';
+  import { verdictOf } from '../question/result.ts';
+  import { voteWords } from '../question/words.ts';
+  import type { StudentState } from '../student-state.svelte.ts';
+  import CardButton from './CardButton.svelte';
+  import Hearing from './Hearing.svelte';
+  import OwnCopy from './OwnCopy.svelte';
+  import RequestOutcome from './RequestOutcome.svelte';
+  import type { Focus } from './focus.ts';
+  import { lessonWords as t } from './words.ts';
+
+  /** A lesson on a phone, one thing at a time. */
+  type Props = {
+    readonly student: StudentState;
+    readonly picture: NodePicture;
+    readonly activity: Activity;
+    readonly focus: Focus;
+    readonly onnode: () => void;
+    readonly onpredictions: () => void;
+  };
+  let { student, picture, activity, focus, onnode, onpredictions }: Props = $props();
+
+  const { seat, lesson, voting } = $derived(student);
+  const tone = $derived(focus.kind === 'result' ? verdictOf(focus.result) : focus.kind);
+  const offersFreePlay = $derived(
+    activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
+  );
+</script>
+
+{#snippet heading(label: string, text: string)}
+  <p class="label" dir="auto">{label}</p>
+  <h2 class={{ long: text.length > 60 }} dir="auto">{text}</h2>
+{/snippet}
+
+{#snippet node()}
+  <Notices {seat} {picture} code={student.code} ended={false} lookingAt={null} showsPace={false} />
+  <!-- A translated text no longer changes with the node. -->
+  <div class="node" translate="no">
+    <!-- Also under the next card, which may follow at once. The request form shows outcomes itself. -->
+    {#if focus.kind !== 'goal' && lesson.progress === null && lesson.latestRequest !== null}
+      <RequestOutcome request={lesson.latestRequest} />
+    {/if}
+    {#if activity.keys.length > 0 && picture.view.role !== 'client'}<OwnCopy
+        {picture}
+        keys={activity.keys}
+      />{/if}
+    {#if picture.up && !picture.paused && picture.peers.length > 0}<Hearing {picture} />{/if}
+  </div>
+{/snippet}
+
+<main class={tone}>
+  <div class="content">
+    {#if focus.kind === 'question'}
+      <QuestionCard question={focus.question} {voting} />
+    {:else if focus.kind === 'result'}
+      <ResultCard result={focus.result} takesVotes={focus.takesVotes} />
+    {:else if focus.kind === 'turn'}
+      {@render heading(t.yourTurn, focus.card.prompt ?? t.defaultPrompt)}
+      {@render node()}
+    {:else if focus.kind === 'goal'}
+      {@render heading(voteWords.goal, focus.text)}
+      {@render node()}
+    {:else if focus.kind === 'watch'}
+      <h2>{t.watch}</h2>
+      {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
+      {#if activity.hasTurnAhead}<p class="ahead">{t.turnAhead}</p>{/if}
+      {@render node()}
+    {:else if activity.section === 'lobby'}
+      {@render heading(activity.lesson.title, t.joined)}
+      <p class="caption">{t.lobby}</p>
+      <section class="card" aria-labelledby="seat-title">
+        <h3 id="seat-title" class="eyebrow">{t.youAre}</h3>
+        <p class="seat" dir="auto">{activity.role ?? t.node(picture.id)}</p>
+        <p class="caption">{t.nodeText(picture.id, picture.peers.length + 1)}</p>
+      </section>
+    {:else}
+      {@render heading(activity.lesson.title, t.lookUp)}
+      {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
+    {/if}
+  </div>
+  <div class={['actions', { pinned: focus.kind === 'turn' || focus.kind === 'goal' }]}>
+    {#if focus.kind === 'turn'}
+      <CardButton card={focus.card} {lesson} />
+    {:else if focus.kind === 'goal'}
+      <div translate="no"><Dock {seat} {picture} enabled={student.canOperate} /></div>
+    {:else if offersFreePlay}
+      <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
+    {/if}
+    <div class="links">
+      <button type="button" onclick={onnode}>{t.inside}</button>
+      <button type="button" onclick={onpredictions}>
+        {t.predictions}{#if activity.score.of > 0}: {t.score(activity.score.right, activity.score.of)}{/if}
+      </button>
+    </div>
+  </div>
+</main>
+
+<style>
+  main {
+    --tone: var(--ground);
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    align-items: center;
+    background: var(--tone);
+  }
+  .turn {
+    --tone: var(--accent-tint);
+  }
+  .right {
+    --tone: var(--ok-tint);
+  }
+  .wrong {
+    --tone: var(--fail-tint);
+  }
+  .content,
+  .actions {
+    width: 100%;
+    max-width: 36rem;
+  }
+  .content {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-3);
+    padding: var(--space-5) var(--space-4) var(--space-3);
+    overflow-wrap: anywhere;
+  }
+  .node {
+    display: contents;
+  }
+  .label {
+    color: var(--accent);
+    font-weight: 750;
+  }
+  h2,
+  .seat {
+    font-size: var(--text-2xl);
+    font-weight: 800;
+    line-height: 1.15;
+  }
+  .long {
+    font-size: var(--text-xl);
+    text-wrap: pretty;
+  }
+  .seat {
+    margin: var(--space-1) 0;
+  }
+  .caption {
+    color: var(--ink-soft);
+    font-size: var(--text-m);
+  }
+  .ahead {
+    justify-self: start;
+    padding: var(--space-1) var(--space-3);
+    border-radius: var(--radius-pill);
+    background: var(--accent-tint);
+    color: var(--accent);
+    font-weight: 700;
+  }
+  .actions {
+    padding: var(--space-2) var(--space-4) env(safe-area-inset-bottom);
+    background: var(--tone);
+  }
+  .pinned {
+    position: sticky;
+    bottom: 0;
+    z-index: 20;
+  }
+  .goal .actions {
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .links {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--space-3);
+  }
+  .links button {
+    min-height: var(--target);
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+  }
+  @media (max-height: 42rem) {
+    .content {
+      gap: var(--space-2);
+      padding-top: var(--space-3);
+    }
+    .content :global(.card) {
+      padding: var(--space-2) var(--space-3);
+    }
+    h2 {
+      font-size: var(--text-xl);
+    }
+    .long {
+      font-size: var(--text-l);
+    }
+    .caption {
+      font-size: var(--text-s);
+    }
+  }
+</style>

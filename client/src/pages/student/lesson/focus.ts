@@ -1,0 +1,56 @@
+import type { Activity } from '../../../../../shared/teaching/slide.ts';
+import type { ToldQuestion } from '../../../text/questions.ts';
+import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
+import { voteWords } from '../question/words.ts';
+import { lessonWords } from './words.ts';
+
+export type LessonCard = NonNullable<Activity['card']>;
+
+/** The one thing that a phone shows. A new `id` interrupts whatever the student is looking at; null never does. */
+export type Focus = { readonly id: string | null } & (
+  | { readonly kind: 'wait' | 'watch' }
+  | { readonly kind: 'question'; readonly question: ToldQuestion }
+  | { readonly kind: 'turn'; readonly card: LessonCard }
+  | { readonly kind: 'goal'; readonly text: string }
+  | { readonly kind: 'result'; readonly result: QuestionResult; readonly takesVotes: boolean }
+);
+
+/** Null in free play without a question. */
+export function focusOf(activity: Activity | null, question: ToldQuestion | null): Focus | null {
+  const isOpen = question?.is === 'open' && question.kind !== 'goal';
+  if (isOpen || activity === null) return question === null ? null : questionFocus(question);
+  const { card, task, result, caption } = activity;
+  if (card !== null) return { kind: 'turn', id: card.ref, card };
+  if ((task === 'vote' || activity.hasPoll) && question !== null) return questionFocus(question);
+  if (task === 'goal') {
+    return { kind: 'goal', id: 'goal', text: question?.kind === 'goal' ? question.text : (caption ?? '') };
+  }
+  if (task === 'result' && result !== null) {
+    return { kind: 'result', id: `result ${result.question}`, result, takesVotes: question?.kind !== 'goal' };
+  }
+  return { kind: task === 'wait' ? 'wait' : 'watch', id: null };
+}
+
+function questionFocus(question: ToldQuestion): Focus {
+  const { number, vote, is, kind, text } = question;
+  if (is === 'graded') {
+    return { kind: 'result', id: `result ${text}`, result: resultOf(question), takesVotes: kind !== 'goal' };
+  }
+  return { kind: 'question', id: is === 'open' || kind === 'goal' ? `${number} ${vote}` : null, question };
+}
+
+/** What a screen reader says when the focus changes. */
+export function headlineOf(focus: Focus): string {
+  switch (focus.kind) {
+    case 'question':
+      return focus.question.text;
+    case 'turn':
+      return `${lessonWords.yourTurn}: ${focus.card.prompt ?? focus.card.button}`;
+    case 'goal':
+      return `${voteWords.goal}: ${focus.text}`;
+    case 'result':
+      return `${focus.takesVotes ? voteWords.verdict[verdictOf(focus.result)] : ''} ${focus.result.headline}`;
+    default:
+      return lessonWords.lookUp;
+  }
+}

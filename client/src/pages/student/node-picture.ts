@@ -1,0 +1,57 @@
+import { lookUp } from '../../../../shared/base/table.ts';
+import type { Mirror } from '../../../../shared/engine/door.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import type { System } from '../../../../shared/systems/system.ts';
+import type { Workload } from '../../../../shared/workloads/workload.ts';
+import type { Contacts, Peer } from './contacts.ts';
+import { Reasons, type SeenOperation } from './fate.ts';
+import type { MessageRow, MessageRows } from './message-rows.ts';
+
+/** The node as its student sees it: a picture of one moment, made anew after every frame. */
+export type NodePicture = {
+  readonly id: NodeId;
+  /** The virtual time of the picture. */
+  readonly now: number;
+  readonly system: System;
+  readonly workload: Workload;
+  readonly up: boolean;
+  readonly paused: boolean;
+  readonly view: ReplicaView;
+  /** Every other node, and when it was last heard. A node does not know which ones it cannot reach. */
+  readonly peers: readonly Peer[];
+  /** The latest operations, newest first. */
+  readonly operations: readonly SeenOperation[];
+  readonly messages: readonly MessageRow[];
+};
+
+const OPERATIONS_SHOWN = 40;
+
+/** What somebody has seen go by who watches the node; nobody does at a moment of the past. */
+export type Watched = {
+  readonly messages: MessageRows;
+  readonly contacts: Contacts;
+  readonly reasons: Reasons;
+};
+
+/** A node as it stands in its mirror. */
+export function pictureOf(mirror: Mirror, nodes: readonly NodeId[], watched: Watched | null): NodePicture {
+  const { id, up, paused } = mirror.node;
+  const { system, workload } = mirror.plan;
+  const { view } = mirror;
+  const peerAs = (node: NodeId): Peer => {
+    const heardAt = lookUp(mirror.heard, node) ?? null;
+    // Where somebody leads, others than voters may never have to speak.
+    const isAsked = heardAt !== null || view.leader === null || view.members?.voters.includes(node);
+    return {
+      id: node,
+      heardAt,
+      silent: isAsked === true && watched !== null && watched.contacts.isSilent(node, mirror.now),
+    };
+  };
+  const peers = nodes.filter((node) => node !== id).map(peerAs);
+  const node = { id, system, workload, up, paused, view, peers, messages: watched?.messages.rows ?? [] };
+  const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
+  const reasons = watched?.reasons ?? new Reasons(mirror.now);
+  return { ...node, now: mirror.now, operations: reasons.tell(operations, node) };
+}

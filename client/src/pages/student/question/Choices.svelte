@@ -1,0 +1,108 @@
+<script lang="ts">
+  import Icon from '../../../ui/Icon.svelte';
+  import { check } from '../../../ui/icons.ts';
+
+  /** The choices of a question, numbered and coloured as on the wall. */
+  type Props = {
+    readonly choices: readonly string[];
+    readonly mine: number | null;
+    readonly isOpen: boolean;
+    readonly onanswer: (choice: number) => void;
+  };
+  let { choices, mine, isOpen, onanswer }: Props = $props();
+</script>
+
+<ol>
+  {#each choices as text, index (index)}
+    <li>
+      <button
+        type="button"
+        class={{ filled: mine === null ? isOpen : index === mine }}
+        style:--choice="var(--choice-{index + 1})"
+        aria-pressed={index === mine}
+        disabled={!isOpen}
+        onclick={() => onanswer(index)}
+      >
+        <b>{index + 1}</b>
+        <span class="text" dir="auto">{text}</span>
+        {#if index === mine}<span class="tick"><Icon path={check} size={16} /></span>{/if}
+      </button>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+  button {
+    position: relative;
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: center;
+    gap: var(--space-3);
+    width: 100%;
+    min-height: 4rem;
+    padding: var(--space-2) var(--space-3);
+    border: 2px solid var(--choice);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    color: var(--ink);
+    font-size: var(--text-m);
+    font-weight: 650;
+    line-height: 1.25;
+    text-align: start;
+  }
+  button:disabled {
+    cursor: default;
+  }
+  b {
+    display: grid;
+    place-items: center;
+    width: 2rem;
+    height: 2rem;
+    border-radius: var(--radius-pill);
+    background: var(--choice);
+    color: var(--on-choice);
+    font-weight: 800;
+  }
+  .filled {
+    background: var(--choice);
+    color: var(--on-choice);
+  }
+  .filled b {
+    background: var(--on-choice);
+    color: var(--choice);
+  }
+  [aria-pressed='true'] {
+    box-shadow:
+      0 0 0 2px var(--ground),
+      0 0 0 5px var(--ink);
+  }
+  /* On the corner, so that choosing an answer does not rewrap its text. */
+  .tick {
+    position: absolute;
+    top: -0.625rem;
+    right: -0.5rem;
+    display: grid;
+    place-items: center;
+    width: 1.625rem;
+    height: 1.625rem;
+    border-radius: var(--radius-pill);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  @media (max-height: 42rem) {
+    ol {
+      gap: var(--space-2);
+    }
+    button {
+      gap: var(--space-2);
+      min-height: 3rem;
+      padding: var(--space-1) var(--space-2);
+      font-size: var(--text-s);
+    }
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import Icon from '../../../ui/Icon.svelte';
+  import { x } from '../../../ui/icons.ts';
+  import type { LostVote } from './voting.svelte.ts';
+  import { voteWords as t } from './words.ts';
+
+  let { lost, ondismiss }: { readonly lost: LostVote; readonly ondismiss: () => void } = $props();
+</script>
+
+<div>
+  <p role="alert">{t.lost[lost]}</p>
+  <button type="button" aria-label={t.dismiss} onclick={ondismiss}><Icon path={x} size={20} /></button>
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    padding: var(--space-1) var(--space-1) var(--space-1) var(--space-4);
+    border-bottom: 2px solid var(--info);
+    background: var(--info-tint);
+    color: var(--info);
+    font-size: var(--text-s);
+    font-weight: 650;
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: var(--target);
+    height: var(--target);
+    border: 0;
+    background: none;
+  }
+</style>

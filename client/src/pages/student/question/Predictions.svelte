@@ -1,0 +1,129 @@
+<script lang="ts">
+  import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
+  import { answerText, happenedIn, questionWords } from '../../../text/questions.ts';
+  import { fetchQuestions } from '../../../net/questions.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { check, x } from '../../../ui/icons.ts';
+  import { SeatToken } from '../token.ts';
+  import { verdictOf } from './result.ts';
+  import { voteWords as t } from './words.ts';
+
+  /** This student's answers in the class so far, with what happened and why. */
+  type Props = {
+    readonly code: string;
+    /** Makes the list a section of a longer page, which is left out when there is nothing to list. */
+    readonly title?: string;
+  };
+  let { code, title }: Props = $props();
+
+  let request = $derived(load(code));
+
+  async function load(classCode: string): Promise<readonly PastQuestion[]> {
+    const token = new SeatToken(classCode, location.search).value;
+    return token === null ? [] : fetchQuestions(classCode, token);
+  }
+
+  /** Both votes, or one where the student did not change their mind. */
+  function answersOf(question: PastQuestion): string {
+    const votes = (question.mine ?? []).filter((answer) => answer !== null);
+    return [...new Set(votes)].map((answer) => answerText(question, answer)).join(' → ');
+  }
+</script>
+
+{#await request}
+  {#if title === undefined}<p>{t.loading}</p>{/if}
+{:then questions}
+  {#if questions.length > 0}
+    {@const graded = questions.filter(({ isRight }) => isRight !== null)}
+    <section aria-label={title}>
+      {#if title !== undefined}<h3>{title}</h3>{/if}
+      {#if graded.length > 0}
+        <p class="score">{t.score(graded.filter(({ isRight }) => isRight).length, graded.length)}</p>
+      {/if}
+      <ol>
+        {#each questions as question (question.number)}
+          {@const verdict = verdictOf(question)}
+          {@const answers = answersOf(question)}
+          {@const happened = happenedIn(question)}
+          <li class={verdict}>
+            {#if verdict !== 'neutral'}
+              <p class="mark"><Icon path={verdict === 'right' ? check : x} size={18} />{t.mark[verdict]}</p>
+            {/if}
+            <p class="text" dir="auto">{question.text}</p>
+            {#if answers !== ''}
+              <p><b>{t.yourAnswer}:</b> <bdi>{answers}</bdi></p>
+            {:else if question.kind !== 'goal'}
+              <p>{t.didNotVote}</p>
+            {/if}
+            {#if happened !== null}
+              <p><b>{t.answer}:</b> <bdi>{happened}</bdi></p>
+            {:else if question.gradable}
+              <p>{t.pending}</p>
+            {/if}
+            {#if question.by !== null || question.why !== null}
+              <details>
+                <summary>{t.why}</summary>
+                {#if question.by !== null}<p>{questionWords.by(question.by)}</p>{/if}
+                {#if question.why !== null}<p dir="auto">{question.why}</p>{/if}
+              </details>
+            {/if}
+          </li>
+        {/each}
+      </ol>
+    </section>
+  {:else if title === undefined}
+    <p>{t.none}</p>
+  {/if}
+{:catch}
+  <p role="alert">{t.loadFailed}</p>
+  <Button onclick={() => (request = load(code))}>{t.retry}</Button>
+{/await}
+
+<style>
+  section {
+    width: 100%;
+    text-align: start;
+  }
+  h3 {
+    font-size: var(--text-m);
+  }
+  .score {
+    font-weight: 700;
+  }
+  ol {
+    display: grid;
+    gap: var(--space-3);
+    margin-top: var(--space-2);
+  }
+  li {
+    --verdict: var(--line-strong);
+    display: grid;
+    gap: var(--space-1);
+    padding: var(--space-1) 0 var(--space-1) var(--space-3);
+    border-left: 4px solid var(--verdict);
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  .right {
+    --verdict: var(--ok);
+  }
+  .wrong {
+    --verdict: var(--fail);
+  }
+  .mark {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    color: var(--verdict);
+    font-weight: 700;
+  }
+  .text {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  summary {
+    padding: var(--space-2) 0;
+    font-weight: 650;
+  }
+</style>

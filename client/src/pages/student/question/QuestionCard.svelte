@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { questionWords, type ToldQuestion } from '../../../text/questions.ts';
+  import Choices from './Choices.svelte';
+  import NumberAnswer from './NumberAnswer.svelte';
+  import ResultCard from './ResultCard.svelte';
+  import { resultOf } from './result.ts';
+  import type { Voting } from './voting.svelte.ts';
+  import { voteWords as t } from './words.ts';
+
+  /** The class's question in any state, in a lesson or in free play. */
+  type Props = { readonly question: ToldQuestion; readonly voting: Voting };
+  let { question, voting }: Props = $props();
+
+  const isOpen = $derived(question.is === 'open');
+  const mine = $derived(voting.mine);
+  const label = $derived.by(() => {
+    if (question.kind === 'goal') return t.goal;
+    if (!isOpen) return t.closed;
+    if (question.vote === 2) return t.secondVote;
+    return question.gradable ? t.predict : t.poll;
+  });
+  const status = $derived.by(() => {
+    if (question.kind === 'goal') return t.goalOpen;
+    if (!isOpen) return mine === null ? t.noAnswer : t.final;
+    if (voting.progress !== null) return t[voting.progress];
+    if (mine !== null) return t.received;
+    return question.span === null ? t.choose : '';
+  });
+</script>
+
+{#if question.is === 'graded'}
+  <ResultCard result={resultOf(question)} takesVotes={question.kind !== 'goal'} />
+{:else}
+  <section aria-labelledby="question">
+    <p class="label">{label}</p>
+    <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
+    {#if question.span !== null}
+      {#if isOpen}
+        {#key question.number}
+          <NumberAnswer span={question.span} {mine} onanswer={(answer) => voting.answer(answer)} />
+        {/key}
+      {/if}
+      {#if mine !== null}
+        <p class="number">{t.yourAnswer}: <bdi>{questionWords.number(mine, question.span.unit)}</bdi></p>
+      {/if}
+    {:else if question.kind === 'choice'}
+      <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
+    {/if}
+    <p class={['status', { offline: voting.progress === 'offline' }]} role="status">{status}</p>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    overflow-wrap: anywhere;
+  }
+  .label {
+    color: var(--accent);
+    font-size: var(--text-s);
+    font-weight: 700;
+  }
+  h2 {
+    font-size: var(--text-xl);
+    line-height: 1.2;
+    text-wrap: pretty;
+  }
+  .long {
+    font-size: var(--text-l);
+  }
+  .number {
+    font-size: var(--text-l);
+    font-weight: 700;
+  }
+  .status {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .offline {
+    color: var(--info);
+    font-weight: 700;
+  }
+  /* On a small phone, seeing all choices matters more than large type. */
+  @media (max-height: 42rem) {
+    section {
+      gap: var(--space-2);
+    }
+    h2,
+    .long {
+      font-size: var(--text-m);
+    }
+  }
+</style>

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import Icon from '../../../ui/Icon.svelte';
+  import { check, x } from '../../../ui/icons.ts';
+  import { verdictOf, type QuestionResult } from './result.ts';
+  import { voteWords as t } from './words.ts';
+
+  /** A graded question: the student's verdict, then the answer, term and explanation that everybody gets. */
+  type Props = {
+    readonly result: QuestionResult;
+    /** False for a goal. */
+    readonly takesVotes: boolean;
+  };
+  let { result, takesVotes }: Props = $props();
+
+  const verdict = $derived(verdictOf(result));
+</script>
+
+<section class={verdict} aria-labelledby="verdict">
+  <h2 id="verdict">
+    {#if verdict !== 'neutral'}
+      <span class="mark"><Icon path={verdict === 'right' ? check : x} size={26} /></span>
+    {/if}
+    {takesVotes || verdict === 'neutral' ? t.verdict[verdict] : t.goalVerdict[verdict]}
+  </h2>
+  <p class="question" dir="auto">{result.question}</p>
+  <p class="headline" dir="auto">{result.headline}</p>
+  {#if result.mine !== null}
+    <p class="mine">{t.yourAnswer}: <bdi>{result.mine}</bdi></p>
+  {:else if takesVotes}
+    <p class="mine">{t.didNotVote}</p>
+  {/if}
+  {#if result.changed}<p class="changed">{t.changed}</p>{/if}
+  {#if result.term !== null}
+    <dl class="card">
+      <dt dir="auto">{result.term.name}</dt>
+      <dd dir="auto">{result.term.definition}</dd>
+    </dl>
+  {/if}
+  {#if result.explanation !== ''}
+    <div class="card">
+      <h3 class="eyebrow">{t.why}</h3>
+      <p dir="auto">{result.explanation}</p>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    --verdict: var(--ink);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    overflow-wrap: anywhere;
+  }
+  .right {
+    --verdict: var(--ok);
+  }
+  .wrong {
+    --verdict: var(--fail);
+  }
+  h2 {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    color: var(--verdict);
+    font-size: var(--text-3xl);
+    font-weight: 800;
+  }
+  /* A filled disc or an outlined square: the two differ in shape as well as in colour. */
+  .mark {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 2.75rem;
+    height: 2.75rem;
+    border: 3px solid var(--verdict);
+    border-radius: var(--radius-s);
+  }
+  .right .mark {
+    border-radius: var(--radius-pill);
+    background: var(--verdict);
+    color: var(--on-ink);
+    animation: pop var(--gentle) ease-out;
+  }
+  .question {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .headline {
+    font-size: var(--text-l);
+    font-weight: 750;
+    line-height: 1.25;
+  }
+  .mine {
+    color: var(--ink-soft);
+  }
+  bdi {
+    color: var(--verdict);
+    font-weight: 650;
+  }
+  .changed {
+    padding: var(--space-2) var(--space-3);
+    border-left: 4px solid var(--info);
+    background: var(--info-tint);
+    font-size: var(--text-s);
+  }
+  .card {
+    display: grid;
+    gap: var(--space-1);
+    padding: var(--space-3) var(--space-4);
+  }
+  dt {
+    color: var(--accent);
+    font-size: var(--text-l);
+    font-weight: 750;
+    line-height: 1.25;
+  }
+  @keyframes pop {
+    from {
+      transform: scale(0.4);
+    }
+  }
+</style>

@@ -1,0 +1,26 @@
+import type { Activity } from '../../../../../shared/teaching/slide.ts';
+import { answerText, happenedIn, questionWords, type ToldQuestion } from '../../../text/questions.ts';
+import { voteWords } from './words.ts';
+
+export type QuestionResult = NonNullable<Activity['result']>;
+export type Verdict = 'right' | 'wrong' | 'neutral';
+
+export function verdictOf({ isRight }: Pick<QuestionResult, 'isRight'>): Verdict {
+  if (isRight === null) return 'neutral';
+  return isRight ? 'right' : 'wrong';
+}
+
+/** A graded question of the teacher's own, in the form that a lesson's result has. */
+export function resultOf(question: ToldQuestion): QuestionResult {
+  const { text, span, right, mine, isRight, by, why } = question;
+  const past = { ...question, unit: span?.unit ?? '', found: span?.found ?? null, right: right ?? [] };
+  return {
+    question: text,
+    headline: happenedIn(past) ?? voteWords.notGraded,
+    mine: mine === null ? null : answerText(past, mine),
+    isRight,
+    explanation: [by === null ? '' : questionWords.by(by), why ?? ''].join(' ').trim(),
+    term: null,
+    changed: false,
+  };
+}

@@ -1,0 +1,266 @@
+import type { Mirror } from '../../../../shared/engine/door.ts';
+import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
+import { unflatten } from '../../../../shared/wire/frame.ts';
+import type { Hello, ServerPayload } from '../../../../shared/wire/events.ts';
+import type { Connection } from '../../net/connection.ts';
+import { Asks } from './asks.svelte.ts';
+import { Contacts } from './contacts.ts';
+import { Reasons } from './fate.ts';
+import { pictureOf, type NodePicture, type Watched } from './node-picture.ts';
+import { loadedRunner, loadRunner, type Runner } from './parts.ts';
+import { MessageRows } from './message-rows.ts';
+import { VirtualClock } from './virtual-clock.svelte.ts';
+
+type ClassNews = ServerPayload<'class'>;
+type Part = ServerPayload<'part'>;
+const LOAD_AGAIN_MS = 3000;
+
+/** The node of this browser while it runs here. */
+type Running = {
+  readonly run: string;
+  readonly runner: Runner;
+  readonly nodes: readonly NodeId[];
+  readonly mirror: Mirror;
+  readonly watched: Watched;
+};
+
+/** A seat whose code is still being loaded, and what came after it. */
+type Arriving = {
+  readonly seat: ServerPayload<'seat'>;
+  readonly frames: ServerPayload<'frame'>[];
+};
+
+/**
+ * A student's place: runs the browser's own node from the inputs that the server sends, and from nothing
+ * else. Everything on the screen about the cluster comes out of this mirror.
+ */
+export class Seat {
+  readonly clock = new VirtualClock();
+  readonly asks: Asks;
+  #picture = $state.raw<NodePicture | null>(null);
+  #news = $state.raw<ClassNews | null>(null);
+  #part = $state.raw<Part | null>(null);
+  #changedAct = $state(false);
+
+  readonly #connection: Connection;
+  readonly #stops: readonly (() => void)[];
+  #running: Running | null = null;
+  #arriving: Arriving | null = null;
+  /** The life of the server and the node that the last seat was of. */
+  #sat: { readonly run: string; readonly node: NodeId } | null = null;
+  /** What was asked before the connection was lost waits to hear that the same act goes on. */
+  #resends = false;
+  /** The engine of the class, as the server told before the seat; servers of old had the page's own. */
+  #engine = ENGINE_NUMBER;
+  /** A lesson has paused virtual time. */
+  #isPaused = false;
+  /** Virtual time waits for somebody's decision. */
+  #isWaiting = false;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    this.asks = new Asks((event, payload) => connection.ask(event, payload));
+    this.#stops = [
+      connection.on('part', (part) => this.#onPart(part)),
+      connection.on('engine', ({ engine }) => (this.#engine = engine)),
+      connection.on('seat', (seat) => this.#onSeat(seat)),
+      connection.on('frame', (frame) => this.#onFrame(frame)),
+      connection.on('operation', ({ ref, id }) => {
+        this.asks.becomes(ref, id);
+        // Asked again after a lost answer, the node may have taken it before.
+        if (this.#running !== null) this.asks.follow(this.#running.mirror.operations);
+      }),
+      connection.on('class', (news) => this.#onClass(news)),
+      connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
+      connection.on('turn', ({ turn }) => this.#setWaiting(turn.isWaiting)),
+      connection.onStatus(({ kind }) => {
+        if (kind === 'online') this.#resends = true;
+        this.clock.pace(this.#pace());
+      }),
+    ];
+  }
+
+  get picture(): NodePicture | null {
+    return this.#picture;
+  }
+
+  get news(): ClassNews | null {
+    return this.#news;
+  }
+
+  /** Where this seat is in what the classroom plays; null until the server has said so. Older ones never do. */
+  get part(): Part | null {
+    return this.#part;
+  }
+
+  /** This page has gone over from one act to the next, and has not been told that the person has seen it. */
+  get changedAct(): boolean {
+    return this.#changedAct;
+  }
+
+  seeAct(): void {
+    this.#changedAct = false;
+  }
+
+  /** The inputs that this browser has already, for the next hello. */
+  get resume(): Extract<Hello, { role: 'student' }>['resume'] {
+    if (this.#running === null) return null;
+    return { run: this.#running.run, inputs: this.#running.mirror.node.inputs };
+  }
+
+  perform(request: OperationRequest): Promise<OperationRecord | null> {
+    return this.asks.perform(request);
+  }
+
+  stop(): void {
+    for (const stop of this.#stops) stop();
+    this.clock.stop();
+  }
+
+  /** An act comes before its seat: nothing that was asked in the one before may be asked in another cluster. */
+  #onPart(part: Part): void {
+    const before = this.#part;
+    this.#part = part;
+    if (before !== null && before.act !== part.act) {
+      this.#running = this.#arriving = this.#sat = null;
+      this.#picture = null;
+      this.#changedAct = true;
+      this.#isWaiting = false;
+      this.asks.clear();
+    }
+    this.#resend();
+  }
+
+  #resend(): void {
+    if (!this.#resends) return;
+    this.#resends = false;
+    this.asks.resend();
+  }
+
+  #onSeat(seat: ServerPayload<'seat'>): void {
+    const runner = loadedRunner(this.#engine, seat);
+    if (runner !== undefined) {
+      this.#begin(seat, runner);
+      return;
+    }
+    const arriving: Arriving = { seat, frames: [] };
+    this.#arriving = arriving;
+    loadRunner(this.#engine, seat).then(
+      (found) => this.#arrive(arriving, found),
+      (error: unknown) => {
+        console.error(error);
+        this.#arriving = null;
+        setTimeout(() => this.#startOver(true), LOAD_AGAIN_MS);
+      },
+    );
+  }
+
+  #arrive(arriving: Arriving, runner: Runner): void {
+    // A newer seat came while the code was loaded: this one is worth nothing.
+    if (this.#arriving !== arriving) return;
+    this.#arriving = null;
+    this.#begin(arriving.seat, runner);
+    for (const frame of arriving.frames) this.#onFrame(frame);
+  }
+
+  #begin(seat: ServerPayload<'seat'>, runner: Runner): void {
+    this.#arriving = null;
+    try {
+      const mirror = runner(seat, seat.mirror);
+      // The rows of messages stay on the screen when the same seat is sent anew.
+      const same = this.#running?.runner === runner && this.#running.mirror.node.id === mirror.node.id;
+      const before = same ? this.#running?.watched : undefined;
+      const messages = before?.messages ?? new MessageRows(mirror.plan);
+      const reasons = before?.reasons ?? new Reasons(mirror.now);
+      const contacts = new Contacts();
+      const watched = { messages, reasons, contacts };
+      this.#running = { run: seat.run, runner, nodes: seat.nodes, mirror, watched };
+      mirror.observe = (event) => {
+        messages.take(event);
+        contacts.take(event);
+      };
+    } catch (error) {
+      // An engine from a file of its own has errors of its own.
+      if (!(error instanceof Error && ['HeaderError', 'KnobError'].includes(error.name))) throw error;
+      console.error(error.message);
+      return;
+    }
+    this.#news = seat.class;
+    this.clock.set(this.#running.mirror.now, this.#pace());
+    this.#sitAt(seat.run, this.#running.mirror.node.id);
+    this.#draw();
+  }
+
+  #onFrame(frame: ServerPayload<'frame'>): void {
+    this.#resend();
+    if (this.#arriving !== null) {
+      this.#arriving.frames.push(frame);
+      return;
+    }
+    const running = this.#running;
+    if (running === null) return;
+    if (frame.run !== running.run || frame.before !== running.mirror.node.inputs) {
+      this.#startOver(frame.run !== running.run);
+      return;
+    }
+    try {
+      for (const input of unflatten(frame.inputs)) running.mirror.take(input);
+    } catch (error) {
+      // The state of this browser's node cannot be trusted any more; the server's is right.
+      console.error(error);
+      this.#startOver(true);
+      return;
+    }
+    running.mirror.advance(frame.now);
+    this.clock.set(frame.now, this.#pace());
+    this.#draw();
+    if (frame.report) {
+      const digest = running.mirror.digest();
+      void this.#connection.ask('digest', { inputs: running.mirror.node.inputs, digest });
+    }
+  }
+
+  #onClass(news: ClassNews): void {
+    this.#resend();
+    this.#news = news;
+    this.clock.pace(this.#pace());
+  }
+
+  #setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.clock.set(this.#running?.mirror.now ?? 0, this.#pace());
+  }
+
+  #setWaiting(isWaiting: boolean): void {
+    this.#isWaiting = isWaiting;
+    this.clock.pace(this.#pace());
+  }
+
+  /** Something was missed. Connects anew, saying what is here, or nothing where that is worth nothing. */
+  #startOver(forget: boolean): void {
+    if (forget) this.#running = null;
+    this.#connection.reconnect();
+  }
+
+  #sitAt(run: string, node: NodeId): void {
+    const before = this.#sat;
+    this.#sat = { run, node };
+    if (before !== null && before.node !== node) this.asks.clear();
+    this.asks.sitAt(`${run} ${node}`);
+  }
+
+  #pace(): number {
+    const news = this.#news;
+    const moves = news !== null && !news.held && !news.ended && this.#connection.status.kind === 'online';
+    return moves && !this.#isPaused && !this.#isWaiting ? news.pacePerMille : 0;
+  }
+
+  #draw(): void {
+    if (this.#running === null) return;
+    const { mirror, nodes, watched } = this.#running;
+    this.#picture = pictureOf(mirror, nodes, watched);
+    this.asks.follow(mirror.operations);
+  }
+}

@@ -1,0 +1,207 @@
+import { WIRE_VERSION } from '../../../../shared/wire/event.ts';
+import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
+import { openConnection, type Answer, type Connection } from '../../net/connection.ts';
+import { newReference } from '../../net/reference.ts';
+import { ConnectionState } from '../../live/connection.svelte.ts';
+import { Turns } from './decision/turns.svelte.ts';
+import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
+import { Voting } from './question/voting.svelte.ts';
+import { Seat } from './seat.svelte.ts';
+import { ShownMoment } from './shown-moment.svelte.ts';
+import { SeatTab } from './seat-tab.ts';
+import type { SeatToken } from './token.ts';
+
+/** The state of a student's page: looking for its seat, at the door, in it, or sent away. */
+type StudentPhase = 'resuming' | 'door' | 'seated' | 'gone';
+
+/** A server that knows the token answers with the seat at once; silence means that the seat is no more. */
+const SEAT_MS = 4000;
+const PATIENCE_MS = 8000;
+/** How often somebody who waits for a free node asks for one, real milliseconds. */
+const WAIT_MS = 3000;
+
+/** Refusals that say nothing about the seat. */
+const PASSING: ReadonlySet<string> = new Set(['offline', 'no-answer', 'too-fast']);
+
+/** One student in one classroom: the connection, the seat and the token that leads back to it. */
+export class StudentState {
+  readonly code: string;
+  readonly connection: ConnectionState;
+  readonly seat: Seat;
+  readonly moment: ShownMoment;
+  readonly voting: Voting;
+  readonly lesson: LessonActivity;
+  readonly turns: Turns;
+  readonly #connection: Connection;
+  readonly #token: SeatToken;
+  readonly #tab: SeatTab | null;
+  /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
+  readonly #ref = newReference();
+  #atDoor = $state(false);
+  #lostSeat = $state(false);
+  #waiting = $state(false);
+  #stopped = false;
+  /** This connection was told of a seat, though its code may still be on the way. */
+  #hasSeat = false;
+
+  readonly phase: StudentPhase = $derived.by(() => {
+    const { status } = this.connection;
+    const { kind } = status;
+    // The last view of a class that has ended stays there to be read.
+    const stays = this.ended && this.seat.picture !== null;
+    if (kind === 'gone' && !stays) return 'gone';
+    if (this.#atDoor) return 'door';
+    if (kind === 'refused' && !stays) return 'gone';
+    return this.seat.picture === null ? 'resuming' : 'seated';
+  });
+
+  /** `open` makes the connection; tests give one of their own. */
+  constructor(code: string, token: SeatToken, open = openConnection) {
+    this.code = code;
+    this.#token = token;
+    this.#atDoor = token.value === null;
+    this.#tab = token.isShared ? new SeatTab(code) : null;
+    this.#connection = open(code, STUDENT_EVENTS, async () => {
+      if (token.value !== null && (await this.#tab?.takeIfFree()) === false) return null;
+      return {
+        wire: WIRE_VERSION,
+        role: 'student',
+        token: token.value,
+        resume: token.value === null ? null : this.seat.resume,
+      };
+    });
+    this.connection = new ConnectionState(this.#connection);
+    this.seat = new Seat(this.#connection);
+    this.moment = new ShownMoment(this.#connection);
+    this.voting = new Voting(this.#connection);
+    this.lesson = new LessonActivity(this.#connection, this.seat);
+    this.turns = new Turns(this.#connection);
+    this.#connection.on('seat', () => {
+      this.#atDoor = false;
+      this.#hasSeat = true;
+    });
+    this.#connection.onStatus((status) => {
+      if (status.kind !== 'online') this.#hasSeat = false;
+      if (token.value === null) return;
+      if (status.kind === 'online') this.#expectSeat();
+      // Nobody's token any more: the seat was given up while this browser was away.
+      if (status.kind === 'refused' && status.reason === 'not-allowed') {
+        this.forget();
+        this.#lostSeat = true;
+        this.useHere();
+      }
+    });
+  }
+
+  get ended(): boolean {
+    const { status } = this.connection;
+    if (this.seat.news?.ended === true) return true;
+    if (status.kind === 'refused') return status.reason === 'ended' && !status.closed?.obstacle;
+    return status.kind === 'gone' && status.reason === 'ended';
+  }
+
+  /** The student's group. A lesson's script also has groups that exist only for grading: those with more than a letter. */
+  get group(): string | null {
+    const group = this.seat.news?.group ?? null;
+    return this.lesson.activity === null || group?.length === 1 ? group : null;
+  }
+
+  /** Whether a request can be sent at this moment. */
+  get canOperate(): boolean {
+    return this.connection.online && !this.ended && this.seat.news?.held === false;
+  }
+
+  /** True for somebody who had a seat and finds it gone. */
+  get lostSeat(): boolean {
+    return this.#lostSeat;
+  }
+
+  /** Every node has its student: this page asks for one again and again. */
+  get waiting(): boolean {
+    return this.#waiting;
+  }
+
+  /**
+   * Takes a seat under a name, or under one that the server picks. Where every node has its student it goes on asking:
+   * somebody leaves, the instructor has students share, or the next act has more nodes.
+   */
+  async join(name: string | null): Promise<Answer<'join'>> {
+    for (;;) {
+      const answer = await this.#join(name);
+      const isFull = !answer.ok && answer.code === 'full';
+      // Whoever waits does not lose their turn to a broken connection.
+      const goesOn =
+        isFull || (this.#waiting && !answer.ok && PASSING.has(answer.code) && this.#mayComeBack());
+      this.#waiting = goesOn && !this.#stopped;
+      if (!this.#waiting) return answer;
+      await new Promise((resolve) => setTimeout(resolve, WAIT_MS));
+    }
+  }
+
+  #mayComeBack(): boolean {
+    const { kind } = this.connection.status;
+    return kind !== 'refused' && kind !== 'gone' && kind !== 'closed';
+  }
+
+  async #join(name: string | null): Promise<Answer<'join'>> {
+    if (!(await this.#comesOnline())) return { ok: false, code: 'offline' };
+    const answer = await this.#connection.ask('join', { ref: this.#ref, name });
+    if (!answer.ok) return answer;
+    this.#token.value = answer.token;
+    this.#tab?.take();
+    // A browser that may not store anything will not find its seat again, and does not say that it will.
+    if (this.#token.value === answer.token) void this.#connection.ask('confirm', {});
+    return answer;
+  }
+
+  rename(name: string): Promise<Answer<'rename'>> {
+    return this.#connection.ask('rename', { name });
+  }
+
+  /** Gives the seat up for good. */
+  async leave(): Promise<Answer<'leave'>> {
+    const answer = await this.#connection.ask('leave', {});
+    if (answer.ok) this.forget();
+    return answer;
+  }
+
+  /** Comes back after having been sent away: another tab had the seat, or the server was offended. */
+  useHere(): void {
+    this.#tab?.take();
+    this.#connection.reconnect();
+  }
+
+  /** The seat is no more: the next connection asks for a new one. */
+  forget(): void {
+    this.#token.value = null;
+    this.#atDoor = true;
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.connection.stop();
+    this.seat.stop();
+    this.moment.stop();
+    this.voting.stop();
+    this.lesson.stop();
+    this.#connection.close();
+    this.#tab?.stop();
+  }
+
+  /** Waits for the connection: Join, pressed right after the page came, need not be pressed again. */
+  async #comesOnline(): Promise<boolean> {
+    const until = Date.now() + PATIENCE_MS;
+    while (!this.connection.online && Date.now() < until) {
+      const { kind } = this.connection.status;
+      if (kind === 'refused' || kind === 'gone') return false;
+      await new Promise((resolve) => setTimeout(resolve, 100));
+    }
+    return this.connection.online;
+  }
+
+  #expectSeat(): void {
+    setTimeout(() => {
+      if (!this.#hasSeat && this.seat.picture === null && this.connection.online) this.forget();
+    }, SEAT_MS);
+  }
+}

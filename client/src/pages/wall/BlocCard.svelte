@@ -1,0 +1,110 @@
+<script lang="ts">
+  import type { NodeId } from '../../../../shared/sim/operation.ts';
+  import type { Holdings } from '../../diagrams/stage/cluster/holdings.ts';
+  import GroupShape from '../../ui/GroupShape.svelte';
+  import { groupLook } from '../../ui/groups.ts';
+  import type { Ask } from './asks.ts';
+  import Asks from './Asks.svelte';
+  import type { Bloc } from './blocs.ts';
+  import Held from './Held.svelte';
+  import Live from './Live.svelte';
+  import { abilityOf, TONES } from './standing.ts';
+  import { wallWords as words } from './words.ts';
+
+  /** A part of the cluster: whether it can write, what it holds, and what became of what was asked there. */
+  type Props = {
+    /** Running nodes that take themselves for the leader, whether anybody follows or not. */
+    readonly leaders: readonly NodeId[];
+    readonly bloc: Bloc;
+    readonly holdings: Holdings | null;
+    readonly asks: readonly Ask[];
+    readonly names: Readonly<Record<NodeId, string>>;
+  };
+  let { bloc, holdings, asks, names, leaders }: Props = $props();
+
+  const GROUPS_MAX = 3;
+  const ability = $derived(bloc.side === null ? 'cannot' : abilityOf(bloc.side));
+  const believer = $derived(
+    bloc.side?.leader === null ? leaders.find((node) => bloc.nodes.includes(node)) : undefined,
+  );
+  const groups = $derived(bloc.groups.filter((group) => group !== '').slice(0, GROUPS_MAX));
+</script>
+
+<section
+  class={ability.replace(' ', '-')}
+  aria-label={bloc.name}
+  data-group={groups.length === 1 ? groupLook(groups[0] ?? '').hue : undefined}
+>
+  <h2>
+    {#each groups as group (group)}<GroupShape {group} letter={false} />{/each}
+    <span class="name" translate="no"
+      >{bloc.name}{#if believer !== undefined}<small>{words.believes(believer)}</small>{/if}</span
+    >
+    <span class={['can', TONES[ability]]}
+      ><i aria-hidden="true">{words.signs[ability]}</i> <Live text={words.short[ability]} /></span
+    >
+  </h2>
+  {#if holdings !== null && bloc.nodes.length > 0}<Held
+      {holdings}
+      nodes={bloc.nodes}
+      services={bloc.side?.keys ?? {}}
+    />{/if}
+  {#if asks.length > 0}<Asks {asks} {names} />{/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 0.8vh;
+    min-width: 0;
+    min-height: 0;
+    padding: 1.1vh 1.6vh;
+    overflow: hidden;
+    border: 0.5vh solid var(--group, var(--line-strong));
+    border-radius: 2.4vh;
+    background: linear-gradient(var(--group-tint, var(--surface)), var(--surface) 45%);
+  }
+  .cannot {
+    border-style: dashed;
+  }
+  h2 {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 0.35em;
+    font-size: 3.7vh;
+    line-height: 1.15;
+    white-space: nowrap;
+  }
+  .name {
+    flex: 1 1 0;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  h2 > :global(svg) {
+    width: 1.1em;
+    height: 1.1em;
+  }
+  small {
+    margin-left: 0.6em;
+    font-size: var(--wall-small);
+    font-weight: 650;
+  }
+  .can {
+    flex: none;
+  }
+  i {
+    font-style: normal;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .fail {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+</style>

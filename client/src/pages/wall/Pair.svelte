@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import Legend from '../../diagrams/stage/cluster/Legend.svelte';
+  import type { Watch } from '../../live/watch.svelte.ts';
+  import { fateOf, type Told } from './fates.ts';
+  import { clusterNames } from './names.ts';
+  import Pane from './Pane.svelte';
+  import Totals from './Totals.svelte';
+  import { wallWords as words } from './words.ts';
+
+  /** Two clusters side by side, above all of two systems under the same cut: what each of them pays. */
+  type Props = {
+    readonly clusters: readonly ClusterNews[];
+    readonly students: number;
+    readonly code: string;
+    readonly address: string;
+    readonly textMin: number;
+    readonly watchOf: (cluster: string) => Watch | null;
+    readonly onopen: (cluster: string) => void;
+  };
+  let { clusters, students, code, address, textMin, watchOf, onopen }: Props = $props();
+
+  const names = $derived(clusterNames(clusters));
+  const told = $derived(
+    clusters.map((cluster, index): Told => {
+      const fate = fateOf(cluster);
+      return { fate, subject: names[index] ?? '', did: words.did[fate](1, false) };
+    }),
+  );
+</script>
+
+<div class="pair">
+  <Totals {clusters} {told} aside={`${code}\n${address}`} />
+  <main>
+    {#each clusters as cluster, index (cluster.id)}
+      <Pane
+        {cluster}
+        name={names[index] ?? ''}
+        watch={watchOf(cluster.id)}
+        {textMin}
+        onopen={() => onopen(cluster.id)}
+      />
+    {/each}
+  </main>
+  <footer>
+    <Legend />
+    <p>{words.students(students)}</p>
+  </footer>
+</div>
+
+<style>
+  .pair {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+    height: 100%;
+    min-height: 0;
+  }
+  main {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 1.4vh;
+    min-height: 0;
+    padding: 1.4vh 1.4vh 0.6vh;
+  }
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0 2.4vh 0.8vh;
+    font-size: var(--wall-small);
+    font-weight: 650;
+  }
+</style>

@@ -1,0 +1,176 @@
+<script lang="ts">
+  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
+  import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
+  import type { Watch } from '../../live/watch.svelte.ts';
+  import { outcomeWords } from '../../text/operations.ts';
+  import OutcomeMark from '../../ui/OutcomeMark.svelte';
+  import { blocsOf } from './blocs.ts';
+  import Live from './Live.svelte';
+  import PaneSides from './PaneSides.svelte';
+  import { pauseOf } from './pause.ts';
+  import { standingOf } from './standing.ts';
+  import { withStranded } from './stranded.ts';
+  import { wallWords as words } from './words.ts';
+
+  /** One of two clusters side by side: its picture, and what became of its writes. */
+  type Props = {
+    readonly cluster: ClusterNews;
+    readonly name: string;
+    /** Null until there is a picture of this cluster. */
+    readonly watch: Watch | null;
+    readonly textMin: number;
+    readonly onopen: () => void;
+  };
+  let { cluster, name, watch, textMin, onopen }: Props = $props();
+
+  const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
+  const picture = $derived(watch?.moment?.picture ?? watch?.picture ?? null);
+  /** Read anew with each judgement of the situation: the fold itself advances in place. */
+  const seen = $derived.by(() => {
+    const situation = watch?.moment?.situation ?? watch?.situation ?? null;
+    const fold = watch?.moment?.fold ?? watch?.fold ?? null;
+    if (situation === null || fold === null || picture === null) return null;
+    const told = withStranded(situation, fold);
+    const { groups } = picture;
+    return {
+      sides: told.sides,
+      standing: standingOf(told, groups),
+      blocs: blocsOf(groups, told.sides).blocs,
+      holdings: holdingsOf(fold),
+    };
+  });
+  const pause = $derived(watch === null ? null : pauseOf(watch));
+  const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
+</script>
+
+<section aria-label={name}>
+  <h2>
+    <button type="button" aria-label={words.openCluster(name)} onclick={onopen}>{name}</button>
+    {#if seen !== null}
+      <p>
+        {#each seen.standing.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span
+          >{/each}
+      </p>
+    {/if}
+  </h2>
+  {#if seen !== null}<PaneSides blocs={seen.blocs} holdings={seen.holdings} />{:else}<div></div>{/if}
+  <div class="picture">
+    {#if picture !== null && watch !== null}
+      <Cluster
+        {picture}
+        inFlight={watch.moment === null ? watch.inFlight : null}
+        names={watch.names}
+        sides={seen?.sides ?? []}
+        holdings={seen?.holdings ?? null}
+        {textMin}
+      />
+    {/if}
+    {#if pause !== null}<p class="pause"><Live text={pause} /></p>{/if}
+  </div>
+  <ul aria-label={words.writes}>
+    {#each ENDS as end (end)}
+      <li class={[end, { none: writes[end] === 0 }]}>
+        <b><OutcomeMark outcome={end} size="0.8em" />{writes[end]}</b>
+        {end === 'lost' ? words.lost : outcomeWords[end].word}
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-rows: auto auto minmax(0, 1fr) auto;
+    gap: 1vh;
+    min-width: 0;
+    min-height: 0;
+    padding: 1.2vh 1.4vh;
+    border: 0.3vh solid var(--line);
+    border-radius: 1.6vh;
+    background: var(--surface);
+  }
+  h2 {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 1vh;
+    font-size: 5vh;
+    font-weight: 800;
+  }
+  h2 button {
+    min-width: 0;
+    padding: 0;
+    overflow: hidden;
+    border: 0;
+    background: none;
+    font-weight: inherit;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  h2 p {
+    flex: 1 1 0;
+    min-width: 45%;
+    font-size: var(--wall-small);
+    font-weight: 850;
+    line-height: 1.1;
+    text-align: right;
+  }
+  h2 p > span {
+    margin-left: 0.4em;
+  }
+  .picture {
+    position: relative;
+    min-height: 0;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    gap: 1vh;
+  }
+  li {
+    padding: 0.6vh;
+    border-radius: 1vh;
+    background: var(--sunken);
+    font-size: var(--wall-text);
+    font-weight: 650;
+    line-height: 1.1;
+    text-align: center;
+  }
+  b {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.2em;
+    font-size: 5vh;
+    font-weight: 850;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .fail,
+  .lost {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+  .none {
+    color: var(--ink-soft);
+  }
+  .none b {
+    font-weight: 500;
+  }
+  .none :global(svg) {
+    opacity: 0.35;
+  }
+  .pause {
+    position: absolute;
+    inset: auto 0 0;
+    background: var(--surface);
+    font-size: var(--wall-small);
+    font-weight: 700;
+    text-align: center;
+  }
+</style>

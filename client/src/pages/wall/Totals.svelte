@@ -1,0 +1,82 @@
+<script lang="ts">
+  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import Headline from './Headline.svelte';
+  import { toneOf, type Told } from './fates.ts';
+  import FateMark from './FateMark.svelte';
+  import { wallWords as words } from './words.ts';
+
+  /** Several clusters in one sentence across the wall; while time is held, that everybody looks up. */
+  type Props = {
+    readonly told: readonly Told[];
+    readonly clusters: readonly ClusterNews[];
+    readonly aside?: string;
+  };
+  let { told, clusters, aside = '' }: Props = $props();
+  const held = $derived(clusters.every((cluster) => cluster.held));
+</script>
+
+{#if held}
+  <Headline standing={null} over={{ word: words.held, text: words.heldText }} />
+{:else}
+  <header>
+    <h1>
+      {#each told as { fate, subject, did }, index (index)}
+        <span class="part">
+          {subject}
+          <span class={['did', toneOf(fate)]}><FateMark {fate} size="0.85em" /> {did}</span>{index + 1 <
+          told.length
+            ? ','
+            : ''}
+        </span>
+      {/each}
+    </h1>
+    {#if aside !== ''}<p>{aside}</p>{/if}
+  </header>
+{/if}
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 3vh;
+    height: 12.5vh;
+    padding: 0 2.4vh;
+    overflow: hidden;
+    border-bottom: 0.4vh solid var(--line);
+    background: var(--surface);
+  }
+  h1 {
+    display: flex;
+    flex: 1 1 0;
+    flex-wrap: wrap;
+    min-width: 0;
+    gap: 0 0.3em;
+    font-size: min(4.7vh, 2.8vw);
+    font-weight: 800;
+    line-height: 1.1;
+  }
+  .part {
+    white-space: nowrap;
+  }
+  .did :global(svg) {
+    vertical-align: -0.08em;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .fail {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+  p {
+    flex: none;
+    color: var(--ink-soft);
+    font-size: var(--wall-text);
+    font-weight: 650;
+    text-align: right;
+    white-space: pre-line;
+  }
+</style>

@@ -1,0 +1,197 @@
+<script lang="ts">
+  import type { Fold } from '../../../../shared/engine/door.ts';
+  import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
+  import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
+  import Legend from '../../diagrams/stage/cluster/Legend.svelte';
+  import { momentWords as moments } from '../../text/moments.ts';
+  import LiveScene from '../../diagrams/stage/scene/LiveScene.svelte';
+  import type { ViewChoice } from '../../diagrams/stage/scene/view-choice.ts';
+  import ViewSelect from '../../diagrams/stage/scene/ViewSelect.svelte';
+  import { clockTime } from '../../text/format.ts';
+  import type { Watch } from '../../live/watch.svelte.ts';
+  import { isSolo } from '../../ui/site.ts';
+  import { asksOf } from './asks.ts';
+  import BlocCard from './BlocCard.svelte';
+  import { blocsOf } from './blocs.ts';
+  import Headline from './Headline.svelte';
+  import JoinStrip from './JoinStrip.svelte';
+  import { lostLately } from '../../../../shared/analysis/lost-writes.ts';
+  import { pauseOf } from './pause.ts';
+  import { withStranded } from './stranded.ts';
+  import { standingOf } from './standing.ts';
+  import { wallWords as words } from './words.ts';
+
+  /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
+  type Props = {
+    readonly watch: Watch;
+    readonly fold: Fold;
+    readonly code: string;
+    readonly url: string;
+    readonly address: string;
+    /** The address is another than a while ago. */
+    readonly isNew: boolean;
+    /** No text smaller than this, pixels. */
+    readonly textMin: number;
+    /** Which of several clusters this is; null where there is but one. */
+    readonly place: string | null;
+  };
+  let { watch, fold, code, url, address, isNew, textMin, place }: Props = $props();
+
+  /** So many questions have room under what a bloc holds, by the number of blocs. */
+  const ASKS = [3, 4, 2, 1, 1];
+  let view = $state<ViewChoice | null>(null);
+  const moment = $derived(watch.moment);
+  const picture = $derived(moment?.picture ?? watch.picture);
+  const situation = $derived.by(() => {
+    const found = moment?.situation ?? watch.situation;
+    return found === null ? null : withStranded(found, moment?.fold ?? fold);
+  });
+  const lesson = $derived.by(() => {
+    void watch.now;
+    return fold.class;
+  });
+  const system = $derived(fold.plan.system);
+  /** Read anew with each judgement of the situation: the fold itself advances in place. */
+  const data = $derived.by(() => {
+    void situation;
+    const shown = moment?.fold ?? fold;
+    return { holdings: holdingsOf(shown), lost: lostLately(shown), shown };
+  });
+  const standing = $derived(
+    situation === null || picture === null ? null : standingOf(situation, picture.groups),
+  );
+  const parts = $derived(blocsOf(picture?.groups ?? [], situation?.sides ?? []));
+  const people = $derived(
+    new Set((picture?.nodes ?? []).flatMap(({ id, seat }) => (seat === 'bot' ? [] : [id]))),
+  );
+  const asking = $derived.by(() => {
+    void watch.now;
+    const { shown, lost, holdings } = data;
+    return { operations: shown.world.operations, now: shown.now, lost, people, holdings };
+  });
+  const most = $derived(ASKS[parts.blocs.length] ?? 1);
+</script>
+
+<div class="wall">
+  <Headline
+    {standing}
+    pause={pauseOf(watch)}
+    over={lesson.ended
+      ? { word: system.title, text: words.ended }
+      : moment !== null
+        ? { word: moments.wallAt(clockTime(moment.at)), text: situation?.text ?? '' }
+        : lesson.held
+          ? { word: words.held, text: words.heldText }
+          : null}
+  />
+  <main class={{ explained: view !== null }}>
+    <div class="seen">
+      <div class="picture">
+        {#if view !== null}
+          <LiveScene fold={data.shown} revision={data} {view} names={watch.names} />
+        {:else if picture !== null}
+          <Cluster
+            {picture}
+            inFlight={moment === null ? watch.inFlight : null}
+            names={watch.names}
+            sides={situation?.sides ?? []}
+            holdings={data.holdings}
+            {textMin}
+          />
+        {/if}
+      </div>
+      <footer>
+        {#if !lesson.ended && !isSolo}<JoinStrip {code} {url} {address} {isNew} />{/if}
+        <div class="legend">
+          {#if place !== null}<p class="place">{place}</p>{/if}
+          {#if view === null}<Legend />{/if}
+          <ViewSelect bind:value={view} />
+        </div>
+      </footer>
+    </div>
+    <div class={['blocs', `of-${parts.blocs.length}`]}>
+      {#each parts.blocs as bloc (`${bloc.groups.join(' ')} ${bloc.nodes[0] ?? ''}`)}
+        <BlocCard
+          {bloc}
+          holdings={data.holdings}
+          asks={asksOf(asking, bloc.nodes, most)}
+          names={watch.names}
+          leaders={situation?.leaders ?? []}
+        />
+      {/each}
+      {#if parts.more > 0}<p class="more">{words.moreSides(parts.more)}</p>{/if}
+    </div>
+  </main>
+</div>
+
+<style>
+  .wall {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr);
+    height: 100%;
+    min-height: 0;
+  }
+  main {
+    display: grid;
+    grid-template-columns: minmax(0, 48fr) minmax(0, 52fr);
+    gap: 1.6vh;
+    min-height: 0;
+    padding: 1.6vh;
+  }
+  .explained {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .explained .blocs {
+    display: none;
+  }
+  .seen,
+  .blocs {
+    display: grid;
+    gap: 1.2vh;
+    min-width: 0;
+    min-height: 0;
+  }
+  .seen {
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+  .picture {
+    position: relative;
+    min-height: 0;
+  }
+  .blocs {
+    grid-auto-rows: minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .of-3 {
+    --scale: 0.72;
+  }
+  .of-4 {
+    --scale: 0.5;
+  }
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 1.6vh;
+  }
+  .legend > :global(ul) {
+    display: grid;
+    grid-template-columns: repeat(2, auto);
+    justify-content: start;
+    gap: 0 0.7em;
+  }
+  .legend :global(:is(label, select)) {
+    font-size: var(--wall-small);
+  }
+  /* At the width of its longest option it would reach under the groups' cards. */
+  main:not(.explained) .legend :global(select) {
+    width: 9em;
+  }
+  .place,
+  .more {
+    font-size: var(--wall-text);
+    font-weight: 750;
+    line-height: 1.15;
+  }
+</style>

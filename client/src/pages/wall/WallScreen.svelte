@@ -1,0 +1,298 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { announce } from '../../ui/announce.svelte.ts';
+  import { common } from '../../text/common.ts';
+  import { wallWords as words } from './words.ts';
+  import { questionWords } from '../../text/questions.ts';
+  import { refusalText } from '../../text/refusals.ts';
+  import { typedAddress } from '../../features/slides/join-details.ts';
+  import PollView from '../../features/slides/PollView.svelte';
+  import SlideView from '../../features/slides/SlideView.svelte';
+  import Button from '../../ui/Button.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { theme } from '../../ui/theme.svelte.ts';
+  import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
+  import { fetchActs } from '../../net/acts.ts';
+  import { fetchEnding } from '../../net/ending.ts';
+  import Clusters from './Clusters.svelte';
+  import Ending from './Ending.svelte';
+  import JoinCard from './JoinCard.svelte';
+  import { Narrator } from './narrator.ts';
+  import { NewAddress } from './new-address.svelte.ts';
+  import NewOwner from './NewOwner.svelte';
+  import NextAct from './NextAct.svelte';
+  import Pair from './Pair.svelte';
+  import { withStranded } from './stranded.ts';
+  import { Wall as WallState } from './wall-state.svelte.ts';
+  import Wall from './Wall.svelte';
+
+  /** `/screen/CODE`: what the class sees. No controls, nothing private. Keys: J join card, F full screen. */
+  let { code }: { readonly code: string } = $props();
+
+  const room = $derived(parseRoomCode(code));
+  let wall = $state.raw<WallState | null>(null);
+  let height = $state(720);
+
+  $effect(() => {
+    if (room === null) return;
+    const opened = new WallState(room);
+    wall = opened;
+    return () => opened.close();
+  });
+  $effect(() => {
+    void wall?.watch.now;
+    void wall?.watch.picture;
+    void wall?.classroom.news;
+    wall?.notice();
+  });
+  onMount(() => {
+    const wakeLock = new ScreenWakeLock();
+    // A projector in a lit room washes dark pages out; who wants one anyway has said so.
+    if (theme.choice === 'auto') document.documentElement.dataset.theme = 'light';
+    return () => {
+      document.documentElement.dataset.theme = theme.shown;
+      newAddress.close();
+      wakeLock.stop();
+    };
+  });
+
+  const watch = $derived(wall?.watch ?? null);
+  const newAddress = new NewAddress();
+  $effect(() => newAddress.see(watch?.joinUrls[0] ?? null));
+  /** Of the cluster that is shown alone: of many, nobody could follow all. */
+  const narrated = $derived(wall?.view === 'one' ? (watch?.fold ?? null) : null);
+  const narrator = $derived(narrated === null ? null : new Narrator());
+  $effect(() => {
+    const { situation = null, picture = null, moment = null } = watch ?? {};
+    if (narrator === null || narrated === null || situation === null || picture === null || moment !== null)
+      return;
+    const news = narrator.read(withStranded(situation, narrated), picture.groups, narrated.now);
+    if (news.length > 0) announce(news.join(' '));
+  });
+
+  const url = $derived(
+    watch?.joinUrls[0] ?? (room === null ? '' : location.origin + pathOf({ name: 'join', code: room })),
+  );
+  const address = $derived(typedAddress(url));
+  const shown = $derived(room === null ? '' : formatRoomCode(room));
+  const join = $derived({ code: shown, url, isNewAddress: newAddress.isNew });
+  const slide = $derived(wall?.classroom.slide ?? null);
+  const news = $derived(wall?.classroom.news ?? null);
+  const joined = $derived.by(() => {
+    if (news !== null) return news.students;
+    void watch?.picture;
+    return Object.values(watch?.fold?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
+  });
+  /** A question in free play. In a lesson the slide shows it. */
+  const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
+  /** While the run decides it, everybody looks at the cluster. */
+  const question = $derived(asked?.is === 'closed' ? null : asked);
+  /** A goal is read while the class tries: it stays in sight of the picture. */
+  const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
+  const status = $derived(wall?.connection.status ?? null);
+  const stopped = $derived.by(() => {
+    if (room === null) return words.notFound;
+    if (watch !== null && watch.failure !== null) return words.failed(watch.failure);
+    if (status?.kind === 'refused') return refusalText(status);
+    return status?.kind === 'gone' ? common.gone[status.reason] : null;
+  });
+  const textMin = $derived(Math.max(20, Math.min(36, height * 0.026)));
+  /** Which of several clusters is shown alone. */
+  const place = $derived.by(() => {
+    const { clusters = [] } = news ?? {};
+    const number = clusters.findIndex(({ id }) => id === watch?.fold?.header.id) + 1;
+    return clusters.length > 1 && number > 0 ? words.clusterOf(number, clusters.length) : null;
+  });
+  const origin = $derived(url === '' ? location.origin : new URL(url).origin);
+  const replay = $derived(status?.kind === 'refused' ? (status.closed?.recording ?? null) : null);
+</script>
+
+<svelte:head><title>{words.title(shown)}</title></svelte:head>
+<svelte:window
+  bind:innerHeight={height}
+  onkeydown={(event) => wall?.onKey(event)}
+  onpointermove={() => wall?.onPointer()}
+/>
+
+<!-- Live text would be left behind by a browser that translates the page; the parts that follow say so themselves. -->
+<div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]} translate="no">
+  {#if stopped !== null}
+    {#await replay === null || room === null ? null : Promise.all([fetchActs(room), fetchEnding(room)])}
+      <main class="calm"><p>{stopped}</p></main>
+    {:then closed}
+      {#if closed !== null && closed[0].length > 0}
+        <Ending acts={closed[0]} ending={closed[1]} {origin} />
+      {:else}
+        <main class="calm">
+          <p>{stopped}</p>
+          {#if replay !== null}
+            <Button size="l" href={pathOf({ name: 'replay', id: replay })}>{words.replay}</Button>
+          {/if}
+        </main>
+      {/if}
+    {/await}
+  {:else if wall?.view === 'slide' && slide !== null}
+    <!-- The storyboard script waits for these attributes. -->
+    <main data-slide={slide.index} data-playing={'isPlaying' in slide.content && slide.content.isPlaying}>
+      <h1 class="unseen">{slide.lesson.title}</h1>
+      <SlideView
+        {slide}
+        code={shown}
+        joinUrl={url}
+        isNewAddress={newAddress.isNew}
+        poll={wall.classroom.question}
+      />
+    </main>
+  {:else if wall !== null && watch !== null && watch.fold !== null}
+    {@const { view, classroom } = wall}
+    {@const open = (cluster: string) => wall?.enlarge(cluster)}
+    {#if view === 'results' && wall.results !== null}
+      <Ending acts={wall.results} ending={classroom.ending} {origin} />
+    {:else if view === 'act' && news !== null}
+      <NextAct clusters={news.clusters} />
+    {:else if question !== null}
+      <main>
+        <h1 class="unseen">{words.title(shown)}</h1>
+        <PollView poll={question} {join} />
+      </main>
+    {:else if view === 'join'}
+      <main>
+        <h1 class="unseen">{words.title(shown)}</h1>
+        <JoinCard {join} {joined} names={watch.names} />
+      </main>
+    {:else if view === 'many'}
+      <Clusters
+        clusters={classroom.onWall}
+        students={joined}
+        code={shown}
+        {url}
+        {address}
+        isNew={newAddress.isNew}
+        onopen={open}
+      />
+    {:else if view === 'two'}
+      <Pair
+        clusters={classroom.onWall}
+        students={joined}
+        code={shown}
+        address={newAddress.isNew ? `${words.newAddress}: ${address}` : address}
+        {textMin}
+        watchOf={(cluster) => wall?.watchOf(cluster) ?? null}
+        onopen={open}
+      />
+    {:else}
+      <Wall
+        {watch}
+        fold={watch.fold}
+        code={shown}
+        {url}
+        {address}
+        isNew={newAddress.isNew}
+        {textMin}
+        {place}
+      />
+      {#if wall.isLarge}
+        <button type="button" class="back" onclick={() => wall?.enlarge(null)}
+          ><span>{words.allClusters}</span></button
+        >
+      {/if}
+    {/if}
+  {:else}
+    <main class="calm"><p>{words.waiting}</p></main>
+  {/if}
+  {#if wall?.classroom.owner?.before && stopped === null}
+    {#key wall.classroom.owner}<NewOwner {...wall.classroom.owner} />{/key}
+  {/if}
+  {#if goal !== null && stopped === null}
+    <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
+  {/if}
+  {#if status !== null && stopped === null && status.kind !== 'online' && watch?.fold}
+    <p class="strip" role="status">{words.offline}</p>
+  {:else if watch?.fold && !watch.instructorHere}
+    <p class="strip mild" role="status">{words.instructorAway}</p>
+  {/if}
+</div>
+
+<style>
+  .screen {
+    --wall-text: clamp(24px, 3.2vh, 48px);
+    --wall-small: clamp(20px, 2.6vh, 36px);
+    position: fixed;
+    inset: 0;
+    display: grid;
+    /* Trouble with the connection has a row of its own: it must not lie over the legend. */
+    grid-template-rows: minmax(0, 1fr);
+    grid-auto-rows: auto;
+    overflow: hidden;
+    background: var(--ground);
+  }
+  .still {
+    cursor: none;
+  }
+  .calm {
+    display: grid;
+    gap: 4vh;
+    place-content: center;
+    place-items: center;
+    height: 100%;
+    padding: 4vw;
+    font-size: 6vh;
+    font-weight: 700;
+    text-align: center;
+  }
+  /* A press anywhere leads back, as a press has led here. The label keeps clear of the QR code. */
+  .back {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    align-items: start;
+    padding: 15vh 1.6vh 0;
+    border: 0;
+    background: none;
+    font-size: var(--wall-small);
+    font-weight: 700;
+    cursor: pointer;
+  }
+  .back span {
+    padding: 0.4vh 1.6vh;
+    border: 0.3vh solid var(--ink);
+    border-radius: 99vh;
+    background: var(--surface);
+  }
+  .goal {
+    padding: 0.8vh 1.6vh;
+    border-top: 0.4vh solid var(--accent);
+    background: var(--surface);
+    font-size: var(--wall-text);
+    line-height: 1.15;
+    text-wrap: balance;
+  }
+  .goal b {
+    color: var(--accent);
+  }
+  .strip {
+    display: grid;
+    place-items: center;
+    min-height: max(5.6vh, 42px);
+    padding: 0.6vh 2vw;
+    background: repeating-linear-gradient(-45deg, var(--system) 0 18px, var(--system-stripe) 18px 36px);
+    color: var(--on-system);
+    font-size: var(--wall-text);
+    font-weight: 700;
+    text-align: center;
+  }
+  /* Over the picture's own line of reasons: a row of its own would move every node. */
+  .one > .strip {
+    position: absolute;
+    inset: 8.6vh 0 auto;
+    min-height: 4.8vh;
+    padding-block: 0;
+  }
+  .mild {
+    justify-self: start;
+    min-height: 0;
+    padding: 0.4vh 1.6vh;
+    font-size: var(--wall-small);
+  }
+</style>

@@ -1,0 +1,80 @@
+import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
+import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { listed } from './names.ts';
+import type { ToldSide } from './stranded.ts';
+import { wallWords as words } from './words.ts';
+
+/** Nodes of one group that are on the same side: the wall says of each bloc what it holds and what it can do. */
+export type Bloc = {
+  readonly name: string;
+  /** The groups that it has nodes of, for their shapes and hues. */
+  readonly groups: readonly string[];
+  readonly nodes: readonly NodeId[];
+  /** Null where none of its nodes runs. */
+  readonly side: ToldSide | null;
+};
+
+/** More have no room for words that can be read from the last row. */
+const BLOCS_MAX = 4;
+/** Longer names are counted instead. */
+const NAME_MAX = 16;
+
+/**
+ * The cluster in few parts, in the order of the picture. Groups keep their places while links are cut along them, so
+ * that nothing jumps; many groups are put together by side.
+ */
+export function blocsOf(
+  groups: readonly GroupPicture[],
+  sides: readonly ToldSide[],
+): { readonly blocs: readonly Bloc[]; readonly more: number } {
+  const byGroup = groups.flatMap((group): Bloc[] => {
+    const parts = sides.flatMap((side): Bloc[] => {
+      const nodes = group.nodes.filter((node) => side.nodes.includes(node));
+      return nodes.length === 0 ? [] : [{ name: '', groups: [group.name], nodes, side }];
+    });
+    return parts.length > 0 ? parts : [{ name: '', groups: [group.name], nodes: [], side: null }];
+  });
+  const bySide = inOrder(sides, groups).map((side): Bloc => {
+    const own = groups.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
+    return { name: '', groups: own.map(({ name }) => name), nodes: side.nodes, side };
+  });
+  const all = byGroup.length <= BLOCS_MAX || bySide.length === 0 ? byGroup : bySide;
+  const blocs = all.length > BLOCS_MAX ? all.slice(0, BLOCS_MAX - 1) : all;
+  return {
+    blocs: blocs.map((bloc) => ({ ...bloc, name: nameOf(bloc, groups, sides) })),
+    more: all.length - blocs.length,
+  };
+}
+
+/** Sides in the order of the picture: they come by size, which changes. */
+export function inOrder(sides: readonly ToldSide[], groups: readonly GroupPicture[]): readonly ToldSide[] {
+  const placeOf = ({ nodes }: ToldSide): number =>
+    groups.findIndex((group) => group.nodes.some((node) => nodes.includes(node)));
+  return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** A side by its groups where it has them whole, by its nodes where they are few: `A`, `n1`, `A and n4`, `7 nodes`. */
+export function sideName(
+  { nodes }: Pick<Bloc, 'nodes'>,
+  groups: readonly GroupPicture[],
+  sides: readonly ToldSide[],
+): string {
+  const names = groups.flatMap((group): readonly string[] => {
+    const own = group.nodes.filter((node) => nodes.includes(node));
+    if (own.length === 0) return [];
+    // Nodes that are down are on no side: a group is whole without them.
+    const isElsewhere = group.nodes.some(
+      (node) => !own.includes(node) && sides.some((side) => side.nodes.includes(node)),
+    );
+    return isElsewhere || group.name === '' ? own : [group.name];
+  });
+  const text = listed(names);
+  return text.length <= NAME_MAX ? text : words.nodes(nodes.length);
+}
+
+function nameOf(bloc: Bloc, groups: readonly GroupPicture[], sides: readonly ToldSide[]): string {
+  const [group = ''] = bloc.groups;
+  const text = bloc.nodes.length === 0 ? group : sideName(bloc, groups, sides);
+  return text === group ? clusterWords.group(group) : text;
+}

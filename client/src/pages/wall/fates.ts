@@ -1,0 +1,83 @@
+import type { Headline } from '../../../../shared/analysis/situation.ts';
+import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { outcomeWords } from '../../text/operations.ts';
+import type { Fate, Tone } from './headline-look.ts';
+import { wallWords as words } from './words.ts';
+
+type Summary = NonNullable<ClusterNews['summary']>;
+
+/** In the order in which a sentence names them. */
+const TOLD = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-quorum'] as const;
+/** Clusters that nobody can write to now. */
+const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
+
+/** What some clusters have in common, as a part of a sentence. */
+export type Told = { readonly fate: Fate; readonly subject: string; readonly did: string };
+
+export function fateOf({ summary }: ClusterNews): Fate {
+  if (summary === null) return 'unseen';
+  const { headline, conflicts, writes } = summary;
+  if (writes.lost > 0) return 'lost';
+  if (conflicts > 0) return 'conflicts';
+  if (headline === 'split-brain') return 'split-brain';
+  if (writes.fail + writes.info > 0) return writes.fail >= writes.info ? 'fail' : 'info';
+  if (SHUT.has(headline)) return 'no-quorum';
+  return writes.ok > 0 ? 'ok' : 'ready';
+}
+
+export function toneOf(fate: Fate): Tone | null {
+  switch (fate) {
+    case 'lost':
+    case 'split-brain':
+      return 'fail';
+    case 'ok':
+      return 'ok';
+    case 'ready':
+    case 'unseen':
+      return null;
+    default:
+      return 'info';
+  }
+}
+
+/** The fate in a word or two, with its number, for a small picture. */
+export function fateText(cluster: ClusterNews): string {
+  const { summary } = cluster;
+  const fate = fateOf(cluster);
+  if (summary === null) return '…';
+  switch (fate) {
+    case 'lost':
+      return `${summary.writes.lost} ${words.lost}`;
+    case 'conflicts':
+      return words.conflicts(summary.conflicts);
+    case 'ok':
+    case 'fail':
+    case 'info':
+      return `${summary.writes[fate]} ${outcomeWords[fate].word}`;
+    default:
+      return isUneven(summary) ? words.cut : clusterWords.headline[summary.headline].toLowerCase();
+  }
+}
+
+/** True where one word for the best side would hide those who are cut off from it. */
+export function isUneven({ headline, sides }: Summary): boolean {
+  return sides.length > 1 && (headline === 'quorum' || headline === 'serving');
+}
+
+/** All clusters in one sentence: `14 clusters lost writes, 6 refused them`. Those of which nothing bad is known go unsaid. */
+export function totalsOf(clusters: readonly ClusterNews[]): readonly Told[] {
+  const fates = clusters.map(fateOf);
+  const told: Told[] = [];
+  let hasNamedWrites = false;
+  for (const fate of TOLD) {
+    const count = fates.filter((one) => one === fate).length;
+    if (count === 0) continue;
+    const subject = told.length === 0 ? words.clusters(count) : String(count);
+    told.push({ fate, subject, did: words.did[fate](count, hasNamedWrites) });
+    hasNamedWrites ||= fate === 'lost' || fate === 'fail' || fate === 'info';
+  }
+  if (told.length > 0) return told;
+  const fate = fates.includes('ok') ? 'ok' : 'ready';
+  return [{ fate, subject: words.clusters(clusters.length), did: words.did[fate](clusters.length, false) }];
+}

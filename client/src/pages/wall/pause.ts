@@ -1,0 +1,17 @@
+import type { Watch } from '../../live/watch.svelte.ts';
+import { wallWords as words } from './words.ts';
+
+/** Says whose decisions a cluster's time is paused for; null while it is not. */
+export function pauseOf({ fold, now, entries }: Pick<Watch, 'fold' | 'now' | 'entries'>): string | null {
+  // The fold advances in place, and a choice adds an entry without moving the time.
+  void entries;
+  if (fold === null) return null;
+  const awaited = fold.world.nodes.flatMap((node) => {
+    const [open, seat] = [fold.world.decision?.(node), fold.class.seats[node]];
+    return open?.chosen === null && seat?.by === 'student' && seat.is === 'here'
+      ? [{ node, due: open.due }]
+      : [];
+  });
+  // The server stops just before the rule would decide.
+  return awaited.some(({ due }) => due - 1 <= now) ? words.deciding(awaited.map(({ node }) => node)) : null;
+}

@@ -1,0 +1,110 @@
+import type { Headline } from '../../../../shared/analysis/situation.ts';
+import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
+import { headlineTones } from '../../diagrams/stage/cluster/tones.ts';
+import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { whyOf } from '../../diagrams/stage/cluster/late.ts';
+import { inOrder, sideName } from './blocs.ts';
+import type { Tone } from './headline-look.ts';
+import type { ToldSide, ToldSituation } from './stranded.ts';
+import { listed } from './names.ts';
+import { wallWords as words } from './words.ts';
+
+/** What a side can do about writes. */
+export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
+
+/** The first answer that the last row wants: who can write. Each part has the colour of what it says. */
+export type Standing = {
+  readonly parts: readonly { readonly text: string; readonly tone: Tone }[];
+  /** The sign beside it. */
+  readonly sign: Headline | 'cut';
+  readonly tone: Tone;
+  /** The field's word for it, to be learnt in passing; empty while the sides differ, each has its own in the picture. */
+  readonly term: string;
+  readonly why: string;
+};
+
+/** The colour of each ability. */
+export const TONES: Readonly<Record<Ability, Tone>> = {
+  can: 'ok',
+  partly: 'info',
+  'not yet': 'info',
+  cannot: 'fail',
+};
+const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
+/** So many names have room in a line that is read from afar. */
+const NAMES_MAX = 3;
+
+export function abilityOf({ state, isStranded }: Pick<ToldSide, 'state' | 'isStranded'>): Ability {
+  if (isStranded) return 'cannot';
+  switch (state) {
+    case 'quorum':
+    case 'serving':
+      return 'can';
+    case 'partly':
+      return 'partly';
+    case 'electing':
+      return 'not yet';
+    case 'no-quorum':
+    case 'down':
+      return 'cannot';
+  }
+}
+
+/** Says who can write. A part of the room that is cut off from those who can is never left out. */
+export function standingOf(situation: ToldSituation, groups: readonly GroupPicture[]): Standing {
+  const { headline, conflicts, isSplit } = situation;
+  const sides = inOrder(situation.sides, groups);
+  const tone = headlineTones[headline];
+  const whole = { sign: headline, tone, term: clusterWords.headline[headline], why: whyOf(situation) };
+  const saying = (said: string): Standing => ({ ...whole, parts: [{ text: said, tone }] });
+  if (headline === 'healing') return saying(words.healing);
+  if (headline === 'conflicts')
+    return { ...saying(words.meet(conflicts)), term: `${whole.term} ${conflicts}` };
+  const sidesThat = (ability: Ability): readonly ToldSide[] =>
+    sides.filter((side) => abilityOf(side) === ability);
+  const nameAll = (some: readonly ToldSide[]): string =>
+    some.length > NAMES_MAX
+      ? words.sidesCounted(some.length)
+      : listed(some.map((side) => sideName(side, groups, sides)));
+  const shut = sidesThat('cannot');
+  if (isSplit) {
+    const apart = nameAll(sides.filter((side) => !shut.includes(side)));
+    const rest = shut.length === 0 ? [] : [{ text: words.cannot(nameAll(shut)), tone }];
+    return { ...whole, parts: [{ text: words.apart(apart), tone }, ...rest] };
+  }
+  const present = ORDER.filter((ability) => sidesThat(ability).length > 0);
+  const [best = 'cannot'] = present;
+  if (sides.length < 2 || (present.length === 1 && best !== 'can')) {
+    return saying(
+      best === 'can' || best === 'partly' ? words.can[best](runners(groups, sides)) : words.nobody[best],
+    );
+  }
+  const parts = present.map((ability) => {
+    const names = nameAll(sidesThat(ability));
+    const said =
+      ability === 'cannot'
+        ? words.cannot(names)
+        : ability === 'not yet'
+          ? words.notYet(names)
+          : words.can[ability](names);
+    return { text: said, tone: TONES[ability] };
+  });
+  const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
+  const why = worst === undefined ? '' : `${sideName(worst, groups, sides)}: ${firstOf(worst.text)}`;
+  return { parts, sign: 'cut', tone: 'info', term: '', why };
+}
+
+/** Who is meant where there is one side: everybody, or all but those whose nodes are down. */
+function runners(groups: readonly GroupPicture[], sides: readonly ToldSide[]): string {
+  const missing = groups.flatMap(({ nodes }) =>
+    nodes.filter((node) => !sides.some((side) => side.nodes.includes(node))),
+  );
+  if (missing.length === 0) return words.everybody;
+  return missing.length <= NAMES_MAX ? words.allBut(listed(missing)) : words.runners;
+}
+
+/** The first sentence of a system's words about a side: it tells more than a wall has room for. */
+function firstOf(text: string): string {
+  const first = /^.*?(?=[.;](?: |$))/.exec(text)?.[0] ?? text;
+  return `${first}.`;
+}

@@ -1,0 +1,187 @@
+import { untrack } from 'svelte';
+import { belongingOf } from '../../../../shared/classroom/recording-id.ts';
+import type { ActResult } from '../../../../shared/wire/act-result.ts';
+import type { ServerPayload } from '../../../../shared/wire/events.ts';
+import { ClassroomState } from '../../live/classroom.svelte.ts';
+import type { ConnectionState } from '../../live/connection.svelte.ts';
+import type { Watch } from '../../live/watch.svelte.ts';
+import { openConnection } from '../../net/connection.ts';
+import { isSolo } from '../../ui/site.ts';
+import { Sight } from './sight.svelte.ts';
+
+/** How long the cursor stays after it was moved. */
+const CURSOR_MS = 3000;
+/** How long the wall has nothing but the name of the system that is played from now on. */
+const ACT_MS = 4000;
+
+/** What the wall shows: a lesson's slide, how to join, the next act, one cluster, two side by side, many small ones, or how it all went. */
+type View = 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
+
+/** The wall: a watched classroom, and what its keys and the mouse do. */
+export class Wall {
+  readonly classroom = new ClassroomState();
+  cursorHidden = $state(false);
+  /** The cluster that somebody has pressed on, to see it large. */
+  #large: string | null = $state(null);
+  /** True while J has turned the join card round: on while the class runs, off in the lobby. */
+  #turned = $state(false);
+  /** Latched: a class that has begun does not go back to its lobby when all is healed. */
+  #begun = $state(false);
+  #actBegins = $state(false);
+  /** The other one of two clusters side by side. */
+  #second: Sight | null = $state.raw(null);
+  #secondOf: string | null = null;
+  /** What the classroom was like when it was heard of last. */
+  #known: { readonly act: number; readonly wall: string; readonly ended: boolean } | null = null;
+  #slideIndex: number | undefined;
+  readonly #code: string;
+  readonly #open: typeof openConnection;
+  readonly #first: Sight;
+  #cursorTimer: ReturnType<typeof setTimeout> | undefined;
+  #actTimer: ReturnType<typeof setTimeout> | undefined;
+
+  /** How the acts went, once all are over and counted; null before. */
+  readonly results: readonly (readonly ActResult[])[] | null = $derived.by(() => {
+    const { ended = false, past = [], clusters = [] } = this.classroom.news ?? {};
+    const hasLast = past.at(-1)?.some(({ recording }) => clusters.some(({ id }) => id === recording));
+    return ended && hasLast === true ? past : null;
+  });
+
+  readonly view: View = $derived.by(() => {
+    const { news, onWall, slide } = this.classroom;
+    if (this.results !== null && !this.#turned && this.watch.moment === null) return 'results';
+    if (slide !== null && news?.ended !== true) {
+      if (this.#turned && !isSolo) return 'join';
+      // A moment of the past that the teacher shows needs the whole cluster.
+      return this.watch.moment === null ? 'slide' : 'one';
+    }
+    // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
+    const shown = this.watch.fold?.header.id;
+    if (this.#actBegins || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
+    if (news?.ended !== true && this.#begun === this.#turned && !isSolo) return 'join';
+    if (this.#large !== null && this.#first.shows === this.#large) return 'one';
+    return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
+  });
+
+  /** `open` makes connections; tests give their own. */
+  constructor(code: string, open = openConnection) {
+    this.#code = code;
+    this.#open = open;
+    this.#first = new Sight(code, () => this.#large, open);
+    this.classroom.listen(this.#first.socket);
+    this.#first.socket.on('classroom', (news) => this.#follow(news));
+    this.#first.socket.on('slide', ({ slide }) => {
+      // The next slide takes the join card away.
+      if (slide?.index !== this.#slideIndex) this.#turned = false;
+      this.#slideIndex = slide?.index;
+    });
+  }
+
+  get connection(): ConnectionState {
+    return this.#first.connection;
+  }
+
+  /** Of the cluster that is shown alone, or first. */
+  get watch(): Watch {
+    return this.#first.watch;
+  }
+
+  /** Of one cluster beside another; null until there is a picture of it. */
+  watchOf(cluster: string): Watch | null {
+    return [this.#first, this.#second].find((sight) => sight?.shows === cluster)?.watch ?? null;
+  }
+
+  /** One of several clusters is shown large, because somebody has pressed on it. */
+  get isLarge(): boolean {
+    return this.#large !== null;
+  }
+
+  /** Shows a cluster large, or with null all of them again. */
+  enlarge(cluster: string | null): void {
+    if (this.#large === cluster) return;
+    this.#large = cluster;
+    void this.#first.socket.ask('look', { cluster });
+  }
+
+  /** Sees to what follows from the news: the end of the lobby, and a second socket for a second picture. To be called whenever there are any. */
+  notice(): void {
+    if (!this.#begun && this.#hasBegun()) {
+      this.#begun = true;
+      this.#turned = false;
+    }
+    const { news, onWall } = this.classroom;
+    const isPair = onWall.length === 2 && onWall.some(({ id }) => id === news?.looksAt);
+    const other =
+      isPair && !this.isLarge ? (onWall.find(({ id }) => id !== news?.looksAt)?.id ?? null) : null;
+    if (other === this.#secondOf) return;
+    this.#secondOf = other;
+    untrack(() => this.#second?.close());
+    this.#second = other === null ? null : new Sight(this.#code, () => other, this.#open);
+  }
+
+  onKey(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+    if (event.key === 'j' || event.key === 'J') this.#turned = !this.#turned;
+    else if (event.key === 'f' || event.key === 'F') void toggleFullScreen();
+    else if (event.key === 'Escape') this.enlarge(null);
+  }
+
+  onPointer(): void {
+    this.cursorHidden = false;
+    clearTimeout(this.#cursorTimer);
+    this.#cursorTimer = setTimeout(() => (this.cursorHidden = true), CURSOR_MS);
+  }
+
+  close(): void {
+    clearTimeout(this.#cursorTimer);
+    clearTimeout(this.#actTimer);
+    this.#second?.close();
+    this.#first.close();
+  }
+
+  /** True once anything has happened to a cluster: before, the wall is there for joining. */
+  #hasBegun(): boolean {
+    const { news } = this.classroom;
+    const isElsewhere = news?.clusters.some(({ summary }) => {
+      const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
+      return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
+    });
+    if (isElsewhere === true || (news?.act ?? 1) > 1) return true;
+    const { fold } = this.watch;
+    if (fold === null) return false;
+    const { world, header } = fold;
+    return (
+      world.operations.length > 0 ||
+      world.faults.length > 0 ||
+      header.nodes.some((node) => !world.node(node).up || world.node(node).paused)
+    );
+  }
+
+  #follow({ act, wall, ended }: ServerPayload<'classroom'>): void {
+    const before = this.#known;
+    this.#known = { act, wall: wall.join(' '), ended };
+    if (before === null) return;
+    // The instructor has chosen since: that counts for more than what was pressed on before.
+    if (before.act !== act || before.wall !== this.#known.wall) this.enlarge(null);
+    if (ended && !before.ended) this.#turned = false;
+    if (before.act === act) return;
+    this.#actBegins = true;
+    clearTimeout(this.#actTimer);
+    this.#actTimer = setTimeout(() => (this.#actBegins = false), ACT_MS);
+  }
+}
+
+/** Of two recordings of a classroom, whether the first is of an earlier act. */
+function isEarlier(one: string, other: string | undefined): boolean {
+  return other !== undefined && belongingOf(one).act < belongingOf(other).act;
+}
+
+/** Browsers refuse full screen for reasons of their own; the wall is as good without. */
+async function toggleFullScreen(): Promise<void> {
+  try {
+    if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
+    else await document.exitFullscreen();
+  } catch {
+    return;
+  }
+}

@@ -1,0 +1,93 @@
+import { counted, LOCALE } from '../../text/format.ts';
+import type { Fate } from './headline-look.ts';
+
+const NAMED_MAX = 4;
+const lists = new Intl.ListFormat(LOCALE);
+
+/** What clusters have done, after their number. `them`: the sentence has named writes before. */
+const DID: Readonly<Record<Fate, (count: number, them: boolean) => string>> = {
+  lost: (_count: number, them: boolean): string => `lost ${them ? 'them' : 'writes'}`,
+  conflicts: (count: number): string => `${count === 1 ? 'holds' : 'hold'} conflicting values`,
+  'split-brain': (count: number): string =>
+    `${count === 1 ? 'accepts' : 'accept'} writes on more than one side`,
+  fail: (_count: number, them: boolean): string => `refused ${them ? 'them' : 'writes'}`,
+  info: (_count: number, them: boolean): string => `left ${them ? 'them' : 'writes'} unanswered`,
+  'no-quorum': (): string => 'cannot write',
+  ok: (): string => 'accepted every write',
+  ready: (count: number): string => (count === 1 ? 'is ready' : 'are ready'),
+  unseen: (count: number): string => (count === 1 ? 'begins' : 'begin'),
+};
+
+/** Words of the wall. They are read from the last row: few and plain ones. */
+export const wallWords = {
+  title: (code: string): string => `${code} · Quorum Call`,
+  joinTitle: 'Join this classroom',
+  newOwner: (name: string, before: string): string => `Server ${name} took over this class from ${before}.`,
+  newOwnerText:
+    'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',
+  qr: (url: string): string => `QR code of ${url}`,
+  more: (count: number): string => `and ${count} more`,
+
+  everybody: 'Everybody',
+  allBut: (names: string): string => `All but ${names}`,
+  runners: 'All running nodes',
+  sidesCounted: (count: number): string => `${count} sides`,
+  can: {
+    can: (who: string): string => `${who} can write.`,
+    partly: (who: string): string => `${who} can write some data.`,
+  },
+  nobody: { 'not yet': 'Nobody can write yet.', cannot: 'Nobody can write.' },
+  unheard: (leader: string): string => `cannot reach the leader, ${leader}.`,
+  notYet: (who: string): string => `${who} cannot write yet.`,
+  cannot: (who: string): string => `${who} cannot.`,
+  /** Two sides take writes and do not hear of each other's. */
+  apart: (who: string): string => `${who} accept writes independently.`,
+  healing: 'The partition has healed. Replicas still differ.',
+  meet: (keys: number): string =>
+    keys === 1 ? 'Conflict: choose which value to keep.' : 'Conflicts: choose which values to keep.',
+
+  signs: { can: '✓', partly: '◐', 'not yet': '…', cannot: '✕' },
+  short: { can: 'can write', partly: 'some data', 'not yet': 'not yet', cannot: 'cannot write' },
+  noCopy: 'no copy here',
+  atOnce: (count: number): string => `${count} conflicting values`,
+  copies: (count: number, of: number): string => `${count} of ${of}`,
+
+  healed: 'All running nodes can reach each other again.',
+  cutInto: (sides: string): string => `Network partition: ${sides} cannot reach each other.`,
+
+  believes: (node: string): string => `${node} thinks it’s the leader`,
+  newAddress: 'New address',
+  nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
+  moreSides: (count: number): string => counted(count, { one: 'more side', other: 'more sides' }),
+
+  students: (count: number): string => counted(count, { one: 'student', other: 'students' }),
+  someClusters: (shown: number, of: number): string => `${shown} of ${of} clusters`,
+  clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
+  cluster: (number: number): string => `Cluster ${number}`,
+  clusterOf: (number: number, of: number): string => `Cluster ${number} of ${of}`,
+  did: DID,
+  conflicts: (count: number): string => counted(count, { one: 'conflict', other: 'conflicts' }),
+  lost: 'lost',
+  cut: 'cut',
+  writes: 'Writes',
+  openCluster: (name: string): string => `Enlarge ${name}`,
+  allClusters: 'All clusters',
+  now: 'Now',
+
+  held: 'EYES UP',
+  heldText: 'Time is paused.',
+  deciding: (nodes: readonly string[]): string =>
+    `Time is paused while ${nodes.length > NAMED_MAX ? `${nodes.length} nodes` : lists.format(nodes)} ${nodes.length === 1 ? 'decides' : 'decide'}.`,
+  replay: 'Open the replay',
+  ended: 'This class is over. Its recording can be replayed.',
+  over: 'This class is over',
+  learned: 'What we learned',
+  podium: 'Podium',
+  rightAnswers: (count: number): string => `${count} right`,
+  replays: 'Watch it again',
+  waiting: 'Waiting for the classroom…',
+  offline: 'Connection lost. This is not part of the exercise. Reconnecting…',
+  instructorAway: 'The instructor’s console is reconnecting. The class is still running.',
+  notFound: 'There is no classroom with this code.',
+  failed: (why: string): string => `Couldn’t show this classroom: ${why}`,
+} as const;

@@ -1,4 +1,0 @@
-import { begin } from './page.ts';
-import Solo from './solo/Solo.svelte';
-
-begin(Solo);

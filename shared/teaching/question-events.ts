@@ -5,11 +5,15 @@ import type { Asked, ClusterGrade, QuestionRole, Questions } from './asked.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
 const POLLS_MAX = 100;
+const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
+
+export type Vote = { readonly person: string; readonly answer: number };
 
 /** `index` names a question. Events without one concern the question on the screens. */
 export type QuestionEvent =
   | ({ readonly kind: 'ask' } & Pick<Asked, 'question' | 'ref' | 'role' | 'askedAt'>)
-  | { readonly kind: 'vote'; readonly index: number; readonly person: string; readonly answer: number }
+  /** Votes that `checkVote` refuses are ignored, so that one bad vote does not affect the others. */
+  | { readonly kind: 'votes'; readonly index: number; readonly votes: readonly Vote[] }
   | { readonly kind: 'close' | 'reveal' | 'again'; readonly index: number }
   | {
       readonly kind: 'grade';
@@ -40,9 +44,16 @@ export function applyQuestionEvent(
   if (event.kind === 'ask') return ask(questions, event, isPresent);
   if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
   const asked = questions.asked[event.index];
-  if (asked === undefined) return { refusal: 'question: there is no such question' };
+  if (asked === undefined) return NO_SUCH_QUESTION;
   const next = change(asked, event, isPresent);
   return 'refusal' in next ? next : replace(questions, event.index, next);
+}
+
+/** Why a question does not accept this answer; null if it does. */
+export function checkVote(asked: Asked | undefined, answer: number): Refused | null {
+  if (asked === undefined) return NO_SUCH_QUESTION;
+  if (asked.is !== 'open') return { refusal: 'question: the vote is closed' };
+  return isAnswer(asked.question, answer) ? null : { refusal: 'choice: there is no such choice' };
 }
 
 /** The index of one of a lesson's questions; null if it has not been asked. */
@@ -104,10 +115,11 @@ function change(
 ): Asked | Refused {
   const isGoal = asked.question.goal !== undefined;
   switch (event.kind) {
-    case 'vote': {
-      if (asked.is !== 'open') return { refusal: 'question: the vote is closed' };
-      if (!isAnswer(asked.question, event.answer)) return { refusal: 'choice: there is no such choice' };
-      const round = { ...asked.votes.at(-1), [event.person]: event.answer };
+    case 'votes': {
+      const valid = event.votes.filter(({ answer }) => checkVote(asked, answer) === null);
+      if (valid.length === 0) return asked;
+      const round = { ...asked.votes.at(-1) };
+      for (const { person, answer } of valid) round[person] = answer;
       return { ...asked, votes: [...asked.votes.slice(0, -1), round] };
     }
     case 'close':

@@ -20,7 +20,7 @@ async function openClass(students: number) {
     return stored.questions.apply({ kind: 'ask', question: QUESTION, ref, role: null, askedAt: {} });
   };
   const vote = (person: string, answer = 1) =>
-    stored.questions.apply({ kind: 'vote', index: stored.questions.current.shown, person, answer });
+    stored.questions.vote(stored.questions.current.shown, { person, answer });
   const written = () =>
     [...rewrites.mock.calls, ...appends.mock.calls].reduce((sum, [, text]) => sum + text.length, 0);
   const people = seated.map(({ person }) => person);
@@ -67,7 +67,7 @@ test('a line that a crash cut short is ignored, and nothing is appended to it', 
     expect(await votesIn(store)).toEqual([{ p1: 1 }]);
   }
   const restarted = await StoredClassroom.load(store, ID);
-  await restarted.questions.apply({ kind: 'vote', index: 0, person: 'p3', answer: 0 });
+  await restarted.questions.vote(0, { person: 'p3', answer: 0 });
   expect(await votesIn(store)).toEqual([{ p1: 1, p3: 0 }]);
 });
 
@@ -122,4 +122,32 @@ test('votes and joins that share a failed write leave no trace, and an invalid v
   const answers = await Promise.all([vote('p1', 0), vote('p2'), vote('p3', 7), vote('p4')]);
   expect(answers.map(({ ok }) => ok)).toEqual([true, true, false, true]);
   expect(await votesIn(store)).toEqual([{ p1: 0, p2: 1, p4: 1 }]);
+});
+
+test('votes that share a write keep their order relative to other events', async () => {
+  const { store, stored, ask, vote } = await openClass(4);
+  await ask();
+  const apply = (kind: string) => stored.questions.apply({ kind, index: 0 });
+  const replies = await Promise.all([
+    vote('p1'),
+    vote('p2', 0),
+    vote('p2', 1),
+    apply('close'),
+    vote('p3'),
+    apply('again'),
+    vote('p4'),
+    stored.questions.vote(1, { person: 'p1', answer: 0 }),
+  ]);
+  expect(replies.map(({ ok }) => ok)).toEqual([true, true, true, true, false, true, true, false]);
+  expect(await votesIn(store)).toEqual([{ p1: 1, p2: 1 }, { p4: 1 }]);
+});
+
+test('a vote that finds the write queue full is not stored', async () => {
+  const { store, ask, vote } = await openClass(2);
+  await ask();
+  // One vote is being written, and 4,000 wait.
+  const accepted = Promise.all(Array.from({ length: 4001 }, () => vote('p1')));
+  await expect(vote('p2')).rejects.toThrow('too many pending writes');
+  await accepted;
+  expect(await votesIn(store)).toEqual([{ p1: 1 }]);
 });

@@ -14,7 +14,7 @@ const WAITING_MAX = 4000;
 /** Appended lines may grow to the size of the state before them, and at least to this many bytes. */
 const APPENDED_MIN = 64 * 1024;
 
-type Change = (state: ClassroomState) => ClassroomState;
+export type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
   readonly mode: 'rewrite' | 'append';
@@ -77,6 +77,11 @@ export class ClassroomFile {
    */
   append(change: Change): Promise<void> {
     return this.#accept(change, 'append');
+  }
+
+  /** Whether a change that is queued now would be accepted, and would run directly after `change`. */
+  canQueueBehind(change: Change): boolean {
+    return this.#waiting.length < WAITING_MAX && this.#waiting.at(-1)?.change === change;
   }
 
   /** Writes what waits, and takes no change any more: the file may be another's from now on. */

@@ -1,14 +1,28 @@
-import { isAnswer } from '../../../shared/teaching/answers.ts';
 import type { Asked, Questions } from '../../../shared/teaching/asked.ts';
-import { applyQuestionEvent, type QuestionEvent } from '../../../shared/teaching/question-events.ts';
+import {
+  applyQuestionEvent,
+  checkVote,
+  type QuestionEvent,
+  type Refused,
+  type Vote,
+} from '../../../shared/teaching/question-events.ts';
 import { refusal, type Answer } from '../../clusters/recording/answer.ts';
-import type { ClassroomFile } from './classroom-file.ts';
+import type { Change, ClassroomFile } from './classroom-file.ts';
+import type { ClassroomState } from './classroom-state.ts';
 
-/** The questions of one classroom and their answers. */
+/** A vote in the write queue. `refused` is set when its batch is applied. */
+type QueuedVote = Vote & { refused: Refused | null };
+
+/** Consecutive votes on one question. The first call of `change` applies all of them. */
+type VoteBatch = { readonly index: number; readonly votes: QueuedVote[]; readonly change: Change };
+
+/**
+ * The questions of one classroom and their votes. Events are validated inside the file's write queue, against the state
+ * that they change, so whatever is acknowledged is also stored.
+ */
 export class QuestionLog {
   readonly #file: ClassroomFile;
-  /** The round of votes that the latest vote created. */
-  #draft: Asked['votes'][number] | undefined;
+  #lastBatch: VoteBatch | null = null;
 
   constructor(file: ClassroomFile) {
     this.#file = file;
@@ -25,33 +39,47 @@ export class QuestionLog {
     return index === null || asked === undefined ? null : { index, asked };
   }
 
-  /** Validates the event against the state that it changes, so that what is acknowledged is also stored. */
-  async apply(event: QuestionEvent): Promise<Answer<object>> {
-    let answer: Answer<object> = { ok: true };
+  /** Throws StoreError. */
+  async apply(event: Exclude<QuestionEvent, { kind: 'votes' }>): Promise<Answer<object>> {
+    let refused: Refused | null = null;
     await this.#file.append((state) => {
-      if (event.kind === 'vote' && this.#addToDraft(state.questions, event)) return state;
-      const questions = applyQuestionEvent(state.questions, event, (person) => state.students.has(person));
-      if ('refusal' in questions) {
-        answer = refusal('refused', questions.refusal);
-        return state;
-      }
-      if (event.kind === 'vote') this.#draft = questions.asked[event.index]?.votes.at(-1);
-      return questions === state.questions ? state : { ...state, questions };
+      const next = reduce(state, event);
+      if (!('refusal' in next)) return next;
+      refused = next;
+      return state;
     });
-    return answer;
+    return toReply(refused);
   }
 
-  /** Votes that share a write share one copy of their round, which nobody sees before it is stored. */
-  #addToDraft(
-    { asked: all }: Questions,
-    { index, person, answer }: QuestionEvent & { kind: 'vote' },
-  ): boolean {
-    const asked = all[index];
-    const round = asked?.votes.at(-1);
-    const isStored = round === this.current.asked[index]?.votes.at(-1);
-    if (round === undefined || round !== this.#draft || isStored) return false;
-    if (asked?.is !== 'open' || !isAnswer(asked.question, answer)) return false;
-    round[person] = answer;
-    return true;
+  /** Each event copies the round's votes, so votes that queue up together share one event. Throws StoreError. */
+  async vote(index: number, vote: Vote): Promise<Answer<object>> {
+    const last = this.#lastBatch;
+    const batch = last?.index === index && this.#file.canQueueBehind(last.change) ? last : createBatch(index);
+    this.#lastBatch = batch;
+    const queued: QueuedVote = { ...vote, refused: null };
+    batch.votes.push(queued);
+    await this.#file.append(batch.change);
+    return toReply(queued.refused);
   }
+}
+
+function createBatch(index: number): VoteBatch {
+  const queue: QueuedVote[] = [];
+  const change: Change = (state) => {
+    const votes = queue.splice(0);
+    for (const vote of votes) vote.refused = checkVote(state.questions.asked[index], vote.answer);
+    const next = reduce(state, { kind: 'votes', index, votes });
+    return 'refusal' in next ? state : next;
+  };
+  return { index, votes: queue, change };
+}
+
+function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | Refused {
+  const questions = applyQuestionEvent(state.questions, event, (person) => state.students.has(person));
+  if ('refusal' in questions) return questions;
+  return questions === state.questions ? state : { ...state, questions };
+}
+
+function toReply(refused: Refused | null): Answer<object> {
+  return refused === null ? { ok: true } : refusal('refused', refused.refusal);
 }

@@ -37,7 +37,7 @@ export class Polls {
 
   /** `number`: of the question, from 1. */
   vote(person: PersonId, number: number, answer: number): Promise<Answer<object>> {
-    return this.#deps.questions.apply({ kind: 'vote', index: number - 1, person, answer });
+    return this.#deps.questions.vote(number - 1, { person, answer });
   }
 
   async again(): Promise<Answer<object>> {

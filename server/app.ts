@@ -100,7 +100,7 @@ export async function createApp(parts: AppParts): Promise<App> {
   metrics.watch(registry);
   // It protects the classes that run; where there is none, a slow machine may still open one.
   const overload = () =>
-    metrics.loopLag() > config.LAG_MAX_MS && registry.classrooms.some(({ connected }) => connected > 0)
+    metrics.loopLag() > config.LAG_MAX_MS && registry.classrooms.some(({ act }) => act.connected > 0)
       ? 'the server is at its limit: try again later'
       : null;
 

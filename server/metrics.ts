@@ -52,9 +52,9 @@ export function createMetrics(): ServerMetrics {
   const rooms = () => watched?.classrooms ?? [];
   gauge('classrooms', 'Classrooms in memory', () => rooms().length);
   gauge('students', 'Students connected', () =>
-    rooms().reduce((sum, room) => sum + room.studentsConnected, 0),
+    rooms().reduce((sum, room) => sum + room.act.studentsConnected, 0),
   );
-  const clusters = () => rooms().flatMap((room) => room.clusters);
+  const clusters = () => rooms().flatMap((room) => room.act.clusters);
   gauge('clusters', 'Clusters in memory', () => clusters().length);
   gauge('nodes', 'Simulated nodes in memory', () => clusters().reduce((sum, { size }) => sum + size, 0));
   gauge(

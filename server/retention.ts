@@ -71,7 +71,7 @@ export class Retention {
     for (const usage of usageByClass(await registry.store.list())) {
       if (!(await this.#hasExpired(usage, now))) continue;
       for (const { id } of usage.recordings) {
-        if ((registry.classroomOf(id)?.connected ?? 0) > 0) break;
+        if ((registry.classroomOf(id)?.act.connected ?? 0) > 0) break;
         try {
           await registry.remove(id, take);
           count++;

@@ -92,7 +92,7 @@ export function createService(parts: ServiceParts): Service {
     else log.error({ reason }, 'recordings cannot be written');
     // A class that is held writes nothing by which it would notice.
     if (reason !== null)
-      for (const { sequencer } of registry.classrooms.flatMap(({ clusters }) => clusters))
+      for (const { sequencer } of registry.classrooms.flatMap(({ act }) => act.clusters))
         sequencer.cannotRecord(reason);
   });
   const guard = new CodeGuard(clock, config.FAILED_CODES_PER_MINUTE);
@@ -109,7 +109,7 @@ export function createService(parts: ServiceParts): Service {
       return trouble;
     },
     get trouble() {
-      const clusters = registry.classrooms.flatMap((classroom) => classroom.clusters);
+      const clusters = registry.classrooms.flatMap((classroom) => classroom.act.clusters);
       const healths = clusters.map(({ sequencer }) => sequencer.health);
       return trouble ?? healths.map(troubleOf).find((one) => one !== null) ?? null;
     },

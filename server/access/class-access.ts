@@ -24,7 +24,7 @@ export async function mayLookUp(
   proof: string | null,
 ): Promise<boolean> {
   if (guard.allows(address, code)) return true;
-  if (registry.classrooms.some((one) => one.code === code && one.connected > 0)) return true;
+  if (registry.classrooms.some((one) => one.code === code && one.act.connected > 0)) return true;
   if (proof === null || roleIn((await registry.storedOf(code))?.stored ?? null, proof) === null) return false;
   // The page's next requests about this class may carry no proof.
   guard.exempt(address, code);

@@ -137,7 +137,7 @@ export class Registry {
   async giveUp(id: string): Promise<void> {
     const classroom = this.classroomOf(id);
     if (classroom === undefined) return;
-    classroom.sendAllAway('draining', this.#spread);
+    classroom.act.sendAllAway('draining', this.#spread);
     await this.#letGo(classroom);
   }
 
@@ -153,8 +153,8 @@ export class Registry {
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
       if (classroom !== undefined && classroom.act.find(recording) !== null) {
-        const isOnly = classroom.clusters.length === 1;
-        classroom.sendAllAway(isOnly ? 'ended' : 'draining', isOnly ? () => undefined : this.#spread);
+        const isOnly = classroom.act.clusters.length === 1;
+        classroom.act.sendAllAway(isOnly ? 'ended' : 'draining', isOnly ? () => undefined : this.#spread);
         this.#open.delete(classroom.code);
         await this.#close(classroom);
       }
@@ -171,7 +171,7 @@ export class Registry {
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
       if (classroom !== undefined) {
-        classroom.sendAllAway('ended', () => undefined);
+        classroom.act.sendAllAway('ended', () => undefined);
         this.#open.delete(classroom.code);
         await this.#close(classroom);
       }
@@ -209,8 +209,8 @@ export class Registry {
   /** Lets go of classrooms that nobody has looked at for a while. Their codes bring them back. */
   async sweep(): Promise<void> {
     for (const classroom of this.classrooms) {
-      const { idleMs, ended } = classroom;
-      if (classroom.connected > 0) continue;
+      const { connected, idleMs, ended } = classroom.act;
+      if (connected > 0) continue;
       if (ended || idleMs >= this.#settings.unloadAfterMs) await this.#letGo(classroom);
     }
   }
@@ -218,9 +218,9 @@ export class Registry {
   /** Opens classes anew whose disk has failed them: from what it has kept they go on. */
   async reopenStopped(): Promise<void> {
     for (const classroom of this.classrooms) {
-      const healths = classroom.clusters.map(({ sequencer }) => sequencer.health);
+      const healths = classroom.act.clusters.map(({ sequencer }) => sequencer.health);
       if (!healths.some((health) => health.kind === 'stopped' && health.byDisk)) continue;
-      classroom.sendAllAway('draining', this.#spread);
+      classroom.act.sendAllAway('draining', this.#spread);
       await this.#letGo(classroom);
     }
   }
@@ -238,7 +238,7 @@ export class Registry {
   /** Sends people to the next server only when that can have the class: earlier they would find nobody who may open it. */
   async #handOver(classroom: Classroom): Promise<void> {
     await this.#letGo(classroom);
-    classroom.sendAllAway('draining', this.#spread);
+    classroom.act.sendAllAway('draining', this.#spread);
   }
 
   #refuseWhenDraining(): void {
@@ -307,8 +307,8 @@ export class Registry {
   /** A place in memory, if need be that of the classroom that has been idle for longest. */
   async #makeRoom(): Promise<void> {
     if (this.#open.size < this.#settings.roomsMax) return;
-    const idle = this.classrooms.filter(({ connected }) => connected === 0);
-    const longest = idle.sort((a, b) => b.idleMs - a.idleMs)[0];
+    const idle = this.classrooms.filter(({ act }) => act.connected === 0);
+    const longest = idle.sort((a, b) => b.act.idleMs - a.act.idleMs)[0];
     if (longest === undefined) throw new TooManyClassrooms('every classroom in memory is in use');
     await this.#letGo(longest);
   }

@@ -52,7 +52,7 @@ export async function admit(
   if (classroom === 'draining') return { kind: 'draining' };
   if (typeof classroom === 'string') return refuse(classroom);
   // Pages of version 0.1 and programs say no engine. Those pages are only in classes of their own.
-  if ((hello.output.engine ?? Infinity) < classroom.engine) return refuse('reload');
+  if ((hello.output.engine ?? Infinity) < classroom.act.engine) return refuse('reload');
   switch (hello.output.role) {
     case 'screen':
       return { kind: 'screen', classroom, cluster: hello.output.cluster ?? null };
@@ -69,7 +69,7 @@ export async function admit(
       // A token that is nobody's any more must not quietly become a newcomer: its browser should say so.
       if (person === null) return refuse('not-allowed');
       const hadSeat = classroom.act.seatOf(person) !== null;
-      if (!(await classroom.arrive(person))) return { kind: 'draining' };
+      if (!(await classroom.studentSessions.ensureSeat(person))) return { kind: 'draining' };
       // A page that has been open since last week may be given another node.
       return { kind: 'student', classroom, person, resume: hadSeat ? resume : null };
     }
@@ -88,7 +88,7 @@ async function findClassroom(
   try {
     if (!(await mayLookUp({ registry, guard }, address, code, proof))) return 'crowded';
     const classroom = await registry.find(code);
-    if (classroom !== null) return classroom.ended ? 'ended' : classroom;
+    if (classroom !== null) return classroom.act.ended ? 'ended' : classroom;
     if ((await registry.idOf(code)) !== undefined) return 'ended';
   } catch (error) {
     if (error instanceof TooManyClassrooms) return 'crowded';

@@ -38,10 +38,10 @@ export class Arrivals {
   enter(classroom: Classroom, role: Role, now: number): boolean {
     const buckets = this.#classrooms.get(classroom) ?? new Map<string, TokenBucket>();
     this.#classrooms.set(classroom, buckets);
-    const key = `${role} ${classroom.crowdMax}`;
+    const key = `${role} ${classroom.studentSessions.capacity}`;
     const known = buckets.get(key);
     if (known !== undefined) return known.take(now);
-    const rate = role === 'student' ? newcomers(classroom.crowdMax) : RATES[role];
+    const rate = role === 'student' ? newcomers(classroom.studentSessions.capacity) : RATES[role];
     const bucket = new TokenBucket(rate.perSecond, rate.burst, now);
     buckets.set(key, bucket);
     return bucket.take(now);

@@ -24,8 +24,8 @@ export interface Client {
   connect(mayShow: () => boolean): ClientConnection;
   /** The address at which its page was opened, where known. */
   readonly pageAddress: string | null;
-  /** Older programs follow a lesson by the `lesson` event. */
-  readonly wantsPoints: boolean;
+  /** Whether it expects the `lesson` event, as clients written before slides do. */
+  readonly usesLegacyLessons: boolean;
 }
 
 /** Where a transport delivers what one client does. */
@@ -95,22 +95,21 @@ export class Gateway {
     const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#parts);
     this.#live.add(connection);
     gauge.connected(role);
-    if (admission.kind === 'screen') classroom.attachScreen(connection, admission.cluster);
-    else if (admission.kind === 'instructor')
-      classroom.attachConsole(connection, {
-        secret: admission.secret,
-        cluster: admission.cluster,
-        address: client.pageAddress,
-        wantsPoints: client.wantsPoints,
-      });
-    else if (person !== null) classroom.attachStudent(person, connection, admission.resume);
+    const { screenSessions, studentSessions, legacyLessons } = classroom;
+    if (admission.kind === 'screen') screenSessions.attachWall(connection, admission.cluster);
+    else if (admission.kind === 'instructor') {
+      const { secret, cluster } = admission;
+      if (client.usesLegacyLessons) legacyLessons.subscribe(connection);
+      screenSessions.attachConsole(connection, { secret, cluster, address: client.pageAddress });
+    } else if (person !== null) studentSessions.attach(person, connection, admission.resume);
     return {
       receive: (event, args) => dispatcher.receive(event, args),
       closed: () => {
         this.#live.delete(connection);
         if (connection.flooded) limits().cool(clock.now());
         gauge.disconnected(role);
-        classroom.detach(connection, visitor.person);
+        if (role === 'student') studentSessions.detach(connection, visitor.person);
+        else screenSessions.detach(connection);
       },
     };
   }

@@ -1,7 +1,7 @@
 import { isAdministration } from '../../shared/sim/operation.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
 import type { Refusal } from '../../shared/wire/refusals.ts';
-import type { Seat } from '../classrooms/classroom.ts';
+import type { Seat } from '../classrooms/actions/student-sessions.ts';
 import { refusal } from '../clusters/recording/answer.ts';
 import type { Visitor } from './visitor.ts';
 
@@ -18,36 +18,38 @@ const NO_SEAT = refusal('no-seat', 'take a seat first');
 export const HANDLERS: Handlers = {
   async join(visitor, { ref, name }) {
     if (visitor.person !== null) return refusal('refused', 'you already have a seat');
-    const joined = await visitor.classroom.join(visitor.connection, ref, name);
+    const joined = await visitor.classroom.studentSessions.join(visitor.connection, ref, name);
     if (!joined.ok) return joined;
     const { person, ...answer } = joined;
     visitor.person = person;
     return answer;
   },
 
-  confirm: asStudent(({ classroom }, seat) => classroom.confirm(seat)),
+  confirm: asStudent(({ classroom }, seat) => classroom.studentActions.confirm(seat)),
 
   operate: asStudent(async ({ classroom, connection }, seat, { ref, request }) => {
     if (isAdministration(request.kind))
       return refusal('refused', `kind: only the instructor can ask for a ${request.kind}`);
-    const answer = await classroom.operate(seat, ref, request);
+    const answer = await classroom.studentActions.operate(seat, ref, request);
     if (!answer.ok) return answer;
     if (answer.id !== null) connection.send('operation', { ref, id: answer.id });
     return { ok: true, seq: 0 };
   }),
 
   decide: asStudent(({ classroom }, seat, { ref, decision, option }) =>
-    classroom.decide(seat, ref, decision, option),
+    classroom.studentActions.decide(seat, ref, decision, option),
   ),
 
-  rejoin: asStudent(({ classroom }, seat) => classroom.rejoin(seat)),
+  rejoin: asStudent(({ classroom }, seat) => classroom.studentActions.rejoin(seat)),
 
-  answer: asStudent(({ classroom }, seat, { question, choice }) => classroom.vote(seat, question, choice)),
+  answer: asStudent(({ classroom }, seat, { question, choice }) =>
+    classroom.studentActions.vote(seat, question, choice),
+  ),
 
-  rename: asStudent(({ classroom }, seat, { name }) => classroom.rename(seat, name)),
+  rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),
 
   leave: asStudent(async (visitor, seat) => {
-    const answer = await visitor.classroom.leave(seat);
+    const answer = await visitor.classroom.studentActions.leave(seat);
     if (answer.ok) visitor.person = null;
     return answer;
   }),
@@ -57,7 +59,7 @@ export const HANDLERS: Handlers = {
   }),
 
   command({ classroom, connection }, { ref, command }) {
-    return classroom.command(connection, command, ref);
+    return classroom.instructorActions.command(connection, command, ref);
   },
 
   async step(visitor, { by }) {
@@ -67,7 +69,7 @@ export const HANDLERS: Handlers = {
   },
 
   async people(visitor, action) {
-    const answer = await visitor.classroom.actOnPeople(visitor.connection, action);
+    const answer = await visitor.classroom.instructorActions.managePeople(visitor.connection, action);
     return answer.ok ? { ok: true } : answer;
   },
 
@@ -77,15 +79,16 @@ export const HANDLERS: Handlers = {
   },
 
   bots(visitor, { load }) {
-    visitor.classroom.setBotLoad(load);
+    visitor.classroom.instructorActions.setBotLoad(load);
     return { ok: true };
   },
 
   async rotate(visitor) {
-    return { ok: true, secret: await visitor.classroom.rotate(visitor.connection) };
+    return { ok: true, secret: await visitor.classroom.consoles.rotate(visitor.connection) };
   },
 
-  kill({ classroom: { killServer }, signIn }, payload) {
+  kill({ classroom, signIn }, payload) {
+    const { killServer } = classroom.instructorActions;
     if (killServer === null)
       return refusal(
         'refused',
@@ -98,17 +101,17 @@ export const HANDLERS: Handlers = {
   },
 
   async cue(visitor, { ref, cue }) {
-    const answer = await visitor.classroom.cue(cue, ref);
+    const answer = await visitor.classroom.cues.run(cue, ref);
     return answer.ok ? { ok: true } : answer;
   },
 
   async everywhere(visitor, { ref, command }) {
     if (command.kind === 'undo') return refusal('refused', 'kind: undo applies to one cluster only');
-    return visitor.classroom.everywhere(command, ref);
+    return visitor.classroom.instructorActions.commandAll(command, ref);
   },
 
   look(visitor, { cluster }) {
-    const answer = visitor.classroom.look(visitor.connection, cluster);
+    const answer = visitor.classroom.screenSessions.selectCluster(visitor.connection, cluster);
     return answer.ok ? { ok: true } : answer;
   },
 };
@@ -119,12 +122,12 @@ function asStudent<Payload, Reply>(
 ): (visitor: Visitor, payload: Payload) => Reply | Refusal {
   return (visitor, payload) => {
     const { person, classroom, connection } = visitor;
-    const seat = person === null ? null : classroom.seatOf(person, connection);
+    const seat = person === null ? null : classroom.studentSessions.seatOf(person, connection);
     return seat === null ? NO_SEAT : handle(visitor, seat, payload);
   };
 }
 
 /** The cluster that a console looks at. */
 function clusterOf({ classroom, connection }: Visitor) {
-  return classroom.clusterAt(connection);
+  return classroom.screenSessions.selectedCluster(connection).cluster;
 }

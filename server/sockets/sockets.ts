@@ -127,7 +127,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
     const session = gateway.attach(admission, {
       connect: (mayShow) => new SocketConnection(socket, clock, parts.gauge, mayShow),
       pageAddress: pageAddress(socket.request),
-      wantsPoints: socket.handshake.query['lessons'] !== 'slides',
+      usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
     });
     if (session === null) return;
     socket.onAny((event: unknown, ...args: unknown[]) => session.receive(event, args));

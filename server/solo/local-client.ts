@@ -28,7 +28,11 @@ export class LocalClient implements ClientConnection {
     if (admission.kind === 'refused') return admission.code;
     if (!this.open) return null;
     this.#deliver({ kind: 'connected' });
-    this.#session = gateway.attach(admission, { connect: () => this, pageAddress: null, wantsPoints: false });
+    this.#session = gateway.attach(admission, {
+      connect: () => this,
+      pageAddress: null,
+      usesLegacyLessons: false,
+    });
     return null;
   }
 

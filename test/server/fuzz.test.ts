@@ -179,17 +179,17 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
     { seed: 20_260_901, numRuns: 260 },
   );
   expect(journal.filter((text) => text.includes('a handler failed'))).toEqual([]);
-  expect(classroom.cluster.sequencer.health).toEqual({ kind: 'well' });
+  expect(classroom.act.first.cluster.sequencer.health).toEqual({ kind: 'well' });
   expect(taken).toBeGreaterThan(200);
   // The end stands still, so that the file and the fold can be compared.
-  await classroom.cluster.ask({ kind: 'end' }, 'the-end-of-it', true);
-  const digest = classroom.cluster.sequencer.fold.digest();
+  await classroom.act.first.cluster.ask({ kind: 'end' }, 'the-end-of-it', true);
+  const digest = classroom.act.first.cluster.sequencer.fold.digest();
   const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());
   expect(damage).toBeNull();
   if (recording === null) throw new Error('no recording');
   const replay = new Replay(recording);
-  replay.play(classroom.cluster.sequencer.fold.now);
-  expect(endOf(recording)).toBe(classroom.cluster.sequencer.fold.now);
+  replay.play(classroom.act.first.cluster.sequencer.fold.now);
+  expect(endOf(recording)).toBe(classroom.act.first.cluster.sequencer.fold.now);
   expect(replay.fold.digest()).toBe(digest);
   expect({}).not.toHaveProperty('polluted');
   console.log(`${count} requests, ${taken} taken, ${recording.entries.length} entries`);

@@ -11,7 +11,7 @@ const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 function foldOf({ app }: TestApp) {
   const [classroom] = app.registry.classrooms;
   if (classroom === undefined) throw new Error('there is no classroom');
-  return classroom.cluster.sequencer.fold;
+  return classroom.act.first.cluster.sequencer.fold;
 }
 
 /** A student's browser that comes back by itself, keeps count of its inputs, and asks until it is answered. */

@@ -61,7 +61,7 @@ test('a class that leaves memory over a slow disk is opened again only when all 
   ana.line.socket.emit('operate', write('slow'));
   await until('the operation is being written', () => slow.isHolding);
   ana.line.close();
-  await until('nobody is there', () => old?.connected === 0);
+  await until('nobody is there', () => old?.act.connected === 0);
   const swept = app.registry.sweep();
   const back = new BrowserLine(url, room.code, studentHello(ana.token));
   const found = app.registry.find(parseRoomCode(room.code) ?? '');
@@ -83,7 +83,7 @@ test('a class that is deleted while somebody comes is gone as a whole', async ()
   const release = slow.hold();
   const asked = app.registry
     .classroomOf(room.id)
-    ?.cluster.ask({ kind: 'lock', locked: true }, newRef(), false);
+    ?.act.first.cluster.ask({ kind: 'lock', locked: true }, newRef(), false);
   const removed = app.registry.remove(room.id);
   await until('it is let go', () => app.registry.classrooms.length === 0);
   const found = app.registry.find(parseRoomCode(room.code) ?? '');

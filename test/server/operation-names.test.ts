@@ -8,8 +8,9 @@ const write = (value: string) => ({ kind: 'write', key: 'colour', value }) as co
 
 /** What the node made of an operation, by the server's own fold. */
 function valueOf({ app }: TestApp, id: string | undefined): unknown {
-  return app.registry.classrooms[0]?.cluster.sequencer.fold.world.operations.find((one) => one.id === id)
-    ?.value;
+  return app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.world.operations.find(
+    (one) => one.id === id,
+  )?.value;
 }
 
 test('a student hears which operation an ask became: at a paused node, again, and in another life of the server', async () => {

@@ -76,7 +76,7 @@ test.each([
   await line.next('seat');
   expect(await line.ask('operate', write('red'))).toMatchObject({ ok: true });
   expect(second.app.registry.classrooms).toEqual([]);
-  expect(first.app.registry.classroomOf(room.id)?.studentsConnected).toBe(1);
+  expect(first.app.registry.classroomOf(room.id)?.act.studentsConnected).toBe(1);
 
   const asked = await fetch(`${second.url}/api/classrooms/${room.code}`);
   expect(await asked.json()).toMatchObject({ classroom: room.id, ended: false });
@@ -87,7 +87,7 @@ test.each([
   });
   expect(lesson.status).toBe(400);
   line.close();
-  await until('the owner knows', () => first.app.registry.classroomOf(room.id)?.studentsConnected === 0);
+  await until('the owner knows', () => first.app.registry.classroomOf(room.id)?.act.studentsConnected === 0);
 });
 
 test('a recording is deleted at another server than that of its class', async () => {
@@ -118,7 +118,7 @@ test('a server that stops hands its class to the one that people come to', async
   const wall = await connectScreen(second.url, room.code);
   expect(await wall.next('owner')).toEqual({ name: 'server 2', killable: false });
   await stopped;
-  expect(second.app.registry.classroomOf(room.id)?.studentsConnected).toBe(1);
+  expect(second.app.registry.classroomOf(room.id)?.act.studentsConnected).toBe(1);
   expect(table.owners.get(room.id)?.address).toBe(new URL(second.url).host);
 });
 
@@ -144,7 +144,7 @@ test('an owner at whose address nobody listens is dismissed', async () => {
   table.owners.set(room.id, { address: new URL(first.url).host, nonce: 'of a killed server' });
   const ana = await join(second.url, room.code);
   expect(ana.node).toBe('n1');
-  expect(second.app.registry.classroomOf(room.id)?.studentsConnected).toBe(1);
+  expect(second.app.registry.classroomOf(room.id)?.act.studentsConnected).toBe(1);
 });
 
 test.each([0, 60_000])(

@@ -185,7 +185,7 @@ describe('the server comes back', () => {
     await app.registry.sweep();
     expect(app.registry.classrooms).toHaveLength(1);
     ana.line.close();
-    await until('nobody is there', () => app.registry.classrooms[0]?.connected === 0);
+    await until('nobody is there', () => app.registry.classrooms[0]?.act.connected === 0);
     await app.registry.sweep();
     expect(app.registry.classrooms).toHaveLength(0);
     const back = await connectStudent(url, room.code, ana.token);
@@ -205,7 +205,7 @@ describe('what cannot be recorded does not happen', () => {
     const refused = await teacher.ask('command', { ref: newRef(), command: cutAB });
     expect(refused).toMatchObject({ ok: false, code: 'cannot-record' });
     await teacher.next('people', ({ trouble }) => trouble !== null);
-    const now = () => app.registry.classrooms[0]?.cluster.sequencer.fold.now;
+    const now = () => app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.now;
     const stood = now();
     expect(await ana.line.ask('operate', { ref: newRef(), request: write('x') })).toMatchObject({
       code: 'cannot-record',
@@ -256,7 +256,7 @@ describe('what cannot be recorded does not happen', () => {
     const { url, app } = await startApp();
     const [room, other] = [await openClass(url), await openClass(url)];
     const teacher = await connectInstructor(url, room.code, room.secret);
-    const fold = app.registry.classroomOf(room.id)?.cluster.sequencer.fold;
+    const fold = app.registry.classroomOf(room.id)?.act.first.cluster.sequencer.fold;
     if (fold === undefined) throw new Error('no classroom');
     (fold.world as World).apply = () => {
       throw new InvariantError('by the test');

@@ -17,7 +17,7 @@ test('[J2] a browser that reads nothing but still answers pings is cut off, and 
   await slow.heard(/^42\["recording"/);
   const classroom = app.registry.classroomOf(room.id);
   if (classroom === undefined) throw new Error('no classroom');
-  expect(classroom.connected).toBe(3);
+  expect(classroom.act.connected).toBe(3);
   slow.pause();
   const pongs = setInterval(() => slow.send('3'), 100);
   // Enough for the operating system's own buffers, which take the first megabytes.
@@ -29,9 +29,9 @@ test('[J2] a browser that reads nothing but still answers pings is cut off, and 
   await until(
     'it is cut off',
     async () => {
-      const more = Array.from({ length: 50 }, () => classroom.cluster.ask(bulk, newRef(), false));
+      const more = Array.from({ length: 50 }, () => classroom.act.first.cluster.ask(bulk, newRef(), false));
       await Promise.all(more);
-      return classroom.connected === 2;
+      return classroom.act.connected === 2;
     },
     50_000,
   );

@@ -169,8 +169,8 @@ export class School {
   #checkOwners(): void {
     const { promises } = this.#world;
     const classrooms = this.#lives.server?.service.registry.classrooms ?? [];
-    const all = classrooms.flatMap(({ id, clusters, stored }) =>
-      clusters.map((cluster, i) => ({ id, cluster, number: i + 1, act: stored.history.number })),
+    const all = classrooms.flatMap(({ id, act, stored }) =>
+      act.clusters.map((cluster, i) => ({ id, cluster, number: i + 1, act: stored.history.number })),
     );
     for (const { id, cluster, number, act } of all) {
       // Everybody has gone home.

@@ -105,7 +105,7 @@ export async function startServer(parts: {
     async explain(typed) {
       const code = parseRoomCode(typed);
       const found = code === null ? null : await lookUp(service.registry, code);
-      if (found === null || found.classroom?.ended === false) return null;
+      if (found === null || found.classroom?.act.ended === false) return null;
       return { obstacle: found.obstacle?.kind ?? null };
     },
     async stop() {

@@ -114,8 +114,8 @@ function habitsOf(seed: number): DiskHabits {
 
 /** After everything that happens: nobody has two seats, no seat two people, and no class stops without a reason. */
 function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises): void {
-  for (const { id, cluster, stored } of server?.service.registry.classrooms ?? []) {
-    const { health } = cluster.sequencer;
+  for (const { id, act, stored } of server?.service.registry.classrooms ?? []) {
+    const { health } = act.first.cluster.sequencer;
     if (health.kind === 'stopped' && !disk.troubles.hasLost)
       promises.break('P6', `a class stopped: ${health.message}`);
     const room = promises.rooms.find((one) => one.id === id);

@@ -14,13 +14,13 @@ async function later(room: VirtualClass, hours: number): Promise<void> {
 }
 
 async function comeBack(room: VirtualClass, student: Screen): Promise<void> {
-  expect(await room.settle(room.classroom.arrive(student.person))).toBe(true);
+  expect(await room.settle(room.classroom.studentSessions.ensureSeat(student.person))).toBe(true);
   student.connect(room.classroom);
   await room.pass(500);
 }
 
 const takenNodes = ({ classroom }: VirtualClass): number =>
-  classroom.clusters
+  classroom.act.clusters
     .flatMap(({ sequencer }) => Object.values(sequencer.fold.class.seats))
     .filter(({ by }) => by === 'student').length;
 
@@ -29,7 +29,7 @@ const placeOf = (room: VirtualClass, { person }: Screen) => room.classroom.store
 test('next week, only those who come take seats and are counted, and everyone keeps their marks', async () => {
   const room = await VirtualClass.open(LESSON, 12);
   const [ana, ben, cleo] = room.students;
-  expect(room.classroom.clusters.length).toBeGreaterThan(1);
+  expect(room.classroom.act.clusters.length).toBeGreaterThan(1);
   await room.playTo('predict', 'question');
   await room.vote(cleo, 0);
   await room.playTo('apply');
@@ -44,7 +44,7 @@ test('next week, only those who come take seats and are counted, and everyone ke
   expect(placeOf(room, ben)).toEqual(place);
 
   await room.give(LESSON);
-  expect([room.classroom.clusters.length, takenNodes(room)]).toEqual([1, 2]);
+  expect([room.classroom.act.clusters.length, takenNodes(room)]).toEqual([1, 2]);
   await room.playTo('predict', 'question');
   await room.vote(ana, 0);
   await room.pass(500);
@@ -82,7 +82,10 @@ test('a returning student gets in although the class is full and locked, once fo
   await room.settle(
     room.teacher.send('command', { ref: 'lock-the-class', command: { kind: 'lock', locked: true } }),
   );
-  const twice = Promise.all([room.classroom.arrive(ana.person), room.classroom.arrive(ana.person)]);
+  const twice = Promise.all([
+    room.classroom.studentSessions.ensureSeat(ana.person),
+    room.classroom.studentSessions.ensureSeat(ana.person),
+  ]);
   expect(await room.settle(twice)).toEqual([true, true]);
   expect(room.classroom.stored.roster.size).toBe(3);
   expect(room.classroom.stored.roster.placesOf(ana.person)).toHaveLength(1);

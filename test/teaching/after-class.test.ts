@@ -8,7 +8,7 @@ import { POLL, STAGED, write } from './example.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
 const entriesOf = (room: VirtualClass) =>
-  readRecording(room.medium.recordings.get(room.classroom.clusters[0].id)).recording.entries;
+  readRecording(room.medium.recordings.get(room.classroom.act.clusters[0].id)).recording.entries;
 const captionsOf = (room: VirtualClass, act: number) => room.classroom.stored.history.captionsOf(act);
 
 test('a replay has the captions that the class has reached, also after another lesson and a crash', async () => {

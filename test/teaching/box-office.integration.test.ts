@@ -65,7 +65,7 @@ test('a round hides the partition, and its debrief traces the damage to the move
     move: { node: 'n1', facts: { seat: '2A', silent: ['n3', 'n4', 'n5'] } },
     damage: { key: '2A' },
   });
-  await room.cue({ kind: 'wall', clusters: [room.classroom.clusters[0].id] });
+  await room.cue({ kind: 'wall', clusters: [room.classroom.act.clusters[0].id] });
   expect(room.wall.slide.content.moment).toMatchObject({
     move: { node: 'n2', option: 'refuse' },
     damage: null,

@@ -14,7 +14,7 @@ async function freePlay(students = 2) {
     await room.pass(1000);
   };
   const moves = () =>
-    room.classroom.cluster.sequencer.fold.world.moves.map(({ option, by }) => `${option} by ${by}`);
+    room.classroom.act.first.cluster.sequencer.fold.world.moves.map(({ option, by }) => `${option} by ${by}`);
   return { room, student: room.students[0], customer, moves };
 }
 
@@ -22,9 +22,9 @@ describe('time waits for a decision', () => {
   test('until the student has made it, and the card has only what the node knows', async () => {
     const { room, student, customer, moves } = await freePlay();
     await customer(student);
-    const { now } = room.classroom.cluster.sequencer.fold;
+    const { now } = room.classroom.act.first.cluster.sequencer.fold;
     await room.pass(10_000);
-    expect(room.classroom.cluster.sequencer.fold.now).toBe(now);
+    expect(room.classroom.act.first.cluster.sequencer.fold.now).toBe(now);
     expect(Object.keys(student.turn.open).toSorted()).toEqual(['facts', 'id', 'kind', 'leftMs', 'options']);
     expect(room.students[1].turn).toMatchObject({ open: null, isWaiting: true });
     expect(room.teacher.latest['deciding'].waitingFor).toMatchObject([{ name: 'Student 1' }]);

@@ -28,7 +28,7 @@ export async function playInterrupted(
   let seen = '';
   for (let ticks = 0; room.teacher.slide.section !== 'result'; ticks++) {
     expect(ticks).toBeLessThan(20_000);
-    const steps = room.classroom.clusters.map(({ sequencer: { fold } }) => {
+    const steps = room.classroom.act.clusters.map(({ sequencer: { fold } }) => {
       const { operations, faults, nodes } = fold.world;
       // Of the load, every twentieth request is enough.
       return [
@@ -55,9 +55,9 @@ export async function playInterrupted(
   const sorted = (entries) => entries.map(({ at, command }) => JSON.stringify([at, command])).toSorted();
   return {
     commands: room.commands().map(sorted),
-    moves: room.classroom.clusters.map(({ sequencer }) => sequencer.fold.world.moves),
+    moves: room.classroom.act.clusters.map(({ sequencer }) => sequencer.fold.world.moves),
     grades: room.students.map(({ activity }) => activity.result),
     votes: room.wall.slide.content.votes,
-    pace: room.classroom.cluster.sequencer.fold.class.pacePerMille,
+    pace: room.classroom.act.first.cluster.sequencer.fold.class.pacePerMille,
   };
 }

@@ -14,7 +14,8 @@ test('1,000 students who join at once each get a node, vote, and are graded afte
   room.students.push(...students);
   for (const student of students) student.obeys = true;
 
-  const { clusters, stored } = room.classroom;
+  const { stored } = room.classroom;
+  const { clusters } = room.classroom.act;
   const places = new Set(students.map(({ person }) => JSON.stringify(stored.roster.placeOf(person))));
   expect([clusters.length, places.size]).toEqual([Math.ceil(STUDENTS / clusters[0].size), STUDENTS]);
   // Not one write for each cluster or student.

@@ -112,7 +112,7 @@ class UnrulyClass {
     };
     const command = (given) =>
       this.#twice(() => room.teacher.send('everywhere', { ref: newRef(), command: given }));
-    const node = () => this.#pick(room.classroom.cluster.sequencer.fold.header.nodes);
+    const node = () => this.#pick(room.classroom.act.first.cluster.sequencer.fold.header.nodes);
     const interfere = (act: () => unknown) => () => {
       if (!this.#interferes) return false;
       const { number } = room.classroom.stored.history;
@@ -153,7 +153,10 @@ class UnrulyClass {
       'vote again': [3, press('vote-again')],
       restart: [1, rarely(press('restart'))],
       'free play': [1, rarely(press('free-play'))],
-      'another lesson': [1, rarely(() => this.#fire(room.classroom.giveLesson(this.#lesson, newRef())))],
+      'another lesson': [
+        1,
+        rarely(() => this.#fire(room.classroom.instructorActions.startLesson(this.#lesson, newRef()))),
+      ],
       poll: [2, () => cue({ kind: 'ask', question: POLL })],
       'question bar': [4, () => cue({ kind: this.#pick(['close', 'reveal', 'again', 'grade', 'dismiss']) })],
       'point of an older console': [1, () => cue({ kind: 'point', point: this.#chance(6) })],
@@ -179,7 +182,10 @@ class UnrulyClass {
   }
 
   #anyRequest() {
-    return drawRequest(this.#room.classroom.cluster.sequencer.fold.plan.workload, this.#chance(2 ** 31));
+    return drawRequest(
+      this.#room.classroom.act.first.cluster.sequencer.fold.plan.workload,
+      this.#chance(2 ** 31),
+    );
   }
 
   #anyFault(node: string) {
@@ -262,7 +268,7 @@ class UnrulyClass {
     this.#endTrouble();
     await room.pass(300);
     await room.until(() =>
-      room.classroom.clusters.every(({ sequencer }) => sequencer.health.kind === 'well'),
+      room.classroom.act.clusters.every(({ sequencer }) => sequencer.health.kind === 'well'),
     );
   }
 
@@ -270,7 +276,7 @@ class UnrulyClass {
   async #compareWithFreshScreens(): Promise<void> {
     const room = this.#room;
     await this.#calmDown();
-    const { clusters } = room.classroom;
+    const { clusters } = room.classroom.act;
     const held = clusters.filter(({ sequencer }) => !sequencer.fold.class.held);
     await room.settle(
       Promise.all(held.map((cluster) => cluster.ask({ kind: 'hold', held: true }, newRef(), false))),
@@ -324,7 +330,7 @@ class UnrulyClass {
     await room.until(
       () =>
         room.students.every(({ activity }) => !activity.isPaused) &&
-        room.classroom.clusters.every(({ sequencer }) => sequencer.fold.now >= lesson.script.until),
+        room.classroom.act.clusters.every(({ sequencer }) => sequencer.fold.now >= lesson.script.until),
     );
     for (const entries of played()) expect(sorted(entries)).toEqual(sorted(steps));
     this.seen.add('an undisturbed run');

@@ -81,17 +81,24 @@ export class Screen {
       },
     };
     [this.connection, this.classroom] = [connection, classroom];
-    if (this.role === 'screen') classroom.attachScreen(connection, null);
-    if (this.role === 'instructor')
-      classroom.attachConsole(connection, { secret, cluster: null, address: null, wantsPoints: true });
-    if (this.person !== null) classroom.attachStudent(this.person, connection, null);
+    if (this.role === 'screen') classroom.screenSessions.attachWall(connection, null);
+    if (this.role === 'instructor') {
+      classroom.legacyLessons.subscribe(connection);
+      classroom.screenSessions.attachConsole(connection, { secret, cluster: null, address: null });
+    }
+    if (this.person !== null) classroom.studentSessions.attach(this.person, connection, null);
     return this;
   }
 
   disconnect(): void {
     if (this.connection?.open !== true) return;
-    this.connection.open = false;
-    this.classroom.detach(this.connection, this.person);
+    this.detach(this.connection);
+  }
+
+  detach(connection): void {
+    connection.open = false;
+    if (this.role === 'student') this.classroom.studentSessions.detach(connection, this.person);
+    else this.classroom.screenSessions.detach(connection);
   }
 
   /** Sends an event through the real handler. */
@@ -159,7 +166,7 @@ export class VirtualClass {
   }
 
   at(node: string, cluster = 1): Screen {
-    const id = this.classroom.clusters[cluster - 1].id;
+    const id = this.classroom.act.clusters[cluster - 1].id;
     const [person] = this.classroom.stored.roster.at(id, node);
     return this.students.find((student) => student.person === person);
   }
@@ -169,8 +176,7 @@ export class VirtualClass {
     const old = screen.connection;
     for (const event of Object.keys(screen.latest)) delete screen.latest[event];
     screen.connect(this.classroom, this.#secret);
-    old.open = false;
-    this.classroom.detach(old, screen.person);
+    screen.detach(old);
     return screen;
   }
 
@@ -209,7 +215,7 @@ export class VirtualClass {
   }
 
   async give(given) {
-    return this.settle(this.classroom.giveLesson(await this.#load(given), newRef()));
+    return this.settle(this.classroom.instructorActions.startLesson(await this.#load(given), newRef()));
   }
 
   /** Presses Next, each time the slide is over, until the wall shows a slide of this section and kind. */
@@ -229,7 +235,7 @@ export class VirtualClass {
 
   /** What each cluster of the act has recorded, apart from seats, pace, time and students' decisions. */
   commands(): { at: number; command: object; ref: string }[][] {
-    return this.classroom.clusters.map(({ id }) =>
+    return this.classroom.act.clusters.map(({ id }) =>
       readRecording(this.medium.recordings.get(id))
         .recording.entries.filter(
           ({ command }) => !['seat', 'presence', 'horizon', 'pace', 'decide'].includes(command.kind),

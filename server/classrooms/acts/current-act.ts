@@ -4,7 +4,7 @@ import { sleep } from '../../clock.ts';
 import { Background, Cancelled } from '../../clusters/background.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { Opened } from '../../clusters/opening.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { GoneReason, PersonId } from '../../clusters/seats/audience.ts';
 import { describeError } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -66,6 +66,30 @@ export class CurrentAct {
     return this.#seated.every(({ cluster }) => cluster.ended);
   }
 
+  /** Whether no cluster has a free node. */
+  get full(): boolean {
+    return this.#clusters.every(({ ended, full }) => ended || full);
+  }
+
+  /** The newest engine that any of the clusters uses. */
+  get engine(): number {
+    return Math.max(...this.#clusters.map(({ sequencer }) => sequencer.fold.header.engine));
+  }
+
+  /** The number of connections, including consoles and walls. */
+  get connected(): number {
+    return this.#clusters.reduce((sum, { connected }) => sum + connected, 0);
+  }
+
+  get studentsConnected(): number {
+    return this.#clusters.reduce((sum, { seats }) => sum + seats.connected, 0);
+  }
+
+  /** Real milliseconds since anybody was connected. */
+  get idleMs(): number {
+    return Math.min(...this.#clusters.map(({ idleMs }) => idleMs));
+  }
+
   find(cluster: string | null | undefined): SeatedCluster | null {
     return this.#byId.get(cluster ?? '') ?? null;
   }
@@ -80,6 +104,10 @@ export class CurrentAct {
   /** Somebody is here: time goes on, in every cluster. */
   wake(): void {
     for (const cluster of this.clusters) cluster.wake();
+  }
+
+  sendAllAway(reason: GoneReason, retryAfterMs: () => number | undefined): void {
+    for (const cluster of this.#clusters) cluster.sendAllAway(reason, retryAfterMs);
   }
 
   add(opened: Opened): Cluster {

@@ -89,11 +89,11 @@ export class LessonControl {
     });
   }
 
-  /** The `point` cue. Throws StoreError and Cancelled. */
-  goToPoint(point: number): Promise<Answer<object>> {
+  /** Queues a move other than a press, and leaves the lobby first. Throws StoreError and Cancelled. */
+  navigate(move: (driver: LessonDriver) => Promise<Answer<object>>): Promise<Answer<object>> {
     return this.#inTurn(async () => {
       if (this.#driver === null) return refusal('refused', 'no lesson is in progress');
-      return (await this.#leaveLobby(this.#driver)).goToPoint(point);
+      return move(await this.#leaveLobby(this.#driver));
     });
   }
 

@@ -16,13 +16,11 @@ import {
 } from '../../../shared/teaching/lesson-progress.ts';
 import { predictionOf } from '../../../shared/teaching/lesson-questions.ts';
 import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
-import { pointAt, pointsOf, type Point } from '../../../shared/teaching/points.ts';
 import { indexOfRole } from '../../../shared/teaching/question-events.ts';
 import { faultPeriod, type Rehearsal } from '../../../shared/teaching/rehearsal.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
 import { describeError, type Log } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
 import type { Store } from '../../stores/store.ts';
@@ -47,15 +45,12 @@ export interface DriverDeps {
   readonly onChange: (cluster: Cluster) => void;
 }
 
-const OK = { ok: true } as const;
-
 /**
  * Gives the lesson of one act: it stores the teacher's moves, and a player for each cluster follows them. The caller makes
  * one move at a time. Moves throw StoreError and Cancelled.
  */
 export class LessonDriver {
   readonly plan: LessonPlan;
-  readonly points: readonly Point[];
   readonly act: number;
   readonly debriefs: Debriefs;
   readonly #deps: DriverDeps;
@@ -73,7 +68,6 @@ export class LessonDriver {
     this.#position = position;
     this.act = deps.act;
     this.plan = planOf(position.lesson);
-    this.points = pointsOf(this.plan);
     this.#background = new Background(deps.clock);
     this.#grader = new Grader(deps.store, this.#background);
     this.debriefs = new Debriefs({
@@ -123,17 +117,6 @@ export class LessonDriver {
     return (
       this.#position.reached === 0 && this.players.some(({ progress }) => progress?.isDisturbed === true)
     );
-  }
-
-  /** The current point of socket contract 4, and the step that the slowest cluster is at; null if none is under way. */
-  get point(): { readonly index: number; readonly step: number | null } {
-    const index = pointAt(this.points, this.#position.reached);
-    const { kind = 'ask', firstStep = 0, stepsEnd = 0 } = this.points[index] ?? {};
-    const steps = this.players
-      .filter(({ isDone }) => !isDone)
-      .map(({ progress }) => progress?.next ?? firstStep);
-    const isUnderWay = steps.length > 0 && kind !== 'ask' && kind !== 'grade';
-    return { index, step: isUnderWay ? Math.max(firstStep, Math.min(stepsEnd, ...steps)) : null };
   }
 
   playerOf(cluster: string): ScriptPlayer | null {
@@ -202,14 +185,9 @@ export class LessonDriver {
     return this.#change((teaching, isPresent) => voteAgain(teaching, this.act, isPresent));
   }
 
-  /** The `point` cue of socket contract 4. While a point is under way, it has bots play the waiting cards. */
-  async goToPoint(index: number): Promise<Answer<object>> {
-    const point = this.points[index];
-    if (this.point.step !== null) this.skipCards();
-    else if (point === undefined) return refusal('refused', `point: the lesson has no point ${index}`);
-    else if (point.lastSlide > this.#position.reached) await this.#advance(point.lastSlide, point.firstStep);
-    else await this.#show(point.lastSlide);
-    return OK;
+  /** Jumps forwards or back. When it moves forwards, bots play the cards before step `firstCard`. */
+  goToSlide(slide: number, firstCard: number): Promise<void> {
+    return slide > this.#position.reached ? this.#advance(slide, firstCard) : this.#show(slide);
   }
 
   /** Everybody is graded by the rehearsal, that is, on the question as it was asked. Only a goal is each cluster's own. */

@@ -3,7 +3,6 @@ import { applyQuestionOf, predictionOf } from '../../../shared/teaching/lesson-q
 import type { Card, PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { answerText, countsOf } from '../../../shared/teaching/question-results.ts';
 import type { PresenterNotes, SlideContent } from '../../../shared/teaching/slide.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from './question-view.ts';
@@ -39,7 +38,7 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
     say: own.say ?? fallbacks[spec?.kind ?? 'lobby'] ?? null,
     faq: own.faq ?? interview,
     question: currentQuestion(driver, roster),
-    waitingFor: waitingFor(driver, roster).map(({ name, card: { node, button } }) => ({
+    waitingFor: pendingCards(driver, roster).map(({ name, card: { node, button } }) => ({
       name,
       node,
       button,
@@ -50,58 +49,8 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
   };
 }
 
-/** The lesson as socket contract 4 describes it. `key` changes whenever the payload does, and is much shorter. */
-export function pointsView(
-  driver: LessonDriver,
-  roster: Roster,
-): { payload: () => ServerPayload<'lesson'>; key: string } {
-  const { plan, points, act } = driver;
-  const { index, step } = driver.point;
-  // The load is left out, so that the event neither grows with it nor changes with each of its requests.
-  const happenings = (from: number, until: number): typeof plan.steps =>
-    plan.steps.slice(from, until).filter(({ kind }) => kind !== 'load');
-  const done = step === null ? null : happenings(points[index]?.firstStep ?? 0, step).length;
-  const waitsFor = waitingFor(driver, roster).map(({ name, card: { node, request } }) => ({
-    name,
-    node,
-    request,
-  }));
-  const payload = (): ServerPayload<'lesson'> => {
-    const { id, minutes, words } = plan.lesson;
-    const { title, question, choices, decides, explains, hint, interview, answer, unit } = words;
-    return {
-      lesson: {
-        id,
-        minutes,
-        words: {
-          title,
-          question,
-          choices,
-          decides,
-          explains,
-          hint,
-          interview,
-          answer,
-          ...(unit === undefined ? {} : { unit }),
-        },
-        points: points.map(({ kind, firstStep, stepsEnd }) => ({
-          kind,
-          happenings: happenings(firstStep, stepsEnd).map(({ at, command, kind: by }) => ({
-            at,
-            command,
-            isCard: by === 'card',
-          })),
-        })),
-        point: index,
-        done,
-        waitsFor,
-      },
-    };
-  };
-  return { payload, key: JSON.stringify([act, index, done, waitsFor]) };
-}
-
-function waitingFor({ players }: LessonDriver, roster: Roster): { name: string; card: Card }[] {
+/** The cards that students have yet to play, in all clusters. */
+export function pendingCards({ players }: LessonDriver, roster: Roster): { name: string; card: Card }[] {
   return players.flatMap(({ cluster, cards }) =>
     cards.flatMap((card) => {
       const person = cluster.seats.whoIsAt(card.node) ?? roster.at(cluster.id, card.node)[0];

@@ -3,7 +3,7 @@ import type { Clock } from '../../clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Onlookers } from './onlookers.ts';
-import { Publisher } from './publisher.ts';
+import { Publisher, type Message } from './publisher.ts';
 import { Snapshot, type ViewSources } from './snapshot.ts';
 
 /** Everybody's view is compared with what they have this often, in real milliseconds. */
@@ -11,26 +11,33 @@ const EVERY_MS = 250;
 /** Students whose views are compared each time. The clusters of a larger class take turns. */
 const STUDENTS_PER_ROUND = 100;
 
+/** Adapts views for clients of earlier releases, just before they are sent. */
+export interface ViewAdapter {
+  adaptStudentView(
+    view: readonly Message[],
+    seated: SeatedCluster,
+    person: PersonId,
+    node: NodeId,
+  ): readonly Message[];
+  adaptConsoleView(view: readonly Message[], connection: Connection): readonly Message[];
+}
+
 /** Keeps every connected screen up to date. Nobody has to report a change; the other methods only make it arrive sooner. */
 export class Screens {
   readonly #sources: () => ViewSources;
   readonly #onlookers: Onlookers;
+  readonly #adapter: ViewAdapter;
   readonly #clock: Clock;
   readonly #publisher = new Publisher();
-  /** Consoles that follow a lesson by its slides alone. */
-  readonly #withoutPoints = new WeakSet<Connection>();
   #publishedAt = -Infinity;
   /** Counts the clusters whose students have had their turn. */
   #turn = 0;
 
-  constructor(sources: () => ViewSources, onlookers: Onlookers, clock: Clock) {
+  constructor(sources: () => ViewSources, onlookers: Onlookers, adapter: ViewAdapter, clock: Clock) {
     this.#sources = sources;
     this.#onlookers = onlookers;
+    this.#adapter = adapter;
     this.#clock = clock;
-  }
-
-  omitPoints(connection: Connection): void {
-    this.#withoutPoints.add(connection);
   }
 
   /** `now`: real milliseconds. */
@@ -70,7 +77,8 @@ export class Screens {
     connection: Connection,
     snapshot = new Snapshot(this.#sources()),
   ): void {
-    this.#publisher.publish(connection, snapshot.studentView(seated, person, node));
+    const view = snapshot.studentView(seated, person, node);
+    this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
   }
 
   #publishOnlookers(sources: ViewSources): Snapshot {
@@ -78,10 +86,11 @@ export class Screens {
     this.#publishedAt = this.#clock.now();
     sources.tallies.keep(sources.act.seated);
     this.#onlookers.tell((connection, role, seated) => {
-      const wantsPoints = !this.#withoutPoints.has(connection);
       this.#publisher.publish(
         connection,
-        role === 'screen' ? snapshot.wallView(seated) : snapshot.consoleView(seated, wantsPoints),
+        role === 'screen'
+          ? snapshot.wallView(seated)
+          : this.#adapter.adaptConsoleView(snapshot.consoleView(seated), connection),
       );
     });
     return snapshot;

@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Card } from '../../../shared/teaching/plan.ts';
 import type { Slide } from '../../../shared/teaching/slide.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
@@ -10,7 +9,7 @@ import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { activityView } from './activity-view.ts';
 import { endingView } from './ending-view.ts';
-import { pointsView, presenterNotes } from './presenter-view.ts';
+import { presenterNotes } from './presenter-view.ts';
 import { message, type Message } from './publisher.ts';
 import { studentQuestion, watcherQuestion } from './question-view.ts';
 import { slideView } from './slide-view.ts';
@@ -47,15 +46,13 @@ export class Snapshot {
   studentView(seated: SeatedCluster, person: PersonId, node: NodeId): Message[] {
     const { stored, act, driver } = this.#sources;
     const { roster, history, questions } = stored;
-    const { id, seats } = seated.cluster;
+    const { id } = seated.cluster;
     const { clusters } = history.current;
     // When the class is over, phones list everything that was asked.
     const shown = act.ended ? null : questions.shown;
     const player = act.ended ? null : (driver?.playerOf(id) ?? null);
     const participant =
       player === null ? null : { person, node, player, clusters: roster.clustersOf(person) };
-    // Pages of release 0.2 play a card under a request ID of their own, so only one of those who share a node gets it.
-    const isFirst = (seats.whoIsAt(node) ?? person) === person;
     return [
       message('part', {
         act: history.number,
@@ -64,7 +61,6 @@ export class Snapshot {
         sharing: Math.max(0, roster.at(id, node).length - 1),
       }),
       questionMessage(shown === null ? null : studentQuestion(shown, person, roster)),
-      cardMessage(isFirst ? (player?.cardAt(node) ?? null) : null),
       message('activity', {
         activity:
           driver === null || participant === null
@@ -90,8 +86,7 @@ export class Snapshot {
     ];
   }
 
-  /** `wantsPoints`: the console follows a lesson by the `lesson` event. */
-  consoleView(seated: SeatedCluster, wantsPoints: boolean): Message[] {
+  consoleView(seated: SeatedCluster): Message[] {
     const { stored, driver, joinUrls } = this.#sources;
     const { cluster, roll } = seated;
     const { health } = cluster.sequencer;
@@ -113,7 +108,6 @@ export class Snapshot {
       message('readiness', readiness, key),
       ...this.#watcherView(seated, true),
       ...decidingMessages(stored, this.#sources.act.clusters),
-      ...(wantsPoints ? [this.#pointsMessage()] : []),
       message('slide', {
         slide,
         notes: slide === null || driver === null ? null : presenterNotes(driver, stored.roster),
@@ -136,13 +130,6 @@ export class Snapshot {
         question: shown === null ? null : watcherQuestion(shown, stored.roster, act.clusters, isInstructor),
       }),
     ];
-  }
-
-  #pointsMessage(): Message {
-    const { driver, stored } = this.#sources;
-    if (driver === null) return message('lesson', { lesson: null });
-    const { payload, key } = pointsView(driver, stored.roster);
-    return { event: 'lesson', key, send: (connection) => connection.send('lesson', payload()) };
   }
 
   #computeSlide(): Slide | null {
@@ -185,11 +172,6 @@ function questionMessage(question: ServerPayload<'question'>['question']): Messa
   const known = questionMessages.get(question) ?? message('question', { question });
   questionMessages.set(question, known);
   return known;
-}
-
-/** The same request may be dealt twice in a row, and is then a new card. */
-function cardMessage(card: Card | null): Message {
-  return message('card', { request: card?.request ?? null }, String(card?.step));
 }
 
 function once<T>(compute: () => T): () => T {

@@ -110,11 +110,11 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
   const found = await lookUp(context.registry, code);
   if (found === null) throw await unknownCode(context, request, code);
   const { classroom, recording, obstacle, acts } = found;
-  if (classroom === null || classroom.ended)
+  if (classroom === null || classroom.act.ended)
     return ok({ code: formatRoomCode(code), open: false, ended: true, recording, obstacle, acts });
-  const { header, plan } = classroom.cluster.sequencer.fold;
-  const locked = classroom.clusters.every(({ sequencer }) => sequencer.fold.class.locked);
-  const full = classroom.full && classroom.stored.history.current.overflow === 'refuse';
+  const { header, plan } = classroom.act.first.cluster.sequencer.fold;
+  const locked = classroom.act.clusters.every(({ sequencer }) => sequencer.fold.class.locked);
+  const full = classroom.act.full && classroom.stored.history.current.overflow === 'refuse';
   return ok({
     code: formatRoomCode(code),
     system: header.system,
@@ -122,12 +122,12 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
     workload: header.workload,
     open: !locked && !full,
     locked,
-    full: classroom.full,
+    full: classroom.act.full,
     ended: false,
     recording: null,
     classroom: classroom.id,
     act: classroom.stored.history.number,
-    clusters: classroom.clusters.length,
+    clusters: classroom.act.clusters.length,
   });
 }
 
@@ -136,7 +136,7 @@ async function startLesson(context: ApiContext, request: RouteRequest): Promise<
   const classroom = await context.registry.find(await guardedCode(context, request));
   if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
   const lesson = await loadLesson(context, given.lesson, request.signal);
-  const answer = await classroom.giveLesson(lesson, given.ref);
+  const answer = await classroom.instructorActions.startLesson(lesson, given.ref);
   if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
   return { status: 201, json: { ok: true } };
 }

@@ -1,9 +1,9 @@
-import { unreachable } from '../../shared/base/assert.ts';
-import type { PeopleAction } from '../../shared/wire/watch.ts';
-import { refusal, type Answer } from '../clusters/recording/answer.ts';
-import type { SeatedCluster } from './acts/seated-cluster.ts';
-import type { Roster } from './state/roster.ts';
-import type { WallSettings } from './state/wall-settings.ts';
+import { unreachable } from '../../../shared/base/assert.ts';
+import type { PeopleAction } from '../../../shared/wire/watch.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { SeatedCluster } from '../acts/seated-cluster.ts';
+import type { Roster } from '../state/roster.ts';
+import type { WallSettings } from '../state/wall-settings.ts';
 
 type Sections = { readonly roster: Roster; readonly wall: WallSettings };
 

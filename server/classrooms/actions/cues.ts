@@ -1,0 +1,78 @@
+import type { Cue } from '../../../shared/wire/classroom.ts';
+import { Cancelled } from '../../clusters/background.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { Acts } from '../acts/acts.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { LessonControl } from '../teaching/lesson-control.ts';
+import type { Polls } from '../teaching/polls.ts';
+import type { Screens } from '../views/screens.ts';
+import type { ScreenSessions } from './screen-sessions.ts';
+
+export const CLASS_ENDED = refusal('ended', 'the classroom has ended');
+
+export interface CuesDeps {
+  readonly stored: Pick<StoredClassroom, 'history' | 'decisionLimit'>;
+  readonly act: CurrentAct;
+  readonly acts: Acts;
+  readonly lessons: LessonControl;
+  readonly legacyLessons: LegacyLessonAdapter;
+  readonly polls: Polls;
+  readonly screenSessions: ScreenSessions;
+  readonly screens: Screens;
+}
+
+/** Runs the instructor's cues, which apply to the whole class, and publishes their effects at once. */
+export class Cues {
+  readonly #deps: CuesDeps;
+
+  constructor(deps: CuesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Throws StoreError. */
+  async run(cue: Cue, ref: string): Promise<Answer<object>> {
+    const { act, screens } = this.#deps;
+    if (act.ended && cue.kind !== 'podium') return CLASS_ENDED;
+    try {
+      return await this.#dispatch(cue, ref);
+    } catch (error) {
+      if (error instanceof Cancelled) return refusal('refused', 'the lesson or the class has been closed');
+      throw error;
+    } finally {
+      screens.publishAll();
+    }
+  }
+
+  async #dispatch(cue: Cue, ref: string): Promise<Answer<object>> {
+    const { stored, act, acts, lessons, legacyLessons, polls, screenSessions } = this.#deps;
+    switch (cue.kind) {
+      case 'act':
+        return acts.begin(cue, ref);
+      case 'overflow':
+        await stored.history.changeCurrent(() => ({ overflow: cue.overflow }));
+        return { ok: true };
+      case 'wall':
+        screenSessions.setWallClusters(cue.clusters);
+        return { ok: true };
+      case 'podium':
+        screenSessions.setPodiumShown(cue.shown);
+        return { ok: true };
+      case 'decision-limit':
+        await stored.decisionLimit.set(cue.seconds);
+        return { ok: true };
+      case 'skip-decisions':
+        for (const { decisions } of act.clusters) decisions?.skip();
+        return { ok: true };
+      case 'ask':
+        return polls.ask(cue.question, ref);
+      case 'slide':
+        return lessons.press(cue, ref);
+      case 'point':
+        return legacyLessons.goToPoint(cue.point);
+      default:
+        return polls[cue.kind]();
+    }
+  }
+}

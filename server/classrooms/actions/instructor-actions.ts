@@ -1,0 +1,82 @@
+import { isFault } from '../../../shared/teaching/grading.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
+import type { Answer } from '../../clusters/recording/answer.ts';
+import type { Connection } from '../../clusters/seats/audience.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { LessonControl } from '../teaching/lesson-control.ts';
+import type { Polls } from '../teaching/polls.ts';
+import type { Screens } from '../views/screens.ts';
+import { CLASS_ENDED } from './cues.ts';
+import { actOnPeople } from './people-actions.ts';
+import type { ScreenSessions } from './screen-sessions.ts';
+
+export interface InstructorActionsDeps {
+  readonly stored: Pick<StoredClassroom, 'roster' | 'wall'>;
+  readonly act: CurrentAct;
+  readonly lessons: LessonControl;
+  readonly polls: Polls;
+  readonly screenSessions: ScreenSessions;
+  readonly screens: Screens;
+  readonly joinUrls: () => string[];
+  readonly killServer: (() => void) | null;
+}
+
+type ClusterRefusal = { cluster: string; message: string };
+
+/** What an instructor can do, apart from cues. */
+export class InstructorActions {
+  /** Simulates a crash of this server; null where that is disabled. */
+  readonly killServer: (() => void) | null;
+  readonly #deps: InstructorActionsDeps;
+
+  constructor(deps: InstructorActionsDeps) {
+    this.killServer = deps.killServer;
+    this.#deps = deps;
+  }
+
+  /** Starts a lesson as the next act, with the same students. Throws StoreError. */
+  async startLesson(lesson: Lesson, ref: string): Promise<Answer<object>> {
+    const { act, lessons } = this.#deps;
+    return act.ended ? CLASS_ENDED : lessons.give(lesson, ref);
+  }
+
+  /** Sends a command to the cluster that the console shows. Throws StoreError and OutcomeUnknown. */
+  async command(
+    connection: Connection,
+    command: InstructorCommand,
+    ref: string,
+  ): Promise<Answer<{ seq: number }>> {
+    const { polls, screenSessions } = this.#deps;
+    if (isFault(command)) await polls.closeBeforeFault();
+    return screenSessions.selectedCluster(connection).cluster.ask(command, ref, true);
+  }
+
+  /** Sends a command to every cluster. It is refused only if all of them refuse it. Throws StoreError and OutcomeUnknown. */
+  async commandAll(command: InstructorCommand, ref: string): Promise<Answer<{ refused: ClusterRefusal[] }>> {
+    const { polls, act } = this.#deps;
+    if (isFault(command)) await polls.closeBeforeFault();
+    const { clusters } = act;
+    const results = await Promise.all(clusters.map((cluster) => cluster.ask(command, ref, true)));
+    const refused = results.flatMap((result, i) => {
+      return result.ok ? [] : [{ cluster: clusters[i]?.id ?? '', message: result.message }];
+    });
+    const [first] = results;
+    return first?.ok === false && refused.length === results.length ? first : { ok: true, refused };
+  }
+
+  /** An action on one student refers to the cluster that the console shows. Throws StoreError. */
+  async managePeople(connection: Connection, action: PeopleAction): Promise<Answer<object>> {
+    const { stored, screenSessions, screens, joinUrls } = this.#deps;
+    const result = await actOnPeople(stored, screenSessions.selectedCluster(connection), joinUrls(), action);
+    screens.publishAll();
+    return result;
+  }
+
+  setBotLoad(load: BotLoad): void {
+    const { act, screens } = this.#deps;
+    for (const { bots } of act.clusters) bots.load = load;
+    screens.publishAll();
+  }
+}

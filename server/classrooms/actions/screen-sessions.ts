@@ -1,0 +1,96 @@
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { Connection } from '../../clusters/seats/audience.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { SeatedCluster } from '../acts/seated-cluster.ts';
+import type { Consoles } from '../views/consoles.ts';
+import type { OnlookerRole, Onlookers } from '../views/onlookers.ts';
+import type { Screens } from '../views/screens.ts';
+
+export type ConsoleHello = {
+  readonly secret: string;
+  /** The recording ID of the cluster to show; null to follow the wall. */
+  readonly cluster: string | null;
+  /** The address at which the console was opened, if known. */
+  readonly address: string | null;
+};
+
+export interface ScreenSessionsDeps {
+  readonly act: CurrentAct;
+  readonly onlookers: Onlookers;
+  readonly consoles: Consoles;
+  readonly screens: Screens;
+}
+
+/** Connects consoles and walls, and decides what each of them shows. */
+export class ScreenSessions {
+  readonly #deps: ScreenSessionsDeps;
+  #wallClusters: readonly string[] = [];
+  #isPodiumShown = false;
+
+  constructor(deps: ScreenSessionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** The recording IDs of the clusters that the instructor has put on the wall; empty for all of them. */
+  get wallClusters(): readonly string[] {
+    return this.#wallClusters;
+  }
+
+  /** Not stored, so that students' names stop being public when the class is unloaded. */
+  get isPodiumShown(): boolean {
+    return this.#isPodiumShown;
+  }
+
+  /** `cluster`: the recording ID of the cluster to show; null for the instructor's choice. */
+  attachWall(connection: Connection, cluster: string | null): void {
+    this.#attach(connection, 'screen', cluster);
+  }
+
+  attachConsole(connection: Connection, { secret, cluster, address }: ConsoleHello): void {
+    const { consoles } = this.#deps;
+    consoles.arrive(connection, address);
+    this.#attach(connection, 'instructor', cluster);
+    consoles.attach(connection, secret);
+  }
+
+  detach(connection: Connection): void {
+    this.#deps.consoles.leave(connection);
+    this.#deps.onlookers.detach(connection);
+  }
+
+  selectedCluster(connection: Connection): SeatedCluster {
+    return this.#deps.onlookers.partOf(connection) ?? this.#deps.act.first;
+  }
+
+  /** Switches one console or wall to another cluster or, with null, back to the first one on the wall. */
+  selectCluster(connection: Connection, cluster: string | null): Answer<object> {
+    const { act, onlookers, screens } = this.#deps;
+    if (cluster !== null && act.find(cluster) === null)
+      return refusal('refused', `cluster: ${cluster} is not part of the current act`);
+    onlookers.look(connection, this.#resolve(cluster), cluster);
+    screens.publishAll();
+    return { ok: true };
+  }
+
+  /** Also switches every screen that has not selected a cluster of the current act. */
+  setWallClusters(clusters: readonly string[]): void {
+    this.#wallClusters = clusters;
+    this.#deps.onlookers.lead((selected) => this.#resolve(selected));
+  }
+
+  setPodiumShown(isShown: boolean): void {
+    this.#isPodiumShown = isShown;
+  }
+
+  #attach(connection: Connection, role: OnlookerRole, cluster: string | null): void {
+    const { act, onlookers, screens } = this.#deps;
+    onlookers.attach(connection, role, this.#resolve(cluster), cluster);
+    act.wake();
+    screens.publishAll();
+  }
+
+  #resolve(selected: string | null): SeatedCluster {
+    const { act } = this.#deps;
+    return act.find(selected) ?? act.find(this.#wallClusters[0]) ?? act.first;
+  }
+}

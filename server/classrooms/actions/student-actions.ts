@@ -1,0 +1,69 @@
+import type { OperationRequest } from '../../../shared/sim/operation.ts';
+import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import type { LessonControl } from '../teaching/lesson-control.ts';
+import type { Polls } from '../teaching/polls.ts';
+import type { Seat, StudentSessions } from './student-sessions.ts';
+
+export interface StudentActionsDeps {
+  readonly sessions: StudentSessions;
+  readonly lessons: LessonControl;
+  readonly polls: Polls;
+}
+
+/** What a seated student can do. */
+export class StudentActions {
+  readonly #deps: StudentActionsDeps;
+
+  constructor(deps: StudentActionsDeps) {
+    this.#deps = deps;
+  }
+
+  async confirm({ seated, person }: Seat): Promise<Answer<object>> {
+    await seated.roll.confirm(person);
+    return { ok: true };
+  }
+
+  operate({ seated, node }: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
+    return this.#deps.lessons.operate(seated.cluster, node, ref, request);
+  }
+
+  async decide(seat: Seat, ref: string, decision: string, option: string): Promise<Answer<object>> {
+    // Under such an ID, the decision would count as a step of the script.
+    if (isLessonRef(ref)) return refusal('refused', 'ref: this request ID belongs to the lesson');
+    const command = { kind: 'decide', node: seat.node, decision, option } as const;
+    const result = await this.#publishAfter(seat, seat.seated.cluster.ask(command, ref, false));
+    // The sequence number would reveal how busy the other nodes are.
+    return result.ok ? { ok: true } : result;
+  }
+
+  /** Lets a student decide again after they have missed too many decisions. */
+  rejoin(seat: Seat): Answer<object> {
+    seat.seated.cluster.decisions?.clearMisses(seat.node);
+    this.#deps.sessions.publish(seat);
+    return { ok: true };
+  }
+
+  vote(seat: Seat, question: number, answer: number): Promise<Answer<object>> {
+    return this.#publishAfter(seat, this.#deps.polls.vote(seat.person, question, answer));
+  }
+
+  rename(seat: Seat, name: string): Promise<Answer<{ name: string }>> {
+    return this.#publishAfter(seat, seat.seated.roll.rename(seat.person, name));
+  }
+
+  leave({ seated, person }: Seat): Promise<Answer<object>> {
+    return seated.roll.leave(person);
+  }
+
+  /** The student gets their new view before the acknowledgement. */
+  async #publishAfter<T>({ person, connection }: Seat, change: Promise<T>): Promise<T> {
+    const { sessions } = this.#deps;
+    const result = await change;
+    // The next act may have started in the meantime.
+    const seat = sessions.seatOf(person, connection);
+    if (seat !== null) sessions.publish(seat);
+    return result;
+  }
+}

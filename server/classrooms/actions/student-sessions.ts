@@ -1,0 +1,91 @@
+import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import type { Resume } from '../../clusters/seats/seats.ts';
+import type { Attendance } from '../acts/attendance.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { Entrance, Joined } from '../acts/entrance.ts';
+import type { SeatedCluster } from '../acts/seated-cluster.ts';
+import type { ActHistory } from '../state/act-history.ts';
+import type { Screens } from '../views/screens.ts';
+
+/** A connected student and their node. */
+export type Seat = {
+  readonly person: PersonId;
+  readonly connection: Connection;
+  readonly seated: SeatedCluster;
+  readonly node: NodeId;
+};
+
+export interface StudentSessionsDeps {
+  readonly act: CurrentAct;
+  readonly history: ActHistory;
+  readonly entrance: Entrance;
+  readonly attendance: Attendance;
+  readonly screens: Screens;
+  /** The server's limit for all clusters of an act together. */
+  readonly nodesMax: number;
+}
+
+/** Connects students' browsers to their seats. */
+export class StudentSessions {
+  readonly #deps: StudentSessionsDeps;
+
+  constructor(deps: StudentSessionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** How many students may arrive at once: one per node, or the server's limit if the class accepts more than that. */
+  get capacity(): number {
+    const { act, history, nodesMax } = this.#deps;
+    const nodes = act.clusters.reduce((sum, { size }) => sum + size, 0);
+    return history.current.overflow === 'refuse' ? nodes : Math.max(nodes, nodesMax);
+  }
+
+  /** Seats a new student. Throws StoreError. */
+  async join(connection: Connection, ref: string, name: string | null): Promise<Joined> {
+    const { act, entrance } = this.#deps;
+    act.wake();
+    const joined = await entrance.join(connection, ref, name);
+    const seat = joined.ok ? this.seatOf(joined.person, connection) : null;
+    if (seat === null) return joined;
+    this.publish(seat);
+    seat.seated.cluster.showing.greet(seat.node, connection);
+    return joined;
+  }
+
+  /** Gives a returning student a new seat if theirs was freed. False if that is not possible right now. */
+  ensureSeat(person: PersonId): Promise<boolean> {
+    return this.#deps.attendance.arrive(person);
+  }
+
+  /** Reconnects a student whose token has been checked. */
+  attach(person: PersonId, connection: Connection, resume: Resume): void {
+    const { act } = this.#deps;
+    const place = act.seatOf(person);
+    // The seat was freed after the handshake. The browser finds out when it reconnects.
+    if (place === null) return connection.sendAway('draining', 0);
+    this.publish({ ...place, person, connection });
+    place.seated.attach(person, place.node, connection, resume);
+    act.wake();
+  }
+
+  /** `person`: null for a browser that has not joined. */
+  detach(connection: Connection, person: PersonId | null): void {
+    const { act } = this.#deps;
+    const place = person === null ? null : act.seatOf(person);
+    (place?.seated ?? act.first).detach(connection, person);
+  }
+
+  /** Null if the student has no seat, or if a newer connection has replaced this one. */
+  seatOf(person: PersonId, connection: Connection): Seat | null {
+    const place = this.#deps.act.seatOf(person);
+    return place?.seated.cluster.seats.holds(person, connection) === true
+      ? { ...place, person, connection }
+      : null;
+  }
+
+  /** Sends a student their view now, without waiting for the next periodic update. */
+  publish({ seated, person, node, connection }: Seat): void {
+    this.#deps.screens.publishStudent(seated, person, node, connection);
+  }
+}

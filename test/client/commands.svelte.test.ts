@@ -49,7 +49,7 @@ let reach: { isEverywhere: boolean };
 beforeEach(() => {
   script = new Script();
   reach = { isEverywhere: false };
-  commands = new Commands(script, 'first', {
+  commands = new Commands(script, {
     get isEverywhere() {
       return reach.isEverywhere;
     },
@@ -79,8 +79,8 @@ describe('commands of a console', () => {
 
   test('a command whose answer was lost is asked again under the same reference once the line is back', async () => {
     script.answers = [{ ok: false, code: 'no-answer' }];
-    script.become({ kind: 'lost', because: null });
     const given = commands.give('essentials', HEAL);
+    script.become({ kind: 'lost', because: null });
     await vi.waitFor(() => expect(script.asked).toHaveLength(1));
     expect(commands.isPending('essentials')).toBe(true);
     script.become({ kind: 'online' });
@@ -92,13 +92,13 @@ describe('commands of a console', () => {
 
   test('a cut that was meant for the last act is not asked again in the next one', async () => {
     script.answers = [{ ok: false, code: 'no-answer' }];
-    script.become({ kind: 'lost', because: null });
     const given = commands.give('essentials', HEAL, HEAL);
+    script.become({ kind: 'lost', because: null });
     await vi.waitFor(() => expect(script.asked).toHaveLength(1));
     script.become({ kind: 'online' });
     script.show('second');
-    expect(await given).toBe(false);
     commands.close();
+    expect(await given).toBe(false);
     expect(await commands.give('essentials', HEAL)).toBe(false);
     expect(await commands.people('seat n1', { kind: 'remove', node: 'n1' })).toBe(false);
     expect(script.asked).toHaveLength(1);

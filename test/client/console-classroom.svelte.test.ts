@@ -1,5 +1,5 @@
 import { flushSync } from 'svelte';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { forEveryCluster } from '../../client/src/pages/console/acts/everywhere.ts';
 import { outlookOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
 import { actWords } from '../../client/src/pages/console/acts/words.ts';
@@ -101,18 +101,22 @@ describe('a console in the next act', () => {
 
   test('begins it once, however often an answer is lost', async () => {
     const { cues } = console.classroom;
-    line.answers = [
-      { ok: false, code: 'no-answer' },
-      { ok: false, code: 'no-answer' },
-    ];
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    // One attempt a second, until the console gives up.
+    const attempts = 15;
+    line.answers = Array.from({ length: attempts }, () => ({ ok: false, code: 'no-answer' }));
     const forms = [{ system: 'dynamo', workload: 'cart', nodes: 6, spares: 0, groups: 2, knobs: {} }];
-    expect(await cues.act(forms, 'share')).toBe(false);
+    const first = cues.act(forms, 'share');
+    await vi.advanceTimersByTimeAsync(15_000);
+    expect(await first).toBe(false);
     expect(cues.refusal('act')).toContain('No answer');
     expect(await cues.act(forms, 'share')).toBe(true);
     expect(await cues.act(forms, 'share')).toBe(true);
     const refs = line.asked.map(({ payload }) => (payload as { ref: string }).ref);
-    expect(refs.slice(1, 3)).toEqual([refs[0], refs[0]]);
-    expect(refs[3]).not.toBe(refs[0]);
+    expect(refs).toHaveLength(attempts + 2);
+    expect(new Set(refs.slice(0, -1)).size).toBe(1);
+    expect(refs.at(-1)).not.toBe(refs[0]);
   });
 });
 

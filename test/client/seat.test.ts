@@ -139,14 +139,17 @@ test('another life of the server is asked again for what has no outcome yet', as
 });
 
 test('an ask whose answer was lost is asked again under the same reference, and only once', async () => {
+  vi.useFakeTimers();
   const { connection, seat } = sit();
   void seat.perform(write);
   await connection.asked[0]?.answer({ ok: false, code: 'no-answer' });
   connection.become({ kind: 'lost', because: null });
   connection.become({ kind: 'online' });
   // Another act may have begun meanwhile: the server says first where the student is.
+  await vi.advanceTimersByTimeAsync(2500);
   expect(connection.asked).toHaveLength(1);
   connection.say('part', { act: 1, cluster: 1, clusters: 1, sharing: 0 });
+  await vi.advanceTimersByTimeAsync(0);
   expect(connection.asked).toHaveLength(2);
   expect(connection.asked[1]?.payload).toEqual(connection.asked[0]?.payload);
 });

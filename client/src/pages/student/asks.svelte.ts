@@ -2,6 +2,8 @@ import type { OperationRecord, OperationRequest } from '../../../../shared/sim/o
 import type { Answer, Connection } from '../../net/connection.ts';
 import { keepAsks, keptAsks } from './kept-asks.ts';
 import { newReference } from '../../net/reference.ts';
+import { sendWithRetry } from '../../net/send-with-retry.ts';
+import { SyncState } from '../../net/sync-state.svelte.ts';
 
 /** Something that was asked and that the node has not taken yet, or that was refused. */
 export type Ask = {
@@ -31,16 +33,21 @@ type Open = {
  */
 export class Asks {
   #list = $state.raw<readonly Ask[]>([]);
-  readonly #ask: Connection['ask'];
-  readonly #asking = new Set<string>();
+  readonly #connection: Connection;
+  readonly #sync: SyncState;
+  /** The IDs of requests that are being sent or retried. */
+  readonly #sending = new Set<string>();
   readonly #open = new Map<string, Open>();
   /** The node that is asked, in one life of the server; null until the page has a seat. */
   #place: string | null = null;
   /** The latest press that was taken; real milliseconds. */
   #pressed = { text: '', at: -Infinity };
+  #isStopped = false;
 
-  constructor(ask: Connection['ask']) {
-    this.#ask = ask;
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    // `part` names the act and comes first. Older servers do not send it.
+    this.#sync = new SyncState(connection, 'part', 'class', 'frame');
   }
 
   get list(): readonly Ask[] {
@@ -53,7 +60,7 @@ export class Asks {
     this.#list = [...this.#list, { ref, request, recorded: false, refused: null }];
     return new Promise((end) => {
       this.#open.set(ref, { request, operation: null, end });
-      void this.#send(ref, request);
+      void this.#send(ref, request, false);
     });
   }
 
@@ -70,12 +77,6 @@ export class Asks {
     void this.perform(request);
   }
 
-  /** Asks again for everything of which nobody has said what became of it. */
-  resend(): void {
-    for (const [ref, { request, operation }] of this.#open)
-      if (operation === null) void this.#send(ref, request);
-  }
-
   /**
    * Says which node is asked, in which life of the server. Another life may have lost with the power what an earlier one
    * had recorded, so everything is asked again; also what this page had asked before it was loaded anew.
@@ -84,8 +85,10 @@ export class Asks {
     if (place === this.#place) return;
     if (this.#place === null) for (const { ref, request } of keptAsks(place)) this.#takeUp(ref, request);
     this.#place = place;
-    for (const open of this.#open.values()) open.operation = null;
-    this.resend();
+    for (const [ref, open] of this.#open) {
+      open.operation = null;
+      void this.#send(ref, open.request, true);
+    }
   }
 
   #takeUp(ref: string, request: OperationRequest): void {
@@ -123,17 +126,28 @@ export class Asks {
     this.#list = [];
   }
 
-  async #send(ref: string, request: OperationRequest): Promise<void> {
-    if (this.#asking.has(ref)) return;
-    this.#asking.add(ref);
-    const answer = await this.#ask('operate', { ref, request });
-    this.#asking.delete(ref);
+  /** Stops retrying, but leaves recorded requests in storage for the next page load. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#sync.stop();
+  }
+
+  /** Only a lost acknowledgement is retried. The student sees a refusal and decides whether to try again. */
+  async #send(ref: string, request: OperationRequest, isResend: boolean): Promise<void> {
+    if (this.#sending.has(ref)) return;
+    this.#sending.add(ref);
+    const isUnconfirmed = (): boolean => this.#open.get(ref)?.operation === null;
+    const answer = await sendWithRetry(() => this.#connection.ask('operate', { ref, request }), {
+      sync: this.#sync,
+      isResend,
+      shouldGiveUp: ({ code }) => code !== 'no-answer' || this.#isStopped || !isUnconfirmed(),
+    });
+    this.#sending.delete(ref);
     if (answer.ok) {
-      // Its name comes before the answer, or never: it was asked too long ago.
-      if (this.#open.get(ref)?.operation === null) this.dismiss(ref);
+      // The operation's ID precedes the reply, unless the request is so old that the server has forgotten it.
+      if (isUnconfirmed()) this.dismiss(ref);
       return;
     }
-    // Nobody knows whether it was recorded. The next connection will: it is asked again then.
     if (answer.code === 'no-answer') return;
     this.#mark(ref, { refused: answer.code });
     this.#end(ref, null);

@@ -1,5 +1,5 @@
-import { persistently } from '../../ui/persistently.ts';
+import { retryLoad } from '../../net/retry-load.ts';
 
-export const decisionScreen = () => persistently(() => import('./decision/DecisionScreen.svelte'));
+export const decisionScreen = () => retryLoad(() => import('./decision/DecisionScreen.svelte'));
 
-export const laterCards = () => persistently(() => import('./later-cards.ts'));
+export const laterCards = () => retryLoad(() => import('./later-cards.ts'));

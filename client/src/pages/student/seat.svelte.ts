@@ -49,8 +49,6 @@ export class Seat {
   #arriving: Arriving | null = null;
   /** The life of the server and the node that the last seat was of. */
   #sat: { readonly run: string; readonly node: NodeId } | null = null;
-  /** What was asked before the connection was lost waits to hear that the same act goes on. */
-  #resends = false;
   /** The engine of the class, as the server told before the seat; servers of old had the page's own. */
   #engine = ENGINE_NUMBER;
   /** A lesson has paused virtual time. */
@@ -60,7 +58,7 @@ export class Seat {
 
   constructor(connection: Connection) {
     this.#connection = connection;
-    this.asks = new Asks((event, payload) => connection.ask(event, payload));
+    this.asks = new Asks(connection);
     this.#stops = [
       connection.on('part', (part) => this.#onPart(part)),
       connection.on('engine', ({ engine }) => (this.#engine = engine)),
@@ -74,10 +72,7 @@ export class Seat {
       connection.on('class', (news) => this.#onClass(news)),
       connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
       connection.on('turn', ({ turn }) => this.#setWaiting(turn.isWaiting)),
-      connection.onStatus(({ kind }) => {
-        if (kind === 'online') this.#resends = true;
-        this.clock.pace(this.#pace());
-      }),
+      connection.onStatus(() => this.clock.pace(this.#pace())),
     ];
   }
 
@@ -115,6 +110,7 @@ export class Seat {
 
   stop(): void {
     for (const stop of this.#stops) stop();
+    this.asks.stop();
     this.clock.stop();
   }
 
@@ -129,13 +125,6 @@ export class Seat {
       this.#isWaiting = false;
       this.asks.clear();
     }
-    this.#resend();
-  }
-
-  #resend(): void {
-    if (!this.#resends) return;
-    this.#resends = false;
-    this.asks.resend();
   }
 
   #onSeat(seat: ServerPayload<'seat'>): void {
@@ -193,7 +182,6 @@ export class Seat {
   }
 
   #onFrame(frame: ServerPayload<'frame'>): void {
-    this.#resend();
     if (this.#arriving !== null) {
       this.#arriving.frames.push(frame);
       return;
@@ -222,7 +210,6 @@ export class Seat {
   }
 
   #onClass(news: ClassNews): void {
-    this.#resend();
     this.#news = news;
     this.clock.pace(this.#pace());
   }

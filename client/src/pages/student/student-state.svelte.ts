@@ -2,6 +2,7 @@ import { WIRE_VERSION } from '../../../../shared/wire/event.ts';
 import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
 import { openConnection, type Answer, type Connection } from '../../net/connection.ts';
 import { newReference } from '../../net/reference.ts';
+import { sendWithRetry } from '../../net/send-with-retry.ts';
 import { ConnectionState } from '../../live/connection.svelte.ts';
 import { Turns } from './decision/turns.svelte.ts';
 import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
@@ -126,16 +127,17 @@ export class StudentState {
    * somebody leaves, the instructor has students share, or the next act has more nodes.
    */
   async join(name: string | null): Promise<Answer<'join'>> {
-    for (;;) {
-      const answer = await this.#join(name);
-      const isFull = !answer.ok && answer.code === 'full';
-      // Whoever waits does not lose their turn to a broken connection.
-      const goesOn =
-        isFull || (this.#waiting && !answer.ok && PASSING.has(answer.code) && this.#mayComeBack());
-      this.#waiting = goesOn && !this.#stopped;
-      if (!this.#waiting) return answer;
-      await new Promise((resolve) => setTimeout(resolve, WAIT_MS));
-    }
+    const answer = await sendWithRetry(() => this.#join(name), {
+      delayMs: WAIT_MS,
+      shouldGiveUp: ({ code }) => {
+        // A student who is already waiting does not lose their turn to a broken connection.
+        const isInterrupted = this.#waiting && PASSING.has(code) && this.#mayComeBack();
+        return this.#stopped || (code !== 'full' && !isInterrupted);
+      },
+      onRetry: () => (this.#waiting = true),
+    });
+    this.#waiting = false;
+    return answer;
   }
 
   #mayComeBack(): boolean {

@@ -4,11 +4,10 @@ import type { BotLoad, InstructorCommand, PeopleAction } from '../../../../../sh
 import type { Answer, Connection } from '../../../net/connection.ts';
 import { newReference } from '../../../net/reference.ts';
 import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
+import { sendInstructorRequest } from './send-instructor-request.ts';
 import { Standings, type Outcome } from './standings.svelte.ts';
 import { actWords } from '../acts/words.ts';
-
-/** How long a command whose answer was lost with the connection waits for the cluster to be in view again. */
-const RETRY_MS = 15_000;
 
 const TOO_LATE = { ok: false, code: 'offline' } as const;
 
@@ -22,22 +21,22 @@ export interface Reach {
 
 /** The commands that this console gives while it looks at one cluster, to that one or to every cluster of the act. */
 export class Commands extends Standings {
-  readonly #connection: Pick<Connection, 'ask' | 'status' | 'on'>;
-  readonly #recording: string;
+  readonly #connection: Pick<Connection, 'ask'>;
+  readonly #sync: SyncState;
   readonly #reach: Reach;
   #closed = false;
 
-  /** `recording`: of the cluster in view. */
-  constructor(connection: Pick<Connection, 'ask' | 'status' | 'on'>, recording: string, reach: Reach) {
+  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>, reach: Reach) {
     super();
     this.#connection = connection;
-    this.#recording = recording;
+    this.#sync = new SyncState(connection, 'recording');
     this.#reach = reach;
   }
 
   /** Another cluster is in view: nothing that was meant for this one may reach it. */
   close(): void {
     this.#closed = true;
+    this.#sync.stop();
   }
 
   /** Gives commands in order, each after the one before was recorded. True when none was refused. */
@@ -119,36 +118,15 @@ export class Commands extends Standings {
     });
   }
 
-  /**
-   * One command under one reference. Where the connection broke before the answer came nobody knows whether
-   * it was recorded; asked again under the same reference it takes effect once in either case.
-   */
   async #record(
     event: 'command' | 'everywhere',
     command: InstructorCommand,
   ): Promise<Answer<'command' | 'everywhere'>> {
     if (this.#closed) return TOO_LATE;
     const payload = { ref: instructorRef(newReference()), command };
-    const answer = await this.#connection.ask(event, payload);
-    if (answer.ok || answer.code !== 'no-answer') return answer;
-    return (await this.#isBackInView()) ? this.#connection.ask(event, payload) : answer;
-  }
-
-  /**
-   * Waits for the cluster after its connection broke; false when it does not come for long. The next act may have begun
-   * meanwhile: a cut that was meant for the last one must not come true there.
-   */
-  async #isBackInView(): Promise<boolean> {
-    if (this.#closed) return false;
-    if (this.#connection.status.kind === 'online') return true;
-    return new Promise((resolve) => {
-      const end = (isBack: boolean): void => {
-        clearTimeout(timer);
-        stop();
-        resolve(isBack);
-      };
-      const timer = setTimeout(() => end(false), RETRY_MS);
-      const stop = this.#connection.on('recording', ({ header }) => end(header.id === this.#recording));
+    return sendInstructorRequest(() => this.#connection.ask(event, payload), {
+      sync: this.#sync,
+      isObsolete: () => this.#closed,
     });
   }
 }

@@ -1,23 +1,26 @@
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
-import type { Answer, Connection } from '../../../net/connection.ts';
+import type { Connection } from '../../../net/connection.ts';
 import { newReference } from '../../../net/reference.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
+import { sendInstructorRequest } from './send-instructor-request.ts';
 import { Standings } from './standings.svelte.ts';
-
-/** How long a cue whose answer was lost with the connection waits for the connection to be back. */
-const RETRY_MS = 15_000;
 
 type ActCue = Extract<Cue, { kind: 'act' }>;
 
 /** Cues of this console, which the whole classroom follows whichever cluster is in view. */
 export class Cues extends Standings {
-  readonly #connection: Pick<Connection, 'ask' | 'status' | 'onStatus'>;
+  readonly #connection: Pick<Connection, 'ask'>;
+  readonly #sync: SyncState;
   /** By control, a cue of which nobody knows whether it was followed. */
   readonly #unsure = new Map<string, { readonly ref: string; readonly text: string }>();
+  #currentAct: number | null = null;
 
-  constructor(connection: Pick<Connection, 'ask' | 'status' | 'onStatus'>) {
+  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>) {
     super();
     this.#connection = connection;
+    this.#sync = new SyncState(connection, 'classroom');
+    connection.on('classroom', ({ act }) => (this.#currentAct = act));
   }
 
   /** Begins the next act with the same people: one cluster for each form. */
@@ -76,33 +79,19 @@ export class Cues extends Standings {
     return this.settle(control, async () => {
       const text = JSON.stringify(cue);
       const before = this.#unsure.get(control);
-      const ref = before?.text === text ? before.ref : newReference();
-      const answer = await this.#ask({ ref, cue });
+      const isResend = before?.text === text;
+      const ref = isResend ? before.ref : newReference();
+      const act = this.#currentAct;
+      // These two may have started the new act themselves, and only the reply says so.
+      const mayStartAct = cue.kind === 'act' || cue.kind === 'slide';
+      const answer = await sendInstructorRequest(() => this.#connection.ask('cue', { ref, cue }), {
+        sync: this.#sync,
+        isResend,
+        isObsolete: () => !mayStartAct && this.#currentAct !== act,
+      });
       if (!answer.ok && answer.code === 'no-answer') this.#unsure.set(control, { ref, text });
       else this.#unsure.delete(control);
       return answer;
-    });
-  }
-
-  async #ask(payload: { ref: string; cue: Cue }): Promise<Answer<'cue'>> {
-    const answer = await this.#connection.ask('cue', payload);
-    if (answer.ok || answer.code !== 'no-answer') return answer;
-    return (await this.#online()) ? this.#connection.ask('cue', payload) : answer;
-  }
-
-  /** Waits until the connection stands; false when it does not for long. */
-  async #online(): Promise<boolean> {
-    if (this.#connection.status.kind === 'online') return true;
-    return new Promise((resolve) => {
-      const end = (isOnline: boolean): void => {
-        clearTimeout(timer);
-        stop();
-        resolve(isOnline);
-      };
-      const timer = setTimeout(() => end(false), RETRY_MS);
-      const stop = this.#connection.onStatus((status) => {
-        if (status.kind === 'online') end(true);
-      });
     });
   }
 }

@@ -136,7 +136,7 @@ export class Desk {
     this.classroom = classroom;
     this.recording = recording;
     this.watch = new Watch({ askAnew: () => connection.reconnect(), onlooker: this.past });
-    this.commands = new Commands(connection, recording, {
+    this.commands = new Commands(connection, {
       get isEverywhere() {
         return classroom.isEverywhere;
       },

@@ -1,9 +1,8 @@
 import type { SeenDecision, Turn } from '../../../../../shared/teaching/decision-view.ts';
 import { newReference } from '../../../net/reference.ts';
+import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import type { Turns } from './turns.svelte.ts';
 
-/** Real milliseconds before a choice is sent again. */
-const RETRY_MS = 1000;
 const MOVES_MAX = 20;
 
 type Open = NonNullable<Turn['open']>;
@@ -25,10 +24,9 @@ export class Deciding {
   mishap: Mishap | null = $state(null);
   #tap: Tap | null = $state.raw(null);
   #seen: Open | null = null;
-  #retry: ReturnType<typeof setTimeout> | undefined;
-  readonly #turns: Pick<Turns, 'turn' | 'connection'>;
+  readonly #turns: Turns;
 
-  constructor(turns: Pick<Turns, 'turn' | 'connection'>) {
+  constructor(turns: Turns) {
     this.#turns = turns;
   }
 
@@ -60,22 +58,27 @@ export class Deciding {
   }
 
   stop(): void {
-    clearTimeout(this.#retry);
     this.#tap = null;
   }
 
-  /** The server counts a `ref` once, so sending it again is always safe. */
+  /** Retries also after the decision has closed: only the reply shows whether the tap was in time. */
   async #send(tap: Tap): Promise<void> {
     const { decision, option, ref } = tap;
-    const answer = await this.#turns.connection.ask('decide', { ref, decision: decision.id, option });
-    if (answer.ok) this.moves = [{ ...decision, option }, ...this.moves].slice(0, MOVES_MAX);
-    if (this.#tap?.ref !== ref) return;
-    if (answer.ok) return;
-    if (answer.code === 'refused' || answer.code === 'ended') {
-      this.mishap = 'late';
-      return;
-    }
-    this.#tap = { ...tap, isRetrying: true };
-    this.#retry = setTimeout(() => this.#tap?.ref === ref && void this.#send(tap), RETRY_MS);
+    const { connection, sync, act } = this.#turns;
+    const isObsolete = (): boolean => this.#tap?.ref !== ref || this.#turns.act !== act;
+    const reply = await sendWithRetry(
+      () => connection.ask('decide', { ref, decision: decision.id, option }),
+      {
+        sync,
+        shouldGiveUp: (failure) => isObsolete() || isTooLate(failure),
+        onRetry: () => (this.#tap = { ...tap, isRetrying: true }),
+      },
+    );
+    if (reply.ok) this.moves = [{ ...decision, option }, ...this.moves].slice(0, MOVES_MAX);
+    else if (!isObsolete()) this.mishap = 'late';
   }
+}
+
+function isTooLate({ code }: SendFailure): boolean {
+  return code === 'refused' || code === 'ended';
 }

@@ -1,5 +1,6 @@
 import type { OwnRound, Turn } from '../../../../../shared/teaching/decision-view.ts';
 import type { Connection } from '../../../net/connection.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
 
 /** What the server says about decisions by hand. Every phone loads this; the rest of the folder comes on demand. */
 export class Turns {
@@ -10,9 +11,11 @@ export class Turns {
   rounds: readonly OwnRound[] = $state.raw([]);
   act = $state(0);
   readonly connection: Pick<Connection, 'ask'>;
+  readonly sync: SyncState;
 
-  constructor(connection: Pick<Connection, 'ask' | 'on'>) {
+  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>) {
     this.connection = connection;
+    this.sync = new SyncState(connection, 'part');
     connection.on('part', ({ act }) => {
       if (act !== this.act) this.turn = null;
       this.act = act;

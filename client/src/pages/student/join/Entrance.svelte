@@ -9,7 +9,7 @@
   import { router } from '../../../ui/router.svelte.ts';
   import { StudentState } from '../student-state.svelte.ts';
   import { SeatToken } from '../token.ts';
-  import { persistently } from '../../../ui/persistently.ts';
+  import { retryLoad } from '../../../net/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Student from '../Student.svelte';
   import Page from '../../../ui/Page.svelte';
@@ -18,7 +18,7 @@
   /** `/j` and `/j/CODE`: the door, and behind it the student's own node. */
   let { code }: { readonly code: string | null } = $props();
 
-  const loadGone = () => persistently(async () => (await import('./Gone.svelte')).default);
+  const loadGone = () => retryLoad(async () => (await import('./Gone.svelte')).default);
   const room = $derived(code === null ? null : parseRoomCode(code));
   let student = $state.raw<StudentState | null>(null);
   let joining = $state(false);

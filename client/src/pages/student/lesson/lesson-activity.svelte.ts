@@ -1,13 +1,12 @@
 import type { OperationRecord, OperationRequest } from '../../../../../shared/sim/operation.ts';
 import type { Activity } from '../../../../../shared/teaching/slide.ts';
 import type { Connection } from '../../../net/connection.ts';
+import { sendWithRetry } from '../../../net/send-with-retry.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { operationText } from '../../../text/operations.ts';
 import type { SeenOperation } from '../fate.ts';
 import type { Seat } from '../seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
-
-/** Real milliseconds before a card is sent again. */
-const RETRY_MS = 1000;
 
 type Tap = {
   readonly card: LessonCard;
@@ -30,10 +29,8 @@ export class LessonActivity {
   #activity: Activity | null = $state.raw(null);
   #lastCard: LessonCard | null = $state.raw(null);
   #tap: Tap | null = $state.raw(null);
-  /** From a lost connection until the next `activity` event: the card may have been withdrawn meanwhile. */
-  #isStale = false;
   #act: number | null = null;
-  #retry: ReturnType<typeof setTimeout> | undefined;
+  readonly #sync: SyncState;
   readonly #connection: Connection;
   readonly #seat: Pick<Seat, 'picture'>;
   readonly #stops: readonly (() => void)[];
@@ -41,14 +38,12 @@ export class LessonActivity {
   constructor(connection: Connection, seat: Pick<Seat, 'picture'>) {
     this.#connection = connection;
     this.#seat = seat;
+    this.#sync = new SyncState(connection, 'activity');
     this.#stops = [
       connection.on('activity', ({ activity }) => this.#onActivity(activity)),
       connection.on('part', ({ act }) => {
         if (act !== this.#act) this.#tap = null;
         this.#act = act;
-      }),
-      connection.onStatus(({ kind }) => {
-        if (kind !== 'online') this.#isStale = true;
       }),
     ];
   }
@@ -83,35 +78,37 @@ export class LessonActivity {
     const { card } = this;
     if (card === null || this.progress !== null) return;
     this.#tap = { card, previous: this.#seat.picture?.operations[0]?.id, state: 'sending' };
-    void this.#send();
+    void this.#send(this.#tap);
   }
 
   stop(): void {
     for (const stop of this.#stops) stop();
+    this.#sync.stop();
     this.#tap = null;
-    clearTimeout(this.#retry);
   }
 
   #onActivity(activity: Activity | null): void {
-    const wasStale = this.#isStale;
-    this.#isStale = false;
+    const wasOffered = this.progress !== null;
     this.#activity = activity;
     this.#lastCard = activity?.card ?? this.#lastCard;
-    // Also a card that was accepted: a server that still offers it after a restart has lost the tap.
-    if (wasStale) void this.#send();
+    // Retries stopped when the card was withdrawn, so a card that comes back needs a new tap.
+    if (!wasOffered && this.progress !== null) this.#tap = null;
   }
 
-  /** The server counts a card's `ref` once, so sending it again is always safe. */
-  async #send(): Promise<void> {
-    clearTimeout(this.#retry);
-    const tap = this.#tap;
-    if (tap === null || this.progress === null) return;
+  /** Retries for as long as the card is offered. */
+  async #send(tap: Tap): Promise<void> {
     const { ref, request } = tap.card;
-    const isAccepted = !this.#isStale && (await this.#connection.ask('operate', { ref, request })).ok;
-    if (this.#tap?.card.ref !== ref) return;
-    this.#tap = { ...tap, state: isAccepted ? 'accepted' : 'retrying' };
-    clearTimeout(this.#retry);
-    if (!isAccepted) this.#retry = setTimeout(() => void this.#send(), RETRY_MS);
+    const isLatestTap = (): boolean => this.#tap?.card === tap.card;
+    const shouldGiveUp = (): boolean => !isLatestTap() || this.progress === null;
+    const reply = await sendWithRetry(() => this.#connection.ask('operate', { ref, request }), {
+      sync: this.#sync,
+      shouldGiveUp,
+      onRetry: () => (this.#tap = { ...tap, state: 'retrying' }),
+    });
+    if (isLatestTap()) this.#tap = { ...tap, state: reply.ok ? 'accepted' : 'retrying' };
+    // If an accepted card is still offered after a reconnection, a restarted server has lost the tap.
+    await this.#sync.nextResync();
+    if (!shouldGiveUp()) void this.#send(tap);
   }
 }
 

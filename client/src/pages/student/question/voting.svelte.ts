@@ -1,8 +1,7 @@
 import type { ToldQuestion } from '../../../text/questions.ts';
-import type { Connection } from '../../../net/connection.ts';
-
-/** Real milliseconds before a vote is sent again. */
-const RETRY_MS = 1000;
+import type { Answer, Connection } from '../../../net/connection.ts';
+import { sendWithRetry } from '../../../net/send-with-retry.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
 
 /** `unconfirmed`: the vote left the phone, but the server's reply was lost. */
 export type LostVote = 'not-sent' | 'unconfirmed';
@@ -20,20 +19,14 @@ export class Voting {
   #question: ToldQuestion | null = $state.raw(null);
   #pending: PendingVote | null = $state.raw(null);
   #lost: LostVote | null = $state(null);
-  /** From a lost connection until the next `question` event: the round may have changed meanwhile. */
-  #isStale = $state(false);
-  #retry: ReturnType<typeof setTimeout> | undefined;
+  readonly #sync: SyncState;
   readonly #connection: Connection;
-  readonly #stops: readonly (() => void)[];
+  readonly #unsubscribe: () => void;
 
   constructor(connection: Connection) {
     this.#connection = connection;
-    this.#stops = [
-      connection.on('question', ({ question }) => this.#onQuestion(question)),
-      connection.onStatus(({ kind }) => {
-        if (kind !== 'online' && this.#question !== null) this.#isStale = true;
-      }),
-    ];
+    this.#sync = new SyncState(connection, 'question');
+    this.#unsubscribe = connection.on('question', ({ question }) => this.#onQuestion(question));
   }
 
   get question(): ToldQuestion | null {
@@ -52,7 +45,7 @@ export class Voting {
   /** Null when no answer is on its way. */
   get progress(): 'sending' | 'offline' | null {
     if (this.#pending === null) return null;
-    return this.#isStale ? 'offline' : 'sending';
+    return this.#sync.isStale ? 'offline' : 'sending';
   }
 
   /** Set when voting closed before the last answer got through. */
@@ -65,7 +58,7 @@ export class Voting {
     if (question === null) return;
     this.#lost = null;
     this.#pending = { question: question.number, round: question.vote, choice, delivery: 'not-sent' };
-    void this.#send();
+    void this.#deliver(this.#pending);
   }
 
   dismissLost(): void {
@@ -73,22 +66,19 @@ export class Voting {
   }
 
   stop(): void {
-    for (const stop of this.#stops) stop();
+    this.#unsubscribe();
+    this.#sync.stop();
     this.#pending = null;
-    clearTimeout(this.#retry);
   }
 
   #onQuestion(question: ToldQuestion | null): void {
-    const wasStale = this.#isStale;
     if (question !== null && question.number !== this.#question?.number) this.#lost = null;
-    this.#isStale = false;
     this.#question = question;
     const vote = this.#pending;
     if (vote === null) return;
     const isSameRound = question?.number === vote.question && question.vote === vote.round;
     if (isSameRound && question.is === 'open') {
-      if (wasStale) void this.#send();
-      else this.#settle(vote);
+      this.#settle(vote);
       return;
     }
     this.#pending = null;
@@ -96,22 +86,23 @@ export class Voting {
     else if (vote.delivery !== 'accepted') this.#lost = vote.delivery;
   }
 
-  async #send(): Promise<void> {
-    clearTimeout(this.#retry);
-    const vote = this.#pending;
-    if (vote === null || this.#isStale) return;
+  /** A vote needs no request ID: the last one counts. A newer tap or the end of the round stops the retries. */
+  async #deliver(vote: PendingVote): Promise<void> {
+    const shouldGiveUp = (): boolean => this.#pending !== vote;
+    await sendWithRetry(() => this.#send(vote), { sync: this.#sync, shouldGiveUp });
+    // If the view still lacks an accepted vote after a reconnection, a restarted server has lost it.
+    await this.#sync.nextResync();
+    if (!shouldGiveUp()) void this.#deliver(vote);
+  }
+
+  async #send(vote: PendingVote): Promise<Answer<'answer'>> {
     const before = vote.delivery;
     vote.delivery = 'unconfirmed';
     const reply = await this.#connection.ask('answer', { question: vote.question, choice: vote.choice });
-    if (this.#pending !== vote) return;
-    if (reply.ok) {
-      vote.delivery = 'accepted';
-      this.#settle(vote);
-      return;
-    }
-    if (reply.code !== 'no-answer') vote.delivery = before;
-    clearTimeout(this.#retry);
-    this.#retry = setTimeout(() => void this.#send(), RETRY_MS);
+    if (reply.ok) vote.delivery = 'accepted';
+    else if (reply.code !== 'no-answer') vote.delivery = before;
+    if (this.#pending === vote) this.#settle(vote);
+    return reply;
   }
 
   /** Waits for both the reply and the view: a view from before the tap would make the answer jump back. */

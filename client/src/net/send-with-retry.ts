@@ -1,0 +1,45 @@
+import type { ClientEventName } from '../../../shared/wire/events.ts';
+import type { Answer } from './connection.ts';
+import type { SyncState } from './sync-state.svelte.ts';
+
+const RETRY_DELAY_MS = 1000;
+
+export type SendFailure = Extract<Answer<ClientEventName>, { ok: false }>;
+
+type RetryOptions = {
+  /** Checked after each failure, and again just before the next attempt. */
+  readonly shouldGiveUp: (failure: SendFailure) => boolean;
+  /** Nothing is sent while it is stale, and a waiting retry is sent as soon as it has caught up. */
+  readonly sync?: SyncState;
+  /** Called whenever a retry is scheduled. */
+  readonly onRetry?: () => void;
+  /** The server may already have received this request ID. */
+  readonly isResend?: boolean;
+  readonly delayMs?: number;
+};
+
+/**
+ * Calls `send` until the server accepts the request or the caller gives up. `send` must use the same request ID every
+ * time, so that the server applies the request once. After a lost acknowledgement, `offline` and `too-fast` are
+ * reported as `no-answer`, because they do not show that the earlier attempt failed.
+ */
+export async function sendWithRetry<Success extends { readonly ok: true }>(
+  send: () => Promise<Success | SendFailure>,
+  { shouldGiveUp, sync, onRetry, isResend = false, delayMs = RETRY_DELAY_MS }: RetryOptions,
+): Promise<Success | SendFailure> {
+  let mayHaveArrived = isResend;
+  for (;;) {
+    const reply = sync?.isStale === true ? ({ ok: false, code: 'offline' } as const) : await send();
+    if (reply.ok) return reply;
+    mayHaveArrived ||= reply.code === 'no-answer';
+    const isUnknown = mayHaveArrived && (reply.code === 'offline' || reply.code === 'too-fast');
+    const failure: SendFailure = isUnknown ? { ok: false, code: 'no-answer' } : reply;
+    if (shouldGiveUp(failure)) return failure;
+    onRetry?.();
+    await new Promise<void>((resolve) => {
+      setTimeout(resolve, delayMs);
+      void sync?.nextResync().then(resolve);
+    });
+    if (shouldGiveUp(failure)) return failure;
+  }
+}

@@ -1,0 +1,101 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { ConnectedConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
+import { HEADER } from './console-support.ts';
+import { FakeConnection } from './student-support.ts';
+
+const HEAL = { kind: 'heal', between: null } as const;
+const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+let connection: FakeConnection;
+let page: ConnectedConsole;
+const payloads = () => connection.asked.map(({ payload }) => payload);
+
+/** What the server sends a console that has just connected. */
+async function showAct(act: number): Promise<void> {
+  const id = `act-${act}`;
+  connection.say('recording', { run: id, header: { ...HEADER, id }, state: null, entries: [], now: 0 });
+  const empty = { clusters: [], wall: [], sharing: [], past: [], students: 0, waiting: 0 };
+  connection.say('classroom', { ...empty, act, overflow: 'refuse', looksAt: id, ended: false });
+  await wait(0);
+}
+
+async function loseConnectionFor(ms: number): Promise<void> {
+  connection.become({ kind: 'lost', because: null });
+  await connection.asked.at(-1)?.answer({ ok: false, code: 'no-answer' });
+  await wait(ms);
+  connection.become({ kind: 'online' });
+}
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  connection = new FakeConnection();
+  page = new ConnectedConsole('K7M2QD', connection);
+  await showAct(1);
+});
+afterEach(() => {
+  page.close();
+  vi.useRealTimers();
+});
+
+describe.each([
+  ['command', () => page.desk?.commands.give('heal', HEAL)],
+  ['cue', () => page.classroom.cues.question('close')],
+])('a %s whose acknowledgement was lost', (_, press) => {
+  test('is resent under its ID if the connection is back within 15 seconds', async () => {
+    const result = press();
+    await loseConnectionFor(14_900);
+    await showAct(1);
+    const [first, ...retries] = payloads();
+    expect(retries).toEqual([first]);
+    await connection.asked[1].answer({ ok: true, seq: 1 });
+    expect(await result).toBe(true);
+  });
+
+  test('is given up after 15 seconds', async () => {
+    const result = press();
+    await loseConnectionFor(15_000);
+    await showAct(1);
+    expect(payloads()).toHaveLength(1);
+    expect(await result).toBe(false);
+  });
+
+  test('is not resent by a laptop that has slept since', async () => {
+    void press();
+    await loseConnectionFor(0);
+    vi.setSystemTime(Date.now() + 60_000);
+    await showAct(1);
+    expect(payloads()).toHaveLength(1);
+  });
+
+  test('never reaches a later act', async () => {
+    const result = press();
+    await loseConnectionFor(500);
+    await wait(2000);
+    await showAct(2);
+    await wait(1000);
+    expect(payloads()).toHaveLength(1);
+    expect(await result).toBe(false);
+  });
+});
+
+test('a cue that has started the next act is resent there, to get its reply', async () => {
+  void page.classroom.cues.slide({ kind: 'slide', move: 'restart', act: 1, from: 4 });
+  await loseConnectionFor(500);
+  await showAct(2);
+  const [first, ...retries] = payloads();
+  expect(retries).toEqual([first]);
+});
+
+test('an unconfirmed cue keeps its ID when it is pressed again offline', async () => {
+  const { cues } = page.classroom;
+  void cues.question('again');
+  await loseConnectionFor(15_000);
+  connection.become({ kind: 'lost', because: null });
+  void cues.question('again');
+  await wait(15_000);
+  connection.become({ kind: 'online' });
+  await showAct(1);
+  void cues.question('again');
+  const [first, ...retries] = payloads();
+  expect(retries).toEqual([first]);
+});

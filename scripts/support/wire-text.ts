@@ -8,6 +8,7 @@ import { WIRE_VERSION, type ClientEvent, type ServerEvent } from '../../shared/w
 import { CLIENT_EVENTS, Hello, SERVER_EVENTS } from '../../shared/wire/events.ts';
 import { InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
 import { CONNECTION_REFUSALS, Refusal, RefusalCode } from '../../shared/wire/refusals.ts';
+import { cueText } from './cue-text.ts';
 import { SchemaText } from './schema-text.ts';
 
 /** Schemas that are explained once and named elsewhere. `Name` and `Value` are too small for the list's order. */
@@ -76,6 +77,7 @@ function clientEvent(name: string, event: ClientEvent, text: SchemaText): string
   return [
     head,
     event.text,
+    ...(name === 'cue' ? [cueText()] : []),
     code(`${name} ${text.write(event.schema)}\nreply ${text.write(event.reply)}`),
   ].join('\n\n');
 }

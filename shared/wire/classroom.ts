@@ -105,7 +105,7 @@ const CLASSROOM_EVENTS = {
       schema: v.strictObject({ ref: Reference, cue: Cue }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Starts the next act with the same students, sets what happens to students who find no free node, or chooses what the wall shows.',
+      text: 'An instruction for the whole class: its acts, questions, lesson, decisions or wall.',
     },
     everywhere: {
       roles: ['instructor'],

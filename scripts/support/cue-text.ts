@@ -1,0 +1,51 @@
+import type { Cue } from '../../shared/wire/classroom.ts';
+import type { SlideCue } from '../../shared/wire/slides.ts';
+
+/** A record, so that a new kind of cue does not compile until it is described. */
+const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
+  act: 'Ends the current clusters and starts the next act with the same students, with a cluster for each of `forms`. With `grow`, the forms are repeated until every student has a node.',
+  overflow:
+    'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
+  ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',
+  again:
+    'Opens a second vote on the current question, which must be closed and not yet revealed. Refused for a lesson’s question once the class has moved past it.',
+  close:
+    'Stops accepting answers to the current question. A fault from the instructor also closes polls and predictions.',
+  reveal: 'Closes the current question and shows everybody the counts.',
+  grade: 'Reveals the current question and marks the answers. A poll is graded by each cluster’s own run.',
+  dismiss:
+    'Closes the current question and takes it off the screens. Dismissing a poll uncovers the lesson’s question.',
+  point:
+    'For clients that follow the `lesson` event: moves the lesson to this point, counted from 0. While a point is playing, it has bots play the pending cards instead.',
+  slide: 'Controls the lesson; see the moves below.',
+  'decision-limit':
+    'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
+  'skip-decisions': 'Lets the system’s own rule make the decisions that are open.',
+  podium:
+    'Shows or hides the podium on the wall’s ending screen. It is the only cue accepted after the class has ended.',
+  wall: 'Chooses up to two clusters for the wall to show large. An empty list shows all of them.',
+};
+
+const SLIDE_MOVES: Readonly<Record<SlideCue['move'], string>> = {
+  next: 'Shows the next slide. While a scene is playing, it only resumes paused clusters.',
+  back: 'Shows the previous slide, without changing the clusters.',
+  'skip-cards': 'Has bots play the pending cards and make the open decisions.',
+  'vote-again': 'Opens a second vote on the lesson’s current question.',
+  restart: 'Starts the lesson again in new clusters.',
+  'free-play': 'Leaves the lesson for free play, in new clusters of the same system.',
+};
+
+/** The part of docs/reference/wire.md that describes each kind of cue. */
+export function cueText(): string {
+  return [
+    table('kind', CUE_KINDS),
+    'A `slide` cue is acknowledged but ignored unless `act` is the current act. `next`, `back` and `skip-cards` are ' +
+      'also ignored unless `from` is the slide on the wall, so a repeated or late press has no effect.',
+    table('move', SLIDE_MOVES),
+  ].join('\n\n');
+}
+
+function table(field: string, effects: Readonly<Record<string, string>>): string {
+  const rows = Object.entries(effects).map(([name, effect]) => `| \`${name}\` | ${effect} |`);
+  return [`| \`${field}\` | Effect |`, '|---|---|', ...rows].join('\n');
+}

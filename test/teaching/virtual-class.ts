@@ -41,6 +41,8 @@ export class Screen {
   obeys = false;
   prefers = ({ options }) => options[0];
   onTurn: (turn) => void = nothing;
+  /** For a console: whether it gets the `lesson` event. */
+  usesLegacyLessons = true;
 
   constructor(readonly role: 'student' | 'instructor' | 'screen') {}
 
@@ -83,7 +85,7 @@ export class Screen {
     [this.connection, this.classroom] = [connection, classroom];
     if (this.role === 'screen') classroom.screenSessions.attachWall(connection, null);
     if (this.role === 'instructor') {
-      classroom.legacyLessons.subscribe(connection);
+      if (this.usesLegacyLessons) classroom.legacyLessons.subscribe(connection);
       classroom.screenSessions.attachConsole(connection, { secret, cluster: null, address: null });
     }
     if (this.person !== null) classroom.studentSessions.attach(this.person, connection, null);

@@ -7,7 +7,7 @@ const HEAL = { kind: 'heal', between: null } as const;
 const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
 let connection: FakeConnection;
-let page: ConnectedConsole;
+let instructor: ConnectedConsole;
 const payloads = () => connection.asked.map(({ payload }) => payload);
 
 /** What the server sends a console that has just connected. */
@@ -29,17 +29,17 @@ async function loseConnectionFor(ms: number): Promise<void> {
 beforeEach(async () => {
   vi.useFakeTimers();
   connection = new FakeConnection();
-  page = new ConnectedConsole('K7M2QD', connection);
+  instructor = new ConnectedConsole('K7M2QD', connection);
   await showAct(1);
 });
 afterEach(() => {
-  page.close();
+  instructor.close();
   vi.useRealTimers();
 });
 
 describe.each([
-  ['command', () => page.desk?.commands.give('heal', HEAL)],
-  ['cue', () => page.classroom.cues.question('close')],
+  ['command', () => instructor.desk?.commands.give('heal', HEAL)],
+  ['cue', () => instructor.classroom.cues.question('close')],
 ])('a %s whose acknowledgement was lost', (_, press) => {
   test('is resent under its ID if the connection is back within 15 seconds', async () => {
     const result = press();
@@ -79,7 +79,7 @@ describe.each([
 });
 
 test('a cue that has started the next act is resent there, to get its reply', async () => {
-  void page.classroom.cues.slide({ kind: 'slide', move: 'restart', act: 1, from: 4 });
+  void instructor.classroom.cues.slide({ kind: 'slide', move: 'restart', act: 1, from: 4 });
   await loseConnectionFor(500);
   await showAct(2);
   const [first, ...retries] = payloads();
@@ -87,7 +87,7 @@ test('a cue that has started the next act is resent there, to get its reply', as
 });
 
 test('an unconfirmed cue keeps its ID when it is pressed again offline', async () => {
-  const { cues } = page.classroom;
+  const { cues } = instructor.classroom;
   void cues.question('again');
   await loseConnectionFor(15_000);
   connection.become({ kind: 'lost', because: null });

@@ -82,7 +82,7 @@ export function momentsOf(entries: readonly Entry[]): Moment[] {
 }
 
 export function momentOfLeader({ at, node, term }: Leadership): Moment {
-  return { at, sign: 'leader', node, text: `${node} leads${term === null ? '' : `, term ${term}`}` };
+  return { at, sign: 'leader', node, text: words.leader(node, term) };
 }
 
 /** The first operation that a system refused; empty when it refused none. */

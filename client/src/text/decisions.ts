@@ -9,7 +9,8 @@ import type {
   OptionOf,
 } from '../../../shared/systems/decisions.ts';
 import type { SeenDecision } from '../../../shared/teaching/decision-view.ts';
-import { counted, LOCALE } from './format.ts';
+import { counted, plural } from './format.ts';
+import { formatList } from './lists.ts';
 
 /** One thing that a node knows. `lead` is set in bold. */
 export type KnownFact = {
@@ -35,11 +36,9 @@ type DecisionWords<Option extends string> = {
   readonly knowing: string;
 };
 
-const lists = new Intl.ListFormat(LOCALE);
-
 /** `You and n2`. */
 function names(nodes: readonly NodeId[], self: NodeId): string {
-  return lists.format([...(nodes.includes(self) ? ['You'] : []), ...nodes.filter((node) => node !== self)]);
+  return formatList([...(nodes.includes(self) ? ['You'] : []), ...nodes.filter((node) => node !== self)]);
 }
 
 /** A line about some nodes; none if there are no such nodes. */
@@ -50,10 +49,10 @@ function about(
   verb: readonly [one: string, other: string],
   rest: string,
 ): KnownFact[] {
-  const isSingular = nodes.length === 1 && nodes[0] !== self;
-  return nodes.length === 0
-    ? []
-    : [{ tone, lead: names(nodes, self), text: `${verb[isSingular ? 0 : 1]} ${rest}` }];
+  const [one, other] = verb;
+  // “You” takes the plural form.
+  const form = nodes.includes(self) ? other : plural(nodes.length, { one, other });
+  return nodes.length === 0 ? [] : [{ tone, lead: names(nodes, self), text: `${form} ${rest}` }];
 }
 
 function personOf(customer: Stored): string {
@@ -173,7 +172,7 @@ const KINDS: {
       commit: { button: 'Commit', deed: 'committed', effect: 'The participants were told to commit.' },
       abort: { button: 'Abort', deed: 'aborted', effect: 'The participants were told to abort.' },
     },
-    knowing: facts.no.length > 0 ? `after a no from ${lists.format(facts.no)}` : withVotes(facts),
+    knowing: facts.no.length > 0 ? `after a no from ${formatList(facts.no)}` : withVotes(facts),
   }),
   doubt: ({ accounts, coordinator, blocked }) => ({
     title: 'You voted yes, and have heard no outcome.',

@@ -1,6 +1,6 @@
 /**
- * The language of this folder. A translation is a copy of the folder: every person-facing word is in it,
- * one file for each part of the product, so that a screen loads its own words only.
+ * The locale for plurals, numbers, lists and dates. This folder holds only the text that several parts of the client
+ * share; the rest is in each folder's `words.ts`, and in `shared` for lessons and systems.
  */
 export const LOCALE = 'en';
 

@@ -20,6 +20,8 @@ export const momentWords = {
 
 /** Words of the moments that a replay finds by itself. */
 export const turningWords = {
+  leader: (node: string, term: number | null): string =>
+    `${node} leads${term === null ? '' : `, term ${term}`}`,
   noQuorum: (who: string, why: string): string => `${who}: no quorum. ${why}`,
   split: (why: string): string => `Split brain: ${why}`,
   diverged: (keys: number): string =>

@@ -13,6 +13,7 @@ import {
   type RunJudgement,
   type Verdict,
 } from '../../../../shared/analysis/judge.ts';
+import { verdictReasons } from './verdict-words.ts';
 
 /** News of a class since the last time. `at`: the place of an operation among all of the class. */
 export type LiveNews = Omit<JudgedRun, 'operations' | 'stretches'> & {
@@ -101,11 +102,11 @@ export class LiveRun {
     const base = { consistency: 'linearizable', at: null, story: null, witness: [] } as const;
     switch (finding.kind) {
       case 'ok':
-        return { ...base, verdict: 'ok', reason: 'a valid order exists for all operations so far' };
+        return { ...base, verdict: 'ok', reason: verdictReasons.validSoFar };
       case 'vacuous':
-        return { ...base, verdict: 'vacuous', reason: 'nothing has been read yet' };
+        return { ...base, verdict: 'vacuous', reason: verdictReasons.noReads };
       case 'undecided':
-        return { ...base, verdict: 'unknown', reason: 'needs the full history: check all models' };
+        return { ...base, verdict: 'unknown', reason: verdictReasons.needsFullHistory };
       case 'violated': {
         const { at, operations } = finding;
         const story = tell('kv', operations, cutsOf(stretches));
@@ -113,7 +114,7 @@ export class LiveRun {
         return {
           ...base,
           verdict: 'violated',
-          reason: 'no valid order exists for these operations',
+          reason: verdictReasons.noValidOrder,
           at,
           story,
           witness,

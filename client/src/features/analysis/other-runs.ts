@@ -10,6 +10,7 @@ import type { Difference } from '../../../../shared/recording/first-difference.t
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import { judgeScript, runOf, type Judged, type Script } from './judged-run.ts';
+import { verdictReasons } from './verdict-words.ts';
 
 /** A changed run beside the original. */
 export type OtherRun = Judged & {
@@ -181,7 +182,9 @@ function weigh(judgement: RunJudgement, operations: readonly OperationRecord[], 
   );
   if (reads.length >= READS_MIN) return judgement;
   const verdicts = judgement.verdicts.map((verdict): Verdict => {
-    return verdict.verdict === 'ok' ? { ...verdict, verdict: 'vacuous', reason: 'too few reads' } : verdict;
+    return verdict.verdict === 'ok'
+      ? { ...verdict, verdict: 'vacuous', reason: verdictReasons.tooFewReads }
+      : verdict;
   });
   return { ...judgement, verdicts };
 }

@@ -1,3 +1,5 @@
+import { counted } from '../../text/format.ts';
+
 /** Words of “Make this a lesson”. */
 export const fromRunWords = {
   make: 'Make this a lesson',
@@ -6,9 +8,9 @@ export const fromRunWords = {
   impossible: (reason: string): string => `This run cannot be turned into a lesson: ${reason}`,
   noRequests: 'Nobody has sent a request yet. Send some, cause a fault, and try again.',
   taken: (steps: number): string =>
-    `The lesson has ${steps} ${steps === 1 ? 'step' : 'steps'} from this run and a first question, which you can change. Students’ names are not copied.`,
+    `The lesson has ${counted(steps, { one: 'step', other: 'steps' })} from this run and a first question, which you can change. Students’ names are not copied.`,
   leftOut: (count: number): string =>
-    `${count} ${count === 1 ? 'step was' : 'steps were'} left out to keep it short, so it may turn out differently.`,
+    `${counted(count, { one: 'step was', other: 'steps were' })} left out to keep it short, so it may turn out differently.`,
   shortened: 'Pauses of more than a minute were shortened.',
   open: 'Open in the editor',
   lesson: {

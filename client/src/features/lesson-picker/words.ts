@@ -1,3 +1,7 @@
+import { counted } from '../../text/format.ts';
+
+const MINUTES = { one: 'minute', other: 'minutes' };
+
 /** By the error names of jsonc-parser. */
 const SYNTAX_CAUSES: Readonly<Record<string, string | undefined>> = {
   CommaExpected: 'a comma is missing before this',
@@ -39,16 +43,16 @@ export const lessonsWords = {
     network: 'Network faults and recovery',
   },
   minutes: (least: number, most: number): string =>
-    least === most ? `${least} minutes` : `${least} to ${most} minutes`,
+    least === most ? counted(least, MINUTES) : `${least} to ${most} minutes`,
   week: (number: number): string => `Week ${number}`,
   homework: 'At home',
-  needs: (minutes: number, system: string): string => `${minutes} minutes · ${system}`,
+  needs: (minutes: number, system: string): string => `${counted(minutes, MINUTES)} · ${system}`,
   search: 'Search lessons',
   searchHint: 'Search by concept or system',
   found: (count: number): string =>
     count === 0
       ? 'No lesson matches. Try a concept such as “quorum”, or a system such as “Redis”.'
-      : `${count} ${count === 1 ? 'lesson matches' : 'lessons match'}.`,
+      : `${counted(count, { one: 'lesson matches', other: 'lessons match' })}.`,
   concepts: 'Concepts',
   teach: 'Teach',
   tryAlone: 'Try it alone',

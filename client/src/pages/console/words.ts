@@ -89,7 +89,7 @@ export const consoleWords = {
     replay: 'Replay',
     end: 'End class',
 
-    usually: 'usually called',
+    usually: (label: string): string => `usually called ${label}`,
   },
   joinCard: {
     title: 'Join',
@@ -222,7 +222,7 @@ export const consoleWords = {
     people: 'People',
     groups: 'Groups',
     faults: 'Faults',
-    node: 'Node',
+    node: (id: string | null): string => (id === null ? 'Node' : `Node ${id}`),
     operations: 'Operations',
   },
   trouble: (why: string): string =>
@@ -285,7 +285,7 @@ export function newsText(news: News): string {
 /** Words of the strip above the tabs, which shows the sides of the cluster. */
 export const situationWords = {
   title: 'Cluster status',
-  nodes: (count: number): string => (count === 1 ? '1 node' : `${count} nodes`),
+  nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
   leads: (node: string): string => `leader: ${node}`,
-  more: (count: number): string => `and ${count} more sides`,
+  more: (count: number): string => `and ${counted(count, { one: 'more side', other: 'more sides' })}`,
 } as const;

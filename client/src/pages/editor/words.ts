@@ -1,4 +1,5 @@
-const list = (items: readonly string[]): string => new Intl.ListFormat('en').format(items);
+import { counted, plural } from '../../text/format.ts';
+import { formatList } from '../../text/lists.ts';
 
 /** Words of the lesson editor. */
 export const editorWords = {
@@ -58,7 +59,7 @@ export const checkWords = {
   goalReached: 'The steps reach the goal.',
   goalMissed: 'The steps do not reach the goal. Check that students can.',
   removeOutcomes: (count: number): string =>
-    count === 1 ? 'Remove the untrue slide outcome' : `Remove ${count} untrue slide outcomes`,
+    plural(count, { one: 'Remove the untrue slide outcome', other: `Remove ${count} untrue slide outcomes` }),
   reread: 'Bots check the rules, not your wording. Reread the texts after changing the run.',
 } as const;
 
@@ -101,8 +102,8 @@ export const problemWords = {
     if (right.length === 0)
       return 'none of them comes true. Change a rule or the steps so that exactly one does.';
     if (right.length === 1)
-      return `${list(right)} comes true, but ${expected} is marked as the right answer.`;
-    return `${list(right)} come true together, and only one may. Make their rules more specific.`;
+      return `${formatList(right)} comes true, but ${expected} is marked as the right answer.`;
+    return `${formatList(right)} come true together, and only one may. Make their rules more specific.`;
   },
 } as const;
 
@@ -307,14 +308,15 @@ export const conditionWords = {
     run === undefined ? clause : `${clause} in run “${run}”`,
   greater: (larger: string, smaller: string): string =>
     `a ${larger} is more likely to succeed than a ${smaller}`,
-  exactly: (count: number): string => (count === 1 ? 'exactly one' : `exactly ${count} times, a`),
+  exactly: (count: number): string =>
+    plural(count, { one: 'exactly one', other: `exactly ${count} times, a` }),
   span: (min: number | undefined, max: number | undefined): string => {
     if (max === undefined) return `at least ${min ?? 0}`;
     return min === undefined ? `at most ${max}` : `${min} to ${max}`;
   },
   share: (which: string, span: string): string => `the success rate of a ${which} is ${span}`,
   distinct: (key: string, count: number): string =>
-    `the nodes end up with ${count} different values of ${key}`,
+    `the nodes end up with ${counted(count, { one: 'value', other: 'different values' })} of ${key}`,
   held: (key: string, value: string): string => `every node ends up with ${key} = ${value}`,
   mishap: (kind: string): string => `the anomaly “${kind}” occurs`,
   verdict: (model: string, holds: boolean): string =>
@@ -327,7 +329,8 @@ export const conditionWords = {
   returns: (value: string): string => `returns ${value}`,
   has: (items: string): string => `includes ${items}`,
   lacks: (items: string): string => `lacks ${items}`,
-  values: (count: number): string => `returns ${count} concurrent values`,
+  values: (count: number): string =>
+    `returns ${counted(count, { one: 'value', other: 'concurrent values' })}`,
   took: (span: string): string => `takes ${span} ms`,
   error: (text: string): string => `reports “${text}”`,
 } as const;

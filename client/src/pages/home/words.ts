@@ -1,4 +1,5 @@
 import type { DemoPhase } from './demo-cluster.ts';
+import { counted } from '../../text/format.ts';
 
 /** Words of the start page. */
 export const home = {
@@ -78,7 +79,7 @@ export const previewWords = {
   unknownText: 'Check the address, or choose a lesson from the list.',
   lesson: (number: number): string => `Lesson ${number}`,
   needs: (minutes: number, system: string, nodes: number): string =>
-    `${minutes} minutes · ${system} · clusters of ${nodes} nodes`,
+    `${counted(minutes, { one: 'minute', other: 'minutes' })} · ${system} · clusters of ${counted(nodes, { one: 'node', other: 'nodes' })}`,
   teach: 'Teach this lesson',
   edit: 'Edit a copy',
   print: 'Print',

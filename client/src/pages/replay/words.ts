@@ -1,6 +1,7 @@
 import type { Mended } from '../../../../shared/recording/brought.ts';
 import type { Damage } from '../../../../shared/recording/read.ts';
 import { clockTime, counted } from '../../text/format.ts';
+import { formatList } from '../../text/lists.ts';
 
 const ENTRIES = { one: 'entry', other: 'entries' };
 
@@ -20,7 +21,7 @@ export const replayWords = {
 
   unreadable: (file: string, why: string): string => `${file} ${why}.`,
   mended: (what: readonly Mended[]): string =>
-    `This file was re-saved with ${what.join(' and ')}. Its content is unchanged.`,
+    `This file was re-saved with ${formatList(what)}. Its content is unchanged.`,
 
   damageTitle: 'This recording is damaged.',
   damage: (damage: Damage): string => `Line ${damage.line}: ${damage.message}.`,

@@ -1,9 +1,11 @@
+import { counted } from '../../text/format.ts';
+
 /** Words of the page that runs a class in one tab. */
 export const soloWords = {
   starting: 'Starting the class in this tab…',
   freePlay: 'Free play',
   freePlayHint: 'Press Cut, write a different colour on each phone, and then press Heal all.',
-  about: (minutes: number): string => `About ${minutes} minutes`,
+  about: (minutes: number): string => `About ${counted(minutes, { one: 'minute', other: 'minutes' })}`,
   screens: 'Screens',
   wall: 'Wall',
   console: 'Console',

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
-import { listed } from './names.ts';
+import { formatList } from '../../text/lists.ts';
 import type { ToldSide } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
@@ -69,7 +69,7 @@ export function sideName(
     );
     return isElsewhere || group.name === '' ? own : [group.name];
   });
-  const text = listed(names);
+  const text = formatList(names);
   return text.length <= NAME_MAX ? text : words.nodes(nodes.length);
 }
 

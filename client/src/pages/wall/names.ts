@@ -1,14 +1,7 @@
 import { currentEngine } from '../../../../shared/engine/engines.ts';
 import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
-import { LOCALE, shortTitle } from '../../text/format.ts';
+import { shortTitle } from '../../text/format.ts';
 import { wallWords as words } from './words.ts';
-
-const lists = new Intl.ListFormat(LOCALE);
-
-/** Names in a sentence: `A, B, and C`. */
-export function listed(names: readonly string[]): string {
-  return lists.format(names);
-}
 
 /** A system as people call it; its id where this page does not know it. */
 export function systemName(id: string): string {

@@ -1,6 +1,6 @@
 import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
 import { inOrder, sideName } from './blocs.ts';
-import { listed } from './names.ts';
+import { formatList } from '../../text/lists.ts';
 import { standingOf } from './standing.ts';
 import type { ToldSituation } from './stranded.ts';
 import { wallWords as words } from './words.ts';
@@ -27,7 +27,7 @@ export class Narrator {
     const isFirst = this.#sides === null;
     const news: string[] = [];
     if (!isFirst && division !== this.#sides)
-      news.push(isWhole ? words.healed : words.cutInto(listed(names)));
+      news.push(isWhole ? words.healed : words.cutInto(formatList(names)));
     this.#sides = division;
     if (said !== this.#next) {
       this.#next = said;

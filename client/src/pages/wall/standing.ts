@@ -6,7 +6,7 @@ import { whyOf } from '../../diagrams/stage/cluster/late.ts';
 import { inOrder, sideName } from './blocs.ts';
 import type { Tone } from './headline-look.ts';
 import type { ToldSide, ToldSituation } from './stranded.ts';
-import { listed } from './names.ts';
+import { formatList } from '../../text/lists.ts';
 import { wallWords as words } from './words.ts';
 
 /** What a side can do about writes. */
@@ -65,7 +65,7 @@ export function standingOf(situation: ToldSituation, groups: readonly GroupPictu
   const nameAll = (some: readonly ToldSide[]): string =>
     some.length > NAMES_MAX
       ? words.sidesCounted(some.length)
-      : listed(some.map((side) => sideName(side, groups, sides)));
+      : formatList(some.map((side) => sideName(side, groups, sides)));
   const shut = sidesThat('cannot');
   if (isSplit) {
     const apart = nameAll(sides.filter((side) => !shut.includes(side)));
@@ -100,7 +100,7 @@ function runners(groups: readonly GroupPicture[], sides: readonly ToldSide[]): s
     nodes.filter((node) => !sides.some((side) => side.nodes.includes(node))),
   );
   if (missing.length === 0) return words.everybody;
-  return missing.length <= NAMES_MAX ? words.allBut(listed(missing)) : words.runners;
+  return missing.length <= NAMES_MAX ? words.allBut(formatList(missing)) : words.runners;
 }
 
 /** The first sentence of a system's words about a side: it tells more than a wall has room for. */

@@ -1,7 +1,7 @@
 import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
 import type { ShownCluster } from '../../../../../shared/teaching/slide.ts';
 import { moveText } from '../../../text/decisions.ts';
-import { counted } from '../../../text/format.ts';
+import { counted, plural } from '../../../text/format.ts';
 
 /** Text on the slides about decisions by hand. They name nodes, never people. */
 export const roundWords = {
@@ -27,7 +27,8 @@ export const roundWords = {
   chosen: 'chosen',
   noMoment: 'No node had anything to decide.',
 
-  yourClusters: (clusters: number): string => (clusters === 1 ? 'Your cluster' : 'Your clusters'),
+  yourClusters: (clusters: number): string =>
+    plural(clusters, { one: 'Your cluster', other: 'Your clusters' }),
   ideal: 'ideal',
   point: (who: string, { ok, damage }: RoundScore, labels: ScoreLabels): string =>
     `${who}: ${labels.ok} ${ok}, ${labels.damage} ${damage}.`,

@@ -1,6 +1,7 @@
 import { belongingOf } from '../../../../../shared/classroom/recording-id.ts';
 import { counted, plural } from '../../../text/format.ts';
 import type { Outlook } from './next-act.ts';
+import { formatCommaList } from '../../../text/lists.ts';
 
 const PEOPLE = { one: 'student', other: 'students' };
 const NODES = { one: 'node', other: 'nodes' };
@@ -28,7 +29,7 @@ export const actWords = {
     if (people > nodes) sentences.push(`Some students will share: there are ${counted(nodes, NODES)}.`);
     else if (waiting > 0 && people + waiting <= nodes)
       sentences.push(
-        `There is also room for ${waiting === 1 ? 'the student who is waiting' : `the ${waiting} who are waiting`}.`,
+        `There is also room for ${plural(waiting, { one: 'the student who is waiting', other: `the ${waiting} who are waiting` })}.`,
       );
     return sentences.join(' ');
   },
@@ -64,6 +65,6 @@ export const actWords = {
   notEverywhere: (refused: readonly { readonly cluster: string; readonly message: string }[]): string => {
     const numbers = refused.map(({ cluster }) => belongingOf(cluster).cluster);
     const reason = refused[0]?.message.replace(/^[\w.]+: /, '') ?? '';
-    return `Failed in ${plural(numbers.length, { one: 'cluster', other: 'clusters' })} ${numbers.join(', ')}: ${reason}.`;
+    return `Failed in ${plural(numbers.length, { one: 'cluster', other: 'clusters' })} ${formatCommaList(numbers.map(String))}: ${reason}.`;
   },
 } as const;

@@ -13,7 +13,7 @@
 
   let name = $state('');
   let problem: string | null = $state(null);
-  const suggested = $derived(freeName(desk.groups));
+  const suggested = $derived(freeName(desk.groups) ?? groupWords.numberedName(desk.groups.length + 1));
 
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();

@@ -26,10 +26,10 @@ export function groupOf(groups: readonly Group[], node: NodeId): string | null {
   return groups.find((group) => group.nodes.includes(node))?.name ?? null;
 }
 
-/** The first letter that is no group's name. */
-export function freeName(groups: readonly Group[]): string {
+/** The first letter that is no group's name; null if all are taken. */
+export function freeName(groups: readonly Group[]): string | null {
   const taken = new Set(groups.filter((group) => group.nodes.length > 0).map((group) => group.name));
-  return [...LETTERS].find((letter) => !taken.has(letter)) ?? `Group ${groups.length + 1}`;
+  return [...LETTERS].find((letter) => !taken.has(letter)) ?? null;
 }
 
 /** The commands that put all nodes, in their order, into as many groups as the arrangement has. */

@@ -1,4 +1,5 @@
 import type { Arrangement, PairState } from './groups.ts';
+import { counted } from '../../../text/format.ts';
 
 /** Words of the tab Groups. */
 export const groupWords = {
@@ -12,8 +13,9 @@ export const groupWords = {
   } satisfies Record<Arrangement, string>,
   create: 'New group',
   createButton: 'Create',
+  numberedName: (number: number): string => `Group ${number}`,
   taken: (name: string): string => `A group named ${name} already exists.`,
-  count: (count: number): string => (count === 1 ? '1 node' : `${count} nodes`),
+  count: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
   empty: 'empty: add a node…',
   putInto: (name: string): string => `Add a node to group ${name}`,
   hide: 'Hide',

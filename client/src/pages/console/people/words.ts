@@ -1,3 +1,5 @@
+import { counted, plural } from '../../../text/format.ts';
+
 /** Words of the tab People. */
 export const rosterWords = {
   here: 'here',
@@ -17,7 +19,8 @@ export const rosterWords = {
   holdForThem: 'Pause until they’re back',
   readiness: {
     title: 'Readiness',
-    count: (ready: number, students: number): string => `${ready} of ${students} students are ready`,
+    count: (ready: number, students: number): string =>
+      `${ready} of ${counted(students, { one: 'student is', other: 'students are' })} ready`,
     states: {
       ready: 'ready',
       polls: 'ready, but without WebSocket: expect more delay',
@@ -45,7 +48,7 @@ export const rosterWords = {
     `${who} was removed and can join again. The other students keep the node.`,
   blocked: (who: string): string => `${who} was blocked. This browser cannot join again.`,
   blockedCount: (browsers: number): string =>
-    browsers === 1 ? 'One browser is blocked.' : `${browsers} browsers are blocked.`,
+    plural(browsers, { one: 'One browser is blocked.', other: `${browsers} browsers are blocked.` }),
   admit: 'Let them join again',
   renameBack: 'Undo',
   renamed: (name: string): string => `Renamed to ${name}.`,

@@ -1,4 +1,5 @@
 import type { GoalName, MeasureName } from './presets.ts';
+import { plural } from '../../../text/format.ts';
 
 /** Words of the teacher's own questions. */
 export const pollWords = {
@@ -47,7 +48,7 @@ export const pollWords = {
   goal: 'Make this happen',
   notYet: 'It has not happened yet.',
   reached: (clusters: number, of: number): string =>
-    of === 1 ? 'It has happened.' : `It has happened in ${clusters} of ${of} clusters.`,
+    plural(of, { one: 'It has happened.', other: `It has happened in ${clusters} of ${of} clusters.` }),
 } as const;
 
 /** What is wrong with a question that the teacher is typing. */

@@ -14,7 +14,7 @@
     if (content.kind === 'question')
       return questionWords.answered(content.question.answered, content.question.students);
     const waiting = waitingLines(notes).map(({ card }) => card);
-    if (waiting.length > 0) return `${t.waitingFor} ${waiting.join(', ')}`;
+    if (waiting.length > 0) return t.waitingForCards(waiting);
     return 'caption' in content ? content.caption : slide.lesson.title;
   });
 </script>

@@ -1,6 +1,7 @@
 import type { Section, SlideContent } from '../../../../../shared/teaching/slide.ts';
 import { slideWords } from '../../../features/slides/words.ts';
-import { counted } from '../../../text/format.ts';
+import { counted, plural } from '../../../text/format.ts';
+import { formatCommaList } from '../../../text/lists.ts';
 
 const students = (count: number): string => counted(count, { one: 'student', other: 'students' });
 
@@ -50,7 +51,7 @@ export const presenterWords = {
     'dismiss-poll': 'Back to the lesson',
   },
   sparseVote: (answered: number, of: number): string =>
-    `${answered === 0 ? 'Nobody has' : `Only ${answered} of ${of} ${answered === 1 ? 'has' : 'have'}`} voted. Close the vote anyway?`,
+    `${answered === 0 ? 'Nobody has' : `Only ${answered} of ${of} ${plural(answered, { one: 'has', other: 'have' })}`} voted. Close the vote anyway?`,
 
   notes: 'Your notes',
   say: 'Say',
@@ -64,9 +65,10 @@ export const presenterWords = {
   votesLabel: 'Votes',
   noExpected: 'This question has no single expected answer.',
   waitingFor: 'Waiting for',
+  waitingForCards: (cards: readonly string[]): string => `Waiting for ${formatCommaList(cards)}`,
   waitingCard: (node: string, button: string): string => `${node} to tap “${button}”`,
   waitingNames: (names: readonly string[], more: number): string =>
-    more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`,
+    more === 0 ? formatCommaList(names) : `${formatCommaList(names)} and ${more} more`,
   unnamed: 'a student without a name',
   poll: 'Your poll',
 

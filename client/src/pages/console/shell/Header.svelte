@@ -51,7 +51,7 @@
         >{desk.class?.held ? exactTime(desk.watch.now) : clockTime(desk.watch.now)}</span
       >
     </p>
-    <p class="system" title="{words.usually} {desk.system?.label ?? ''}">
+    <p class="system" title={words.usually(desk.system?.label ?? '')}>
       {desk.system?.title ?? ''} · {desk.workload?.title ?? ''}
       {#if desk.classroom.owner !== null}
         <span title={words.serverText}>{words.server(desk.classroom.owner.name)}</span>

@@ -38,7 +38,7 @@
   });
   const node = $derived({
     value: 'node' as const,
-    label: desk.selected === null ? words.node : `${words.node} ${desk.selected}`,
+    label: words.node(desk.selected),
   });
   const moments = { value: 'moments' as const, label: momentWords.title };
   const judge = { value: 'judge' as const, label: judgeWords.title };

@@ -1,4 +1,5 @@
 import { counted } from '../../../text/format.ts';
+import { formatCommaList } from '../../../text/lists.ts';
 
 const lessons = (count: number): string => counted(count, { one: 'lesson', other: 'lessons' });
 const files = (count: number): string => counted(count, { one: 'file', other: 'files' });
@@ -75,7 +76,7 @@ export const homeworkWords = {
     combined: (count: number): string => `${files(count)} combined`,
     namesake: 'Same name as another row, from a different browser',
     sameBrowser: (names: readonly string[]): string =>
-      `Same browser as ${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`,
+      `Same browser as ${formatCommaList(names.slice(0, 3))}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`,
   },
   unreadable: {
     tooLarge: 'It is too large to be a result file.',

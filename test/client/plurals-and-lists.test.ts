@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { lessonsWords } from '../../client/src/features/lesson-picker/words.ts';
+import { rosterWords } from '../../client/src/pages/console/people/words.ts';
+import { formatCommaList, formatList } from '../../client/src/text/lists.ts';
+
+test.each([
+  [['A'], 'A', 'A'],
+  [['A', 'B'], 'A and B', 'A, B'],
+  [['A', 'B', 'C'], 'A, B, and C', 'A, B, C'],
+])('%j is listed as “%s” or “%s”', (items, withAnd, withCommas) => {
+  expect(formatList(items)).toBe(withAnd);
+  expect(formatCommaList(items)).toBe(withCommas);
+});
+
+test('a count of one takes the singular', () => {
+  expect(lessonsWords.minutes(1, 1)).toBe('1 minute');
+  expect(lessonsWords.minutes(8, 8)).toBe('8 minutes');
+  expect(rosterWords.readiness.count(1, 1)).toBe('1 of 1 student is ready');
+  expect(rosterWords.readiness.count(2, 3)).toBe('2 of 3 students are ready');
+});

@@ -1,32 +1,37 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type axeCore from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 
+declare const axe: typeof axeCore;
+
+const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
 /** Expects that axe-core finds nothing serious or critical on the page as it stands. */
 export async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await withoutMotion(page, () => new AxeBuilder({ page }).analyze());
-  const serious = violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`);
-  expect(serious, page.url()).toEqual([]);
+  for (const frame of page.frames()) {
+    if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${AXE_SOURCE}; undefined`);
+  }
+  expect(await page.evaluate(findSeriousViolations), page.url()).toEqual([]);
 }
 
-/**
- * Text that fades in or changes colour would be measured half way. A live page starts new animations while axe runs,
- * so finishing the current ones is not enough.
- */
-async function withoutMotion<T>(page: Page, measure: () => Promise<T>): Promise<T> {
-  await page.evaluate(() => {
-    // The pages' content security policy does not apply to a constructed sheet.
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(
-      '*, ::before, ::after { animation-duration: 0s !important; transition: none !important }',
-    );
-    document.adoptedStyleSheets.push(sheet);
-  });
+/** Runs in the page. */
+async function findSeriousViolations(): Promise<string[]> {
+  // Text that fades in would be measured half way, and a live page starts new animations while axe runs.
+  // The pages' content security policy does not apply to a constructed sheet.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(
+    '*, ::before, ::after { animation-duration: 0s !important; transition: none !important }',
+  );
+  document.adoptedStyleSheets.push(sheet);
   try {
-    return await measure();
+    // Describing the elements that pass would take longer than checking them.
+    const { violations } = await axe.run({ resultTypes: ['violations'] });
+    return violations
+      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+      .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`);
   } finally {
-    await page.evaluate(() => void document.adoptedStyleSheets.pop());
+    document.adoptedStyleSheets.pop();
   }
 }

@@ -79,11 +79,9 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: browser,
-          isolate: true,
           testTimeout: 300_000,
-          hookTimeout: 90_000,
-          // A browser beside other tests makes both slow and their time limits untrue.
-          fileParallelism: false,
+          expect: { poll: { timeout: 90_000 } },
+          // Browsers would slow down the other projects' tests, some of which measure time.
           sequence: { groupOrder: 1 },
         },
       },

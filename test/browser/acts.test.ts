@@ -1,11 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { latestOperation, nodeOf, operate, Stage } from '../support/browser.ts';
+import { latestOperation, nodeOf, operate } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('Next act leads the same people to another system, and nobody scans again', async () => {
-  const room = await stage.open({ system: 'etcd', nodes: 5, seed: 7, overflow: 'share' });
+  const room = await stage.open({ system: 'etcd', nodes: 5, overflow: 'share' });
   onTestFinished(() => room.close());
   const desk = await room.console();
   const phones = [];
@@ -30,11 +31,11 @@ test('Next act leads the same people to another system, and nobody scans again',
   await dialog.waitFor({ state: 'hidden' });
 
   for (const phone of phones) await phone.getByRole('button', { name: /^Add/ }).first().waitFor();
-  expect(await Promise.all(phones.map(nodeOf))).toEqual(nodes);
+  await expect.poll(() => Promise.all(phones.map(nodeOf))).toEqual(nodes);
   expect(phones.map((phone) => phone.url())).toEqual(addresses);
   await desk.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
   await desk.getByText('3 of 5 here').waitFor();
-  expect(await desk.getByText('colour = red').count()).toBe(0);
+  await expect.poll(() => desk.getByText('colour = red').count()).toBe(0);
 
   await operate(ada, 'Add', 'apples');
   await latestOperation(ada, /add apples.*ok/s);

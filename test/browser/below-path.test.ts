@@ -1,7 +1,8 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { BrowserClass, latestOperation, operate, Stage, type Room } from '../support/browser.ts';
+import { BrowserClass, latestOperation, operate, type Room } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { startPlainProxy } from '../support/plain-proxy.ts';
 
 describe('below a path of another server', () => {
@@ -12,7 +13,7 @@ describe('below a path of another server', () => {
     env['PUBLIC_URL'] = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/quorum/`;
   });
   afterAll(() => void proxy.close());
-  const stage = new Stage(env);
+  const stage = new SteppedStage(env);
 
   test('a class is opened, joined and replayed', async () => {
     const url = env['PUBLIC_URL']?.slice(0, -1) ?? '';

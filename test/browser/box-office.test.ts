@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { PHONE, Stage } from '../support/browser.ts';
+import { PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('a student sells during a hidden partition, and sees what came of it', async () => {
   const room = await stage.open({ lesson: '31-box-office' });
@@ -15,8 +16,10 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   const button = (name: string) => phone.getByRole('button', { name });
 
   async function next() {
-    await expect.poll(() => view()?.notes.next.does, { timeout: 90_000 }).toBe('slide');
-    await cue({ kind: 'slide', move: 'next', act: view().notes.act, from: view().slide.index });
+    await stage.until('the end of the slide', () => view()?.notes.next.does === 'slide');
+    const from = view().slide.index;
+    await cue({ kind: 'slide', move: 'next', act: view().notes.act, from });
+    await stage.until('the next slide', () => view().slide.index > from);
   }
 
   async function decide(title: RegExp, option: string) {
@@ -36,7 +39,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   expect(last.y + last.height).toBeLessThanOrEqual(568);
   await expectAccessible(phone);
   await wall.getByText('Decide on your phone.').waitFor();
-  expect(await wall.locator('main').innerText()).not.toMatch(/partition/i);
+  await expect.poll(() => wall.locator('main').innerText()).not.toMatch(/partition/i);
 
   // A tap without a connection counts once the phone is back.
   await phone.context().setOffline(true);
@@ -46,7 +49,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
 
   await next();
   await wall.getByText('2A was sold twice. n1 sold 2A after hearing from 2 of 5 nodes.').waitFor();
-  expect(await wall.locator('main').innerText()).not.toContain('Zoe');
+  await expect.poll(() => wall.locator('main').innerText()).not.toContain('Zoe');
   await phone.getByText('Result: 2A was sold twice.').waitFor();
   await expectAccessible(wall);
   await expectAccessible(phone);

@@ -1,8 +1,9 @@
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { nodeOf, PHONE, Stage } from '../support/browser.ts';
+import { nodeOf, PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 
 /** Votes and coordinates by the rule, and presses `inDoubt` when the coordinator is silent. */
@@ -23,7 +24,7 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   const wall = await room.page(room.room.screenUrl, { ...LAPTOP, viewport: { width: 1280, height: 720 } });
   const zoe = await room.student('Zoe', { ...PHONE, viewport: { width: 320, height: 568 } });
   const yan = await room.student('Yan');
-  expect([await nodeOf(zoe), await nodeOf(yan)]).toEqual(['n1', 'n2']);
+  await expect.poll(() => Promise.all([zoe, yan].map(nodeOf))).toEqual(['n1', 'n2']);
   await desk.getByLabel('Time per decision').selectOption('No limit');
 
   const nextButton = desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
@@ -33,11 +34,12 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   async function next(label: string): Promise<void> {
     await nextButton.filter({ hasText: label }).and(desk.locator('[aria-disabled=false]')).click();
     await wall.locator(`[data-slide="${++slide}"]`).waitFor();
-    while ((await wall.locator('[data-playing=true]').count()) > 0) {
+    await stage.until(`the end of slide ${slide}`, async () => {
+      if ((await wall.locator('[data-playing=true]').count()) === 0) return true;
       await decideIfAsked(zoe, 'Guess: commit');
       await decideIfAsked(yan, 'Keep waiting');
-      await wall.waitForTimeout(100);
-    }
+      return false;
+    });
   }
 
   async function vote(choice: string): Promise<void> {

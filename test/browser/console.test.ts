@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('on plain http the private link is copied, and Cut, Heal all and Undo do what they say', async () => {
-  const lesson = await stage.open({ system: 'etcd', nodes: 5, seed: 7 }, 'classroom.test');
+  const lesson = await stage.open({ system: 'etcd', nodes: 5 }, 'classroom.test');
   const page = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
   await page.getByRole('button', { name: /^Copy: / }).click();
   await page.getByText('Copied').first().waitFor();
@@ -16,7 +16,7 @@ test('on plain http the private link is copied, and Cut, Heal all and Undo do wh
     field.focus();
   });
   await page.keyboard.press('Control+V');
-  expect(await page.locator('#pasted').inputValue()).toContain(lesson.room.secret);
+  await expect.poll(() => page.locator('#pasted').inputValue()).toContain(lesson.room.secret);
   await page.locator('#pasted').evaluate((field) => field.remove());
   await page
     .getByRole('button', { name: /^Cut( |$)/ })
@@ -37,7 +37,6 @@ test('on plain http the private link is copied, and Cut, Heal all and Undo do wh
     await expectAccessible(replay);
   }
   // Words for screen readers alone must not make the page longer than the window.
-  const height = await page.evaluate(() => document.documentElement.scrollHeight);
-  expect(height).toBe(768);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
   expect(lesson.complaints).toEqual([]);
 });

@@ -1,11 +1,12 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type BrowserClass, latestOperation, nodeOf, operate, readUntil, Stage } from '../support/browser.ts';
+import { type BrowserClass, latestOperation, nodeOf, operate, readUntil } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectAccessible } from '../support/axe.ts';
 
 /** The lesson of availability first: both sides of a cut fill the same shopping cart, and somebody merges. */
 describe('Dynamo: both sides fill the cart', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
   let lesson: BrowserClass;
   let desk: Page;
   let wall: Page;
@@ -13,7 +14,7 @@ describe('Dynamo: both sides fill the cart', () => {
   const nodes: string[] = [];
 
   beforeAll(async () => {
-    lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6, seed: 7 });
+    lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6 });
     desk = await lesson.console();
     wall = await lesson.wall();
   });
@@ -58,9 +59,10 @@ describe('Dynamo: both sides fill the cart', () => {
     nodes.push(await nodeOf(late));
     await desk.getByText('6 of 6 here').waitFor();
     await expectAccessible(late);
-    const width = await late.evaluate(() => document.documentElement.scrollWidth);
-    expect(width).toBeLessThanOrEqual(320);
     await late.getByRole('button', { name: 'Add' }).waitFor();
+    await expect
+      .poll(() => late.evaluate(() => document.documentElement.scrollWidth))
+      .toBeLessThanOrEqual(320);
   });
 
   test('healed, the two carts meet as siblings', async () => {
@@ -71,7 +73,7 @@ describe('Dynamo: both sides fill the cart', () => {
       .first()
       .waitFor();
     await expectAccessible(wall);
-    await readUntil(studentIn('A'), /read cart.*ok(?=.*bread)(?=.*cheese)/s);
+    await readUntil(stage.clock, studentIn('A'), /read cart.*ok(?=.*bread)(?=.*cheese)/s);
     await studentIn('A').getByText('2 conflicting values').first().waitFor();
     await expectAccessible(studentIn('A'));
   });
@@ -83,7 +85,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Write the merged value' }).click();
     await dialog.waitFor({ state: 'hidden' });
-    await readUntil(studentIn('B'), /read cart.*ok.*apples, bread, cheese/s);
+    await readUntil(stage.clock, studentIn('B'), /read cart.*ok.*apples, bread, cheese/s);
     await wall.getByText('SPLIT BRAIN').first().waitFor({ state: 'hidden' });
     await wall
       .getByText(/CONFLICTS? *1|1 CONFLICT/)

@@ -3,9 +3,10 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { latestOperation, operate, Stage, type BrowserClass } from '../support/browser.ts';
+import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const TITLE = '<img src=x> Do we agree?';
 
@@ -37,12 +38,12 @@ async function rewriteChoice(
 /** Presses Next, which has bots play the cards, until Next has the label. */
 async function playUntil(desk: Page, label: RegExp): Promise<void> {
   const next = desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
-  for (;;) {
+  await stage.until(`Next to read ${label}`, async () => {
     const [text = ''] = await next.and(desk.locator('[aria-disabled=false]')).allInnerTexts();
-    if (label.test(text)) return;
+    if (label.test(text)) return true;
     if (text !== '') await desk.keyboard.press('PageDown');
-    await desk.waitForTimeout(150);
-  }
+    return false;
+  });
 }
 
 test('a free-play run becomes a lesson, which is given to a class and graded', async () => {
@@ -76,7 +77,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await field(step, 'Node').selectOption({ label: writer === '0' ? 'n3' : 'n1' });
   await field(step, 'Value').fill('');
   await status(editor, 'Step 3 (value): is missing');
-  expect(await button(editor, 'Give in class').isDisabled()).toBe(true);
+  await expect.poll(() => button(editor, 'Give in class').isDisabled()).toBe(true);
   await field(step, 'Value').fill('green');
 
   const same = await rewriteChoice(editor, 'A', 'They agree', 'Every node ends up with the same value');
@@ -128,9 +129,7 @@ test('a draft says when it is open twice, and when the browser will not store it
   await second.goto(first.url());
   await first.getByRole('alert').filter({ hasText: 'also open in another tab' }).waitFor();
   await field(second, 'Title').fill('From the second tab');
-  await expect
-    .poll(() => field(first, 'Title').inputValue(), { timeout: 60_000 })
-    .toBe('From the second tab');
+  await expect.poll(() => field(first, 'Title').inputValue()).toBe('From the second tab');
   await second.close();
 
   await first.evaluate(() => {

@@ -1,11 +1,15 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type BrowserClass, latestOperation, nodeOf, operate, Stage } from '../support/browser.ts';
+import { type BrowserClass, latestOperation, nodeOf, operate } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectAccessible } from '../support/axe.ts';
+
+/** Long enough for every election timeout to expire, and for the majority to elect a leader. */
+const ELECTION_MS = 3000;
 
 /** The lesson of consistency first, as a class lives through it: five students, two of them cut off. */
 describe('etcd: two of five are cut off', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
   let lesson: BrowserClass;
   let desk: Page;
   let wall: Page;
@@ -13,9 +17,10 @@ describe('etcd: two of five are cut off', () => {
   const nodes: string[] = [];
 
   beforeAll(async () => {
-    lesson = await stage.open({ system: 'etcd', nodes: 5, seed: 7 });
-    desk = await lesson.console();
-    wall = await lesson.wall();
+    lesson = await stage.open({ system: 'etcd', nodes: 5 });
+    // Most tests turn animations off, because they are expensive to draw.
+    desk = await lesson.console('no-preference');
+    wall = await lesson.wall('no-preference');
   });
 
   /** A student by the group its node is in: A has n1 and n2, B the other three. */
@@ -61,10 +66,12 @@ describe('etcd: two of five are cut off', () => {
     await expectAccessible(desk);
     await expectAccessible(wall);
     // Nobody is told that there is a cut: a node can only notice that others are silent.
-    expect(await studentIn('A').locator('main').innerText()).not.toMatch(/\bcut\b|partition/i);
+    await expect.poll(() => studentIn('A').locator('main').innerText()).not.toMatch(/\bcut\b|partition/i);
   });
 
   test('the majority writes; the minority is refused with the literal error', async () => {
+    // A follower that still had a leader would forward the write, which would then arrive after the heal.
+    await stage.clock.pass(ELECTION_MS);
     await operate(studentIn('A'), 'Write', 'blue');
     await operate(studentIn('B'), 'Write', 'green');
     await latestOperation(studentIn('B'), /write colour = green.*ok/s);
@@ -80,7 +87,7 @@ describe('etcd: two of five are cut off', () => {
     const before = await nodeOf(page);
     await page.reload();
     await page.getByRole('region', { name: 'Your node', exact: true }).waitFor();
-    expect(await nodeOf(page)).toBe(before);
+    await expect.poll(() => nodeOf(page)).toBe(before);
     await latestOperation(page, /write colour = blue.*info/s);
     await page.getByRole('region', { name: 'Data on your node' }).getByText('red').waitFor();
     await desk.getByText('5 of 5 here').waitFor();

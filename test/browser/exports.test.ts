@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 async function download(page: Page, button: string): Promise<string[]> {
   const file = page.waitForEvent('download');
@@ -17,10 +17,10 @@ test('the CSV files of a live class name the right students and keep their text'
   onTestFinished(() => opened.close());
   const { origin, room } = opened;
   const write = (value: string) => ({ ref: newRef(), request: { kind: 'write', key: 'रंग', value } as const });
-  const ana = await join(origin, room.code, 'Ana');
+  const ana = await stage.clock.during('Ana to join', join(origin, room.code, 'Ana'));
   expect(await ana.line.ask('operate', write('first'))).toMatchObject({ ok: true });
   await ana.line.ask('leave', {});
-  const newcomer = await join(origin, room.code, '007');
+  const newcomer = await stage.clock.during('007 to join', join(origin, room.code, '007'));
   expect(newcomer.node).toBe(ana.node);
   await newcomer.line.ask('operate', write('second'));
 
@@ -32,7 +32,7 @@ test('the CSV files of a live class name the right students and keep their text'
   expect(second).toContain(`"n1","'007","write रंग = second"`);
 
   const questions = desk.getByRole('button', { name: 'Questions (CSV)' });
-  expect(await questions.count()).toBe(0);
+  await expect.poll(() => questions.count()).toBe(0);
   const teacher = await connectInstructor(origin, room.code, room.secret);
   const question = {
     text: 'How much of the cluster can write?',

@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { operate, Stage } from '../support/browser.ts';
+import { operate } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('in free play the wall and the console say whose decision the time is paused for', async () => {
   const room = await stage.open({

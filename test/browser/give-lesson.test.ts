@@ -4,9 +4,10 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { PHONE, Stage, type BrowserClass } from '../support/browser.ts';
+import { PHONE, type BrowserClass } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const LESSON = '05-both-said-yes';
 
@@ -56,7 +57,7 @@ function countControls(page: Page): Promise<number> {
 /** Presses Next, and has students tap their cards, until Next has the label. Returns the number of cards tapped. */
 async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Promise<number> {
   let cards = 0;
-  for (;;) {
+  await stage.until(`Next to read ${label}`, async () => {
     for (const phone of phones) {
       const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button', { disabled: false });
       if ((await card.count()) === 0) continue;
@@ -64,12 +65,14 @@ async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Pr
       cards++;
     }
     const [text = ''] = await nextButton(desk).and(desk.locator('[aria-disabled=false]')).allInnerTexts();
-    if (label.test(text)) return cards;
+    if (label.test(text)) return true;
+    // This holds at every moment, so it must not be retried.
     expect(await countControls(desk)).toBeLessThanOrEqual(12);
     if (text !== '' && (phones.length === 0 || !text.includes('without them')))
       await desk.keyboard.press('PageDown');
-    await desk.waitForTimeout(150);
-  }
+    return false;
+  });
+  return cards;
 }
 
 test('a whole lesson, from the start page to the grades, with a teacher who presses too much', async () => {
@@ -100,7 +103,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await desk.getByText('The class is split.').waitFor();
   await button(desk, 'Show votes and expected answer').click();
   await desk.getByText('Expected answer: Blue everywhere').waitFor();
-  expect(await countControls(desk)).toBeLessThanOrEqual(12);
+  await expect.poll(() => countControls(desk)).toBeLessThanOrEqual(12);
   await expectAccessible(desk);
   await button(desk, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
@@ -119,7 +122,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(desk, 'Ask everybody').click();
   await button(ben, /Slow down/).click();
   await wall.getByText('Too fast?').waitFor();
-  expect(await countControls(desk)).toBeLessThanOrEqual(12);
+  await expect.poll(() => countControls(desk)).toBeLessThanOrEqual(12);
   await desk.reload();
   await button(desk, 'Dismiss').click();
   await wall.getByText('Too fast?').waitFor({ state: 'detached' });
@@ -172,7 +175,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   const slides = Object.values(words.slides ?? {});
   await steps.getByText(slides.find(({ caption }) => caption)?.caption ?? '?').waitFor();
   while (await button(steps, 'Next step').isEnabled()) await button(steps, 'Next step').click();
-  await expect(steps.innerText()).resolves.toMatch(/^Step (\d) of \1/);
+  await expect.poll(() => steps.innerText()).toMatch(/^Step (\d) of \1/);
   await button(steps, 'Previous step').click();
   await expectAccessible(replay);
   expect(opened.complaints).toEqual([]);
@@ -187,7 +190,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await playUntil(desk, [], /^Close the vote/);
   const box = await nextButton(desk).boundingBox();
   expect(box && box.x + box.width <= 320 && box.y + box.height <= 568).toBe(true);
-  expect(await desk.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expect.poll(() => desk.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   await expectAccessible(desk);
 
   await fromMenu(desk, 'Restart lesson');
@@ -205,7 +208,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await fromMenu(desk, 'Another lesson');
   await choose(text.replace('"choices"', '"chioces"'));
   await desk.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
-  expect(await nextButton(desk).textContent()).toContain('Next step');
+  await expect.poll(() => nextButton(desk).textContent()).toContain('Next step');
   await choose(`\uFEFF${text.replace(words.title, 'My own lesson')}`);
   await desk.getByRole('heading', { name: 'My own lesson' }).first().waitFor();
 
@@ -213,7 +216,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await desk.getByRole('region', { name: 'Your notes' }).waitFor({ state: 'detached' });
   await desk.reload();
   await button(desk, 'Start the lesson').waitFor();
-  expect(await desk.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
+  await expect.poll(() => desk.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
   await expectAccessible(desk);
   await fromMenu(desk, 'Free play');
   await button(desk, 'Lessons').waitFor();
@@ -234,8 +237,8 @@ test('a lesson file can be dropped on the start page, and its mistakes are shown
   };
   await page.getByRole('button', { name: /^30 / }).scrollIntoViewIfNeeded();
   await drop('{\n"id": mine\n}');
-  const box = await page.getByRole('alert').filter({ hasText: 'Line 2' }).boundingBox();
-  expect(box?.y).toBeGreaterThanOrEqual(-1);
+  const alert = page.getByRole('alert').filter({ hasText: 'Line 2' });
+  await expect.poll(async () => (await alert.boundingBox())?.y).toBeGreaterThanOrEqual(-1);
   await drop(text);
   await button(page, 'Start the lesson').waitFor();
 });
@@ -248,5 +251,7 @@ test('the private link of an ended class gives another browser its key', async (
   await desk.getByText('Ended').first().waitFor();
   const other = await opened.page(opened.room.consoleUrl, LAPTOP);
   await other.waitForURL((url) => url.hash === '');
-  expect(await other.evaluate(() => Object.values(localStorage) as string[])).toContain(opened.room.secret);
+  await expect
+    .poll(() => other.evaluate(() => Object.values(localStorage) as string[]))
+    .toContain(opened.room.secret);
 });

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('one press leads from a finding to what the node saw, and What if leaves the choice out', async () => {
   const until = 5000;
@@ -36,6 +36,6 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   await page.getByRole('checkbox', { name: /^n1 chooses: sell/ }).check();
   await page.getByRole('button', { name: 'Run it again' }).click();
   const anomalies = page.getByRole('row', { name: /^Anomalies/ });
-  await expect.poll(() => anomalies.innerText(), { timeout: 30_000 }).toMatch(/[1-9]\s+0$/);
+  await expect.poll(() => anomalies.innerText()).toMatch(/[1-9]\s+0$/);
   await context.close();
 });

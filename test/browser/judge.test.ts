@@ -4,15 +4,13 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { Stage } from '../support/browser.ts';
-
-const PATIENTLY = { timeout: 30_000 };
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 type Command = ClientPayload<'command'>['command'];
 
 /** The judge and the diagram, on runs of systems that break what they might have promised and of one that does not. */
 describe('the judge', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   async function go(path: string): Promise<Page> {
     const context = await stage.browser.newContext({ viewport: { width: 1440, height: 900 } });
@@ -51,11 +49,9 @@ describe('the judge', () => {
     await line(page, /^\s*Sequential.*holds/s).waitFor();
     await line(page, /Stale read.*n1 read green at 7\.\d+ s, after the write of blue by n4/s).waitFor();
     const groups = page.getByRole('group', { name: 'By group' });
-    expect(await groups.getByRole('columnheader').first().innerText()).toBe('Everybody');
-    await expect
-      .poll(() => groups.getByRole('row', { name: /^ok/ }).innerText(), PATIENTLY)
-      .toMatch(/^ok\s+8\b/);
-    expect(await groups.getByRole('row', { name: /^fail/ }).innerText()).toMatch(/^fail\s+0\b/);
+    await expect.poll(() => groups.getByRole('columnheader').first().innerText()).toBe('Everybody');
+    await expect.poll(() => groups.getByRole('row', { name: /^ok/ }).innerText()).toMatch(/^ok\s+8\b/);
+    await expect.poll(() => groups.getByRole('row', { name: /^fail/ }).innerText()).toMatch(/^fail\s+0\b/);
     await page
       .getByRole('img')
       .or(page.getByText('Keys on which replicas differ, over time'))
@@ -69,7 +65,7 @@ describe('the judge', () => {
       .click();
     const diagram = page.getByRole('region', { name: 'Space-time diagram' });
     await expect
-      .poll(() => span(diagram), PATIENTLY)
+      .poll(() => span(diagram))
       .toSatisfy(([from, until]: [number, number]) => from < 7 && until > 7);
   });
 
@@ -89,9 +85,9 @@ describe('the judge', () => {
     await diagram.getByText('Loading this part').waitFor({ state: 'detached' });
     const [from, until] = await span(diagram);
     await page.keyboard.press('+');
-    await expect.poll(async () => length(await span(diagram)), PATIENTLY).toBeLessThan(until - from);
+    await expect.poll(async () => length(await span(diagram))).toBeLessThan(until - from);
     await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(async () => (await span(diagram))[0], PATIENTLY).toBeGreaterThan(from);
+    await expect.poll(async () => (await span(diagram))[0]).toBeGreaterThan(from);
     await diagram.getByRole('searchbox').fill('colour = blue');
     await diagram.getByText('1 found').waitFor();
     await page.keyboard.press('Enter');
@@ -99,16 +95,14 @@ describe('the judge', () => {
       .getByText(/write colour = blue/)
       .first()
       .waitFor();
-    await expect
-      .poll(() => span(diagram), PATIENTLY)
-      .toSatisfy(([a, z]: [number, number]) => a < 6.5 && z > 6.5);
+    await expect.poll(() => span(diagram)).toSatisfy(([a, z]: [number, number]) => a < 6.5 && z > 6.5);
     await diagram.getByRole('searchbox').fill('');
     await stands.focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('p');
     const cone = diagram.getByRole('button', { name: 'Past and future' });
-    await expect.poll(() => cone.getAttribute('aria-pressed'), PATIENTLY).toBe('true');
+    await expect.poll(() => cone.getAttribute('aria-pressed')).toBe('true');
     await expectAccessible(page);
     await diagram.getByRole('checkbox', { name: 'Table' }).check();
     const table = diagram.getByRole('table');
@@ -133,18 +127,18 @@ describe('the judge', () => {
     await page.getByRole('radio', { name: 'Compare systems' }).check();
     await panel(page).getByRole('button', { name: 'Compare systems' }).click();
     const systems = page.getByRole('group', { name: 'Compare systems' });
-    await systems.getByRole('row', { name: /^Voldemort/ }).waitFor({ timeout: 90_000 });
+    await systems.getByRole('row', { name: /^Voldemort/ }).waitFor();
     await systems.getByRole('row', { name: /^etcd \(Raft\) holds/ }).waitFor();
     await systems.getByRole('row', { name: /^Textbook: last write wins violated/ }).waitFor();
     await expectAccessible(page);
   });
 
   test('a student comes to see what became of it all, and takes the operations along', async () => {
-    const { room, origin } = await stage.open({ system: 'cassandra', nodes: 5, seed: 7 });
+    const { room, origin } = await stage.open({ system: 'cassandra', nodes: 5 });
     const line = await connectInstructor(origin, room.code, room.secret);
     const give = async (command: Command): Promise<void> => {
       expect(await line.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
-      if (command.kind !== 'end') await line.timePasses(300);
+      if (command.kind !== 'end') await stage.clock.during('300 ms in the cluster', line.timePasses(300));
     };
     const write = (node: string, value: string): Command => {
       return { kind: 'operate', node, operation: { kind: 'write', key: 'colour', value } };

@@ -1,12 +1,13 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { type BrowserClass, latestOperation, operate, Stage } from '../support/browser.ts';
+import { type BrowserClass, latestOperation, operate } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { connectInstructor, newRef, type BrowserLine } from '../support/browser-line.ts';
 
 /** A lecture: one classroom, several clusters, one cut for all of them. */
 describe('a lecture in several clusters', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
   let lesson: BrowserClass;
   let wall: Page;
   let phone: Page;
@@ -82,14 +83,14 @@ describe('a lecture in several clusters', () => {
       const results = page.getByRole('region', { name: 'What happened to the writes' });
       // The systems' titles arrive after their ids.
       await results.getByText('etcd (Raft)').waitFor();
-      expect(await results.innerText()).toMatch(
-        /Act 1\s+etcd \(Raft\)[^]*1\s+ok[^]*Act 2\s+Cassandra[^]*4 clusters/,
-      );
+      await expect
+        .poll(() => results.innerText())
+        .toMatch(/Act 1\s+etcd \(Raft\)[^]*1\s+ok[^]*Act 2\s+Cassandra[^]*4 clusters/);
       await expectAccessible(page);
     }
-    expect(await wall.getByRole('img', { name: /QR code/ }).getAttribute('aria-label')).toContain(
-      `/recordings?class=${lesson.room.id}`,
-    );
+    await expect
+      .poll(() => wall.getByRole('img', { name: /QR code/ }).getAttribute('aria-label'))
+      .toContain(`/recordings?class=${lesson.room.id}`);
     await phone.getByRole('link', { name: /^Replay of act 1/ }).click();
     await phone.waitForURL(`**/replay/${lesson.room.id}`);
     const list = await lesson.page(`/recordings?class=${lesson.room.id}`);

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { latestOperation, operate, readUntil, Stage } from '../support/browser.ts';
+import { latestOperation, operate, readUntil } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { choose, holds, Lesson } from '../support/lesson.ts';
 
 /** Lessons of four systems, as a class of five lives through them. */
 describe('a lesson with', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   test('MongoDB: what only the old primary has is rolled back', async () => {
     const lesson = await Lesson.begin(stage, 'mongodb');
@@ -20,6 +21,7 @@ describe('a lesson with', () => {
     await lesson.cut();
     const [ada, grace, radia] = [lesson.at('n1'), lesson.at('n2'), lesson.at('n4')];
     await operate(grace, 'Write', 'gold');
+    await holds(ada, 'gold');
     await choose(ada, (form) => form.getByLabel('w', { exact: true }).selectOption('1'));
     await operate(ada, 'Write', 'blue');
     await latestOperation(ada, /write colour = blue.*ok/s);
@@ -82,12 +84,10 @@ describe('a lesson with', () => {
     await operate(ada, 'Write', 'green', 'motto');
     await latestOperation(ada, /write motto = green.*ok/s);
     await holds(grace, 'gold');
-    await lesson.pace('1/5');
     await expectAccessible(lesson.wall);
     await expectAccessible(grace);
 
     await lesson.heal();
-    await lesson.pace('10×');
     await holds(grace, 'red');
     const judged = await lesson.judged();
     await judged
@@ -131,11 +131,9 @@ describe('a lesson with', () => {
     await operate(ada, 'Read');
     await latestOperation(ada, /read colour.*ok.*read blue/s);
     await lesson.wallSays(/SPLIT BRAIN/);
-    await lesson.pace('1/5');
     await expectAccessible(barbara);
 
     await lesson.heal();
-    await lesson.pace('10×');
     for (const node of ['n1', 'n2', 'n4']) await holds(lesson.at(node), 'green');
     await operate(ada, 'Read');
     await latestOperation(ada, /read colour.*ok.*read green/s);
@@ -171,7 +169,11 @@ describe('a lesson with', () => {
     await lesson.pace('10×');
     await lesson.wallSays(/CONFLICTS 1/);
     for (const page of [ada, barbara]) {
-      await readUntil(page, /read colour.*ok.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s);
+      await readUntil(
+        stage.clock,
+        page,
+        /read colour.*ok.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s,
+      );
     }
     await ada.getByRole('button', { name: 'Merge' }).first().click();
     const dialog = ada.getByRole('dialog');

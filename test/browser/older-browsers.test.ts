@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BrowserContext } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { join, latestOperation, operate, PHONE, Stage } from '../support/browser.ts';
+import { join, latestOperation, operate, PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** What has come to browsers after those that the build is for: Chrome 107, Firefox 104, Safari 16. */
 const NEWER = {
@@ -47,7 +48,7 @@ function age(context: BrowserContext): Promise<void> {
 }
 
 describe('the oldest browsers that the build is for', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   test('join, play, and open every page', async () => {
     const lesson = await stage.open({ system: 'etcd', nodes: 3 });

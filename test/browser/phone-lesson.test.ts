@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { latestOperation, operate, PHONE, QUICK_DISCONNECT, Stage } from '../support/browser.ts';
+import { latestOperation, operate, PHONE, QUICK_DISCONNECT } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-const stage = new Stage(QUICK_DISCONNECT);
+const stage = new SteppedStage(QUICK_DISCONNECT);
 
 test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
   const room = await stage.open({ lesson: '05-both-said-yes' });
@@ -17,10 +18,13 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   /** Presses Next until a slide of this kind is shown, or a card waits. */
   async function goTo(kind: string) {
     for (;;) {
-      await expect.poll(() => view()?.notes.next.does, { timeout: 90_000 }).toMatch(/^(slide|skip-cards)$/);
+      await stage.until('a card or the end of the slide', () =>
+        /^(slide|skip-cards)$/.test(view()?.notes.next.does),
+      );
       const { slide, notes } = view();
       if (slide.content.kind === kind || notes.next.does === 'skip-cards') return notes.next.does;
       await cue({ kind: 'slide', move: 'next', act: notes.act, from: slide.index });
+      await stage.until('the next slide', () => view().slide.index > slide.index);
     }
   }
 
@@ -34,14 +38,14 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
       const box = await card.boundingBox();
       expect(box.y).toBeGreaterThan(0);
       expect(box.y + box.height).toBeLessThanOrEqual(568);
-      expect(await phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
+      await expect.poll(() => phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
       await card.click();
       await phone
         .getByRole('region', { name: /^Your request/ })
         .getByText(/It worked|You got/)
         .waitFor();
       await expectAccessible(phone);
-      await expect.poll(() => view().notes.next.does, { timeout: 90_000 }).toBe('slide');
+      await stage.until('the end of the slide', () => view().notes.next.does === 'slide');
       cards++;
     }
   }

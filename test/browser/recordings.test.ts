@@ -3,12 +3,12 @@ import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 const DESK = { viewport: { width: 1280, height: 800 } };
 
 describe('the pages around a class', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   test('after class, the private link lets another computer name, export and delete it; others cannot', async () => {
     const opened = await stage.open({ system: 'etcd', nodes: 3 });
@@ -39,7 +39,7 @@ describe('the pages around a class', () => {
     const stranger = await opened.page('/recordings', DESK);
     await stranger.getByRole('link', { name: 'Details: CS 425' }).click();
     await stranger.getByText('Is this your class?').waitFor();
-    expect(await stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
+    await expect.poll(() => stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
     await stranger.goBack();
     await stranger.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
 

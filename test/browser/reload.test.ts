@@ -2,7 +2,8 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { type BrowserLine, connectInstructor, newRef } from '../support/browser-line.ts';
-import { latestOperation, nodeOf, operate, Stage } from '../support/browser.ts';
+import { latestOperation, nodeOf, operate } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 type Command = ClientPayload<'command'>['command'];
 
@@ -34,7 +35,7 @@ const phases: readonly {
 ];
 
 describe('a reload', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   async function give(line: BrowserLine, commands: readonly Command[]): Promise<void> {
     for (const command of commands) {
@@ -63,7 +64,7 @@ describe('a reload', () => {
       await give(line, commands);
       await Promise.all([ada.reload(), desk.reload(), wall.reload()]);
       await ada.getByRole('region', { name: 'Your node', exact: true }).waitFor();
-      expect(await nodeOf(ada), name).toBe(node);
+      await expect.poll(() => nodeOf(ada), { message: name }).toBe(node);
       await shows(ada, student);
       await desk.getByRole('region', { name: 'Cluster status' }).waitFor();
       await desk.getByText('1 of 3 here').waitFor();

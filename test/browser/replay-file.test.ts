@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** A recording folds to the same digests in Chromium as where it was made, and a damaged one says so. */
 describe('a recording file in a browser', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   async function open(name: string, content: Buffer) {
     const page = await stage.browser.newPage({ viewport: { width: 1440, height: 900 } });
@@ -26,7 +26,7 @@ describe('a recording file in a browser', () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl');
     const page = await open('torn.jsonl', whole.subarray(0, whole.length - 40));
     await page.getByRole('slider').first().waitFor();
-    expect(await page.locator('body').innerText()).toMatch(/last line of the file is incomplete/i);
+    await expect.poll(() => page.locator('body').innerText()).toMatch(/last line of the file is incomplete/i);
     await page.close();
   });
 
@@ -56,7 +56,7 @@ describe('a recording file in a browser', () => {
       });
     }
     await page.getByText('golden cannot be read: it is a folder or no longer exists.').waitFor();
-    expect(await page.getByText('Drop a recording file here').isVisible()).toBe(true);
+    await expect.poll(() => page.getByText('Drop a recording file here').isVisible()).toBe(true);
     await page.close();
   });
 });

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** A report is a file: it opens from a disk, without a server, and everything is in it. */
 describe('a saved report', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   test('opens from the disk with scorecard, pictures and a replay that can be moved through', async () => {
     const page = await stage.browser.newPage({ viewport: { width: 1440, height: 900 } });
@@ -37,13 +37,14 @@ describe('a saved report', () => {
     });
     await report.goto(pathToFileURL(file).href);
     await report.getByRole('heading', { name: 'Scorecard' }).waitFor();
-    expect(await report.getByRole('row', { name: /^Everybody/ }).count()).toBeGreaterThan(0);
+    await expect.poll(() => report.getByRole('row', { name: /^Everybody/ }).count()).toBeGreaterThan(0);
     const pictures = report.locator('figure img');
-    expect(await pictures.count()).toBeGreaterThan(0);
-    const drawn = await pictures.evaluateAll((images) =>
-      images.every((image) => image instanceof HTMLImageElement && image.naturalWidth > 1000),
-    );
-    expect(drawn).toBe(true);
+    await expect.poll(() => pictures.count()).toBeGreaterThan(0);
+    const areDrawn = () =>
+      pictures.evaluateAll((images) =>
+        images.every((image) => image instanceof HTMLImageElement && image.naturalWidth > 1000),
+      );
+    await expect.poll(areDrawn).toBe(true);
     await expectAccessible(report);
 
     await report.getByRole('link', { name: 'Open the replay' }).click();
@@ -52,7 +53,7 @@ describe('a saved report', () => {
     const before = await scrubber.getAttribute('aria-valuetext');
     await report.keyboard.press('ArrowRight');
     await report.keyboard.press('ArrowRight');
-    await expect.poll(() => scrubber.getAttribute('aria-valuetext'), { timeout: 30_000 }).not.toBe(before);
+    await expect.poll(() => scrubber.getAttribute('aria-valuetext')).not.toBe(before);
     await report.getByRole('radio', { name: 'Diagram' }).check();
     await report.getByRole('application', { name: 'Space-time diagram' }).waitFor();
     await report.getByText('All recorded digests match.').waitFor();

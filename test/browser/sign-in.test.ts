@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { openSignedIn, PASSWORD } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 const DESK = { viewport: { width: 1366, height: 768 } };
 
@@ -13,7 +13,7 @@ async function signIn(page: Page, password = PASSWORD): Promise<void> {
 }
 
 describe('a server with an instructor password', () => {
-  const stage = new Stage({ INSTRUCTOR_PASSWORD: PASSWORD });
+  const stage = new SteppedStage({ INSTRUCTOR_PASSWORD: PASSWORD });
   const open = async () => stage.enter(await openSignedIn(`http://127.0.0.1:${stage.server.port}`));
 
   test('the list asks for the password, says when it is wrong, and remembers a sign-in until signing out', async () => {
@@ -29,14 +29,14 @@ describe('a server with an instructor password', () => {
     await page.goto(`${opened.origin}/recordings`);
     await page.getByLabel('Instructor password').press('Escape');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
-    expect(await page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
     await opened.close();
   });
 
   test('a student replays their own class without a password, and a stranger cannot', async () => {
     const opened = await open();
     const { id, code } = opened.room;
-    const { token, line } = await join(opened.origin, code);
+    const { token, line } = await stage.clock.during('a student to join', join(opened.origin, code));
     line.close();
     const student = await opened.page(`/recordings?class=${id}`, DESK, (context) =>
       context.addInitScript(
@@ -59,7 +59,7 @@ describe('a server with an instructor password', () => {
     await page.getByRole('button', { name: 'Create a new link' }).click();
     await signIn(page);
     await page.getByRole('button', { name: 'I have saved it' }).waitFor();
-    expect(await page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
     await opened.close();
   });
 });

@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { BrowserContextOptions, FrameLocator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { PHONE, Stage } from '../support/browser.ts';
+import { PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 
 const LESSON = '05-both-said-yes';
 const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
 
-const stage = new Stage();
+const stage = new SteppedStage();
 let site: StaticHost;
 const complaints: string[] = [];
 
@@ -20,7 +21,6 @@ afterEach(async () => {
 
 async function newPage(options: BrowserContextOptions): Promise<Page> {
   const context = await stage.browser.newContext(options);
-  context.setDefaultTimeout(90_000);
   context.on('weberror', (error) => complaints.push(error.error().message));
   context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   return context.newPage();
@@ -73,9 +73,11 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   const slide = await shell.locator('[data-slide]').getAttribute('data-slide');
   await page.reload();
   await shell.getByRole('button', { name: 'Take your turn' }).click();
-  expect(await turn(shell).innerText()).toBe(card);
+  await expect.poll(() => turn(shell).innerText()).toBe(card);
   await shell.locator(`[data-slide="${slide}"]`).waitFor({ state: 'attached' });
-  expect(await shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
+  await expect
+    .poll(() => shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count())
+    .toBe(0);
 
   await play(shell, async () => (await primary(shell).innerText()) === 'Finish');
   await primary(shell).click();
@@ -104,10 +106,10 @@ test('a second tab waits until it is asked to take over, and then has the same s
   const second = await first.context().newPage();
   await second.goto(first.url());
   await second.getByRole('heading', { name: 'This is open in another tab' }).waitFor();
-  expect(await wall(first).isVisible()).toBe(true);
+  await expect.poll(() => wall(first).isVisible()).toBe(true);
   await second.getByRole('button', { name: 'Use it here' }).click();
   await first.getByRole('heading', { name: 'This is open in another tab' }).waitFor();
-  expect(await turn(second).innerText()).toBe(card);
+  await expect.poll(() => turn(second).innerText()).toBe(card);
 });
 
 test.each([
@@ -125,7 +127,7 @@ test.each([
   await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
   await page.getByRole('alert').filter({ hasText: message }).waitFor();
   await play(page, async () => (await waitedFor(page).count()) > 0);
-  expect(await turn(page).innerText()).toContain('Write red');
+  await expect.poll(() => turn(page).innerText()).toContain('Write red');
 });
 
 test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 test('a visitor on a small phone sees a split brain, finds a lesson and previews it', async () => {
   const opened = await stage.open({ system: 'single-copy', nodes: 2 }, 'classroom.test');
@@ -17,21 +17,22 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await page.getByLabel('Search lessons').fill('split brain last write');
   await page.getByRole('button', { name: /^1 / }).waitFor({ state: 'detached' });
   await expectAccessible(page);
-  expect(await width()).toBe(320);
+  await expect.poll(width).toBe(320);
 
   await page.getByRole('link', { name: `${words.title}: Preview` }).click();
   await page.getByRole('listitem').getByText('Both sides read.').first().waitFor();
   const answer = page.getByText('Right answer: Blue everywhere');
-  expect(await answer.isVisible()).toBe(false);
-  expect(await page.getByRole('textbox', { name: 'Homework link' }).inputValue()).toBe(
-    `${opened.origin}/solo.html?homework&lesson=05-both-said-yes`,
-  );
+  await expect.poll(() => answer.isVisible()).toBe(false);
+  await expect
+    .poll(() => page.getByRole('textbox', { name: 'Homework link' }).inputValue())
+    .toBe(`${opened.origin}/solo.html?homework&lesson=05-both-said-yes`);
   await page.getByText('The answer and teaching notes').click();
   await answer.waitFor();
   await expectAccessible(page);
-  expect(await width()).toBe(320);
+  await expect.poll(width).toBe(320);
   await page.emulateMedia({ media: 'print' });
-  expect([await answer.isVisible(), await page.getByRole('button').count()]).toEqual([true, 0]);
+  await expect.poll(() => page.getByRole('button').count()).toBe(0);
+  await answer.waitFor();
   expect(opened.complaints).toEqual([]);
 });
 
@@ -42,12 +43,11 @@ test('an exported site says why nobody can join, and its editor shares a draft a
     await page.close();
     host.close();
   });
-  page.context().setDefaultTimeout(90_000);
   await page.goto(host.url);
   await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
   const preview = page.getByRole('link', { name: /^4 .*Preview$/ });
   await preview.waitFor();
-  expect(await page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
+  await expect.poll(() => page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
 
   await preview.click();
   await page.getByRole('link', { name: 'Edit a copy' }).click();

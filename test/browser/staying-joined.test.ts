@@ -9,23 +9,22 @@ import {
   QUICK_DISCONNECT,
   Stage,
 } from '../support/browser.ts';
+import { connectScreen } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
-/** Everybody is back in their seat and nothing is lost, whatever happens to a browser, its network or the server. */
-describe('staying joined', () => {
-  const stage = new Stage(QUICK_DISCONNECT);
+function data(page: Page, text: string): Promise<void> {
+  return page.getByRole('region', { name: 'Data on your node' }).getByText(text).waitFor();
+}
+
+describe('staying joined through reloads, other tabs and restricted networks', () => {
+  const stage = new SteppedStage();
   let lesson: BrowserClass;
 
   beforeEach(async () => {
     lesson = await stage.open({ system: 'etcd', nodes: 3 });
   });
 
-  afterEach(async () => {
-    await lesson.close();
-  });
-
-  function data(page: Page, text: string): Promise<void> {
-    return page.getByRole('region', { name: 'Data on your node' }).getByText(text).waitFor();
-  }
+  afterEach(() => lesson.close());
 
   test('five reloads in a row, and the seat is the same', async () => {
     const desk = await lesson.console();
@@ -36,11 +35,87 @@ describe('staying joined', () => {
     for (let round = 0; round < 5; round++) {
       await page.reload();
       await data(page, 'red');
-      expect(await nodeOf(page)).toBe(node);
+      await expect.poll(() => nodeOf(page)).toBe(node);
     }
     await desk.getByText('1 of 3 here').waitFor();
     expect(lesson.complaints).toEqual([]);
   });
+
+  test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
+    const [desk, other] = [await lesson.console(), await lesson.console()];
+    await desk.getByRole('button', { name: 'Links and keys' }).click();
+    await desk.getByRole('button', { name: 'Change the instructor key' }).click();
+    await other.getByText(/key was changed on another console/).waitFor();
+    await desk.reload();
+    await desk.getByText('0 of 3 here').waitFor();
+  });
+
+  test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {
+    const desk = await lesson.console();
+    const first = await lesson.student('Ada');
+    const second = await first.context().newPage();
+    lesson.watch(second);
+    await second.goto(`${lesson.origin}${lesson.room.joinUrl}`);
+    await second.getByText(/in another tab or device/).waitFor();
+    // Neither does a tab that wakes up take it.
+    await second.reload();
+    await second.getByText(/in another tab or device/).waitFor();
+    await expect
+      .poll(() => first.getByRole('region', { name: 'Your node', exact: true }).isVisible())
+      .toBe(true);
+    await second.getByRole('button', { name: 'Use it here' }).click();
+    await second.getByRole('region', { name: 'Your node', exact: true }).waitFor();
+    await first.getByText(/in another tab or device/).waitFor();
+    await desk.getByText('1 of 3 here').waitFor();
+    await first.getByRole('button', { name: 'Use it here' }).click();
+    await first.getByRole('region', { name: 'Your node', exact: true }).waitFor();
+    await second.getByText(/in another tab or device/).waitFor();
+  });
+
+  test('where WebSocket is blocked everything goes by polling', async () => {
+    const context = await stage.browser.newContext({ viewport: { width: 390, height: 844 } });
+    await context.routeWebSocket(/.*/, (socket) => socket.close({ code: 1008 }));
+    const page = await context.newPage();
+    await page.goto(`${lesson.origin}${lesson.room.joinUrl}`);
+    await join(page, 'Ada');
+    await operate(page, 'Write', 'blue');
+    await latestOperation(page, /blue.*ok/s);
+    await page.reload();
+    await data(page, 'blue');
+    await context.close();
+  });
+
+  test('on plain http under a name that is not localhost everything works', async () => {
+    const plain = await stage.open({ system: 'etcd', nodes: 3 }, 'classroom.test');
+    const control = await plain.console();
+    const page = await plain.student('Ada');
+    await expect.poll(() => page.evaluate(() => isSecureContext)).toBe(false);
+    await operate(page, 'Write', 'red');
+    await latestOperation(page, /red.*ok/s);
+    await control.getByText('1 of 3 here').waitFor();
+    expect(plain.complaints).toEqual([]);
+    await plain.close();
+  });
+
+  test("the instructor's console comes back after a reload, without the link", async () => {
+    const desk = await lesson.console();
+    await desk.goto(`${lesson.origin}/console/${lesson.room.code}`);
+    await desk.reload();
+    await desk.getByRole('button', { name: 'Pause time' }).waitFor();
+    await desk.keyboard.press('Space');
+    await desk.getByRole('button', { name: 'Resume time' }).waitFor();
+  });
+});
+
+describe('staying joined through long silences and a restart, in real time', () => {
+  const stage = new Stage(QUICK_DISCONNECT);
+  let lesson: BrowserClass;
+
+  beforeEach(async () => {
+    lesson = await stage.open({ system: 'etcd', nodes: 3 });
+  });
+
+  afterEach(() => lesson.close());
 
   test('a phone that slept wakes up with everything it missed', async () => {
     const desk = await lesson.console();
@@ -69,7 +144,7 @@ describe('staying joined', () => {
       .getByText(/Connection lost/)
       .first()
       .waitFor();
-    expect(await page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
+    await expect.poll(() => page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
     await desk.getByText('0 of 3 here').waitFor();
     await page.context().setOffline(false);
     await page
@@ -91,54 +166,12 @@ describe('staying joined', () => {
     await operate(page, 'Write', 'violet');
     await latestOperation(page, /violet.*pending/s);
     // An answer that comes late must not be taken for one that never comes.
-    await page.waitForTimeout(2500);
+    await (await connectScreen(lesson.origin, lesson.room.code)).timePasses(2500);
     await latestOperation(page, /violet.*pending/s);
     await page.reload();
     await latestOperation(page, /violet.*pending/s);
     await desk.getByRole('button', { name: 'Resume', exact: true }).first().click();
     await latestOperation(page, /violet.*ok/s);
-  });
-
-  test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
-    const [desk, other] = [await lesson.console(), await lesson.console()];
-    await desk.getByRole('button', { name: 'Links and keys' }).click();
-    await desk.getByRole('button', { name: 'Change the instructor key' }).click();
-    await other.getByText(/key was changed on another console/).waitFor();
-    await desk.reload();
-    await desk.getByText('0 of 3 here').waitFor();
-  });
-
-  test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {
-    const desk = await lesson.console();
-    const first = await lesson.student('Ada');
-    const second = await first.context().newPage();
-    lesson.watch(second);
-    await second.goto(`${lesson.origin}${lesson.room.joinUrl}`);
-    await second.getByText(/in another tab or device/).waitFor();
-    // Neither does a tab that wakes up take it.
-    await second.reload();
-    await second.getByText(/in another tab or device/).waitFor();
-    expect(await first.getByRole('region', { name: 'Your node', exact: true }).isVisible()).toBe(true);
-    await second.getByRole('button', { name: 'Use it here' }).click();
-    await second.getByRole('region', { name: 'Your node', exact: true }).waitFor();
-    await first.getByText(/in another tab or device/).waitFor();
-    await desk.getByText('1 of 3 here').waitFor();
-    await first.getByRole('button', { name: 'Use it here' }).click();
-    await first.getByRole('region', { name: 'Your node', exact: true }).waitFor();
-    await second.getByText(/in another tab or device/).waitFor();
-  });
-
-  test('where WebSocket is blocked everything goes by polling', async () => {
-    const context = await stage.browser.newContext({ viewport: { width: 390, height: 844 } });
-    await context.routeWebSocket(/.*/, (socket) => socket.close({ code: 1008 }));
-    const page = await context.newPage();
-    await page.goto(`${lesson.origin}${lesson.room.joinUrl}`);
-    await join(page, 'Ada');
-    await operate(page, 'Write', 'blue');
-    await latestOperation(page, /blue.*ok/s);
-    await page.reload();
-    await data(page, 'blue');
-    await context.close();
   });
 
   test('a server killed in the middle of a lesson is back with everybody in it', async () => {
@@ -165,26 +198,5 @@ describe('staying joined', () => {
       .getByRole('button', { name: /^n1.*Ada/ })
       .first()
       .waitFor();
-  });
-
-  test('on plain http under a name that is not localhost everything works', async () => {
-    const plain = await stage.open({ system: 'etcd', nodes: 3 }, 'classroom.test');
-    const control = await plain.console();
-    const page = await plain.student('Ada');
-    expect(await page.evaluate(() => isSecureContext)).toBe(false);
-    await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*ok/s);
-    await control.getByText('1 of 3 here').waitFor();
-    expect(plain.complaints).toEqual([]);
-    await plain.close();
-  });
-
-  test("the instructor's console comes back after a reload, without the link", async () => {
-    const desk = await lesson.console();
-    await desk.goto(`${lesson.origin}/console/${lesson.room.code}`);
-    await desk.reload();
-    await desk.getByRole('button', { name: 'Pause time' }).waitFor();
-    await desk.keyboard.press('Space');
-    await desk.getByRole('button', { name: 'Resume time' }).waitFor();
   });
 });

@@ -23,9 +23,9 @@ describe('a class that cannot go on', () => {
         .getByText(/Its recording is damaged at line \d/)
         .first()
         .waitFor();
-      expect(await page.getByText('This class can’t be resumed').count()).toBe(1);
+      await expect.poll(() => page.getByText('This class can’t be resumed').count()).toBe(1);
     }
-    expect(await newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
+    await expect.poll(() => newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
     await newcomer.getByRole('link', { name: 'Watch the replay' }).click();
     await newcomer.getByRole('alert').filter({ hasText: 'This recording is damaged.' }).waitFor();
     await newcomer.getByRole('slider').first().waitFor();

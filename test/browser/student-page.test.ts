@@ -1,14 +1,14 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Stage } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
 const SCRIPTS_MAX = 130_000;
 const assets = path.join(import.meta.dirname, '../../dist/client/assets');
 
 describe('the student’s page', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
 
   test('comes in a few small files, over the network as it is', async () => {
     const lesson = await stage.open({ system: 'etcd', workload: 'key-value', nodes: 3 });

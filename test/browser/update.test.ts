@@ -70,7 +70,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await before.reload();
     await before.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
     await holds(before, 'orange');
-    expect(await nodeOf(before)).toBe(node);
+    await expect.poll(() => nodeOf(before)).toBe(node);
 
     // New pages have the engine of new classes inside, and load that of this class.
     const loaded = await grace.evaluate(() =>

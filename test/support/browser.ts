@@ -5,10 +5,23 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { launchBrowser } from './chromium.ts';
+import type { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
+import { launchBrowser, limitFrameRate } from './chromium.ts';
+
+/** How long a test waits for a page, in real time. Only a failing test reaches it. */
+export const WAIT_TIMEOUT_MS = 90_000;
+/** The seed of every simulation that does not bring its own. */
+export const SEED = 7;
+
+export interface TestServer {
+  readonly port: number;
+  readonly dataDir: string;
+  start(): Promise<void>;
+  stop(): Promise<void>;
+}
 
 /** A real server process, started as `npm start` starts it. */
-export class ServerProcess {
+export class ServerProcess implements TestServer {
   readonly dataDir = mkdtempSync(path.join(tmpdir(), 'quorum-call-browser-'));
   readonly #env: Readonly<Record<string, string>>;
   #process: ChildProcess | null = null;
@@ -74,19 +87,22 @@ export class ServerProcess {
 }
 
 /** Server settings for tests that wait until a silent connection is given up. */
-export const QUICK_DISCONNECT = { PING_TIMEOUT_MS: '3000' };
+export const QUICK_DISCONNECT = { PING_INTERVAL_MS: '1000', PING_TIMEOUT_MS: '3000' };
 
-/** A server and a browser for a file of tests: there before the first of them, ended after the last. */
-export class Stage {
-  readonly server: ServerProcess;
+/** A server and a browser that start before the first test of a file or suite, and stop after the last. */
+export abstract class BaseStage<Server extends TestServer> {
+  readonly server: Server;
   #browser: Browser | null = null;
 
-  /** `env`: settings of the server, read when it starts. */
-  constructor(env: Readonly<Record<string, string>> = {}) {
-    this.server = new ServerProcess(env);
+  constructor(server: Server) {
+    this.server = server;
     beforeAll(async () => {
       await this.server.start();
       this.#browser = await launchBrowser();
+      this.#browser.on('context', (context) => {
+        context.setDefaultTimeout(WAIT_TIMEOUT_MS);
+        void limitFrameRate(context);
+      });
     });
     afterAll(async () => {
       await this.#browser?.close();
@@ -116,6 +132,14 @@ export class Stage {
   }
 }
 
+/** A real server process in real time, for tests about reconnecting and restarting. Other tests use `SteppedStage`. */
+export class Stage extends BaseStage<ServerProcess> {
+  /** `env`: settings of the server, read when it starts. */
+  constructor(env: Readonly<Record<string, string>> = {}) {
+    super(new ServerProcess(env));
+  }
+}
+
 export type Room = {
   readonly code: string;
   readonly id: string;
@@ -130,6 +154,8 @@ export const PHONE: BrowserContextOptions = {
   viewport: { width: 390, height: 844 },
   reducedMotion: 'reduce',
 };
+
+type Motion = BrowserContextOptions['reducedMotion'];
 
 /** A class in real browsers: a console, a wall and student pages, each in a context of its own. */
 export class BrowserClass {
@@ -147,14 +173,14 @@ export class BrowserClass {
 
   static async open(
     browser: Browser,
-    server: ServerProcess,
+    server: TestServer,
     form: object,
     host = '127.0.0.1',
   ): Promise<BrowserClass> {
     const response = await fetch(`http://127.0.0.1:${server.port}/api/classrooms`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(form),
+      body: JSON.stringify('system' in form ? { seed: SEED, ...form } : form),
     });
     if (response.status !== 201) throw new Error(await response.text());
     return new BrowserClass(browser, `http://${host}:${server.port}`, (await response.json()) as Room);
@@ -174,8 +200,6 @@ export class BrowserClass {
     const context = await this.#browser.newContext(options);
     this.#contexts.push(context);
     await prepare(context);
-    // A machine with other work may leave a class at ten times its pace no frame for longer than the usual 30 s.
-    context.setDefaultTimeout(90_000);
     const page = await context.newPage();
     this.watch(page);
     await page.goto(this.origin + pathname);
@@ -208,14 +232,17 @@ export class BrowserClass {
     for (const context of this.#contexts.splice(0)) await context.close();
   }
 
-  async console(): Promise<Page> {
-    const page = await this.page(this.room.consoleUrl, { viewport: { width: 1440, height: 900 } });
+  async console(reducedMotion: Motion = 'reduce'): Promise<Page> {
+    const page = await this.page(this.room.consoleUrl, {
+      viewport: { width: 1440, height: 900 },
+      reducedMotion,
+    });
     await page.getByRole('button', { name: 'I have saved it' }).click();
     return page;
   }
 
-  async wall(): Promise<Page> {
-    return this.page(this.room.screenUrl, { viewport: { width: 1280, height: 720 } });
+  async wall(reducedMotion: Motion = 'reduce'): Promise<Page> {
+    return this.page(this.room.screenUrl, { viewport: { width: 1280, height: 720 }, reducedMotion });
   }
 
   async student(name: string, options: BrowserContextOptions = PHONE): Promise<Page> {
@@ -233,7 +260,7 @@ export async function join(page: Page, name: string): Promise<void> {
 
 /** The student's node, as its page says. */
 export async function nodeOf(page: Page): Promise<string> {
-  const heading = await page.getByRole('heading', { level: 1 }).textContent();
+  const heading = await page.getByRole('heading', { level: 1 }).filter({ hasText: /n\d/ }).textContent();
   return /n\d+/.exec(heading ?? '')?.[0] ?? '';
 }
 
@@ -255,12 +282,12 @@ export async function latestOperation(page: Page, text: RegExp): Promise<void> {
 }
 
 /** Reads again until the answer matches: after a heal, replicas catch up one by one. */
-export async function readUntil(page: Page, text: RegExp): Promise<void> {
-  await operate(page, 'Read');
+export async function readUntil(clock: SteppedClock, page: Page, text: RegExp): Promise<void> {
   const answer = async (): Promise<string> => {
-    const shown = (await latest(page).textContent()) ?? '';
-    if (!text.test(shown) && /read .*ok/s.test(shown)) await operate(page, 'Read');
-    return shown;
+    await operate(page, 'Read');
+    await clock.pass(1000);
+    await latestOperation(page, /read .*ok/s);
+    return (await latest(page).textContent()) ?? '';
   };
-  await expect.poll(answer, { timeout: 90_000, interval: 1000 }).toMatch(text);
+  await expect.poll(answer).toMatch(text);
 }

@@ -1,4 +1,4 @@
-import { chromium, type Browser } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext } from 'playwright-core';
 
 /** Chromium without a screen; `classroom.test` is this machine under a name that is not localhost. */
 export async function launchBrowser(): Promise<Browser> {
@@ -15,4 +15,14 @@ export async function launchBrowser(): Promise<Browser> {
       '--host-resolver-rules=MAP classroom.test 127.0.0.1',
     ],
   });
+}
+
+/** Gives pages 15 animation frames a second, as a slow device would. Drawing 60 in software takes most of a core. */
+export async function limitFrameRate(context: BrowserContext): Promise<void> {
+  // As text: benchmarks compile this file without DOM types.
+  await context.addInitScript(`
+    window.requestAnimationFrame = (callback) =>
+      setTimeout(() => callback(performance.now()), 67 - (Math.floor(performance.now()) % 67));
+    window.cancelAnimationFrame = (frame) => clearTimeout(frame);
+  `);
 }

@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { nodeOf, type BrowserClass, type Stage } from './browser.ts';
+import { nodeOf, type BrowserClass } from './browser.ts';
+import type { SteppedStage } from './browser-stepped.ts';
 
 const NAMES = ['Ada', 'Grace', 'Barbara', 'Radia', 'Frances'];
 
@@ -18,7 +19,7 @@ export class Lesson {
     this.#students = students;
   }
 
-  static async begin(stage: Stage, system: string): Promise<Lesson> {
+  static async begin(stage: SteppedStage, system: string): Promise<Lesson> {
     const room = await stage.open({ system, nodes: NAMES.length, groups: 2, seed: 7 });
     onTestFinished(() => room.close());
     const [desk, wall, ...pages] = await Promise.all([

@@ -7,10 +7,19 @@ import { createLog } from '../../../server/create-log.ts';
 import { openFileStore } from '../../../server/stores/file.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
-export type Server = { readonly origin: string; readonly clock: SteppedClock; stop(): Promise<void> };
+export type Server = {
+  readonly origin: string;
+  readonly dataDir: string;
+  readonly clock: SteppedClock;
+  stop(): Promise<void>;
+};
 
 /** The product's server on the loopback interface, with a temporary data folder. `root` has the built pages. */
-export async function startServer(root: string): Promise<Server> {
+export async function startServer(
+  root: string,
+  clock = new SteppedClock(),
+  env: Readonly<Record<string, string>> = {},
+): Promise<Server> {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorum-call-storyboard-'));
   const config = readConfig({
     HOST: '127.0.0.1',
@@ -20,8 +29,8 @@ export async function startServer(root: string): Promise<Server> {
     // A machine that is busy with other work must not lose its class.
     LAG_MAX_MS: '600000',
     PING_TIMEOUT_MS: '60000',
+    ...env,
   });
-  const clock = new SteppedClock();
   const app = await createApp({
     config,
     clock,
@@ -31,6 +40,7 @@ export async function startServer(root: string): Promise<Server> {
   });
   return {
     origin: `http://127.0.0.1:${await app.listen()}`,
+    dataDir: folder,
     clock,
     async stop() {
       await clock.during('the server to stop', app.close());

@@ -1,13 +1,13 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { Clock } from '../../../server/clock.ts';
 
-const STEP_MS = 50;
+export const STEP_MS = 50;
 /** How long a wait may take in real time. Only a lesson that is stuck meets it. */
 const PATIENCE_MS = 120_000;
 
 type Timer = { at: number; readonly period: number | null; readonly task: () => void };
 
-/** A server clock that runs only while the storyboard waits for something, and then as fast as the machine allows. */
+/** A server clock that runs only while its owner waits for something, and then as fast as the machine allows. */
 export class SteppedClock implements Clock {
   readonly #started = Date.now();
   readonly #timers = new Set<Timer>();

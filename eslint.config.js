@@ -6,6 +6,16 @@ import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
 
+/** An assertion or a click that is not awaited passes whatever happens. */
+const unawaitedPromises = [
+  'MemberExpression[property.name=/^(resolves|rejects)$/]',
+  'MemberExpression > MemberExpression[property.name=/^(resolves|rejects)$/]',
+  'Identifier[name=/^(fireEvent|page)$/]',
+].map((promise) => ({
+  selector: `ExpressionStatement > CallExpression > MemberExpression.callee[property.name!=/^(on|once)$/] > ${promise}.object`,
+  message: 'This is a promise: await it.',
+}));
+
 export default defineConfig(
   { ignores: ['dist', 'data', 'coverage', 'client/public/engines', 'shared/engine/released'] },
   js.configs.recommended,
@@ -77,20 +87,27 @@ export default defineConfig(
   },
   {
     // Tests are not type-checked, so rules that need types would judge them by guesses. The one that tests miss most
-    // is written out: an assertion or a click that is not awaited passes whatever happens.
+    // is written out.
     files: ['test/**'],
     extends: [ts.configs.disableTypeChecked],
+    rules: { 'no-restricted-syntax': ['error', ...unawaitedPromises] },
+  },
+  {
+    files: ['test/browser/**'],
     rules: {
       'no-restricted-syntax': [
         'error',
-        ...[
-          'MemberExpression[property.name=/^(resolves|rejects)$/]',
-          'MemberExpression > MemberExpression[property.name=/^(resolves|rejects)$/]',
-          'Identifier[name=/^(fireEvent|page)$/]',
-        ].map((promise) => ({
-          selector: `ExpressionStatement > CallExpression > MemberExpression.callee[property.name!=/^(on|once)$/] > ${promise}.object`,
-          message: 'This is a promise: await it.',
-        })),
+        ...unawaitedPromises,
+        {
+          selector:
+            "CallExpression:matches([callee.name='expect'], [callee.object.name='expect'][callee.property.name='soft']) " +
+            'CallExpression > MemberExpression.callee[property.name=/^(allInnerTexts|allTextContents|boundingBox|content|count|evaluate|evaluateAll|getAttribute|innerHTML|innerText|inputValue|is(Checked|Disabled|Editable|Enabled|Hidden|Visible)|textContent)$/]',
+          message: 'This reads the page once, perhaps too early: use expect.poll or waitFor.',
+        },
+        {
+          selector: "MemberExpression[property.name='waitForTimeout']",
+          message: 'Wait for a condition instead of a fixed time.',
+        },
       ],
     },
   },

@@ -1,4 +1,5 @@
 import { openingValue } from '../analysis/copies.ts';
+import { outcomeOf } from '../describe/outcome.ts';
 import type { OperationRecord, Stored } from '../sim/operation.ts';
 import type { Subject } from './subject.ts';
 import { shorten } from './values.ts';
@@ -26,8 +27,8 @@ export function amountOf({ kind, key, to, value }: OperationRecord, counted: str
   return kind === 'increment' || kind === 'like' ? amount : null;
 }
 
-export function tookPlace({ class: outcome, result }: OperationRecord): boolean {
-  return outcome === 'ok' && result?.applied !== false;
+export function tookPlace(operation: OperationRecord): boolean {
+  return outcomeOf(operation).kind === 'ok';
 }
 
 /** What is provably wrong with a read that succeeded; null if nothing is. */

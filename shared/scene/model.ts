@@ -1,4 +1,5 @@
 import type { Table } from '../base/table.ts';
+import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import type { View } from './view.ts';
@@ -116,6 +117,7 @@ export type LogEntry = {
   readonly state: 'committed' | 'uncommitted' | 'rolled-back';
 };
 
+/** What the client heard. `unanswered`: no reply, or one that leaves the outcome unknown. */
 export type Fate = 'planned' | 'waiting' | 'ok' | 'refused' | 'unanswered';
 
 export type SceneRequest = {
@@ -126,6 +128,8 @@ export type SceneRequest = {
   readonly order: number | null;
   readonly isRead: boolean;
   readonly fate: Fate;
+  /** Null for a planned request, as is `outcome`. */
+  readonly outcomeKind: OutcomeKind | null;
   readonly outcome: string | null;
   /** What a read returned. */
   readonly got: readonly SceneValue[];

@@ -1,14 +1,18 @@
 import { lostLately } from '../analysis/lost-writes.ts';
 import { equal } from '../base/json.ts';
+import type { FailureCause } from '../describe/failure.ts';
+import { outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
+import { outcomeLabel } from '../describe/outcome-words.ts';
+import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
 import { importanceOf } from './condense.ts';
-import type { SceneRequest } from './model.ts';
+import type { Fate, SceneRequest } from './model.ts';
 import { keyLabel } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
 import { shorten, shownValues } from './values.ts';
-import { requestLabel, sceneWords } from './words.ts';
+import { sceneWords } from './words.ts';
 
 const words = sceneWords.request;
 
@@ -19,9 +23,7 @@ const REQUESTS_MAX = 6;
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 export const SLOW = 5000;
-const TIMED_OUT = /time[d ]*out|deadline|no answer/i;
-/** Refusals despite their names. Not a lookbehind in the pattern above, which Safari cannot parse before 16.4. */
-const LOCK_TIMEOUT = /lock wait time[d ]*out|XA_RBTIMEOUT/gi;
+const NO_REPLY: readonly FailureCause[] = ['timeout', 'disconnected'];
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
@@ -80,7 +82,8 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     const { id, node, kind } = operation;
     const before = subject.history.filter(({ invoked }) => invoked < operation.invoked);
     const story = storyLabelOf(subject, node, operation, before);
-    const hasRead = kind === 'read' && operation.class === 'ok';
+    const outcome = outcomeOf(operation);
+    const hasRead = kind === 'read' && outcome.kind === 'ok';
     const detail = overlay.request?.(operation) ?? {};
     // After a heal only an earlier picture knows what the request could reach.
     const remembered = subject.sawCurrentNetwork(operation)
@@ -96,7 +99,9 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       label: story?.label ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',
-      ...fateOf(operation, detail.meter?.kind === 'bar'),
+      fate: payloadFate(outcome),
+      outcomeKind: outcome.kind,
+      outcome: outcomeText(operation, outcome, detail.meter?.kind === 'bar'),
       got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
       anomaly: anomaly ?? detail.anomaly ?? null,
       notes: detail.notes ?? [],
@@ -122,6 +127,7 @@ function plannedRequests(subject: Subject): Sent[] {
       order: null,
       isRead: operation.kind === 'read',
       fate: 'planned',
+      outcomeKind: null,
       outcome: null,
       got: [],
       anomaly: null,
@@ -132,23 +138,32 @@ function plannedRequests(subject: Subject): Sent[] {
   });
 }
 
-/** `isTimed`: a bar shows how long it took. */
-function fateOf(operation: OperationRecord, isTimed: boolean): Pick<SceneRequest, 'fate' | 'outcome'> {
-  const { kind, invoked, returned, error, result } = operation;
-  if (returned === null) return { fate: 'waiting', outcome: words.waiting };
-  if (operation.class === 'ok') {
-    if (result?.applied === false) return { fate: 'refused', outcome: words.notApplied };
-    if (kind === 'read') return { fate: 'ok', outcome: words.got };
-    return {
-      fate: 'ok',
-      outcome: isTimed || returned - invoked < SLOW ? words.ok : words.okAfter(returned - invoked),
-    };
+function payloadFate(outcome: RequestOutcome): Fate {
+  switch (outcome.kind) {
+    case 'pending':
+      return 'waiting';
+    case 'ok':
+      return 'ok';
+    case 'not-applied':
+      return 'refused';
+    case 'failed':
+      return NO_REPLY.includes(outcome.cause) ? 'unanswered' : 'refused';
+    case 'unknown':
+      return 'unanswered';
   }
-  if (TIMED_OUT.test((error ?? '').replace(LOCK_TIMEOUT, '')))
-    return { fate: 'unanswered', outcome: words.unanswered };
-  return operation.class === 'info'
-    ? { fate: 'unanswered', outcome: words.unknown }
-    : { fate: 'refused', outcome: words.refused };
+}
+
+/** `isTimed`: a bar already shows how long it took. */
+function outcomeText(
+  { kind, invoked, returned }: OperationRecord,
+  outcome: RequestOutcome,
+  isTimed: boolean,
+): string {
+  const label = outcomeLabel(outcome);
+  if (outcome.kind !== 'ok') return label;
+  if (kind === 'read') return words.got;
+  const took = (returned ?? invoked) - invoked;
+  return isTimed || took < SLOW ? label : words.after(label, took);
 }
 
 type AnyRequest = OperationRequest | OperationRecord;

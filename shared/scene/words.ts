@@ -1,4 +1,4 @@
-import type { OperationRequest } from '../sim/operation.ts';
+import { outcomeWords } from '../describe/outcome-words.ts';
 
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -26,6 +26,7 @@ export const sceneWords = {
     wanted: (seat: string): string => `${seat} wanted`,
     sold: (seat: string): string => `sold\u00a0${seat}`,
     refused: (seat: string): string => `refused\u00a0${seat}`,
+    unknown: (seat: string): string => `${seat}\u00a0${outcomeWords.unknown.short}`,
     noneTwice: 'No seat was sold twice',
     twice: (seats: readonly string[]): string => `Sold twice: ${seats.join(', ')}`,
     waited: (customers: number, helped: number): string =>
@@ -57,14 +58,8 @@ export const sceneWords = {
   },
   request: {
     writeTo: (key: string, value: string): string => `Write ${key} = ${value}`,
-    waiting: 'waiting',
-    ok: 'OK',
-    okAfter: (took: number): string => `OK after ${duration(took)}`,
+    after: (outcome: string, took: number): string => `${outcome} after ${duration(took)}`,
     got: 'got',
-    notApplied: 'not applied',
-    refused: 'refused',
-    unanswered: 'no answer',
-    unknown: 'outcome unknown',
     stale: 'stale read',
     lost: 'write lost',
     overwritten: 'overwritten',
@@ -183,29 +178,6 @@ export const sceneWords = {
     missed: (share: number): string => `Below the target of ${percent(share)}`,
   },
 };
-
-/** The button of a card: "Write blue". */
-export function requestLabel({ kind, key, value, to }: OperationRequest): string {
-  const item = String(value ?? '');
-  const verb = kind.charAt(0).toUpperCase() + kind.slice(1);
-  switch (kind) {
-    case 'write':
-    case 'add':
-    case 'remove':
-    case 'append':
-    case 'post':
-    case 'send':
-      return `${verb} ${item}`;
-    case 'cas':
-      return `Change ${key} to ${item}`;
-    case 'increment':
-      return `Add ${value ?? 1} to ${key}`;
-    case 'transfer':
-      return `Send ${item} to ${to ?? ''}`;
-    default:
-      return `${verb} ${key}`;
-  }
-}
 
 export function duration(milliseconds: number): string {
   if (milliseconds < 1000) return `${milliseconds} ms`;

@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import type { OutcomeKind } from '../describe/outcome.ts';
+import { valuesOf } from '../describe/values.ts';
 import { Request, type OperationRecord } from '../sim/operation.ts';
 
 /** An operation that decided a question, as people read it. */
@@ -20,7 +22,7 @@ export function describeOperation({
   ...operation
 }: OperationRecord): Deciding {
   const { kind, key, value, expected, to, options } = operation;
-  const got = result?.values ?? (result?.value === undefined ? [] : [result.value]);
+  const got = valuesOf(result);
   return {
     node,
     request: {
@@ -34,6 +36,11 @@ export function describeOperation({
     class: returned === null ? 'info' : operation.class,
     error,
   };
+}
+
+/** A stored request has only its class, which does not tell `pending` from `unknown` or `not-applied` from `ok`. */
+export function storedOutcomeKind({ class: outcomeClass }: Deciding): OutcomeKind {
+  return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
 }
 
 function textOf(value: unknown): string {

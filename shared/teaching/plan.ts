@@ -1,4 +1,5 @@
 import { lookUp } from '../base/table.ts';
+import { requestLabel } from '../describe/request-words.ts';
 import type { SceneOptions } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
@@ -7,7 +8,6 @@ import { compileRun, isByHand, MAIN, scriptOf } from './scripts.ts';
 import type { SlideSpec, SlideWords } from './slide-spec.ts';
 import type { Section } from './slide.ts';
 import { stepsOf, type Step } from './steps.ts';
-import { requestLabel } from './words.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
 const PREVIEW_MAX = 3;

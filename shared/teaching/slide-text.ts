@@ -1,15 +1,17 @@
 import { canonical } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
-import type { NodeId } from '../sim/operation.ts';
+import { outcomeOf } from '../describe/outcome.ts';
+import { requestLabel } from '../describe/request-words.ts';
+import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isRight } from './answers.ts';
 import type { Asked } from './asked.ts';
-import type { Deciding } from './deciding.ts';
+import { describeOperation, storedOutcomeKind, type Deciding } from './deciding.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './plan.ts';
 import { allGrades, answerText } from './question-results.ts';
 import { MAIN, runNames } from './scripts.ts';
 import type { EvidenceLine, LessonLabel } from './slide.ts';
-import { defaultWords, requestLabel } from './words.ts';
+import { defaultWords } from './words.ts';
 
 export function labelOf({ id, minutes, words }: Lesson): LessonLabel {
   return { id, title: words.title, minutes };
@@ -53,9 +55,11 @@ export function headlineOf(
 export function evidenceLine(
   { lesson, slides }: LessonPlan,
   run: string,
-  { node, request, ...fate }: Deciding,
+  source: OperationRecord | Deciding,
   earlier = 0,
 ): EvidenceLine {
+  const isRecord = 'invoked' in source;
+  const { node, request, got, error, class: outcome } = isRecord ? describeOperation(source) : source;
   const labelled = slides.findLast((slide) => slide.run === run)?.picture.requests ?? [];
   const cards = labelled.filter((one) => one.node === node && canonical(one.request) === canonical(request));
   const card = cards[earlier] ?? cards.at(-1);
@@ -63,9 +67,10 @@ export function evidenceLine(
     run: runLabelIfSeveral(lesson, run),
     who: storyName(lesson, node),
     action: card?.label ?? requestLabel(request),
-    outcome: fate.class,
+    outcome,
+    outcomeKind: isRecord ? outcomeOf(source).kind : storedOutcomeKind(source),
     // What a cart or a stock answers to a change is bookkeeping.
-    got: request.kind === 'add' || request.kind === 'checkout' ? null : fate.got,
-    error: fate.error,
+    got: request.kind === 'add' || request.kind === 'checkout' ? null : got,
+    error,
   };
 }

@@ -1,3 +1,4 @@
+import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import type { RoundScore, ScoreLabels, SeenDamage, SeenMove, TracedDamage } from './decision-view.ts';
@@ -40,8 +41,9 @@ export type EvidenceLine = {
   readonly who: string;
   /** The request in the words of its card: "Pay 20". */
   readonly action: string;
-  /** `info`: no answer, so the request may or may not have taken effect. */
+  /** Its class. `info`: the request may or may not have taken effect. */
   readonly outcome: 'ok' | 'fail' | 'info';
+  readonly outcomeKind: OutcomeKind;
   readonly got: string | null;
   readonly error: string | null;
   /** Milliseconds until it succeeded, if that was long. */

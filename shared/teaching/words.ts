@@ -1,9 +1,7 @@
+import { requestLabel } from '../describe/request-words.ts';
 import type { Command } from '../engine/command.ts';
-import { requestLabel } from '../scene/words.ts';
 import type { Side } from '../sim/command.ts';
 import type { OperationRequest } from '../sim/operation.ts';
-
-export { requestLabel };
 
 /** Text for lesson files that bring no captions or cards of their own. */
 export const defaultWords = {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { operationRows, toCsv } from '../../client/src/features/analysis/csv.ts';
-import { revealFor } from '../../client/src/features/analysis/fates.ts';
+import { revealFor } from '../../client/src/features/analysis/reveal.ts';
 import type { Script } from '../../client/src/features/analysis/judged-run.ts';
 import { carryOut, type Order, type Report } from '../../client/src/features/analysis/orders.ts';
 import { keyMinutes } from '../../client/src/features/report/key-minutes.ts';
@@ -145,12 +145,12 @@ describe('what a student is shown', () => {
     const script = scriptOf('etcd', 60_000, CLASS);
     const { judgement, operations } = judged(script);
     const [revealed] = revealFor('n4', operations, judgement, planOf(script.header).system);
-    expect(revealed).toMatchObject({ fate: 'info' });
+    expect(revealed).toMatchObject({ truth: 'unknown' });
     expect(revealed?.why).not.toBeNull();
     const dynamo = scriptOf('dynamo', 60_000, CLASS);
     const other = judged(dynamo);
     const [stale] = revealFor('n2', other.operations, other.judgement, planOf(dynamo.header).system);
-    expect(stale?.fate).toBe('stale');
+    expect(stale?.truth).toBe('stale');
     expect(stale?.why).toContain('n4');
   });
 });

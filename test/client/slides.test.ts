@@ -93,7 +93,16 @@ test('a result has the answer as its headline, evidence with its run, both votes
 });
 
 test('evidence names the wait of a slow request', () => {
-  const slow = { run: null, who: 'n3', action: 'Pay', outcome: 'ok', got: null, error: null, waited: 38_200 };
+  const slow = {
+    run: null,
+    who: 'n3',
+    action: 'Pay',
+    outcome: 'ok',
+    outcomeKind: 'ok',
+    got: null,
+    error: null,
+    waited: 38_200,
+  };
   show(resultContent({ evidence: [slow] }));
   expect(items()[0]).toBe('n3: Pay → succeeded after 38 s');
 });

@@ -4,7 +4,7 @@ import { GLYPHS } from '../../client/src/diagrams/stage/cluster/glyphs.ts';
 import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
 import { holdingsOf, versionsAt } from '../../client/src/diagrams/stage/cluster/holdings.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
-import { asksOf, type Asking } from '../../client/src/pages/wall/asks.ts';
+import { requestLinesOf, type RequestContext } from '../../client/src/pages/wall/request-lines.ts';
 import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
 import { blocsOf } from '../../client/src/pages/wall/blocs.ts';
 import Headline from '../../client/src/pages/wall/Headline.svelte';
@@ -52,15 +52,16 @@ function held({ fold }: Played, nodes: readonly NodeId[]): Record<string, string
 
 function asked(played: Played, nodes: readonly NodeId[], people: readonly NodeId[] = []): string[] {
   const { fold } = played;
-  const asking: Asking = {
+  const context: RequestContext = {
     operations: fold.world.operations,
     now: fold.now,
     lost: lostLately(fold),
     people: new Set(people),
     holdings: holdingsOf(fold),
   };
-  return asksOf(asking, nodes, 3).map(
-    ({ node, what, word, seconds }) => `${node} ${what}: ${word}${seconds === null ? '' : ` ${seconds} s`}`,
+  return requestLinesOf(context, nodes, 3).map(
+    ({ node, label, outcome, seconds }) =>
+      `${node} ${label}: ${outcome}${seconds === null ? '' : ` ${seconds} s`}`,
   );
 }
 
@@ -192,17 +193,17 @@ describe('what became of what was asked', () => {
       .ask('n4', write('green'))
       .ask('n3', { kind: 'read', key: 'colour' });
     played.ask('n1', write('blue'), 4200);
-    expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: waits 4 s']);
-    expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 writes green: saved', 'n3 reads colour: green']);
+    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: waiting 4 s']);
+    expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 Write green: OK', 'n3 Read colour: green']);
     played.fold.advance(played.fold.now + 8000);
-    expect(asked(played, SIDES.A)).toEqual(['n1 writes blue: outcome unknown']);
+    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timed out']);
   });
 
   test('a read that times out is not called refused, and an increment says its amount', () => {
     const cut = new Played('etcd').cut().ask('n1', { kind: 'read', key: 'colour' }, 15_000);
-    expect(asked(cut, SIDES.A)).toEqual(['n1 reads colour: not answered']);
+    expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: failed: timed out']);
     const paid = new Played('single-copy').ask('n1', { kind: 'increment', key: 'bill', value: 20 });
-    expect(asked(paid, SIDES.A)).toEqual(['n1 adds 20 to bill: saved']);
+    expect(asked(paid, SIDES.A)).toEqual(['n1 Increment bill by 20: OK']);
   });
 
   test('a long value in a small picture ends with an ellipsis', () => {
@@ -213,11 +214,11 @@ describe('what became of what was asked', () => {
   test('a write that was saved and is in no replica any more is lost; one that was written over is replaced', () => {
     const add = (value: string): OperationRequest => ({ kind: 'add', key: 'cart', value });
     const carts = new Played('last-write-wins', 'cart').cut().ask('n1', add('figs')).ask('n4', add('eggs'));
-    expect(asked(carts, SIDES.A)).toEqual(['n1 adds figs: saved']);
+    expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: OK']);
     carts.heal();
-    expect(asked(carts, SIDES.A)).toEqual(['n1 adds figs: lost']);
+    expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: lost']);
     const values = new Played('last-write-wins').ask('n1', write('red')).ask('n4', write('blue'));
-    expect(asked(values, SIDES.A)).toEqual(['n1 writes red: replaced']);
+    expect(asked(values, SIDES.A)).toEqual(['n1 Write red: replaced']);
   });
 });
 

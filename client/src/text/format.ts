@@ -59,8 +59,11 @@ export function paceText(perMille: number): string {
 
 /** A system’s own words about a side, as the sentence that people read: `can serve 3 of 8` has no capital. */
 export function sentence(text: string): string {
-  const begun = text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.!?]$/.test(begun) ? begun : `${begun}.`;
+  return capitalize(/[.!?]$/.test(text) ? text : `${text}.`);
+}
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** A system's name without what stands in brackets behind it, for where it is read from afar: `Dynamo (2007)`. */

@@ -1,5 +1,7 @@
+import { findErrorEntry } from '../../../shared/describe/error-entry.ts';
+import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
+import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { systemFor, type System } from '../../../shared/systems/system.ts';
-import { outcomeWords } from './operations.ts';
 
 /** What can be tapped: a word of the field, the version beside a value, or the literal error of a real client. */
 export type Tapped = {
@@ -8,6 +10,8 @@ export type Tapped = {
   readonly text: string;
   /** The word that is explained, or the key that has the version; the text itself for others. */
   readonly of: string;
+  /** For an error: the class of its request, since the same error can mean either. */
+  readonly outcomeClass?: OperationRecord['class'] | undefined;
 };
 
 /**
@@ -15,10 +19,11 @@ export type Tapped = {
  * By what stands on the screen, in small letters; of a label with a name in it (`hints for n2`), the words that stay.
  */
 const WORDS: Readonly<Record<string, string>> = {
-  ok: outcomeWords.ok.text,
-  fail: outcomeWords.fail.text,
-  info: outcomeWords.info.text,
-  pending: outcomeWords.open.text,
+  ok: outcomeWords.ok.meaning,
+  failed: `${outcomeWords.failed.meaning} Exported histories call this “fail”.`,
+  unknown: `${outcomeWords.unknown.meaning} Exported histories call this “info”.`,
+  waiting: outcomeWords.pending.meaning,
+  'not applied': outcomeWords['not-applied'].meaning,
 
   // Roles of a node.
   leader: 'The leader decides the order of all writes, and the other nodes follow it.',
@@ -182,11 +187,15 @@ export function explainWord(text: string): string | null {
  * One plain sentence on something that stands on a screen of this system: a word, the version beside a value of the key
  * `of`, or a literal error.
  */
-export function explain(kind: Tapped['kind'], of: string, system: System): string {
+export function explain(
+  kind: Tapped['kind'],
+  of: string,
+  system: System,
+  outcomeClass?: Tapped['outcomeClass'],
+): string {
   if (kind === 'version') return VERSIONS[systemFor(system, of).id] ?? GENERAL.version;
   if (kind === 'word') return explainWord(of) ?? GENERAL.word;
-  const shape = shapeOf(of);
-  return system.errors.find(({ error }) => shapeOf(error) === shape)?.when ?? GENERAL.error;
+  return findErrorEntry(system.errors, of, outcomeClass)?.when ?? GENERAL.error;
 }
 
 /** For what an engine of another time says in words of its own. */
@@ -195,8 +204,3 @@ const GENERAL = {
   word: 'This term is specific to this system.',
   error: 'This is the error that the real system would return to a program.',
 } as const;
-
-/** An error without what differs from one time to the next: numbers, names, and what is quoted. */
-function shapeOf(error: string): string {
-  return error.replaceAll(/\[.{0,1000}?\]|"[^"]*"|'[^']*'|\bn?\d+(\.\d+)?\b/g, '#');
-}

@@ -1,70 +1,15 @@
+import { outcomeOf } from '../../../shared/describe/outcome.ts';
+import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
+import { valueText, valuesOf, valuesText } from '../../../shared/describe/values.ts';
 import type {
-  OperationKind,
   OperationRecord,
   OperationRequest,
   Options,
   OptionValue,
   Result,
-  Stored,
 } from '../../../shared/sim/operation.ts';
 
-/** The word on the button of each operation. */
-export const operationWords: Readonly<Record<OperationKind, string>> = {
-  read: 'Read',
-  write: 'Write',
-  delete: 'Delete',
-  add: 'Add',
-  remove: 'Remove',
-  cas: 'Compare and set',
-  increment: 'Increment',
-  append: 'Append',
-  sync: 'Sync',
-  create: 'Create',
-  watch: 'Watch',
-  lock: 'Lock',
-  unlock: 'Unlock',
-  transfer: 'Transfer',
-  post: 'Post',
-  like: 'Like',
-  reserve: 'Reserve',
-  checkout: 'Buy',
-  send: 'Send',
-  join: 'Join',
-  leave: 'Leave',
-  lead: 'Lead',
-  reshard: 'Move a slot',
-};
-
 export const optionWords = { absent: 'not given' } as const;
-
-/** How an operation ended, in Jepsen's classes; `open`: nothing has come back yet. */
-export type Standing = OperationRecord['class'] | 'open';
-
-export function standingOf(operation: OperationRecord): Standing {
-  return operation.returned === null ? 'open' : operation.class;
-}
-
-/** How an operation ended, in the same words on every screen. `full`: for a legend, which has room. */
-export const outcomeWords: Readonly<
-  Record<Standing, { readonly word: string; readonly full: string; readonly text: string }>
-> = {
-  ok: { word: 'ok', full: 'ok', text: 'It definitely took effect.' },
-  fail: { word: 'fail', full: 'fail', text: 'It definitely did not take effect.' },
-  info: {
-    word: 'info',
-    full: 'info: outcome unknown',
-    text: 'Outcome unknown: it may have taken effect, may do so later, or may never.',
-  },
-  open: { word: 'pending', full: 'pending', text: 'No response yet.' },
-};
-
-/** A stored value as people read it: `red`, `apples, bread`, `nothing`. */
-export function valueText(value: Stored | undefined): string {
-  if (value === undefined || value === null) return 'nothing';
-  if (value === '') return '""';
-  if (typeof value === 'object') return value.length === 0 ? 'empty' : value.map(valueText).join(', ');
-  return String(value);
-}
 
 /** An option as people read it; a record's fields one after the other. */
 export function optionText(chosen: OptionValue): string {
@@ -131,15 +76,14 @@ export function operationText(operation: OperationRequest | OperationRecord): st
 /** A result as people read it; empty where success says it all. */
 export function resultText(result: Result | null): string {
   if (result === null) return '';
-  return [valuesText(result), ...resultNotes(result)].filter((part) => part !== '').join('; ');
+  return [siblingsText(result), ...resultNotes(result)].filter((part) => part !== '').join('; ');
 }
 
-function valuesText({ value, values }: Result): string {
-  if (values !== undefined && values.length > 1) {
-    return `${values.length} siblings: ${values.map(valueText).join(' | ')}`;
-  }
-  if (value !== undefined) return valueText(value);
-  return values?.[0] === undefined ? '' : valueText(values[0]);
+function siblingsText(result: Result): string {
+  const values = valuesOf(result);
+  if (values.length > 1) return `${values.length} siblings: ${valuesText(values)}`;
+  const value = result.value === undefined ? values[0] : result.value;
+  return value === undefined ? '' : valueText(value);
 }
 
 /** Results beside the values: a status, a fencing token, how many replicas have the write. */
@@ -155,6 +99,14 @@ export function resultNotes({ applied, status, token, replicas, conflicts }: Res
 
 /** The answer to an operation: its result, or the literal error of the real client. */
 export function answerText(operation: OperationRecord): string {
-  if (operation.returned === null) return outcomeWords.open.word;
+  if (operation.returned === null) return outcomeWords.pending.short;
   return operation.error ?? resultText(operation.result);
+}
+
+/** The outcome of an operation with its result or literal error: `failed, context deadline exceeded`. */
+export function outcomeText(operation: OperationRecord): string {
+  const { kind } = outcomeOf(operation);
+  const { short } = outcomeWords[kind];
+  const detail = kind === 'not-applied' ? '' : (operation.error ?? resultText(operation.result));
+  return detail === '' ? short : `${short}, ${detail}`;
 }

@@ -1,3 +1,4 @@
+import { outcomeClassWords } from '../../../shared/describe/outcome-words.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import type { Deciding } from '../../../shared/teaching/deciding.ts';
@@ -5,12 +6,6 @@ import { operationText, optionsText } from './operations.ts';
 
 /** The question that a class is asked, as the server tells it. */
 export type ToldQuestion = NonNullable<ServerPayload<'question'>['question']>;
-
-const ENDS = {
-  ok: 'succeeded',
-  fail: 'failed',
-  info: 'has an unknown outcome',
-} as const;
 
 /** The words of questions, the same on phone, wall and console. */
 export const questionWords = {
@@ -26,7 +21,9 @@ export const questionWords = {
   by: ({ node, request, got, class: end, error }: Deciding): string => {
     const what = operationText(request) + optionsText(request.options ?? null);
     const back = got === null || end !== 'ok' ? '' : ` and returned ${got === '' ? 'nothing' : got}`;
-    return `${node}: ${what} ${ENDS[end]}${back}${error === null ? '' : ` (${error})`}.`;
+    const { short, long } = outcomeClassWords[end];
+    const ended = end === 'info' ? `has an ${short} outcome` : long;
+    return `${node}: ${what} ${ended}${back}${error === null ? '' : ` (${error})`}.`;
   },
   why: 'Why',
   interview: 'Interview questions',

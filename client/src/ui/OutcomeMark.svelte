@@ -1,10 +1,12 @@
 <script lang="ts">
+  import type { OutcomeClass } from '../../../shared/describe/outcome.ts';
+
   /**
    * How an operation stands, as a shape of its own for each class: circle, octagon, diamond, broken ring; and an empty
    * circle, struck out, for a write that was answered with ok and is lost. `size`: pixels, or any length of CSS.
    */
   type Props = {
-    readonly outcome: 'open' | 'ok' | 'fail' | 'info' | 'lost';
+    readonly outcome: OutcomeClass | 'lost';
     readonly size?: number | string;
   };
   let { outcome, size = 22 }: Props = $props();

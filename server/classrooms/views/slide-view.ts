@@ -148,7 +148,7 @@ function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLi
     .slice(-EVIDENCE_MAX)
     .map(([operation, run]) => {
       const earlier = equalRequestsBefore(operation, rehearsal?.runs[run]?.operations ?? []);
-      const line = evidenceLine(plan, run, describeOperation(operation), earlier);
+      const line = evidenceLine(plan, run, operation, earlier);
       const waited = (operation.returned ?? operation.invoked) - operation.invoked;
       return operation.class === 'ok' && waited >= SLOW ? { ...line, waited } : line;
     });

@@ -1,7 +1,7 @@
 import { openingValue } from '../../analysis/copies.ts';
 import { lookUp } from '../../base/table.ts';
+import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { ERRORS } from '../../systems/textbook/two-phase-commit/errors.ts';
 import { valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';
 import type { NodeDetail, Overlay } from '../overlay.ts';
@@ -26,9 +26,11 @@ export function locks(subject: Subject): Overlay {
     // Whether an account can still be read is what a question here asks.
     tag: (node, key) =>
       isLocked(node, key) && !subject.isQuestion ? { text: words.locked, tone: 'bad', icon: 'lock' } : null,
-    request: ({ key, returned, error }) => {
-      const hasWaited = returned === null || error === ERRORS.voteTimeout;
-      const isBlocked = hasWaited ? isKeyLocked(key) : /\block/i.test(error ?? '');
+    request: (operation) => {
+      const outcome = outcomeOf(operation);
+      const cause = 'cause' in outcome ? outcome.cause : null;
+      const hasWaited = outcome.kind === 'pending' || cause === 'vote-timeout';
+      const isBlocked = hasWaited ? isKeyLocked(operation.key) : cause === 'locked';
       return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
     },
     summary: subject.isQuestion ? [] : subject.keys.some(isKeyLocked) ? doubt : totalOf(subject),

@@ -1,3 +1,4 @@
+import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { known } from '../../systems/decisions.ts';
 import type { Holding, Note } from '../model.ts';
@@ -24,9 +25,12 @@ export function seats(subject: Subject): Overlay {
   const twice = soldTwice(history).filter((seat) => orders.some(({ key }) => key === seat));
   const isResolving = twice.length > 0 && fold.world.wholeSince !== null;
   const drawn = chosen ?? (isResolving ? twice.slice(-SEATS_MAX) : []);
-  const noteOf = ({ key, returned, class: outcome }: OperationRecord): Note => {
-    if (returned === null) return { text: words.wanted(key), tone: 'plain' };
-    if (outcome !== 'ok') return { text: words.refused(key), tone: 'warning' };
+  const noteOf = (order: OperationRecord): Note => {
+    const { key } = order;
+    const { kind } = outcomeOf(order);
+    if (kind === 'pending') return { text: words.wanted(key), tone: 'plain' };
+    if (kind === 'unknown') return { text: words.unknown(key), tone: 'warning' };
+    if (kind !== 'ok') return { text: words.refused(key), tone: 'warning' };
     return { text: words.sold(key), tone: twice.includes(key) ? 'bad' : 'plain' };
   };
   return {

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import { clusterWords } from '../stage/cluster/words.ts';
-  import { outcomeWords } from '../../text/operations.ts';
   import { spacetimeWords as words } from './words.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignLook } from './looks.ts';
 
@@ -38,7 +38,7 @@
     {words.waiting}
   </li>
   {#each BARS as outcome (outcome)}
-    <li><span class={['bar', outcome]}></span>{outcomeWords[outcome].full}</li>
+    <li><span class={['bar', outcome]}></span>{outcomeClassWords[outcome].long}</li>
   {/each}
   {#each SIGNS as look (look)}
     <li>

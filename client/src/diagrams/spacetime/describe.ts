@@ -1,8 +1,8 @@
 import type { Fold } from '../../../../shared/engine/door.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
-import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';
-import { answerText, operationText, outcomeWords } from '../../text/operations.ts';
+import { operationText, outcomeText } from '../../text/operations.ts';
 import { exactTime } from '../../text/format.ts';
 import { spacetimeWords as words } from './words.ts';
 import type { Message, Sign } from './chunk.ts';
@@ -50,7 +50,7 @@ export class Teller {
         const { invoked, returned } = operation;
         const times =
           returned === null ? exactTime(invoked) : `${exactTime(invoked)} to ${exactTime(returned)}`;
-        return `${operation.node} · ${operationText(operation)} · ${outcomeOf(operation)} · ${times}`;
+        return `${operation.node} · ${operationText(operation)} · ${outcomeText(operation)} · ${times}`;
       }
     }
   }
@@ -70,7 +70,7 @@ export class Teller {
         return this.sign(thing);
       case 'operation': {
         const text = operationText(thing.operation);
-        return isEnd ? words.ends(text, outcomeOf(thing.operation)) : words.asks(text);
+        return isEnd ? words.ends(text, outcomeText(thing.operation)) : words.asks(text);
       }
     }
   }
@@ -86,9 +86,4 @@ function timesOf({ sentAt, leftAt, at, fate, waits }: Message): string {
   if (fate === 'delivered' && leftAt > sentAt) return words.waited(sent, end, leftAt - sentAt);
   if (fate === 'delivered') return words.took(sent, end, at - sentAt);
   return fate === 'under way' ? words.underWay(sent, end) : words.lostAt(sent, end, fate);
-}
-
-function outcomeOf(operation: OperationRecord): string {
-  if (operation.returned === null) return outcomeWords.open.word;
-  return [outcomeWords[operation.class].word, answerText(operation)].filter(Boolean).join(', ');
 }

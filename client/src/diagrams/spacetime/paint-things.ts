@@ -1,3 +1,4 @@
+import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
 import { strengthOf, type Thing } from './emphasis.ts';
 import type { Inks, Manner } from './inks.ts';
 import { AXIS } from './lanes.ts';
@@ -74,7 +75,7 @@ function paintBar(
   height: number,
   { inks, chosen }: Manner,
 ): void {
-  const outcome = bar.operation.returned === null ? 'open' : bar.operation.class;
+  const outcome = OUTCOME_MARKS[outcomeOf(bar.operation).kind];
   const ink = inks.outcome[outcome];
   context.fillStyle = outcome === 'ok' ? ink : inks.tint[outcome];
   context.strokeStyle = bar === chosen ? inks.ink : ink;
@@ -125,7 +126,7 @@ function labelBars(
     const long = context.measureText(text).width;
     const isInside = right - left > long + 3 * barHeight;
     if (!isInside && before - right < long + 8) continue;
-    const isOnFull = isInside && bar.operation.class === 'ok' && bar.operation.returned !== null;
+    const isOnFull = isInside && outcomeOf(bar.operation).kind === 'ok';
     context.globalAlpha = isFaint(bar, manner) ? FAINT : 1;
     if (!isInside) {
       // Arrows cross the text: a margin of paper keeps it legible.

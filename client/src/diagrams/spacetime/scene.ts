@@ -1,3 +1,4 @@
+import { outcomeOf } from '../../../../shared/describe/outcome.ts';
 import { endOf, type Bar, type Bars } from './bars.ts';
 import { isBetweenLines, type Arrow } from './arrows.ts';
 import type { Chunk, Message, Sign } from './chunk.ts';
@@ -113,9 +114,9 @@ function barsOf({ bars, rows, view, width, end }: Sight): DrawnBar[] {
   return bars.between(view.from, view.until).flatMap((bar): DrawnBar[] => {
     const row = rows.list[rows.of[bar.node] ?? -1];
     if (row === undefined) return [];
-    const { invoked, returned } = bar.operation;
+    const { invoked } = bar.operation;
     const until = Math.min(endOf(bar.operation), end);
-    const what = returned === null ? 'open' : bar.operation.class;
+    const what = outcomeOf(bar.operation).kind;
     const key = `${row.key} ${bar.lane} ${what} ${Math.floor(invoked / apart)} ${Math.floor(until / apart)}`;
     if (seen.has(key)) return [];
     seen.add(key);

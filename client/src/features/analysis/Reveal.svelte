@@ -1,5 +1,7 @@
 <script lang="ts">
-  import type { Revealed } from './fates.ts';
+  import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
+  import type { Revealed } from './reveal.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import { answerText, operationText } from '../../text/operations.ts';
@@ -11,25 +13,34 @@
     readonly onseek: (at: number) => void;
   };
   let { node, revealed, onseek }: Props = $props();
+
+  function styleOf(truth: Revealed['truth']): { mark: string; word: string } {
+    if (truth === 'lost' || truth === 'stale') return { mark: truth, word: words.anomalies[truth] };
+    return {
+      mark: OUTCOME_MARKS[truth],
+      word: truth === 'ok' ? words.asReported : outcomeWords[truth].short,
+    };
+  }
 </script>
 
 {#if revealed.length === 0}
   <p>{words.revealNone(node)}</p>
 {:else}
   <ol>
-    {#each revealed as { operation, fate, why } (operation.id)}
-      <li class={fate}>
+    {#each revealed as { operation, truth, why } (operation.id)}
+      {@const { mark, word } = styleOf(truth)}
+      <li class={mark}>
         <button onclick={() => onseek(operation.returned ?? operation.invoked)}>
           <span class="tabular">{clockTime(operation.invoked)}</span>
           <strong>{operationText(operation)}</strong>
         </button>
         <p>
           <span class="label">{words.believed}</span>
-          <span>{answerText(operation) || 'ok'}</span>
+          <span>{answerText(operation) || outcomeWords.ok.short}</span>
         </p>
         <p>
           <span class="label">{words.truth}</span>
-          <span><strong class="fate">{words.fates[fate]}</strong> {why ?? ''}</span>
+          <span><strong class="verdict">{word}</strong> {why ?? ''}</span>
         </p>
       </li>
     {/each}
@@ -60,16 +71,16 @@
     border-color: var(--info);
     border-left-style: dashed;
   }
-  .lost .fate,
-  .stale .fate,
-  .fail .fate {
+  .lost .verdict,
+  .stale .verdict,
+  .fail .verdict {
     color: var(--fail);
   }
-  .info .fate,
-  .open .fate {
+  .info .verdict,
+  .open .verdict {
     color: var(--info);
   }
-  .ok .fate {
+  .ok .verdict {
     color: var(--ok);
   }
   button {

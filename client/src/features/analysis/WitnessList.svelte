@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import type { OperationRecord } from '../../../../shared/sim/operation.ts';
   import { judgeWords as words } from './words.ts';
   import { answerText, operationText } from '../../text/operations.ts';
@@ -17,7 +18,8 @@
       {#snippet line()}
         <strong>{operation.node}</strong>
         <span class="tabular">{words.span(operation.invoked, operation.returned)}</span>
-        <span class="what">{operationText(operation)} → {answerText(operation) || 'ok'}</span>
+        <span class="what">{operationText(operation)} → {answerText(operation) || outcomeWords.ok.short}</span
+        >
       {/snippet}
       {#if onseek === null}
         <p>{@render line()}</p>

@@ -1,16 +1,24 @@
+import { outcomeClassOf } from '../../../../shared/describe/outcome.ts';
 import { isAdministration, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import { judgeWords as words } from './words.ts';
-import { answerText, operationText, standingOf } from '../../text/operations.ts';
+import { answerText, operationText } from '../../text/operations.ts';
 import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
 
 /** The name of the student who sent each operation, by operation id. */
 export type Names = Readonly<Record<string, string>>;
+
+/** The released CSV format names an outcome by its class. */
+function exportedOutcome(operation: OperationRecord): string {
+  const outcomeClass = outcomeClassOf(operation);
+  return outcomeClass === 'open' ? 'pending' : `${outcomeClass} ${answerText(operation)}`.trim();
+}
 
 /** A run's operations as a table of texts, a line each: the first line names the columns. */
 export function operationRows(
   operations: readonly OperationRecord[],
   { stale, lost, late, down }: Pick<RunJudgement, 'stale' | 'lost' | 'late' | 'down'>,
   names: Names | null,
+  describeOutcome: (operation: OperationRecord) => string = exportedOutcome,
 ): string[][] {
   const isStale = new Set(stale);
   const isLost = new Set(lost);
@@ -18,11 +26,10 @@ export function operationRows(
   const isDown = new Set(down);
   const rows = operations.map((operation) => {
     const { id, node, invoked, returned } = operation;
-    const outcome = returned === null ? words.columns.open : operation.class;
-    const mark = isLost.has(id) ? words.fates.lost : isStale.has(id) ? words.fates.stale : '';
-    const text = `${outcome} ${returned === null ? '' : answerText(operation)}`.trim();
+    const mark = isLost.has(id) ? words.anomalies.lost : isStale.has(id) ? words.anomalies.stale : '';
+    const text = describeOutcome(operation);
     const took = returned === null ? '' : String(returned - invoked);
-    const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : standingOf(operation);
+    const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : outcomeClassOf(operation);
     const counts = isAdministration(operation.kind) ? '' : words.countsAs[served];
     return [String(invoked), node, names?.[id] ?? '', operationText(operation), text, took, mark, counts];
   });

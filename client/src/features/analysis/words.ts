@@ -3,9 +3,9 @@ import type { Kept } from '../../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
 import type { Mishap, Verdict } from '../../../../shared/analysis/judge.ts';
 import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
+import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { Move } from '../../../../shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
-import { outcomeWords } from '../../text/operations.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
 
 const OPERATIONS = { one: 'operation', other: 'operations' };
@@ -107,11 +107,11 @@ export const judgeWords = {
   columns: {
     who: 'Who',
     lasted: 'Duration',
-    ok: outcomeWords.ok.word,
-    fail: outcomeWords.fail.word,
-    info: outcomeWords.info.word,
+    ok: outcomeClassWords.ok.short,
+    fail: outcomeClassWords.fail.short,
+    info: outcomeClassWords.info.short,
     late: `no response in ${ANSWER_MAX / 1000} s`,
-    open: outcomeWords.open.word,
+    open: outcomeClassWords.open.short,
     down: 'node down',
     availability: 'Available',
     median: 'Median',
@@ -120,14 +120,14 @@ export const judgeWords = {
     lost: 'Lost',
   },
   legend: {
-    ok: outcomeWords.ok.full,
-    fail: outcomeWords.fail.full,
-    info: outcomeWords.info.full,
+    ok: outcomeClassWords.ok.long,
+    fail: outcomeClassWords.fail.long,
+    info: outcomeClassWords.info.long,
     late: `no response in ${ANSWER_MAX / 1000} s`,
-    open: outcomeWords.open.full,
+    open: outcomeClassWords.open.long,
     down: 'node down',
   } satisfies Record<Served, string>,
-  available: `Available: the share of requests to running nodes that succeeded within ${ANSWER_MAX / 1000} s. Requests that have been pending for less than that are not counted yet.`,
+  available: `Available: the share of requests to running nodes that succeeded within ${ANSWER_MAX / 1000} s. Requests that have been waiting for less than that are not counted yet.`,
   countsAs: {
     ok: 'yes',
     fail: 'no',
@@ -215,19 +215,12 @@ export const judgeWords = {
 
   reveal: (node: string): string => `What happened to ${node}’s operations`,
   revealNone: (node: string): string => `${node} ran no operations.`,
-  fates: {
-    lost: 'lost',
-    stale: 'stale',
-    fail: 'fail',
-    info: 'info',
-    ok: 'as reported',
-    open: 'pending',
-  },
-  fateWhy: {
+  anomalies: { lost: 'lost', stale: 'stale' },
+  asReported: 'as reported',
+  truthReasons: {
     lost: 'This write was acknowledged, but by the end no replica had it or a newer value.',
     stale: 'The value had been overwritten before you read it.',
-    info: 'Outcome unknown: it may or may not have taken effect.',
-    open: 'The run ended before a response arrived.',
+    pending: 'The run ended before a response arrived.',
   },
   believed: 'You were told',
   truth: 'What really happened',

@@ -2,14 +2,13 @@ import { describeDamage } from '../../../../shared/analysis/damage.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
 import { scenesFor } from '../../../../shared/teaching/captions.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-import { operationRows } from '../analysis/csv.ts';
 import { clockTime, LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
 import type { Moment } from '../../moments/key-moments.ts';
 import type { Enclosed, Figure, ReportContent } from './content.ts';
 import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
-import { list, scoreTables, table, verdictTable } from './tables.ts';
+import { list, operationTable, scoreTables, verdictTable } from './tables.ts';
 import { reportWords } from './words.ts';
 
 /** One HTML file that holds everything itself: it opens from a disk, without a server and without a network. */
@@ -23,7 +22,7 @@ export function reportHtml({
   questions,
   replay,
 }: ReportContent): string {
-  const { judgement, operations } = judged;
+  const { judgement } = judged;
   const { header } = script;
   const system = planOf(header).system.title;
   const title = lesson === null ? words.reportTitle(system) : reportWords.lessonTitle(lesson.title, system);
@@ -62,7 +61,7 @@ ${figures.length === 0 ? '' : `<h2>${words.keyMinutes}</h2>\n${figures.map(figur
 <h2>${words.moments}</h2>
 ${momentList(moments)}
 <h2>${words.operations}</h2>
-<div class="wide">${table(operationRows(operations, judgement, names))}</div>
+<div class="wide">${operationTable(judged, names)}</div>
 <footer>${words.reportFooter}</footer>
 </article>
 ${replay === null ? '' : enclosed(replay, lesson)}

@@ -1,5 +1,7 @@
 import { timeOf, type GroupTally, type Scorecard, type Tally } from '../../../../shared/checker/scorecard.ts';
 import { duration } from '../../text/format.ts';
+import { outcomeText } from '../../text/operations.ts';
+import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
 import type { Judged } from '../analysis/judged-run.ts';
 import { escape } from './escape.ts';
@@ -12,6 +14,11 @@ export function verdictTable({ judgement }: Judged): string {
     story ?? (verdict === 'ok' ? '' : reason),
   ]);
   return table([[words.consistency, words.verdictColumn, words.why], ...rows]);
+}
+
+/** Every request with its outcome, in the words of the screens. */
+export function operationTable({ operations, judgement }: Judged, names: Names | null): string {
+  return table(operationRows(operations, judgement, names, outcomeText));
 }
 
 const SIGNS = { ok: '●', violated: '✖', unknown: '◆', vacuous: '○' } as const;

@@ -1,4 +1,4 @@
-import { outcomeWords } from '../../text/operations.ts';
+import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import { counted } from '../../text/format.ts';
 
 /** What became of writes, as every summary of a class says it. */
@@ -8,16 +8,16 @@ export const resultsWords = {
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
   none: 'Nobody wrote anything.',
   ends: {
-    ok: outcomeWords.ok.word,
-    fail: outcomeWords.fail.word,
-    info: outcomeWords.info.word,
+    ok: outcomeClassWords.ok.short,
+    fail: outcomeClassWords.fail.short,
+    info: outcomeClassWords.info.short,
     lost: 'lost',
   },
   /** For a legend: what each of these words means. */
   means: {
-    ok: outcomeWords.ok.text,
-    fail: outcomeWords.fail.text,
-    info: 'Outcome unknown: it may or may not have taken effect.',
+    ok: outcomeClassWords.ok.meaning,
+    fail: outcomeClassWords.fail.meaning,
+    info: outcomeClassWords.info.meaning,
     lost: 'The write was acknowledged, but no node kept it or a newer value.',
   },
   conflicts: (count: number): string => counted(count, { one: 'conflict', other: 'conflicts' }),

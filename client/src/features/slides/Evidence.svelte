@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { slideWords as words } from './words.ts';
@@ -11,15 +13,16 @@
 </script>
 
 <ul>
-  {#each shown as { run, who, action, outcome, got, error, waited }, index (index)}
+  {#each shown as { run, who, action, outcomeKind, got, error, waited }, index (index)}
+    {@const mark = OUTCOME_MARKS[outcomeKind]}
     {#if run !== null && run !== shown[index - 1]?.run}<li class="run">{words.run} <bdi>{run}</bdi></li>{/if}
     <li>
-      <OutcomeMark {outcome} size="1.1em" />
+      <OutcomeMark outcome={mark} size="1.1em" />
       <p>
         <b><bdi>{who}</bdi>:</b>
         <bdi>{action}</bdi> →
-        <b class={outcome}
-          >{outcome === 'ok' && got !== null ? words.returned(got) : words.outcomes[outcome]}</b
+        <b class={mark}
+          >{outcomeKind === 'ok' && got !== null ? words.returned(got) : outcomeWords[outcomeKind].long}</b
         >
         {#if waited !== undefined}<b class="info">{words.after(waited)}</b>{/if}
         {#if error !== null}<small>{error}</small>{/if}

@@ -1,4 +1,6 @@
+import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
+import { capitalize } from '../../text/format.ts';
 import { slideWords as words } from './words.ts';
 
 /** With more runs than this, those with the same results share a row. */
@@ -10,7 +12,7 @@ type Row = { readonly labels: string[]; readonly cells: readonly Cell[] };
 
 /** The lesson's checks, or how requests ended where it has none. */
 export function columnsOf(checks: readonly string[]): readonly string[] {
-  return checks.length > 0 ? checks : OUTCOMES.map((outcome) => words.requests[outcome]);
+  return checks.length > 0 ? checks : OUTCOMES.map((outcome) => capitalize(outcomeClassWords[outcome].long));
 }
 
 export function cellsOf({ cells, requests }: ComparedRun): Cell[] {

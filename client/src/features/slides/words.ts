@@ -77,7 +77,6 @@ export const slideWords = {
   rightApplied: 'Right on a new case',
   share: (right: number, voters: number): string => `${right} of ${voters}`,
   evidence: 'What happened',
-  outcomes: { ok: 'succeeded', fail: 'failed', info: 'outcome unknown' },
   returned: (value: string): string => `returned ${value === '' ? 'nothing' : value}`,
   after: (milliseconds: number): string => `after ${Math.round(milliseconds / 1000)} s`,
   moreRequests: (count: number): string =>
@@ -88,7 +87,6 @@ export const slideWords = {
   goalReachedIn: (count: number): string => `Reached in ${clusters(count)}.`,
 
   runs: 'Run',
-  requests: { ok: 'Succeeded', fail: 'Failed', info: 'Outcome unknown' },
   requestCount: (count: number): string => counted(count, { one: 'request', other: 'requests' }),
   untested: 'Not tested',
 } as const;

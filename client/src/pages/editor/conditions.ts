@@ -1,7 +1,7 @@
 import { equal } from '../../../../shared/base/json.ts';
+import { valueText } from '../../../../shared/describe/values.ts';
 import type { Became, Fact, Span, Which } from '../../../../shared/teaching/fact.ts';
 import { judgeWords } from '../../features/analysis/words.ts';
-import { valueText } from '../../text/operations.ts';
 import { conditionWords as t } from './words.ts';
 
 /* A lesson's facts in the terms of the forms: as options to pick, and as sentences. */

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { keysOf } from '../../../../shared/base/table.ts';
+  import { valueText } from '../../../../shared/describe/values.ts';
   import type { Knowledge } from './knowledge.ts';
   import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
   import { wordDecision } from '../../text/decisions.ts';
   import DecisionFacts from '../../features/decisions/DecisionFacts.svelte';
-  import { valueText } from '../../text/operations.ts';
   import { replayWords as words } from './words.ts';
 
   /** The knowledge of one node at this moment: its replica, and when it heard from whom. */

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import type { OperationRecord } from '../../../../shared/sim/operation.ts';
   import { clockTime, duration } from '../../text/format.ts';
-  import { answerText, operationText, outcomeWords, standingOf } from '../../text/operations.ts';
+  import { answerText, operationText } from '../../text/operations.ts';
   import { replayWords as words } from './words.ts';
 
   /** Every operation so far, latest first, with the literal error of the real client where it failed. */
@@ -35,16 +37,16 @@
       </thead>
       <tbody>
         {#each rows as operation (operation.id)}
-          {@const standing = standingOf(operation)}
+          {@const { kind } = outcomeOf(operation)}
           <tr>
             <td class="tabular">{clockTime(operation.invoked)}</td>
             <td>{operation.node}</td>
             <td>{operationText(operation)}</td>
             <td>
-              <span class={['mark', standing]} title={outcomeWords[standing].text}
-                >{outcomeWords[standing].word}</span
+              <span class={['mark', OUTCOME_MARKS[kind]]} title={outcomeWords[kind].meaning}
+                >{outcomeWords[kind].short}</span
               >
-              {#if standing !== 'open'}<span class={{ mono: operation.error !== null }}
+              {#if kind !== 'pending'}<span class={{ mono: operation.error !== null }}
                   >{answerText(operation)}</span
                 >{/if}
             </td>

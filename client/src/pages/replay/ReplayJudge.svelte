@@ -14,7 +14,7 @@
   import { planOf } from '../../../../shared/engine/engines.ts';
   import MakeLesson from '../../features/lesson-from-run/MakeLesson.svelte';
   import type { Move } from '../../../../shared/sim/decision.ts';
-  import { revealFor } from '../../features/analysis/fates.ts';
+  import { revealFor } from '../../features/analysis/reveal.ts';
   import { Judging } from '../../features/analysis/judging.svelte.ts';
   import { promisedIn } from '../../features/analysis/promises.ts';
   import { recordingText } from '../../features/analysis/recording-text.ts';

@@ -10,6 +10,6 @@
 
 {#if tapped !== null}
   <Dialog open title={tapped.text} {onclose}>
-    <p>{explain(tapped.kind, tapped.of, system)}</p>
+    <p>{explain(tapped.kind, tapped.of, system, tapped.outcomeClass)}</p>
   </Dialog>
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { valueText } from '../../../../shared/describe/values.ts';
   import type { Value } from '../../../../shared/sim/operation.ts';
-  import { valueText } from '../../text/operations.ts';
   import { later as t } from './later-words.ts';
   import { valueFrom } from '../../features/request-form/request-draft.ts';
   import type { Seat } from './seat.svelte.ts';

@@ -1,7 +1,10 @@
 <script lang="ts">
-  import { operationText, outcomeWords, standingOf } from '../../text/operations.ts';
-  import { fate, isRead } from './fate-words.ts';
-  import type { SeenOperation } from './fate.ts';
+  import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
+  import { returnsValue } from '../../../../shared/describe/request-words.ts';
+  import { operationText } from '../../text/operations.ts';
+  import { outcomeSentence } from './outcome-sentence.ts';
+  import type { SeenOperation } from './reasons.ts';
   import { student as t } from './words.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import Term from './Term.svelte';
@@ -10,33 +13,34 @@
   type Props = { readonly record: SeenOperation; readonly now: number; readonly brief?: boolean };
   let { record, now, brief = false }: Props = $props();
 
-  const standing = $derived(standingOf(record));
-  const word = $derived(outcomeWords[standing].word);
+  const outcome = $derived(outcomeOf(record, now));
+  const mark = $derived(OUTCOME_MARKS[outcome.kind]);
   const time = $derived(
-    record.returned === null
-      ? t.waits(Math.max(0, now - record.invoked))
-      : t.took(record.returned - record.invoked),
+    outcome.kind === 'pending'
+      ? t.waits(outcome.waitedMs)
+      : t.took((record.returned ?? now) - record.invoked),
   );
-  const result = $derived(
-    standing === 'ok' && record.result !== null ? t.result(record.kind, record.result) : '',
-  );
-  const sentence = $derived(standing === 'open' ? fate.waits : fate[standing](record));
+  const result = $derived.by(() => {
+    if (outcome.kind === 'not-applied') return outcomeWords[outcome.kind].meaning;
+    return record.result === null ? '' : t.result(record.kind, record.result);
+  });
+  const sentence = $derived(outcomeSentence(record));
   const reason = $derived(record.since === '' ? record.reason : record.since);
 </script>
 
-<div class={['operation', standing, { brief }]} data-outcome={standing}>
-  <OutcomeMark outcome={standing} size={brief ? 24 : 26} />
+<div class={['operation', mark, { brief }]} data-outcome={mark}>
+  <OutcomeMark outcome={mark} size={brief ? 24 : 26} />
   <div class="body">
     <p class="line">
-      <span class="request">{brief && standing !== 'open' ? sentence : operationText(record)}</span>
-      <b class="word"><Term text={word} /></b>
+      <span class="request">{brief && outcome.kind !== 'pending' ? sentence : operationText(record)}</span>
+      <b class="word"><Term text={outcomeWords[outcome.kind].short} /></b>
       <span class="time tabular">{time}</span>
     </p>
-    {#if result !== '' && !(brief && isRead(record))}<p class="result">{result}</p>{/if}
-    {#if !brief && (standing === 'info' || standing === 'fail')}<p>{sentence}</p>{/if}
+    {#if result !== '' && !(brief && returnsValue(record.kind))}<p class="result">{result}</p>{/if}
+    {#if !brief && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p>{sentence}</p>{/if}
     {#if reason !== ''}<p class="reason">{reason}</p>{/if}
-    {#if record.error !== null && standing !== 'open'}
-      <p class="error"><samp><Term text={record.error} kind="error" /></samp></p>
+    {#if record.error !== null}
+      <p class="error"><samp><Term text={record.error} kind="error" outcomeClass={record.class} /></samp></p>
     {/if}
   </div>
 </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isName } from '../../../../shared/base/table.ts';
+  import { requestWords } from '../../../../shared/describe/request-words.ts';
   import type { NodeId, OperationKind, OperationRequest, Options } from '../../../../shared/sim/operation.ts';
   import { systemFor, type System } from '../../../../shared/systems/system.ts';
   import { refuseRequest } from '../../../../shared/workloads/request.ts';
@@ -146,7 +147,7 @@
         disabled={!enabled}
         onclick={index === 0 ? undefined : () => perform(kind)}
       >
-        {t.kinds[kind]}{#if noteFor(kind) !== ''}<small>{noteFor(kind)}</small>{/if}
+        {requestWords[kind].verb}{#if noteFor(kind) !== ''}<small>{noteFor(kind)}</small>{/if}
       </Button>
     {/each}
     {#if known.length > 0}

@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import { common } from '../../text/common.ts';
-  import { operationText, outcomeWords } from '../../text/operations.ts';
+  import { operationText } from '../../text/operations.ts';
   import { student as t } from './words.ts';
   import type { Ask } from './asks.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
@@ -10,7 +11,7 @@
   /** An operation that the node has not taken yet, or that the classroom did not take. */
   let { ask, ondismiss }: { readonly ask: Ask; readonly ondismiss: () => void } = $props();
   const standing = $derived(ask.refused !== null ? 'refused' : ask.recorded ? 'open' : 'sending');
-  const word = $derived(standing === 'open' ? outcomeWords.open.word : t.asks[standing]);
+  const word = $derived(standing === 'open' ? outcomeWords.pending.short : t.asks[standing]);
 </script>
 
 <div class={['sending', { refused: ask.refused !== null }]} data-outcome={standing}>

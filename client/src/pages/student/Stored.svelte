@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { valueText } from '../../../../shared/describe/values.ts';
   import type { Value } from '../../../../shared/sim/operation.ts';
-  import { valueText } from '../../text/operations.ts';
 
   /** One stored value: a text, or a set of items as chips. */
   type Props = { readonly value: Value | readonly Value[]; readonly large?: boolean };

@@ -3,11 +3,11 @@
   import { glossary } from './glossary.svelte.ts';
 
   /** A word of the field. A tap explains it in one sentence. */
-  type Props = { readonly text: string; readonly kind?: Tapped['kind']; readonly of?: string };
-  let { text, kind = 'word', of = text }: Props = $props();
+  type Props = Pick<Tapped, 'text'> & Partial<Tapped>;
+  let { text, kind = 'word', of = text, outcomeClass }: Props = $props();
 </script>
 
-<button type="button" onclick={() => void glossary.open({ kind, text, of })}>{text}</button>
+<button type="button" onclick={() => void glossary.open({ kind, text, of, outcomeClass })}>{text}</button>
 
 <style>
   button {

@@ -1,7 +1,8 @@
 import { common } from '../../text/common.ts';
 import { student as t } from './words.ts';
-import { fate } from './fate-words.ts';
-import type { SeenOperation } from './fate.ts';
+import { outcomeSentence } from './outcome-sentence.ts';
+import { reasonWords } from './reason-words.ts';
+import type { SeenOperation } from './reasons.ts';
 import type { StudentState } from './student-state.svelte.ts';
 import { announce } from '../../ui/announce.svelte.ts';
 
@@ -60,7 +61,7 @@ export function announceNode(student: StudentState): void {
   // A cut, as far as a node can notice one, and its end: each is said once, when all that fall silent have.
   const silence = $derived.by(() => {
     const silent = seat.picture?.peers.filter((peer) => peer.silent) ?? [];
-    return silent.length === 0 ? null : fate.noAnswer(silent.map(({ id }) => id));
+    return silent.length === 0 ? null : reasonWords.noAnswer(silent.map(({ id }) => id));
   });
   $effect(() => {
     const text = silence;
@@ -97,5 +98,5 @@ export function announceNode(student: StudentState): void {
 }
 
 function outcomeText(record: SeenOperation): string {
-  return [fate[record.class](record), record.reason, record.error].filter(Boolean).join(' ');
+  return [outcomeSentence(record), record.reason, record.error].filter(Boolean).join(' ');
 }

@@ -5,7 +5,7 @@ import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
 import type { Contacts, Peer } from './contacts.ts';
-import { Reasons, type SeenOperation } from './fate.ts';
+import { Reasons, type SeenOperation } from './reasons.ts';
 import type { MessageRow, MessageRows } from './message-rows.ts';
 
 /** The node as its student sees it: a picture of one moment, made anew after every frame. */

@@ -6,7 +6,7 @@ import type { Hello, ServerPayload } from '../../../../shared/wire/events.ts';
 import type { Connection } from '../../net/connection.ts';
 import { Asks } from './asks.svelte.ts';
 import { Contacts } from './contacts.ts';
-import { Reasons } from './fate.ts';
+import { Reasons } from './reasons.ts';
 import { pictureOf, type NodePicture, type Watched } from './node-picture.ts';
 import { loadedRunner, loadRunner, type Runner } from './parts.ts';
 import { MessageRows } from './message-rows.ts';

@@ -2,7 +2,7 @@ import type { Peer } from './contacts.ts';
 import type { NodePicture } from './node-picture.ts';
 import { age as ago } from '../../text/format.ts';
 import { student as t } from './words.ts';
-import { minorityText } from './fate.ts';
+import { minorityText } from './reasons.ts';
 import { heldBy } from './held.ts';
 
 /** Silence that a person should notice, virtual milliseconds: members of a MongoDB replica set speak every 2 s. */

@@ -1,7 +1,7 @@
+import { valuesOf, valuesText } from '../../../../shared/describe/values.ts';
 import type { OperationKind, OptionValue, Result } from '../../../../shared/sim/operation.ts';
 import { counted, duration } from '../../text/format.ts';
-import { operationWords, optionText, resultNotes } from '../../text/operations.ts';
-import { valuesText } from './fate-words.ts';
+import { optionText, resultNotes } from '../../text/operations.ts';
 
 /** The words of a student's own node. Only the real connection is spoken of in other words than the exercise. */
 export const student = {
@@ -89,7 +89,6 @@ export const student = {
   to: 'to',
   options: 'Options',
   option: (name: string, value: OptionValue) => `${name} ${optionText(value)}`,
-  kinds: operationWords,
   /** A thing that belongs to the student's own node. */
   own: (node: string, name: string) => (name === '' ? node : `${node} · ${name}`),
   needsValue: 'Choose or type a value first.',
@@ -136,8 +135,9 @@ export const student = {
 } as const;
 
 function answerText(kind: OperationKind, result: Result): string {
-  const isEmpty = result.value === undefined && (result.values ?? []).length === 0;
-  const text = valuesText(result);
+  const values = valuesOf(result);
+  const isEmpty = values.length === 0;
+  const text = valuesText(values);
   switch (kind) {
     case 'read':
     case 'watch':

@@ -3,8 +3,8 @@
   import type { Holdings } from '../../diagrams/stage/cluster/holdings.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import { groupLook } from '../../ui/groups.ts';
-  import type { Ask } from './asks.ts';
-  import Asks from './Asks.svelte';
+  import type { RequestLine } from './request-lines.ts';
+  import RequestLines from './RequestLines.svelte';
   import type { Bloc } from './blocs.ts';
   import Held from './Held.svelte';
   import Live from './Live.svelte';
@@ -17,10 +17,10 @@
     readonly leaders: readonly NodeId[];
     readonly bloc: Bloc;
     readonly holdings: Holdings | null;
-    readonly asks: readonly Ask[];
+    readonly requests: readonly RequestLine[];
     readonly names: Readonly<Record<NodeId, string>>;
   };
-  let { bloc, holdings, asks, names, leaders }: Props = $props();
+  let { bloc, holdings, requests, names, leaders }: Props = $props();
 
   const GROUPS_MAX = 3;
   const ability = $derived(bloc.side === null ? 'cannot' : abilityOf(bloc.side));
@@ -49,7 +49,7 @@
       nodes={bloc.nodes}
       services={bloc.side?.keys ?? {}}
     />{/if}
-  {#if asks.length > 0}<Asks {asks} {names} />{/if}
+  {#if requests.length > 0}<RequestLines lines={requests} {names} />{/if}
 </section>
 
 <style>

@@ -1,9 +1,9 @@
 <script lang="ts">
+  import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
   import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
   import type { Watch } from '../../live/watch.svelte.ts';
-  import { outcomeWords } from '../../text/operations.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { blocsOf } from './blocs.ts';
   import Live from './Live.svelte';
@@ -72,7 +72,7 @@
     {#each ENDS as end (end)}
       <li class={[end, { none: writes[end] === 0 }]}>
         <b><OutcomeMark outcome={end} size="0.8em" />{writes[end]}</b>
-        {end === 'lost' ? words.lost : outcomeWords[end].word}
+        {end === 'lost' ? words.lost : outcomeClassWords[end].short}
       </li>
     {/each}
   </ul>

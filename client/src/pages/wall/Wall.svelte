@@ -10,7 +10,7 @@
   import { clockTime } from '../../text/format.ts';
   import type { Watch } from '../../live/watch.svelte.ts';
   import { isSolo } from '../../ui/site.ts';
-  import { asksOf } from './asks.ts';
+  import { requestLinesOf } from './request-lines.ts';
   import BlocCard from './BlocCard.svelte';
   import { blocsOf } from './blocs.ts';
   import Headline from './Headline.svelte';
@@ -38,7 +38,7 @@
   let { watch, fold, code, url, address, isNew, textMin, place }: Props = $props();
 
   /** So many questions have room under what a bloc holds, by the number of blocs. */
-  const ASKS = [3, 4, 2, 1, 1];
+  const REQUEST_LINES = [3, 4, 2, 1, 1];
   let view = $state<ViewChoice | null>(null);
   const moment = $derived(watch.moment);
   const picture = $derived(moment?.picture ?? watch.picture);
@@ -64,12 +64,12 @@
   const people = $derived(
     new Set((picture?.nodes ?? []).flatMap(({ id, seat }) => (seat === 'bot' ? [] : [id]))),
   );
-  const asking = $derived.by(() => {
+  const requestContext = $derived.by(() => {
     void watch.now;
     const { shown, lost, holdings } = data;
     return { operations: shown.world.operations, now: shown.now, lost, people, holdings };
   });
-  const most = $derived(ASKS[parts.blocs.length] ?? 1);
+  const most = $derived(REQUEST_LINES[parts.blocs.length] ?? 1);
 </script>
 
 <div class="wall">
@@ -114,7 +114,7 @@
         <BlocCard
           {bloc}
           holdings={data.holdings}
-          asks={asksOf(asking, bloc.nodes, most)}
+          requests={requestLinesOf(requestContext, bloc.nodes, most)}
           names={watch.names}
           leaders={situation?.leaders ?? []}
         />

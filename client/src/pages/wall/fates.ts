@@ -1,7 +1,7 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
+import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
-import { outcomeWords } from '../../text/operations.ts';
 import type { Fate, Tone } from './headline-look.ts';
 import { wallWords as words } from './words.ts';
 
@@ -54,7 +54,7 @@ export function fateText(cluster: ClusterNews): string {
     case 'ok':
     case 'fail':
     case 'info':
-      return `${summary.writes[fate]} ${outcomeWords[fate].word}`;
+      return `${summary.writes[fate]} ${outcomeClassWords[fate].short}`;
     default:
       return isUneven(summary) ? words.cut : clusterWords.headline[summary.headline].toLowerCase();
   }
@@ -65,19 +65,17 @@ export function isUneven({ headline, sides }: Summary): boolean {
   return sides.length > 1 && (headline === 'quorum' || headline === 'serving');
 }
 
-/** All clusters in one sentence: `14 clusters lost writes, 6 refused them`. Those of which nothing bad is known go unsaid. */
+/** All clusters in one sentence: `14 clusters lost writes, 6 had failed writes`. Those of which nothing bad is known go unsaid. */
 export function totalsOf(clusters: readonly ClusterNews[]): readonly Told[] {
   const fates = clusters.map(fateOf);
   const told: Told[] = [];
-  let hasNamedWrites = false;
   for (const fate of TOLD) {
     const count = fates.filter((one) => one === fate).length;
     if (count === 0) continue;
     const subject = told.length === 0 ? words.clusters(count) : String(count);
-    told.push({ fate, subject, did: words.did[fate](count, hasNamedWrites) });
-    hasNamedWrites ||= fate === 'lost' || fate === 'fail' || fate === 'info';
+    told.push({ fate, subject, did: words.did[fate](count) });
   }
   if (told.length > 0) return told;
   const fate = fates.includes('ok') ? 'ok' : 'ready';
-  return [{ fate, subject: words.clusters(clusters.length), did: words.did[fate](clusters.length, false) }];
+  return [{ fate, subject: words.clusters(clusters.length), did: words.did[fate](clusters.length) }];
 }

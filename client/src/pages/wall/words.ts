@@ -1,17 +1,18 @@
+import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
 import { counted, LOCALE } from '../../text/format.ts';
 import type { Fate } from './headline-look.ts';
 
 const NAMED_MAX = 4;
 const lists = new Intl.ListFormat(LOCALE);
 
-/** What clusters have done, after their number. `them`: the sentence has named writes before. */
-const DID: Readonly<Record<Fate, (count: number, them: boolean) => string>> = {
-  lost: (_count: number, them: boolean): string => `lost ${them ? 'them' : 'writes'}`,
+/** What clusters have done, after their number. */
+const DID: Readonly<Record<Fate, (count: number) => string>> = {
+  lost: (): string => 'lost writes',
   conflicts: (count: number): string => `${count === 1 ? 'holds' : 'hold'} conflicting values`,
   'split-brain': (count: number): string =>
     `${count === 1 ? 'accepts' : 'accept'} writes on more than one side`,
-  fail: (_count: number, them: boolean): string => `refused ${them ? 'them' : 'writes'}`,
-  info: (_count: number, them: boolean): string => `left ${them ? 'them' : 'writes'} unanswered`,
+  fail: (): string => `had ${outcomeWords.failed.short} writes`,
+  info: (): string => `had ${outcomeWords.unknown.short} outcomes`,
   'no-quorum': (): string => 'cannot write',
   ok: (): string => 'accepted every write',
   ready: (count: number): string => (count === 1 ? 'is ready' : 'are ready'),
@@ -26,6 +27,9 @@ export const wallWords = {
   newOwnerText:
     'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',
   qr: (url: string): string => `QR code of ${url}`,
+  latestRequests: 'Latest requests',
+  replaced: 'replaced',
+  wholeSeconds: (count: number): string => `${count} s`,
   more: (count: number): string => `and ${count} more`,
 
   everybody: 'Everybody',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { OUTCOME_MARKS, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
   import type { Fate, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
@@ -13,16 +14,19 @@
   };
   const { request, namesSender }: Props = $props();
 
-  const TONES: Readonly<Record<Fate, Tone>> = {
-    planned: 'plain',
-    waiting: 'plain',
-    ok: 'good',
-    refused: 'bad',
-    unanswered: 'warning',
+  const STYLES: Readonly<Record<OutcomeClass | 'planned', { icon: Fate; tone: Tone }>> = {
+    planned: { icon: 'planned', tone: 'plain' },
+    open: { icon: 'waiting', tone: 'plain' },
+    ok: { icon: 'ok', tone: 'good' },
+    fail: { icon: 'refused', tone: 'bad' },
+    info: { icon: 'unanswered', tone: 'warning' },
   };
+  const { icon, tone } = $derived(
+    STYLES[request.outcomeKind === null ? 'planned' : OUTCOME_MARKS[request.outcomeKind]],
+  );
 </script>
 
-<div class={['bubble', request.fate]} data-tone={TONES[request.fate]}>
+<div class={['bubble', icon]} data-tone={tone}>
   <div class="line">
     <span class="label">
       {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
@@ -31,7 +35,7 @@
     </span>
     {#if request.outcome !== null}
       <span class="outcome">
-        <span class="verdict"><SceneIcon name={request.fate} />{request.outcome}</span>
+        <span class="verdict"><SceneIcon name={icon} />{request.outcome}</span>
         {#each request.got as value, i (i)}<ValueChip {value} />{/each}
       </span>
     {/if}

@@ -96,7 +96,7 @@
             type="number"
             min="0"
             {max}
-            step={unit === words.percent ? 'any' : 1}
+            step={name === 'delay' || name === 'jitter' ? 1 : 'any'}
             inputmode="decimal"
             aria-describedby="{name}-models"
             bind:value={values[name]}

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { valueText } from '../../../../../shared/describe/values.ts';
   import { seconds } from '../../../text/faults.ts';
-  import { valueText } from '../../../text/operations.ts';
   import { nodeWords } from './words.ts';
   import type { Inspection } from './inspect.ts';
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import { isAboutNode, type NodeId } from '../../../../../shared/sim/operation.ts';
   import { systemFor } from '../../../../../shared/systems/system.ts';
   import { keysOfWorkload, kindsOf, offerOf } from '../../../../../shared/workloads/workload.ts';
@@ -91,7 +92,7 @@
       <button
         type="button"
         aria-pressed={candidate === kind}
-        onclick={() => change({ kind: candidate, value: '' })}>{nodeWords.kinds[candidate]}</button
+        onclick={() => change({ kind: candidate, value: '' })}>{requestWords[candidate].verb}</button
       >
     {/each}
   </div>
@@ -120,7 +121,7 @@
         }}
       />
     {/each}
-    <Button type="submit" size="s" tone="primary">{nodeWords.run(nodeWords.kinds[kind])}</Button>
+    <Button type="submit" size="s" tone="primary">{nodeWords.run(requestWords[kind].verb)}</Button>
   </div>
   <datalist id="{id}-keys"
     >{#each keys as each (each)}<option value={each}></option>{/each}</datalist

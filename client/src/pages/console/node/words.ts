@@ -1,5 +1,3 @@
-import { operationWords } from '../../../text/operations.ts';
-
 /** Words of the tab Node. */
 export const nodeWords = {
   truth: 'This is the node’s actual state. Only you can see it.',
@@ -34,7 +32,6 @@ export const nodeWords = {
   reachAll: 'all other nodes',
   operate: 'Run an operation here',
   kind: 'Operation',
-  kinds: operationWords,
   run: (kind: string): string => kind,
   faults: 'Node faults',
 } as const;

@@ -1,13 +1,9 @@
 <script lang="ts">
+  import { outcomeOf } from '../../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
   import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
   import { latency, seconds } from '../../../text/faults.ts';
-  import {
-    operationText,
-    optionsText,
-    outcomeWords,
-    resultText,
-    standingOf,
-  } from '../../../text/operations.ts';
+  import { operationText, optionsText, resultText } from '../../../text/operations.ts';
   import { listWords } from './words.ts';
   import Outcome from './Outcome.svelte';
 
@@ -37,7 +33,7 @@
     </thead>
     <tbody>
       {#each operations as operation (operation.id)}
-        {@const standing = standingOf(operation)}
+        {@const { kind } = outcomeOf(operation)}
         {@const request = operationText(operation) + optionsText(operation.options)}
         {@const answer = operation.error ?? resultText(operation.result)}
         <tr>
@@ -50,8 +46,8 @@
             </td>
           {/if}
           <td class="asked" title={request}>{request}</td>
-          <td class="outcome"><Outcome {standing} /></td>
-          <td class="answer" class:error={operation.error !== null} title={outcomeWords[standing].text}
+          <td class="outcome"><Outcome {kind} /></td>
+          <td class="answer" class:error={operation.error !== null} title={outcomeWords[kind].meaning}
             >{answer}</td
           >
           <td class="latency tabular">

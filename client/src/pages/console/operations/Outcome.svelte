@@ -1,19 +1,21 @@
 <script lang="ts">
-  import { outcomeWords, type Standing } from '../../../text/operations.ts';
+  import { OUTCOME_MARKS, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
 
   /** How an operation ended: its shape and colour, and the word. */
   type Props = {
-    readonly standing: Standing;
+    readonly kind: OutcomeKind;
     /** The word for ears only, where there is no room. */
     readonly bare?: boolean;
   };
-  let { standing, bare = false }: Props = $props();
+  let { kind, bare = false }: Props = $props();
+  const mark = $derived(OUTCOME_MARKS[kind]);
 </script>
 
-<span class="outcome {standing}">
-  <OutcomeMark outcome={standing} size={18} />
-  <span class:unseen={bare}>{outcomeWords[standing].word}</span>
+<span class="outcome {mark}">
+  <OutcomeMark outcome={mark} size={18} />
+  <span class:unseen={bare}>{outcomeWords[kind].short}</span>
 </span>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { outcomeClassWords } from '../../../../../shared/describe/outcome-words.ts';
   import { seconds } from '../../../text/faults.ts';
-  import { outcomeWords } from '../../../text/operations.ts';
   import { listWords } from './words.ts';
   import type { SideTally } from './history.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
@@ -21,8 +21,8 @@
         </span>
         {#each classes as kind (kind)}
           {#if side.tally[kind] > 0 || kind === 'ok' || kind === 'fail'}
-            <span class="count {kind}" title={outcomeWords[kind].text}
-              ><strong class="tabular">{side.tally[kind]}</strong> {outcomeWords[kind].word}</span
+            <span class="count {kind}" title={outcomeClassWords[kind].meaning}
+              ><strong class="tabular">{side.tally[kind]}</strong> {outcomeClassWords[kind].short}</span
             >
           {/if}
         {/each}

@@ -1,11 +1,11 @@
 import type { SideReport } from '../../../../../shared/analysis/situation.ts';
+import { outcomeClassOf, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
 import type { Fold } from '../../../../../shared/engine/door.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { sideName } from '../../../text/faults.ts';
-import { standingOf, type Standing } from '../../../text/operations.ts';
 
 /** How many operations ended in each way, or have not. */
-export type Tally = Readonly<Record<Standing, number>>;
+export type Tally = Readonly<Record<OutcomeClass, number>>;
 
 /**
  * A running index of a fold's history: the last operation of every node, without going through thousands
@@ -52,7 +52,7 @@ export function tally(fold: Fold, nodes: readonly NodeId[], since: number): Tall
     const operation = operations[i];
     // Operations are in the order of invocation: before this one all are older.
     if (operation === undefined || operation.invoked < since) break;
-    if (among.has(operation.node) && !isAdministration(operation.kind)) counts[standingOf(operation)]++;
+    if (among.has(operation.node) && !isAdministration(operation.kind)) counts[outcomeClassOf(operation)]++;
   }
   return counts;
 }

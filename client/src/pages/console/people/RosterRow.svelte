@@ -23,7 +23,7 @@
   const isShared = $derived(desk.sharers.has(row.node));
   const who = $derived(row.name ?? row.node);
   const hasNews = $derived(
-    row.presence === 'away' || row.machine !== 'up' || row.agrees === false || row.lastStanding !== null,
+    row.presence === 'away' || row.machine !== 'up' || row.agrees === false || row.lastOutcome !== null,
   );
   const presence = $derived.by(() => {
     if (row.presence === 'away')
@@ -59,8 +59,8 @@
           <span class="machine">{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span>
         {:else if row.agrees === false}
           <span class="machine" title={rosterWords.disagreesText}>{rosterWords.disagrees}</span>
-        {:else if row.lastStanding !== null}
-          <span class="asked">{row.lastKind} {row.lastKey}</span><Outcome standing={row.lastStanding} bare />
+        {:else if row.lastOutcome !== null}
+          <span class="asked">{row.lastKind} {row.lastKey}</span><Outcome kind={row.lastOutcome} bare />
         {/if}
       </span>
     </button>

@@ -1,8 +1,8 @@
+import { outcomeOf, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
 import type { Fold } from '../../../../../shared/engine/door.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Person } from '../../../../../shared/wire/watch.ts';
-import { standingOf, type Standing } from '../../../text/operations.ts';
 import type { History } from '../operations/history.ts';
 
 /** One seat as a line of the list. */
@@ -26,7 +26,7 @@ export type RosterRow = {
   /** The node's last operation and how it stands. */
   readonly lastKind: OperationRecord['kind'] | null;
   readonly lastKey: string;
-  readonly lastStanding: Standing | null;
+  readonly lastOutcome: OutcomeKind | null;
 };
 
 /** People with the real time at which they were told, so that an absence can be counted on. */
@@ -68,7 +68,7 @@ export class Roster {
         leads: node === leader,
         lastKind: last?.kind ?? null,
         lastKey: last?.key ?? '',
-        lastStanding: last === undefined ? null : standingOf(last),
+        lastOutcome: last === undefined ? null : outcomeOf(last).kind,
       };
       const before = this.#before[index];
       return before !== undefined && isSame(before, row) ? before : row;

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { requestLabel } from '../../../../../shared/describe/request-words.ts';
   import { MAIN } from '../../../../../shared/teaching/scripts.ts';
   import type { SlideSpec, SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
-  import { requestLabel } from '../../../../../shared/teaching/words.ts';
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
   import { removeOutcome, removeSlides, sceneStart, slideWords, splitScene } from '../edits.ts';

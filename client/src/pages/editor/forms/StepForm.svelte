@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
+  import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import { LEADER } from '../../../../../shared/sim/command.ts';
   import type { Step } from '../../../../../shared/simulate/script.ts';
-  import { answerText, operationWords, standingOf } from '../../../text/operations.ts';
+  import { answerText } from '../../../text/operations.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import { nodesOf, setStep } from '../edits.ts';
   import Item from '../fields/Item.svelte';
@@ -28,7 +30,10 @@
     crash: ['disk'],
     skew: ['offset'],
   };
-  const LABELS: Readonly<Record<string, string | undefined>> = { ...operationWords, ...t.events };
+  const LABELS: Readonly<Record<string, string | undefined>> = {
+    ...Object.fromEntries(Object.entries(requestWords).map(([kind, { verb }]) => [kind, verb])),
+    ...t.events,
+  };
 
   const session = getSession();
   const { script } = $derived(session.lesson);
@@ -76,7 +81,7 @@
       {#if 'key' in step}
         <p>
           {#if operation !== undefined}
-            {@const [outcome, answer] = [standingOf(operation), answerText(operation)]}
+            {@const [outcome, answer] = [OUTCOME_MARKS[outcomeOf(operation).kind], answerText(operation)]}
             <OutcomeMark {outcome} size={16} />
             <span>{t.withBots} {t.outcomes[outcome]}{answer === '' ? '' : ` (${answer})`}</span>
           {/if}

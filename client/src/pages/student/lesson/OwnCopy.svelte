@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { valueText } from '../../../../../shared/describe/values.ts';
   import type { Activity } from '../../../../../shared/teaching/slide.ts';
-  import { valueText } from '../../../text/operations.ts';
   import { heldBy } from '../held.ts';
   import type { NodePicture } from '../node-picture.ts';
   import { lessonWords as t } from './words.ts';

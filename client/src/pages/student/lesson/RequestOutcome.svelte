@@ -1,8 +1,11 @@
 <script lang="ts">
-  import { standingOf } from '../../../text/operations.ts';
+  import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
+  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { returnsValue } from '../../../../../shared/describe/request-words.ts';
+  import { valuesText } from '../../../../../shared/describe/values.ts';
+  import { sentence } from '../../../text/format.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import Term from '../Term.svelte';
-  import { isRead, valuesText } from '../fate-words.ts';
   import { student } from '../words.ts';
   import type { LatestRequest } from './lesson-activity.svelte.ts';
   import { lessonWords as t } from './words.ts';
@@ -11,28 +14,31 @@
   let { request }: { readonly request: LatestRequest } = $props();
 
   const { record } = $derived(request);
-  const standing = $derived(record === null ? 'open' : standingOf(record));
-  const sentence = $derived.by(() => {
-    if (record === null || standing !== 'ok') return t.outcome[standing];
-    if (record.result?.applied === false) return t.notApplied;
-    return isRead(record) ? t.got(valuesText(record.result)) : t.outcome.ok;
+  const outcome = $derived(record === null ? null : outcomeOf(record));
+  const kind = $derived(outcome?.kind ?? 'pending');
+  const mark = $derived(OUTCOME_MARKS[kind]);
+  const isRead = $derived(record !== null && returnsValue(record.kind));
+  const headline = $derived.by(() => {
+    if (outcome?.kind === 'ok' && isRead) return t.got(valuesText(outcome.values));
+    const { long, meaning } = outcomeWords[kind];
+    return kind === 'unknown' || kind === 'not-applied' ? `${sentence(long)} ${meaning}` : sentence(long);
   });
   const details = $derived.by(() => {
     if (record === null) return '';
-    const hasNotes = standing === 'ok' && !isRead(record) && record.result?.applied !== false;
-    const notes = hasNotes && record.result !== null ? student.result(record.kind, record.result) : '';
+    const notes =
+      kind === 'ok' && !isRead && record.result !== null ? student.result(record.kind, record.result) : '';
     return notes || record.reason;
   });
 </script>
 
-<section class={['card', standing]} aria-labelledby="request-title" data-outcome={standing}>
+<section class={['card', mark]} aria-labelledby="request-title" data-outcome={mark}>
   <h3 id="request-title">
     {request.isMine ? t.yourRequest : t.lastRequest}: <bdi>{request.label}</bdi>
   </h3>
-  <p class="sentence"><OutcomeMark outcome={standing} size={26} />{sentence}</p>
+  <p class="sentence"><OutcomeMark outcome={mark} size={26} />{headline}</p>
   {#if details !== ''}<p>{details}</p>{/if}
-  {#if record !== null && record.error !== null && standing !== 'open'}
-    <p class="error"><samp><Term text={record.error} kind="error" /></samp></p>
+  {#if record !== null && record.error !== null}
+    <p class="error"><samp><Term text={record.error} kind="error" outcomeClass={record.class} /></samp></p>
   {/if}
 </section>
 

@@ -27,14 +27,7 @@ export const lessonWords = {
 
   yourRequest: 'Your request',
   lastRequest: 'Last request at your node',
-  outcome: {
-    open: 'Waiting for an answer…',
-    ok: 'It worked.',
-    fail: 'It failed.',
-    info: 'Outcome unknown. It may or may not have taken effect.',
-  },
   got: (value: string): string => `You got: ${value}`,
-  notApplied: 'Not applied: the value had changed.',
 
   inside: 'Inside your node',
   freePlay: 'Try things yourself',

@@ -1,24 +1,23 @@
 <script lang="ts">
   import type { NodeId } from '../../../../shared/sim/operation.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { askWords as words } from './ask-words.ts';
-  import type { Ask } from './asks.ts';
   import Live from './Live.svelte';
+  import type { RequestLine } from './request-lines.ts';
+  import { wallWords as words } from './words.ts';
 
-  /** Who asked what, and how it ended or how long it waits. */
-  type Props = { readonly asks: readonly Ask[]; readonly names: Readonly<Record<NodeId, string>> };
-  let { asks, names }: Props = $props();
+  /** Who sent which request, and how it ended or how long it has waited. */
+  type Props = { readonly lines: readonly RequestLine[]; readonly names: Readonly<Record<NodeId, string>> };
+  let { lines, names }: Props = $props();
 </script>
 
-<ul aria-label={words.title} translate="no">
-  {#each asks as ask (ask.node)}
-    <li class={ask.end}>
-      <b>{names[ask.node] ?? ask.node}</b>
-      <span class="what">{ask.what}</span>
+<ul aria-label={words.latestRequests} translate="no">
+  {#each lines as { node, label, mark, outcome, seconds } (node)}
+    <li class={mark}>
+      <b>{names[node] ?? node}</b>
+      <span class="what">{label}</span>
       <span class="end">
-        {#if ask.end !== 'gone'}<OutcomeMark outcome={ask.end} size="0.95em" />{/if}
-        <Live text={ask.word} />{#if ask.seconds !== null}<span class="tabular"
-            >{words.seconds(ask.seconds)}</span
+        {#if mark !== 'replaced'}<OutcomeMark outcome={mark} size="0.95em" />{/if}
+        <Live text={outcome} />{#if seconds !== null}<span class="tabular">{words.wholeSeconds(seconds)}</span
           >{/if}
       </span>
     </li>
@@ -61,11 +60,11 @@
     flex: none;
     align-items: center;
     gap: 0.3em;
-    max-width: 12em;
+    max-width: 15em;
     overflow: hidden;
     font-weight: 750;
   }
-  .gone .end {
+  .replaced .end {
     color: var(--ink-soft);
   }
   .ok .end {

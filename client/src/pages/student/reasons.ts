@@ -1,9 +1,10 @@
 import { keysOf, lookUp } from '../../../../shared/base/table.ts';
+import { outcomeOf } from '../../../../shared/describe/outcome.ts';
+import { valueText } from '../../../../shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';
-import { valueText } from '../../text/operations.ts';
-import { fate as t } from './fate-words.ts';
+import { reasonWords as t } from './reason-words.ts';
 import type { Peer } from './contacts.ts';
 
 /** What has to be known of a node to explain what it was asked. */
@@ -51,11 +52,13 @@ export class Reasons {
 
 /** What this node can say about why an operation waits, failed or ended unknown, or why its answer may be old. */
 function reasonOf(record: OperationRecord, node: Node): string {
-  const told = /(?:held|taken) by (\S+)$/.exec(record.error ?? '')?.[1];
-  const holder = record.returned === null && record.kind === 'lock' ? firstInLine(record.key, node) : told;
-  if (holder !== undefined && holder !== node.id) return t.has(holder, record);
+  const outcome = outcomeOf(record);
+  const isInLine = outcome.kind === 'pending' && record.kind === 'lock';
+  const namedHolder = outcome.kind === 'failed' ? outcome.holder : null;
+  const holder = isInLine ? (firstInLine(record.key, node) ?? null) : namedHolder;
+  if (holder !== null && holder !== node.id) return t.has(holder, record);
   const silent = silentOf(node);
-  if (record.returned !== null && record.class === 'ok') {
+  if (outcome.kind === 'ok' || outcome.kind === 'not-applied') {
     return record.kind === 'read' && silent.length > 0 && askedNobody(record, node)
       ? `${t.maybeOld} ${t.noAnswer(silent)}`
       : '';
@@ -71,7 +74,7 @@ function reasonOf(record: OperationRecord, node: Node): string {
  * silent: what a node holds that is cut off may be undone.
  */
 function afterwards(record: OperationRecord, node: Node): string {
-  if (record.returned === null || record.class !== 'info' || silentOf(node).length > 0) return '';
+  if (outcomeOf(record).kind !== 'unknown' || silentOf(node).length > 0) return '';
   if (node.system.hasLeader && node.view.leader === null) return '';
   const held = lookUp(node.view.data, record.key)?.values;
   if (held === undefined || held.length !== 1) return '';

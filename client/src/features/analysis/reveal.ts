@@ -1,0 +1,61 @@
+import { findErrorEntry } from '../../../../shared/describe/error-entry.ts';
+import { outcomeOf, type OutcomeKind } from '../../../../shared/describe/outcome.ts';
+import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
+import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { System } from '../../../../shared/systems/system.ts';
+import { systemFor } from '../../../../shared/systems/system.ts';
+import { judgeWords as words } from './words.ts';
+import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
+
+/** A request's outcome, unless the analysis found that its answer was wrong. */
+type Truth = OutcomeKind | 'lost' | 'stale';
+
+/** An operation as its student saw it, beside what became of it and why. */
+export type Revealed = {
+  readonly operation: OperationRecord;
+  readonly truth: Truth;
+  readonly why: string | null;
+};
+
+/** Each operation of a node: the answer it was given, and the truth. */
+export function revealFor(
+  node: NodeId,
+  operations: readonly OperationRecord[],
+  judgement: RunJudgement,
+  system: System,
+): Revealed[] {
+  const stories = new Map<string, string>();
+  for (const { kind, operations: involved, story } of judgement.mishaps) {
+    const last = involved.at(-1);
+    if (last !== undefined && (kind === 'stale read' || kind === 'resurrected delete'))
+      stories.set(last, story);
+  }
+  return operations
+    .filter((operation) => operation.node === node)
+    .map((operation) => {
+      const truth = truthOf(operation, judgement);
+      return { operation, truth, why: stories.get(operation.id) ?? whyOf(operation, truth, system) };
+    });
+}
+
+function truthOf(operation: OperationRecord, { stale, lost }: RunJudgement): Truth {
+  if (lost.includes(operation.id)) return 'lost';
+  return stale.includes(operation.id) ? 'stale' : outcomeOf(operation).kind;
+}
+
+function whyOf(operation: OperationRecord, truth: Truth, system: System): string | null {
+  switch (truth) {
+    case 'ok':
+      return null;
+    case 'not-applied':
+      return outcomeWords[truth].meaning;
+    case 'failed':
+    case 'unknown': {
+      const { errors } = systemFor(system, operation.key);
+      const entry = findErrorEntry(errors, operation.error ?? '', operation.class);
+      return entry?.when ?? outcomeWords[truth].meaning;
+    }
+    default:
+      return words.truthReasons[truth];
+  }
+}

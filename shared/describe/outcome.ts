@@ -1,0 +1,53 @@
+import type { OperationRecord, Stored } from '../sim/operation.ts';
+import { failureOf, type Failure } from './failure.ts';
+import { valuesOf } from './values.ts';
+
+/** How a request stands, as its client sees it. Every screen describes a request from this. */
+export type RequestOutcome =
+  | { readonly kind: 'pending'; readonly waitedMs: number }
+  | { readonly kind: 'ok'; readonly values: readonly Stored[] }
+  /** A conditional write was answered, but its condition did not hold. */
+  | { readonly kind: 'not-applied' }
+  /** It certainly had no effect. */
+  | ({ readonly kind: 'failed' } & Failure)
+  /** It may have had an effect, or may still have one. */
+  | ({ readonly kind: 'unknown' } & Failure);
+
+export type OutcomeKind = RequestOutcome['kind'];
+
+/** Jepsen's classes, and `open` for a pending request. Counts, payloads and exports use these. */
+export type OutcomeClass = OperationRecord['class'] | 'open';
+
+type Reply = Pick<OperationRecord, 'invoked' | 'returned' | 'class' | 'error' | 'result'>;
+
+/**
+ * The record's class separates `failed` from `unknown`, never the error text: only the client library knows whether
+ * it had sent a write before the same error. `now` is virtual time, and matters only for `waitedMs`.
+ */
+export function outcomeOf(record: Reply, now: number = record.invoked): RequestOutcome {
+  const { invoked, error, result } = record;
+  switch (outcomeClassOf(record)) {
+    case 'open':
+      return { kind: 'pending', waitedMs: Math.max(0, now - invoked) };
+    case 'ok':
+      return result?.applied === false ? { kind: 'not-applied' } : { kind: 'ok', values: valuesOf(result) };
+    case 'fail':
+      return { kind: 'failed', ...failureOf(error ?? '') };
+    case 'info':
+      return { kind: 'unknown', ...failureOf(error ?? '') };
+  }
+}
+
+/** For counting. A write that was not applied is `ok` here, because the system served it. */
+export function outcomeClassOf(record: Pick<Reply, 'returned' | 'class'>): OutcomeClass {
+  return record.returned === null ? 'open' : record.class;
+}
+
+/** The shape and colour that each outcome is drawn with. */
+export const OUTCOME_MARKS: Readonly<Record<OutcomeKind, OutcomeClass>> = {
+  pending: 'open',
+  ok: 'ok',
+  'not-applied': 'fail',
+  failed: 'fail',
+  unknown: 'info',
+};

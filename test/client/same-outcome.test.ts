@@ -1,0 +1,187 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { runInThisContext } from 'node:vm';
+import { flushSync, mount, unmount, type Component } from 'svelte';
+import { beforeAll, expect, test } from 'vitest';
+import { Teller } from '../../client/src/diagrams/spacetime/describe.ts';
+import RequestBubble from '../../client/src/diagrams/stage/scene/RequestBubble.svelte';
+import { operationRows } from '../../client/src/features/analysis/csv.ts';
+import { revealFor } from '../../client/src/features/analysis/reveal.ts';
+import Reveal from '../../client/src/features/analysis/Reveal.svelte';
+import { operationTable } from '../../client/src/features/report/tables.ts';
+import Evidence from '../../client/src/features/slides/Evidence.svelte';
+import OperationList from '../../client/src/pages/console/operations/OperationList.svelte';
+import OperationTable from '../../client/src/pages/replay/OperationTable.svelte';
+import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome.svelte';
+import Operation from '../../client/src/pages/student/Operation.svelte';
+import { requestLinesOf } from '../../client/src/pages/wall/request-lines.ts';
+import RequestLines from '../../client/src/pages/wall/RequestLines.svelte';
+import type { OutcomeKind } from '../../shared/describe/outcome.ts';
+import { valuesOf, valuesText } from '../../shared/describe/values.ts';
+import type { Fold } from '../../shared/engine/door.ts';
+import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
+import { adopt, RELEASED, type Released } from '../../shared/engine/released.ts';
+import { endOf } from '../../shared/recording/recording.ts';
+import { Replay } from '../../shared/recording/replay.ts';
+import { requestsOf } from '../../shared/scene/requests.ts';
+import { Subject } from '../../shared/scene/subject.ts';
+import { isAdministration, type OperationRecord } from '../../shared/sim/operation.ts';
+import { evidenceLine } from '../../shared/teaching/slide-text.ts';
+import { planOf } from '../../shared/teaching/plan.ts';
+import { BUILT_IN } from '../lessons/support.ts';
+import { GOLDEN, golden } from '../support/golden.ts';
+import { PLAIN, run } from '../support/scenes.ts';
+
+type Sample = { readonly record: OperationRecord; readonly fold: Fold };
+/** The words that a screen shows, and its mark if it draws one. */
+type Shown = { readonly text: string; readonly mark?: string | undefined };
+
+const EXPECTED: Record<OutcomeKind, { readonly text: RegExp; readonly mark: string }> = {
+  pending: { text: /^waiting/i, mark: 'open' },
+  ok: { text: /^(OK|succeeded|got|you got|returned|as reported)/i, mark: 'ok' },
+  'not-applied': { text: /^not applied/i, mark: 'fail' },
+  failed: { text: /^failed/i, mark: 'fail' },
+  unknown: { text: /^(outcome )?unknown/i, mark: 'info' },
+};
+const MARKS = ['open', 'ok', 'fail', 'info'];
+const SLIDE_TONES: Record<string, string> = { plain: 'open', good: 'ok', bad: 'fail', warning: 'info' };
+const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], mishaps: [] } as never;
+const lessonPlan = planOf(BUILT_IN[0] as never);
+
+function expectedKind({ returned, class: outcomeClass, result }: OperationRecord): OutcomeKind {
+  if (returned === null) return 'pending';
+  if (outcomeClass === 'ok') return result?.applied === false ? 'not-applied' : 'ok';
+  return outcomeClass === 'fail' ? 'failed' : 'unknown';
+}
+
+/** Renders a component and reads the text of one element and the mark of another. */
+function show<Props extends Record<string, unknown>>(
+  component: Component<Props>,
+  props: Props,
+  textSelector: string,
+  markSelector: string,
+): Shown {
+  const target = document.createElement('div');
+  const instance = mount(component, { target, props });
+  flushSync();
+  const text = target.querySelector(textSelector)?.textContent.trim() ?? '';
+  const marked = target.querySelector(markSelector);
+  const classes = marked?.getAttribute('class')?.split(' ') ?? [];
+  const mark =
+    MARKS.find((name) => classes.includes(name)) ?? SLIDE_TONES[marked?.getAttribute('data-tone') ?? ''];
+  void unmount(instance);
+  return { text, mark: mark ?? 'none' };
+}
+
+/** A proxy, because folds and worlds have private fields. */
+function withField<T extends object>(target: T, name: keyof T, value: unknown): T {
+  return new Proxy(target, {
+    get(_, key) {
+      const found: unknown = key === name ? value : Reflect.get(target, key);
+      return typeof found === 'function' ? (found.bind(target) as unknown) : found;
+    },
+  });
+}
+
+const seen = (record: OperationRecord) => ({ ...record, reason: '', since: '' });
+
+/** Null where a screen leaves the request out. */
+const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
+  'phone in free play': ({ record, fold }) =>
+    show(Operation, { record: seen(record), now: fold.now }, '.word', 'svg'),
+  'phone in a lesson': ({ record }) =>
+    show(RequestOutcome, { request: { label: '', isMine: true, record: seen(record) } }, '.sentence', 'svg'),
+  wall: ({ record, fold }) => {
+    if (isAdministration(record.kind)) return null;
+    const none = new Set<string>();
+    const holdings = { at: new Map() } as never;
+    const context = { operations: [record], now: fold.now, lost: none, people: none, holdings };
+    const shown = show(
+      RequestLines,
+      { lines: requestLinesOf(context, [record.node], 1), names: {} },
+      '.end',
+      'svg',
+    );
+    // The wall shows the value of a read in place of a word.
+    return shown.text === valuesText(valuesOf(record.result)) ? { ...shown, text: 'got' } : shown;
+  },
+  'picture on a slide': ({ record, fold }) => {
+    const alone = withField(fold, 'world', withField(fold.world, 'operations', [record]));
+    const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node) ?? [];
+    return request === undefined
+      ? null
+      : show(RequestBubble, { request, namesSender: false }, '.verdict', '.bubble');
+  },
+  'evidence on a slide': ({ record }) =>
+    show(Evidence, { lines: [evidenceLine(lessonPlan, 'main', record)] }, 'bdi + b', 'svg'),
+  console: ({ record }) => show(OperationList, { operations: [record] }, 'td.outcome', 'svg'),
+  replay: ({ record }) => show(OperationTable, { operations: [record], node: null }, '.mark', '.mark'),
+  'student’s replay': ({ record, fold }) => {
+    const revealed = revealFor(record.node, [record], NO_FINDINGS, fold.plan.system);
+    return show(Reveal, { node: record.node, revealed, onseek: () => undefined }, '.verdict', 'li');
+  },
+  'space-time diagram': ({ record, fold }) => {
+    const line = new Teller(fold).thing({ kind: 'operation', operation: record, node: 0, lane: 0 });
+    return { text: line.split(' · ')[2] ?? '' };
+  },
+  report: ({ record }) => {
+    const page = document.createElement('div');
+    page.innerHTML = operationTable({ operations: [record], judgement: NO_FINDINGS, stretches: [] }, null);
+    return { text: [...page.querySelectorAll('tr')].at(-1)?.children[3]?.textContent ?? '' };
+  },
+};
+
+function loadReleasedEngines(): void {
+  for (const engine of RELEASED.filter((number) => missingEngine({ engine: number }) !== null)) {
+    runInThisContext(
+      readFileSync(path.join(import.meta.dirname, `../../client/public/engines/${engine}.js`), 'utf8'),
+    );
+    const { quorumCallEngines } = globalThis as unknown as { quorumCallEngines: Record<number, Released> };
+    addEngine(adopt(quorumCallEngines[engine]!));
+  }
+}
+
+/** No golden recording has a conditional write whose condition is false. */
+function runWithUnappliedWrite(): Fold {
+  const cas = { at: 5000, do: 'cas', node: 'n1', key: 'colour', expected: 'red', value: 'blue' } as const;
+  const played = run({ system: 'etcd', steps: [cas] });
+  played.at(8000);
+  return played.fold;
+}
+
+let samples: Sample[] = [];
+
+beforeAll(() => {
+  loadReleasedEngines();
+  const recordings = GOLDEN.map(golden).filter(({ header }) => RELEASED.includes(header.engine));
+  const folds = recordings.map((recording) => new Replay(recording).play(endOf(recording)));
+  const all = [...folds, runWithUnappliedWrite()].flatMap((fold) =>
+    fold.world.operations.map((record) => ({ record, fold })),
+  );
+  // Requests that differ only in node, time, key or value are rendered once.
+  const keyOf = ({ record }: Sample): string =>
+    [record.kind, expectedKind(record), record.error, Object.keys(record.result ?? {})].join('|');
+  samples = [...new Map(all.map((sample) => [keyOf(sample), sample])).values()];
+});
+
+test.each(Object.entries(SCREENS))('%s shows the outcome of every golden request', (_, screen) => {
+  const shown = samples.flatMap((sample) => {
+    const result = screen(sample);
+    return result === null ? [] : [{ ...result, record: sample.record, kind: expectedKind(sample.record) }];
+  });
+  const wrong = shown.filter(
+    ({ text, mark, kind }) =>
+      !EXPECTED[kind].text.test(text) || (mark !== undefined && mark !== EXPECTED[kind].mark),
+  );
+  expect(wrong.slice(0, 3)).toEqual([]);
+  expect(new Set(shown.map(({ kind }) => kind))).toEqual(new Set(Object.keys(EXPECTED)));
+  expect(shown.length).toBeGreaterThan(0.8 * samples.length);
+});
+
+test('the CSV export keeps its released names for outcomes', () => {
+  const operations = samples.map(({ record }) => record);
+  const [, ...rows] = operationRows(operations, NO_FINDINGS, null);
+  expect(rows.map((row) => row[3]?.split(' ')[0])).toEqual(
+    operations.map((record) => (record.returned === null ? 'pending' : record.class)),
+  );
+});

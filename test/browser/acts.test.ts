@@ -15,7 +15,7 @@ test('Next act leads the same people to another system, and nobody scans again',
   const [ada] = phones;
   if (ada === undefined) throw new Error('nobody joined');
   await operate(ada, 'Write', 'red');
-  await latestOperation(ada, /write colour = red.*ok/s);
+  await latestOperation(ada, /write colour = red.*OK/s);
   await desk.getByText('colour = red').first().waitFor();
   const nodes = await Promise.all(phones.map(nodeOf));
   const addresses = phones.map((phone) => phone.url());
@@ -38,7 +38,7 @@ test('Next act leads the same people to another system, and nobody scans again',
   await expect.poll(() => desk.getByText('colour = red').count()).toBe(0);
 
   await operate(ada, 'Add', 'apples');
-  await latestOperation(ada, /add apples.*ok/s);
+  await latestOperation(ada, /add apples.*OK/s);
   await desk
     .getByText(/add cart.*apples|apples/)
     .first()

@@ -31,7 +31,7 @@ describe('below a path of another server', () => {
       .waitFor();
     const ana = await opened.student('Ana');
     await operate(ana, 'Write', 'green');
-    await latestOperation(ana, /ok/);
+    await latestOperation(ana, /OK/);
 
     const home = await opened.page('/recordings', { viewport: { width: 1280, height: 800 } });
     await home.locator(`a[href="/quorum/replay/${room.id}"]`).click();

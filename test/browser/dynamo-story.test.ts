@@ -37,9 +37,9 @@ describe('Dynamo: both sides fill the cart', () => {
 
   test('everybody fills one cart', async () => {
     await operate(studentIn('A'), 'Add', 'apples');
-    await latestOperation(studentIn('A'), /add apples.*ok/s);
+    await latestOperation(studentIn('A'), /add apples.*OK/s);
     await operate(studentIn('B'), 'Read');
-    await latestOperation(studentIn('B'), /read cart.*ok.*apples/s);
+    await latestOperation(studentIn('B'), /read cart.*OK.*apples/s);
   });
 
   test('cut in two, both sides go on: split brain', async () => {
@@ -49,8 +49,8 @@ describe('Dynamo: both sides fill the cart', () => {
     await expectAccessible(wall);
     await operate(studentIn('A'), 'Add', 'bread');
     await operate(studentIn('B'), 'Add', 'cheese');
-    await latestOperation(studentIn('A'), /add bread.*ok/s);
-    await latestOperation(studentIn('B'), /add cheese.*ok/s);
+    await latestOperation(studentIn('A'), /add bread.*OK/s);
+    await latestOperation(studentIn('B'), /add cheese.*OK/s);
   });
 
   test('a late student gets in while the partition stands', async () => {
@@ -73,7 +73,7 @@ describe('Dynamo: both sides fill the cart', () => {
       .first()
       .waitFor();
     await expectAccessible(wall);
-    await readUntil(stage.clock, studentIn('A'), /read cart.*ok(?=.*bread)(?=.*cheese)/s);
+    await readUntil(stage.clock, studentIn('A'), /read cart.*OK(?=.*bread)(?=.*cheese)/s);
     await studentIn('A').getByText('2 conflicting values').first().waitFor();
     await expectAccessible(studentIn('A'));
   });
@@ -85,7 +85,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Write the merged value' }).click();
     await dialog.waitFor({ state: 'hidden' });
-    await readUntil(stage.clock, studentIn('B'), /read cart.*ok.*apples, bread, cheese/s);
+    await readUntil(stage.clock, studentIn('B'), /read cart.*OK.*apples, bread, cheese/s);
     await wall.getByText('SPLIT BRAIN').first().waitFor({ state: 'hidden' });
     await wall
       .getByText(/CONFLICTS? *1|1 CONFLICT/)

@@ -53,7 +53,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await button(desk, /^Cut\b( C)?$/).click();
   await desk.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
   await operate(student, 'Write', 'blue');
-  await latestOperation(student, /blue.*ok/s);
+  await latestOperation(student, /blue.*OK/s);
   await desk.getByText('colour = blue').first().waitFor();
   await student.close();
 

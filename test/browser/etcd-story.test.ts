@@ -46,7 +46,7 @@ describe('etcd: two of five are cut off', () => {
 
   test('a write at any node reaches all of them', async () => {
     await operate(studentIn('A'), 'Write', 'red');
-    await latestOperation(studentIn('A'), /write colour = red.*ok.*took \d+ ms/s);
+    await latestOperation(studentIn('A'), /write colour = red.*OK.*took \d+ ms/s);
     for (const page of students) {
       await page.getByRole('region', { name: 'Data on your node' }).getByText('red').waitFor();
     }
@@ -74,10 +74,10 @@ describe('etcd: two of five are cut off', () => {
     await stage.clock.pass(ELECTION_MS);
     await operate(studentIn('A'), 'Write', 'blue');
     await operate(studentIn('B'), 'Write', 'green');
-    await latestOperation(studentIn('B'), /write colour = green.*ok/s);
+    await latestOperation(studentIn('B'), /write colour = green.*OK/s);
     await latestOperation(
       studentIn('A'),
-      /write colour = blue.*info.*(etcdserver: request timed out|context deadline exceeded)/s,
+      /write colour = blue.*unknown.*(etcdserver: request timed out|context deadline exceeded)/s,
     );
     await expectAccessible(studentIn('A'));
   });
@@ -88,7 +88,7 @@ describe('etcd: two of five are cut off', () => {
     await page.reload();
     await page.getByRole('region', { name: 'Your node', exact: true }).waitFor();
     await expect.poll(() => nodeOf(page)).toBe(before);
-    await latestOperation(page, /write colour = blue.*info/s);
+    await latestOperation(page, /write colour = blue.*unknown/s);
     await page.getByRole('region', { name: 'Data on your node' }).getByText('red').waitFor();
     await desk.getByText('5 of 5 here').waitFor();
   });
@@ -98,7 +98,7 @@ describe('etcd: two of five are cut off', () => {
     await page.getByRole('button', { name: 'Options' }).click();
     await page.getByRole('radio', { name: 'serializable' }).check();
     await operate(page, 'Read');
-    await latestOperation(page, /read colour.*ok.*read red/s);
+    await latestOperation(page, /read colour.*OK.*read red/s);
   });
 
   test('healed, everybody holds what the majority wrote', async () => {

@@ -50,8 +50,10 @@ describe('the judge', () => {
     await line(page, /Stale read.*n1 read green at 7\.\d+ s, after the write of blue by n4/s).waitFor();
     const groups = page.getByRole('group', { name: 'By group' });
     await expect.poll(() => groups.getByRole('columnheader').first().innerText()).toBe('Everybody');
-    await expect.poll(() => groups.getByRole('row', { name: /^ok/ }).innerText()).toMatch(/^ok\s+8\b/);
-    await expect.poll(() => groups.getByRole('row', { name: /^fail/ }).innerText()).toMatch(/^fail\s+0\b/);
+    await expect.poll(() => groups.getByRole('row', { name: /^OK/ }).innerText()).toMatch(/^OK\s+8\b/);
+    await expect
+      .poll(() => groups.getByRole('row', { name: /^failed/ }).innerText())
+      .toMatch(/^failed\s+0\b/);
     await page
       .getByRole('img')
       .or(page.getByText('Keys on which replicas differ, over time'))

@@ -31,7 +31,7 @@ describe('a lecture in several clusters', () => {
     await late.getByText('All nodes are taken').waitFor();
     await expectAccessible(late);
     await operate(phone, 'Write', 'red');
-    await latestOperation(phone, /red.*ok/s);
+    await latestOperation(phone, /red.*OK/s);
 
     const forms = Array.from({ length: 4 }, () => ({ system: 'cassandra', nodes: 4 }));
     const act = { kind: 'act', forms, overflow: 'refuse' } as const;
@@ -85,7 +85,7 @@ describe('a lecture in several clusters', () => {
       await results.getByText('etcd (Raft)').waitFor();
       await expect
         .poll(() => results.innerText())
-        .toMatch(/Act 1\s+etcd \(Raft\)[^]*1\s+ok[^]*Act 2\s+Cassandra[^]*4 clusters/);
+        .toMatch(/Act 1\s+etcd \(Raft\)[^]*1\s+OK[^]*Act 2\s+Cassandra[^]*4 clusters/);
       await expectAccessible(page);
     }
     await expect

@@ -13,7 +13,7 @@ describe('a lesson with', () => {
     const { desk } = lesson;
     await desk.getByText('leader: n1').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
-    await latestOperation(lesson.at('n4'), /write colour = red.*ok/s);
+    await latestOperation(lesson.at('n4'), /write colour = red.*OK/s);
     for (const page of lesson.everybody) await holds(page, 'red');
 
     // The old primary takes writes for ten more seconds, which a class must have time for.
@@ -24,18 +24,18 @@ describe('a lesson with', () => {
     await holds(ada, 'gold');
     await choose(ada, (form) => form.getByLabel('w', { exact: true }).selectOption('1'));
     await operate(ada, 'Write', 'blue');
-    await latestOperation(ada, /write colour = blue.*ok/s);
+    await latestOperation(ada, /write colour = blue.*OK/s);
     await holds(ada, 'blue');
     await operate(radia, 'Read');
-    await latestOperation(radia, /read colour.*pending/s);
+    await latestOperation(radia, /read colour.*waiting/s);
 
     await lesson.pace('10×');
-    await latestOperation(radia, /read colour.*ok.*read red/s);
+    await latestOperation(radia, /read colour.*OK.*read red/s);
     await operate(radia, 'Write', 'green', 'motto');
-    await latestOperation(radia, /write motto = green.*ok/s);
-    await latestOperation(grace, /write colour = gold.*info.*timed out/s);
+    await latestOperation(radia, /write motto = green.*OK/s);
+    await latestOperation(grace, /write colour = gold.*unknown.*timed out/s);
     await operate(ada, 'Write', 'blue');
-    await latestOperation(ada, /write colour = blue.*fail.*timed out/s);
+    await latestOperation(ada, /write colour = blue.*failed.*timed out/s);
     await lesson.wallSays(/3 of 5 voters: a majority\. Writes are accepted/);
 
     await lesson.heal();
@@ -56,33 +56,33 @@ describe('a lesson with', () => {
     // n2 is the master of the key's slot, and n5 its replica.
     const [ada, grace] = [lesson.at('n1'), lesson.at('n2')];
     await operate(ada, 'Write', 'red');
-    await latestOperation(ada, /write colour = red.*ok/s);
+    await latestOperation(ada, /write colour = red.*OK/s);
     await holds(lesson.at('n5'), 'red');
 
     // A master goes on alone for the 15 seconds of its node timeout.
     await lesson.pace('1/5');
     await lesson.isolate('n2');
     await operate(grace, 'Write', 'blue');
-    await latestOperation(grace, /write colour = blue.*ok/s);
+    await latestOperation(grace, /write colour = blue.*OK/s);
     await choose(grace, async (form) => {
       await form.getByLabel('wait').check();
       await form.getByLabel('replicas').fill('1');
       await form.getByLabel('timeout').fill('100');
     });
     await operate(grace, 'Write', 'gold');
-    await latestOperation(grace, /write colour = gold.*ok.*on 0 replicas in time/s);
+    await latestOperation(grace, /write colour = gold.*OK.*on 0 replicas in time/s);
     await operate(ada, 'Write', 'green');
-    await latestOperation(ada, /write colour = green.*pending/s);
+    await latestOperation(ada, /write colour = green.*waiting/s);
 
     await lesson.pace('10×');
-    await latestOperation(ada, /write colour = green.*info.*Cluster retry deadline exceeded/s);
+    await latestOperation(ada, /write colour = green.*unknown.*Cluster retry deadline exceeded/s);
     await lesson.wallSays(/All 3 slot ranges are served here/);
     await operate(grace, 'Write', 'blue');
-    await latestOperation(grace, /write colour = blue.*fail.*CLUSTERDOWN The cluster is down/s);
+    await latestOperation(grace, /write colour = blue.*failed.*CLUSTERDOWN The cluster is down/s);
     await operate(ada, 'Read');
-    await latestOperation(ada, /read colour.*ok.*read red/s);
+    await latestOperation(ada, /read colour.*OK.*read red/s);
     await operate(ada, 'Write', 'green', 'motto');
-    await latestOperation(ada, /write motto = green.*ok/s);
+    await latestOperation(ada, /write motto = green.*OK/s);
     await holds(grace, 'gold');
     await expectAccessible(lesson.wall);
     await expectAccessible(grace);
@@ -102,41 +102,41 @@ describe('a lesson with', () => {
     // Two of the key's three replicas, n1 and n2, are on one side; n4 is on the other.
     const [ada, barbara, radia] = [lesson.at('n1'), lesson.at('n3'), lesson.at('n4')];
     await operate(barbara, 'Write', 'red');
-    await latestOperation(barbara, /write colour = red.*ok/s);
+    await latestOperation(barbara, /write colour = red.*OK/s);
     for (const node of ['n1', 'n2', 'n4']) await holds(lesson.at(node), 'red');
 
     // For some 18 seconds nobody is sure that the others are gone.
     await lesson.pace('1/5');
     await lesson.cut();
     await operate(ada, 'Write', 'blue');
-    await latestOperation(ada, /write colour = blue.*ok/s);
+    await latestOperation(ada, /write colour = blue.*OK/s);
     await choose(barbara, (form) => form.getByLabel('consistency').selectOption('QUORUM'));
     await operate(barbara, 'Write', 'gold');
     await latestOperation(
       barbara,
-      /write colour = gold.*info.*Cassandra timeout during SIMPLE write query at consistency QUORUM \(2 replica were required but only 1 acknowledged the write\)/s,
+      /write colour = gold.*unknown.*Cassandra timeout during SIMPLE write query at consistency QUORUM \(2 replica were required but only 1 acknowledged the write\)/s,
     );
     await holds(radia, 'gold');
     await operate(radia, 'Write', 'green');
-    await latestOperation(radia, /write colour = green.*ok/s);
+    await latestOperation(radia, /write colour = green.*OK/s);
 
     await lesson.pace('10×');
     await lesson.inspect('n3', 'thought down', 'n1, n2');
     await operate(barbara, 'Write', 'gold');
     await latestOperation(
       barbara,
-      /write colour = gold.*fail.*Not enough replica available for query at consistency QUORUM \(2 required but only 1 alive\)/s,
+      /write colour = gold.*failed.*Not enough replica available for query at consistency QUORUM \(2 required but only 1 alive\)/s,
     );
     await choose(ada, (form) => form.getByLabel('consistency').selectOption('QUORUM'));
     await operate(ada, 'Read');
-    await latestOperation(ada, /read colour.*ok.*read blue/s);
+    await latestOperation(ada, /read colour.*OK.*read blue/s);
     await lesson.wallSays(/SPLIT BRAIN/);
     await expectAccessible(barbara);
 
     await lesson.heal();
     for (const node of ['n1', 'n2', 'n4']) await holds(lesson.at(node), 'green');
     await operate(ada, 'Read');
-    await latestOperation(ada, /read colour.*ok.*read green/s);
+    await latestOperation(ada, /read colour.*OK.*read green/s);
     const judged = await lesson.judged();
     await judged
       .filter({ hasText: /Stale read.*n1 read blue/s })
@@ -149,20 +149,20 @@ describe('a lesson with', () => {
     const lesson = await Lesson.begin(stage, 'couchdb');
     const [ada, grace, barbara] = [lesson.at('n1'), lesson.at('n2'), lesson.at('n3')];
     await operate(ada, 'Write', 'red');
-    await latestOperation(ada, /write colour = red.*ok.*HTTP 201/s);
+    await latestOperation(ada, /write colour = red.*OK.*HTTP 201/s);
     for (const page of lesson.everybody) await holds(page, 'red');
 
     await lesson.cut();
     await operate(barbara, 'Write', 'green');
-    await latestOperation(barbara, /write colour = green.*ok.*HTTP 201/s);
+    await latestOperation(barbara, /write colour = green.*OK.*HTTP 201/s);
     await operate(barbara, 'Write', 'gold');
-    await latestOperation(barbara, /write colour = gold.*ok.*HTTP 201/s);
+    await latestOperation(barbara, /write colour = gold.*OK.*HTTP 201/s);
     await operate(ada, 'Write', 'blue');
-    await latestOperation(ada, /write colour = blue.*ok.*HTTP 201/s);
+    await latestOperation(ada, /write colour = blue.*OK.*HTTP 201/s);
     await holds(grace, 'blue');
     await choose(grace, (form) => form.getByLabel('rev').fill('1-13dc81345df5802ae2dde1c69bfe78cb'));
     await operate(grace, 'Write', 'black');
-    await latestOperation(grace, /write colour = black.*fail.*409.*Document update conflict/s);
+    await latestOperation(grace, /write colour = black.*failed.*409.*Document update conflict/s);
     await lesson.wallSays(/SPLIT BRAIN/);
 
     await lesson.heal();
@@ -172,7 +172,7 @@ describe('a lesson with', () => {
       await readUntil(
         stage.clock,
         page,
-        /read colour.*ok.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s,
+        /read colour.*OK.*read gold.*conflicts: 2-dada579cb819e9490fd1cffa300ec5d7/s,
       );
     }
     await ada.getByRole('button', { name: 'Merge' }).first().click();
@@ -184,7 +184,7 @@ describe('a lesson with', () => {
     for (const page of lesson.everybody) await holds(page, 'blue + gold');
     await lesson.wall.getByText(/CONFLICTS 1/).waitFor({ state: 'detached' });
     await operate(barbara, 'Read');
-    await latestOperation(barbara, /read colour.*ok.*read blue \+ gold(?!.*conflicts)/s);
+    await latestOperation(barbara, /read colour.*OK.*read blue \+ gold(?!.*conflicts)/s);
     const judged = await lesson.judged();
     await judged
       .filter({ hasText: /Stale read.*n[13] read gold/s })

@@ -55,9 +55,9 @@ describe('the oldest browsers that the build is for', () => {
     const phone = await lesson.page(lesson.room.joinUrl, PHONE, age);
     await join(phone, 'Ada');
     await operate(phone, 'Write', 'red');
-    await latestOperation(phone, /red.*ok/s);
+    await latestOperation(phone, /red.*OK/s);
     await phone.reload();
-    await latestOperation(phone, /red.*ok/s);
+    await latestOperation(phone, /red.*OK/s);
     const check = await lesson.page('/check', PHONE, age);
     await check
       .getByText(/You can join/)

@@ -42,7 +42,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
       await card.click();
       await phone
         .getByRole('region', { name: /^Your request/ })
-        .getByText(/It worked|You got/)
+        .getByText(/Succeeded|You got/)
         .waitFor();
       await expectAccessible(phone);
       await stage.until('the end of the slide', () => view().notes.next.does === 'slide');
@@ -79,7 +79,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await button('Close').click();
   await button('Try things yourself').click();
   await operate(phone, 'Write', 'gold');
-  await latestOperation(phone, /gold.*ok/s);
+  await latestOperation(phone, /gold.*OK/s);
   await expectAccessible(phone);
   expect(room.complaints).toEqual([]);
   await room.close();

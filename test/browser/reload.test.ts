@@ -59,7 +59,7 @@ describe('a reload', () => {
     await desk.getByText('1 of 3 here').waitFor();
     // With the first operation the class has begun, and the wall is no longer for joining.
     await operate(ada, 'Write', 'red');
-    await latestOperation(ada, /write colour = red.*ok/s);
+    await latestOperation(ada, /write colour = red.*OK/s);
     for (const { name, commands, wall: onWall, student } of phases) {
       await give(line, commands);
       await Promise.all([ada.reload(), desk.reload(), wall.reload()]);

@@ -136,6 +136,7 @@ const evidence = times(8, (i) => {
     who: text(40),
     action: text(40),
     outcome: 'fail',
+    outcomeKind: 'failed',
     got: null,
     error: text(90 + i),
   } as const;

@@ -79,7 +79,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await page.goto(`${lesson.origin}${lesson.room.joinUrl}`);
     await join(page, 'Ada');
     await operate(page, 'Write', 'blue');
-    await latestOperation(page, /blue.*ok/s);
+    await latestOperation(page, /blue.*OK/s);
     await page.reload();
     await data(page, 'blue');
     await context.close();
@@ -91,7 +91,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     const page = await plain.student('Ada');
     await expect.poll(() => page.evaluate(() => isSecureContext)).toBe(false);
     await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*ok/s);
+    await latestOperation(page, /red.*OK/s);
     await control.getByText('1 of 3 here').waitFor();
     expect(plain.complaints).toEqual([]);
     await plain.close();
@@ -128,7 +128,7 @@ describe('staying joined through long silences and a restart, in real time', () 
     // The server must really have lost it, or this would prove nothing.
     await desk.getByText('1 of 3 here').waitFor();
     await operate(other, 'Write', 'gold');
-    await latestOperation(other, /gold.*ok/s);
+    await latestOperation(other, /gold.*OK/s);
     await session.send('Debugger.resume');
     await data(page, 'gold');
     await desk.getByText('2 of 3 here').waitFor();
@@ -138,7 +138,7 @@ describe('staying joined through long silences and a restart, in real time', () 
     const desk = await lesson.console();
     const page = await lesson.student('Ada');
     await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*ok/s);
+    await latestOperation(page, /red.*OK/s);
     await page.context().setOffline(true);
     await page
       .getByText(/Connection lost/)
@@ -164,21 +164,21 @@ describe('staying joined through long silences and a restart, in real time', () 
     await desk.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByText('Your node is paused').first().waitFor();
     await operate(page, 'Write', 'violet');
-    await latestOperation(page, /violet.*pending/s);
+    await latestOperation(page, /violet.*waiting/s);
     // An answer that comes late must not be taken for one that never comes.
     await (await connectScreen(lesson.origin, lesson.room.code)).timePasses(2500);
-    await latestOperation(page, /violet.*pending/s);
+    await latestOperation(page, /violet.*waiting/s);
     await page.reload();
-    await latestOperation(page, /violet.*pending/s);
+    await latestOperation(page, /violet.*waiting/s);
     await desk.getByRole('button', { name: 'Resume', exact: true }).first().click();
-    await latestOperation(page, /violet.*ok/s);
+    await latestOperation(page, /violet.*OK/s);
   });
 
   test('a server killed in the middle of a lesson is back with everybody in it', async () => {
     const desk = await lesson.console();
     const page = await lesson.student('Ada');
     await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*ok/s);
+    await latestOperation(page, /red.*OK/s);
     await stage.server.kill();
     await page
       .getByText(/Connection lost/)
@@ -191,7 +191,7 @@ describe('staying joined through long silences and a restart, in real time', () 
       .waitFor({ state: 'hidden' });
     await data(page, 'red');
     await operate(page, 'Write', 'green');
-    await latestOperation(page, /green.*ok/s);
+    await latestOperation(page, /green.*OK/s);
     await desk.getByText('colour = green').first().waitFor();
     await desk.getByText('1 of 3 here').waitFor();
     await desk

@@ -10,7 +10,7 @@ describe('a class that cannot go on', () => {
     const lesson = await stage.open({ system: 'etcd', nodes: 3 });
     const [wall, desk, phone] = [await lesson.wall(), await lesson.console(), await lesson.student('Ada')];
     await operate(phone, 'Write', 'red');
-    await latestOperation(phone, /red.*ok/s);
+    await latestOperation(phone, /red.*OK/s);
     await stage.server.kill();
     const file = path.join(stage.server.dataDir, `${lesson.room.id}.jsonl`);
     const whole = readFileSync(file, 'utf8');
@@ -32,7 +32,7 @@ describe('a class that cannot go on', () => {
 
     writeFileSync(file, whole);
     await phone.getByRole('region', { name: 'Your node', exact: true }).waitFor();
-    await latestOperation(phone, /red.*ok/s);
+    await latestOperation(phone, /red.*OK/s);
     await desk.getByText('1 of 3 here').waitFor();
     await wall.getByRole('heading', { name: 'Everybody can write.' }).waitFor();
     expect(lesson.complaints).toEqual([]);

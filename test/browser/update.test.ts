@@ -25,7 +25,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     const dock = page.getByRole('region', { name: 'Do something' });
     await dock.getByRole('textbox').fill(value);
     await dock.getByRole('button', { name: /^Write/ }).click();
-    await latestOperation(page, new RegExp(`${value}.*ok`, 's'));
+    await latestOperation(page, new RegExp(`${value}.*OK`, 's'));
   }
 
   const holds = (page: Page, value: string): Promise<void> =>
@@ -48,7 +48,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     const barbara = await lesson.student('Barbara');
     for (const page of [grace, barbara]) {
       await operate(page, 'Write', 'green');
-      await latestOperation(page, /green.*ok/s);
+      await latestOperation(page, /green.*OK/s);
     }
     await holds(before, 'green');
 

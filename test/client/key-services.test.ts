@@ -53,7 +53,7 @@ test('what each side can do with which key is in words on the console and on the
   cleanup();
   for (const side of situation.sides) {
     const bloc = { name: side.groups.join(), groups: side.groups, nodes: side.nodes, side };
-    render(BlocCard, { bloc, holdings, asks: [], names: {}, leaders: [] });
+    render(BlocCard, { bloc, holdings, requests: [], names: {}, leaders: [] });
     const shut = holdings.keys.filter((key) => side.keys[key] === 'none').length;
     const card = within(screen.getByRole('region', { name: bloc.name }));
     expect(card.queryAllByText(clusterWords.keyServices.none)).toHaveLength(shut);

@@ -70,10 +70,10 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(5000);
     await phone.activity({ card });
-    expect(text()).toContain('It worked.');
+    expect(text()).toContain('Succeeded.');
     await tap('Paint it red');
     await phone.activity({});
-    expect(text()).not.toContain('It worked.');
+    expect(text()).not.toContain('Succeeded.');
   });
 
   test('is retried under its ref while it is offered, and no longer', async () => {

@@ -38,13 +38,13 @@ test('every act has its system by name, what became of its writes, and the way t
   // Titles are in the files of the systems, which take their time to come.
   await screen.findByText('Cassandra');
   const [first, , , , , second] = screen.getAllByRole('listitem');
-  expect(textOf(first)).toBe('Act 1 etcd (Raft) Key–value Replay 9 ok 7 fail 0 info 0 lost');
+  expect(textOf(first)).toBe('Act 1 etcd (Raft) Key–value Replay 9 OK 7 failed 0 unknown 0 lost');
   expect(textOf(second)).toBe(
-    'Act 2 Cassandra Key–value, 20 clusters Replay 16 ok 0 fail 1 info 5 lost 2 conflicts',
+    'Act 2 Cassandra Key–value, 20 clusters Replay 16 OK 0 failed 1 unknown 5 lost 2 conflicts',
   );
   const links = screen.getAllByRole('link', { name: /^Replay of act/ });
   expect(links.map((link) => link.getAttribute('href'))).toEqual([`/replay/${ID}`, `/replay/${ID}-2-1`]);
-  expect(screen.getAllByRole('term').map(textOf)).toEqual(['ok', 'fail', 'info', 'lost']);
+  expect(screen.getAllByRole('term').map(textOf)).toEqual(['OK', 'failed', 'unknown', 'lost']);
 });
 
 test('a class of one act needs no numbers, and one in which nobody wrote says so', async () => {

@@ -86,7 +86,7 @@ test('an unknown outcome has its word, the literal error and what it means', asy
   connection.say('frame', cluster.frame(20_000));
   await tick();
   const history = screen.getByRole('region', { name: 'Your operations' });
-  expect(within(history).getByText('info')).toBeDefined();
+  expect(within(history).getByText('unknown')).toBeDefined();
   expect(within(history).getByText(/etcdserver: request timed out|context deadline exceeded/)).toBeDefined();
   expect(within(history).getByText('We don’t know whether “red” was saved.')).toBeDefined();
   expect(announcements.polite.text).toMatch(/^We don’t know whether “red” was saved\. 1 of 3 nodes answers/);
@@ -161,7 +161,7 @@ test('the end of the class leaves the screen readable, with the way to the repla
     expect(link.getAttribute('href')).toBe('/replay/2026-01-01-abcdefgh?node=n2');
   });
   const summary = await screen.findByRole('region', { name: 'What happened to the writes' });
-  expect(within(summary).getByText('2').parentElement?.textContent).toMatch(/2\s*info/);
+  expect(within(summary).getByText('2').parentElement?.textContent).toMatch(/2\s*unknown/);
   vi.unstubAllGlobals();
   expect(screen.queryByRole('button', { name: 'Write' })).toBeNull();
 });

@@ -127,7 +127,7 @@ describe('what each side holds', () => {
     played.give({ kind: 'cut', from: { nodes: others }, to: { nodes: [...owners] }, oneWay: false }, 20_000);
     played.ask(others[0] ?? '', add('figs'), 3000);
     expect(held(played, others)).toEqual({ cart: 'figs' });
-    expect(asked(played, others)).toEqual([`${others[0]} adds figs: saved`]);
+    expect(asked(played, others)).toEqual([`${others[0]} Add figs: OK`]);
   });
 });
 
@@ -274,11 +274,17 @@ test('a part of the cluster says its people’s names, and an old leader that it
   const { blocs } = blocsOf(groupsIn(played), assess(played.fold).sides);
   const [bloc] = blocs;
   if (bloc === undefined) throw new Error('there is no part');
-  const asks = [
-    { id: 'n1-1', node: 'n1', what: 'writes blue', end: 'open', word: 'waits', seconds: 3 },
+  const requests = [
+    { node: 'n1', label: 'Write blue', mark: 'open', outcome: 'waiting', seconds: 3 },
   ] as const;
-  render(BlocCard, { bloc, holdings: holdingsOf(played.fold), asks, names: { n1: 'Ana' }, leaders: ['n2'] });
+  render(BlocCard, {
+    bloc,
+    holdings: holdingsOf(played.fold),
+    requests,
+    names: { n1: 'Ana' },
+    leaders: ['n2'],
+  });
   const card = within(screen.getByRole('region', { name: 'Group A' }));
-  for (const text of ['cannot write', 'Ana', 'waits', '3 s', 'n2 thinks it’s the leader'])
+  for (const text of ['cannot write', 'Ana', 'waiting', '3 s', 'n2 thinks it’s the leader'])
     expect(card.getByText(text)).toBeTruthy();
 });

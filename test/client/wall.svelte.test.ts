@@ -109,11 +109,11 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
       .map(({ subject, did }) => `${subject} ${did}`)
       .join(', ');
   expect(sentence([lost, refused, lost, silent])).toBe(
-    '2 clusters lost writes, 1 refused them, 1 left them unanswered',
+    '2 clusters lost writes, 1 had failed writes, 1 had unknown outcomes',
   );
-  expect(sentence([refused])).toBe('1 cluster refused writes');
+  expect(sentence([refused])).toBe('1 cluster had failed writes');
   expect(sentence([cluster(1, { conflicts: 1 }), refused])).toBe(
-    '1 cluster holds conflicting values, 1 refused writes',
+    '1 cluster holds conflicting values, 1 had failed writes',
   );
   expect(sentence([cluster(1), cluster(2, null)])).toBe('2 clusters are ready');
   expect(sentence([cluster(1), cluster(2, { writes: writes({ ok: 1 }) })])).toBe(
@@ -121,8 +121,8 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   );
   expect([lost, refused, silent, cluster(1), cluster(1, null)].map(fateText)).toEqual([
     '2 lost',
-    '3 fail',
-    '2 info',
+    '3 failed',
+    '2 unknown',
     'quorum',
     '…',
   ]);

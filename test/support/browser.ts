@@ -286,7 +286,7 @@ export async function readUntil(clock: SteppedClock, page: Page, text: RegExp): 
   const answer = async (): Promise<string> => {
     await operate(page, 'Read');
     await clock.pass(1000);
-    await latestOperation(page, /read .*ok/s);
+    await latestOperation(page, /read .*OK/s);
     return (await latest(page).textContent()) ?? '';
   };
   await expect.poll(answer).toMatch(text);

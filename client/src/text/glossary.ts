@@ -111,6 +111,7 @@ const WORDS: Readonly<Record<string, string>> = {
   replicas: 'These nodes replicate this one. If it fails, one of them takes over (failover).',
   'cluster state':
     'In the “fail” state the node rejects all requests, because some keys have no master or it can reach too few masters.',
+  fail: 'A majority of the masters agree that these nodes have failed.',
   'fail?':
     'This node suspects that these nodes have failed, and is checking whether the other masters agree.',
   'config epoch': 'When two masters claim the same slots, the higher config epoch wins.',

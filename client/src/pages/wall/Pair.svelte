@@ -24,7 +24,7 @@
   const told = $derived(
     clusters.map((cluster, index): Told => {
       const fate = fateOf(cluster);
-      return { fate, subject: names[index] ?? '', did: words.did[fate](1, false) };
+      return { fate, subject: names[index] ?? '', did: words.did[fate](1) };
     }),
   );
 </script>

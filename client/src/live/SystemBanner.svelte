@@ -16,7 +16,7 @@
     <Icon path={plug} size={22} />
     <p>
       {connection.status.kind === 'lost' && connection.status.because === 'draining'
-        ? common.gone.draining
+        ? common.connection.draining
         : common.connection.lost}
     </p>
   </div>

@@ -9,9 +9,6 @@ export const common = {
   reload: 'Reload the page',
   close: 'Close',
   news: 'Notifications',
-  copy: 'Copy',
-  copied: 'Copied',
-  selected: 'Selected. Copy it with the keyboard or a long press.',
   group: (name: string) => (/^group\b/i.test(name) ? name : `Group ${name}`),
   noGroup: 'No group',
   theme: 'Appearance',
@@ -27,6 +24,7 @@ export const common = {
     offline: 'offline',
     stopped: 'stopped',
     lost: 'Connection lost. This is not part of the exercise. Reconnecting…',
+    draining: 'The server is restarting. You’ll be back in a moment…',
     back: 'Reconnected. You’re up to date.',
     unreachable: 'Can’t reach the server. Trying again…',
     test: 'Test my connection',
@@ -59,16 +57,6 @@ export const common = {
       default:
         return unreachable(obstacle);
     }
-  },
-
-  gone: {
-    superseded: 'You opened this classroom in another tab or device.',
-    removed: 'Your instructor removed you from this classroom.',
-    blocked: 'Your instructor blocked this device.',
-    ended: 'This classroom has ended.',
-    draining: 'The server is restarting. You’ll be back in a moment…',
-    rotated: 'The instructor link has been replaced, so this page can no longer control the class.',
-    flooding: 'The server disconnected this page because it sent too many requests.',
   },
 
   /** Reasons why a request was refused. None of these changed anything. */
@@ -106,6 +94,9 @@ const ROLES: Readonly<Record<string, string | undefined>> = {
 /** Words that no phone of a student needs: they stay out of its page. */
 export const pages = {
   loading: 'Loading…',
+  copy: 'Copy',
+  copied: 'Copied',
+  selected: 'Selected. Copy it with the keyboard or a long press.',
   tryAgain: 'Try again',
   notFoundTitle: 'Page not found',
   notFoundText: 'Check the address, or go to the home page.',

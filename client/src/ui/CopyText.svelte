@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
+  import { pages } from '../text/common.ts';
   import { copyText } from './copy.ts';
   import { announce } from './announce.svelte.ts';
   import Button from './Button.svelte';
@@ -21,13 +21,13 @@
   async function take(): Promise<void> {
     if (await copyText(text)) {
       copied = true;
-      announce(common.copied);
+      announce(pages.copied);
       setTimeout(() => (copied = false), 2500);
       return;
     }
     field?.focus();
     field?.select();
-    announce(common.selected);
+    announce(pages.selected);
   }
 </script>
 
@@ -41,12 +41,12 @@
     aria-label={label}
     onfocus={() => field?.select()}
   />
-  <Button {size} onclick={take} aria-label="{common.copy}: {label}">
+  <Button {size} onclick={take} aria-label="{pages.copy}: {label}">
     {#snippet icon()}{#if copied}<Icon path={check} size={18} />{:else}<Icon
           path={copy}
           size={18}
         />{/if}{/snippet}
-    {copied ? common.copied : common.copy}
+    {copied ? pages.copied : pages.copy}
   </Button>
 </div>
 

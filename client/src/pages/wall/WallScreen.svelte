@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import { announce } from '../../ui/announce.svelte.ts';
-  import { common } from '../../text/common.ts';
+  import { goneWords } from '../../text/gone.ts';
   import { wallWords as words } from './words.ts';
   import { questionWords } from '../../text/questions.ts';
   import { refusalText } from '../../text/refusals.ts';
@@ -95,7 +95,7 @@
     if (room === null) return words.notFound;
     if (watch !== null && watch.failure !== null) return words.failed(watch.failure);
     if (status?.kind === 'refused') return refusalText(status);
-    return status?.kind === 'gone' ? common.gone[status.reason] : null;
+    return status?.kind === 'gone' ? goneWords[status.reason] : null;
   });
   const textMin = $derived(Math.max(20, Math.min(36, height * 0.026)));
   /** Which of several clusters is shown alone. */

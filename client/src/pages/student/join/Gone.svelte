@@ -1,5 +1,6 @@
 <script lang="ts">
   import { common } from '../../../text/common.ts';
+  import { goneWords } from '../../../text/gone.ts';
   import { later as t } from '../later-words.ts';
   import type { StudentState } from '../student-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -13,7 +14,7 @@
 
   const status = $derived(student.connection.status);
   const reason = $derived(status.kind === 'gone' || status.kind === 'refused' ? status.reason : null);
-  const text = $derived(status.kind === 'gone' ? common.gone[status.reason] : (codeError ?? ''));
+  const text = $derived(status.kind === 'gone' ? goneWords[status.reason] : (codeError ?? ''));
 
   function joinAgain(): void {
     student.forget();

@@ -3,6 +3,7 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import type { Deciding } from '../../../shared/teaching/deciding.ts';
 import { operationText, optionsText } from './operations.ts';
+import { counted } from './format.ts';
 
 /** The question that a class is asked, as the server tells it. */
 export type ToldQuestion = NonNullable<ServerPayload<'question'>['question']>;
@@ -16,7 +17,7 @@ export const questionWords = {
   second: 'Talk to your neighbours, then vote again.',
   untried: 'Nobody tried it, so no answer is right or wrong.',
   happened: 'What happened',
-  clusters: (count: number) => (count === 1 ? 'in 1 cluster' : `in ${count} clusters`),
+  clusters: (count: number) => `in ${counted(count, { one: 'cluster', other: 'clusters' })}`,
   /** The operation that decided it, in a sentence. */
   by: ({ node, request, got, class: end, error }: Deciding): string => {
     const what = operationText(request) + optionsText(request.options ?? null);

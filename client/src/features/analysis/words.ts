@@ -7,6 +7,7 @@ import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts'
 import type { Move } from '../../../../shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
+import { formatCommaList } from '../../text/lists.ts';
 
 const OPERATIONS = { one: 'operation', other: 'operations' };
 const MESSAGES = { one: 'message', other: 'messages' };
@@ -26,7 +27,7 @@ const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
 };
 
 function modelsOf(verdicts: readonly Verdict[]): string {
-  return verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]).join(', ');
+  return formatCommaList(verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]));
 }
 
 /** Words of the judge: verdicts, scorecard, what-if, report. */

@@ -1,7 +1,7 @@
 import type { Section, SlideContent, VoteResult } from '../../../../shared/teaching/slide.ts';
-import { counted, LOCALE } from '../../text/format.ts';
+import { counted } from '../../text/format.ts';
+import { formatList } from '../../text/lists.ts';
 
-const lists = new Intl.ListFormat(LOCALE);
 const clusters = (count: number): string => counted(count, { one: 'cluster', other: 'clusters' });
 
 /** Text on slides. It is read from the last row, so keep it short. */
@@ -34,8 +34,8 @@ export const slideWords = {
       : counted(count, { one: 'student has joined', other: 'students have joined' }),
 
   waitingToTap: (who: readonly string[], button: string): string =>
-    `Paused: waiting for ${lists.format(who)} to tap “${button}”`,
-  waitingFor: (who: readonly string[]): string => `Paused: waiting for ${lists.format(who)}`,
+    `Paused: waiting for ${formatList(who)} to tap “${button}”`,
+  waitingFor: (who: readonly string[]): string => `Paused: waiting for ${formatList(who)}`,
   waitingForMany: (nodes: number): string => `Paused: waiting for ${nodes} nodes. Check your phone.`,
   deciding: (count: number): string =>
     `${counted(count, { one: 'student is', other: 'students are' })} deciding. Check your phone.`,

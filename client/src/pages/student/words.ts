@@ -1,6 +1,6 @@
 import { valuesOf, valuesText } from '../../../../shared/describe/values.ts';
 import type { OperationKind, OptionValue, Result } from '../../../../shared/sim/operation.ts';
-import { counted, duration } from '../../text/format.ts';
+import { counted, duration, plural } from '../../text/format.ts';
 import { optionText, resultNotes } from '../../text/operations.ts';
 
 /** The words of a student's own node. Only the real connection is spoken of in other words than the exercise. */
@@ -20,9 +20,9 @@ export const student = {
   /** Sentences on where the node stands, as far as it can know: none of them tells who is cut off from whom. */
   standing: {
     leads: (answered: number, others: number) =>
-      `You are the leader. ${answered} of ${others} other nodes responded in the last 3 s.`,
+      `You are the leader. ${answered} of ${counted(others, { one: 'other node', other: 'other nodes' })} responded in the last 3 s.`,
     leadsAlone: (others: number) =>
-      `You think you are the leader, but none of the ${others} other nodes responded in the last 3 s.`,
+      `You think you are the leader, but ${plural(others, { one: 'the other node has not', other: `none of the ${others} other nodes` })} responded in the last 3 s.`,
     leadsQuietly: 'You are the leader. No messages have arrived in the last 3 s.',
     leadersByKey: 'Each range of keys has its own leader, which orders the writes to it.',
     follows: (leader: string, age: string) => `Your leader is ${leader}, last heard ${age} ago.`,

@@ -1,22 +1,23 @@
 import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-import { counted, LOCALE } from '../../text/format.ts';
+import { counted, plural } from '../../text/format.ts';
 import type { Fate } from './headline-look.ts';
+import { formatList } from '../../text/lists.ts';
 
 const NAMED_MAX = 4;
-const lists = new Intl.ListFormat(LOCALE);
 
 /** What clusters have done, after their number. */
 const DID: Readonly<Record<Fate, (count: number) => string>> = {
   lost: (): string => 'lost writes',
-  conflicts: (count: number): string => `${count === 1 ? 'holds' : 'hold'} conflicting values`,
+  conflicts: (count: number): string =>
+    `${plural(count, { one: 'holds', other: 'hold' })} conflicting values`,
   'split-brain': (count: number): string =>
-    `${count === 1 ? 'accepts' : 'accept'} writes on more than one side`,
+    `${plural(count, { one: 'accepts', other: 'accept' })} writes on more than one side`,
   fail: (): string => `had ${outcomeWords.failed.short} writes`,
   info: (): string => `had ${outcomeWords.unknown.short} outcomes`,
   'no-quorum': (): string => 'cannot write',
   ok: (): string => 'accepted every write',
-  ready: (count: number): string => (count === 1 ? 'is ready' : 'are ready'),
-  unseen: (count: number): string => (count === 1 ? 'begins' : 'begin'),
+  ready: (count: number): string => plural(count, { one: 'is ready', other: 'are ready' }),
+  unseen: (count: number): string => plural(count, { one: 'begins', other: 'begin' }),
 };
 
 /** Words of the wall. They are read from the last row: few and plain ones. */
@@ -48,7 +49,10 @@ export const wallWords = {
   apart: (who: string): string => `${who} accept writes independently.`,
   healing: 'The partition has healed. Replicas still differ.',
   meet: (keys: number): string =>
-    keys === 1 ? 'Conflict: choose which value to keep.' : 'Conflicts: choose which values to keep.',
+    plural(keys, {
+      one: 'Conflict: choose which value to keep.',
+      other: 'Conflicts: choose which values to keep.',
+    }),
 
   signs: { can: '✓', partly: '◐', 'not yet': '…', cannot: '✕' },
   short: { can: 'can write', partly: 'some data', 'not yet': 'not yet', cannot: 'cannot write' },
@@ -81,7 +85,7 @@ export const wallWords = {
   held: 'EYES UP',
   heldText: 'Time is paused.',
   deciding: (nodes: readonly string[]): string =>
-    `Time is paused while ${nodes.length > NAMED_MAX ? `${nodes.length} nodes` : lists.format(nodes)} ${nodes.length === 1 ? 'decides' : 'decide'}.`,
+    `Time is paused while ${nodes.length > NAMED_MAX ? `${nodes.length} nodes` : formatList(nodes)} ${plural(nodes.length, { one: 'decides', other: 'decide' })}.`,
   replay: 'Open the replay',
   ended: 'This class is over. Its recording can be replayed.',
   over: 'This class is over',

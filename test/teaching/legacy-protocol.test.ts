@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EXAMPLE, write } from './example.ts';
-import { Screen, VirtualClass } from './virtual-class.ts';
+import { VirtualClass, type Screen } from './virtual-class.ts';
 
 test('each old event arrives just before the one that has replaced it', async () => {
   const room = await VirtualClass.open(EXAMPLE, 1);

@@ -40,7 +40,9 @@ class SteppedServer implements TestServer {
     vi.spyOn(platform, 'randomInt').mockImplementation((bound) =>
       bound === SEED_BOUND ? SEED : randomInt(bound),
     );
-    this.#server = await startServer(path.join(import.meta.dirname, '../..'), this.clock, this.#env);
+    // Stepped time runs faster than a reloaded page reconnects, and its student must not count as away meanwhile.
+    const env = { AWAY_AFTER_MS: '30000', ...this.#env };
+    this.#server = await startServer(path.join(import.meta.dirname, '../..'), this.clock, env);
   }
 
   async stop(): Promise<void> {

@@ -1,11 +1,12 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
-// `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `fuzz`.
-// docs/internals/testing.md says which suite a new test belongs to.
+// `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `sweeps`
+// and `fuzz`, which belong to `npm run fuzz`. docs/internals/testing.md says which suite a new test belongs to.
 const integration = [
   'test/**/*.integration.test.ts',
   'test/simulation/**/*.test.ts',
@@ -15,6 +16,17 @@ const browser = ['test/browser/**/*.test.ts'];
 const ui = ['test/client/**/*.test.ts'];
 const uiIntegration = ['test/client/**/*.integration.test.ts'];
 const superseded = ['test/engines/superseded/**/*.test.ts'];
+
+/** The test files that have a full size: those with a sampled sweep or with property tests. */
+const sweeps = readdirSync(path.join(import.meta.dirname, 'test'), { encoding: 'utf8', recursive: true })
+  .map((file) => `test/${file.replaceAll(path.sep, '/')}`)
+  .filter((file) => file.endsWith('.test.ts'))
+  .filter((file) =>
+    /from '(fast-check|.*\/support\/(fuzz-)?sweep\.ts)'/.test(
+      readFileSync(path.join(import.meta.dirname, file), 'utf8'),
+    ),
+  );
+const nodeSetup = ['./test/support/property-seed.ts'];
 
 const uiOptions = {
   environment: 'happy-dom',
@@ -44,6 +56,7 @@ export default defineConfig({
           name: 'node',
           include: ['test/**/*.test.ts'],
           exclude: [...integration, ...browser, ...ui, ...superseded],
+          setupFiles: nodeSetup,
         },
       },
       {
@@ -72,7 +85,12 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'integration', include: integration, exclude: [...browser, ...ui] },
+        test: {
+          name: 'integration',
+          include: integration,
+          exclude: [...browser, ...ui],
+          setupFiles: nodeSetup,
+        },
       },
       {
         extends: true,
@@ -84,6 +102,10 @@ export default defineConfig({
           // Browsers would slow down the other projects' tests, some of which measure time.
           sequence: { groupOrder: 1 },
         },
+      },
+      {
+        extends: true,
+        test: { name: 'sweeps', include: sweeps, env: { FULL_SWEEPS: '1' }, testTimeout: 900_000 },
       },
       {
         extends: true,

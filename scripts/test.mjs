@@ -12,10 +12,10 @@ import { BROWSER, HAPROXY, locate, REDIS } from './test-tools.mjs';
 const SUITES = {
   quick: ['node', 'ui'],
   integration: ['integration', 'ui-integration', 'superseded', 'browser'],
-  fuzz: ['fuzz'],
+  fuzz: ['sweeps', 'fuzz'],
 };
 /** The programs that a project needs besides Node. These projects also need a build. */
-const TOOLS = { integration: [REDIS, HAPROXY], browser: BROWSER, fuzz: REDIS };
+const TOOLS = { integration: [REDIS, HAPROXY], browser: BROWSER, sweeps: REDIS, fuzz: REDIS };
 
 const couldNotRun = '0 passed, 1 failed, 0 skipped\n';
 
@@ -37,9 +37,19 @@ function valuesOf(option) {
   });
 }
 
+function withoutOption(option) {
+  return args.filter((arg, i) => arg !== option && args[i - 1] !== option && !arg.startsWith(`${option}=`));
+}
+
+/** The projects named by `--project`, or else those of the suite. `--project '!browser'` leaves one out. */
+function chooseProjects() {
+  const values = valuesOf('--project');
+  const named = values.filter((value) => !value.startsWith('!'));
+  return (named.length > 0 ? named : SUITES[suite]).filter((project) => !values.includes(`!${project}`));
+}
+
 async function prepareAndRun() {
-  const chosen = valuesOf('--project');
-  const projects = chosen.length > 0 ? chosen : SUITES[suite];
+  const projects = chooseProjects();
   const tools = [...new Set(projects.flatMap((project) => TOOLS[project] ?? []))];
   const found = Object.fromEntries(tools.map((tool) => [tool.variable, locate(tool, install)]));
   if (Object.values(found).includes(undefined)) return { code: 1, summary: couldNotRun };
@@ -50,13 +60,13 @@ async function prepareAndRun() {
   // Many quick tests wait for sockets and timers, so one more worker than cores keeps the cores busy.
   const workers = os.availableParallelism() + (suite === 'quick' ? 1 : 0);
   const defaults = [
-    ...(chosen.length > 0 ? [] : projects.map((project) => `--project=${project}`)),
+    ...projects.map((project) => `--project=${project}`),
     ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${workers}`]),
   ];
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-test-'));
   try {
     const file = path.join(folder, 'summary');
-    const code = await runVitest([...defaults, ...args], {
+    const code = await runVitest([...defaults, ...withoutOption('--project')], {
       ...process.env,
       ...found,
       TEST_SUMMARY_FILE: file,

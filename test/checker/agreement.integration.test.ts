@@ -18,34 +18,35 @@ import {
 } from '../support/checker/agreement.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
+import { sweepSize } from '../support/sweep.ts';
 
-test('20,000 small histories of all models are judged as the brute force judges them', () => {
+test('small histories of all models are judged as the brute force judges them', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(linearizability(), { first: 1, count: 20_000 }, seen)).toBeNull();
+  expect(firstDisagreement(linearizability(), { first: 1, count: sweepSize(20_000, 7000) }, seen)).toBeNull();
   for (const model of MODELS) {
     expect(seen.get(`${model} ok`), model).toBeGreaterThan(100);
     expect(seen.get(`${model} violated`), model).toBeGreaterThan(100);
   }
 });
 
-test('2,000 small histories are judged against the weaker models as the brute force judges them', () => {
+test('small histories are judged against the weaker models as the brute force judges them', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(weakerRegisters, { first: 1, count: 2000 }, seen)).toBeNull();
+  expect(firstDisagreement(weakerRegisters, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const [name, count] of seen) expect(count, name).toBeGreaterThan(10);
 });
 
-test('2,000 small histories of sets and lists are judged against the weaker models as the brute force judges them', () => {
+test('small histories of sets and lists are judged against the weaker models as the brute force judges them', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(weakerCollections, { first: 1, count: 2000 }, seen)).toBeNull();
+  expect(firstDisagreement(weakerCollections, { first: 1, count: sweepSize(2000, 1400) }, seen)).toBeNull();
   for (const model of WEAKER) {
     expect(seen.get(`${model} ok`), model).toBeGreaterThan(10);
     expect(seen.get(`${model} violated`), model).toBeGreaterThan(10);
   }
 });
 
-test('2,000 small histories of counters and banks are judged against the weaker models as the brute force judges them', () => {
+test('small histories of counters and banks are judged against the weaker models as the brute force judges them', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(weakerSums, { first: 1, count: 2000 }, seen)).toBeNull();
+  expect(firstDisagreement(weakerSums, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const model of OF_SUMS) {
     expect(seen.get(`counter ${model} ok`), model).toBeGreaterThan(10);
     expect(seen.get(`counter ${model} violated`), model).toBeGreaterThan(10);
@@ -53,23 +54,30 @@ test('2,000 small histories of counters and banks are judged against the weaker 
   }
 });
 
-test('2,000 small histories of locks are judged against the weaker models as the brute force judges them', () => {
+test('small histories of locks are judged against the weaker models as the brute force judges them', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(weakerLocks, { first: 1, count: 2000 }, seen)).toBeNull();
+  expect(firstDisagreement(weakerLocks, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const model of WEAKER.filter((each) => each !== 'eventual')) {
     expect(seen.get(`${model} ok`), model).toBeGreaterThan(10);
     expect(seen.get(`${model} violated`), model).toBeGreaterThan(10);
   }
 });
 
-test('3,000 small histories of all models have one order exactly when the brute force finds one', () => {
+test('small histories of all models have one order exactly when the brute force finds one', () => {
   const seen = new Map<string, number>();
-  expect(firstDisagreement(oneOrder, { first: 1, count: 3000 }, seen)).toBeNull();
+  expect(firstDisagreement(oneOrder, { first: 1, count: sweepSize(3000, 1200) }, seen)).toBeNull();
   for (const model of MODELS) {
     expect(seen.get(`${model} ok`), model).toBeGreaterThan(10);
     expect(seen.get(`${model} violated`), model).toBeGreaterThan(10);
   }
 });
+
+test.each([7440, 21_503, 44_372])(
+  'seed %i, a bank history that was once misjudged, has one order',
+  (seed) => {
+    expect(firstDisagreement(oneOrder, { first: seed, count: 1 })).toBeNull();
+  },
+);
 
 describe('a checker that is wrong is caught', () => {
   const wrong: readonly (readonly [string, Judge])[] = [
@@ -118,7 +126,7 @@ describe('a checker that is wrong is caught', () => {
 
 test('a witness is broken, and legal once any one of its operations is forgotten', () => {
   let witnesses = 0;
-  for (let seed = 1; witnesses < 400; seed++) {
+  for (let seed = 1; witnesses < sweepSize(400); seed++) {
     const model = MODELS[seed % MODELS.length] ?? 'register';
     const history = prepareLines(model, randomHistory(model, createChance(seed)));
     for (const part of partition(model, history.operations)) {

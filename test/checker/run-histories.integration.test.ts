@@ -13,6 +13,7 @@ import { historyOf } from '../../shared/histories/judgeable.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { sweepRow } from '../support/sweep.ts';
 
 const NONE = { availability: null, window: null };
 const root = path.join(import.meta.dirname, '../..');
@@ -53,14 +54,19 @@ function verdicts(script: Script) {
 
 const SYSTEMS = ['etcd', 'riak', 'last-write-wins'];
 
-describe.each(WORKLOADS.map(({ id }) => id))('the history of a class with the workload %s', (workload) => {
-  test.each(SYSTEMS)('of %s is judged as the class is', (system) => {
-    const { judgement, ofFile } = verdicts(scriptOf(system, workload));
-    expect(judgement.untested).toEqual([]);
-    expect(ofFile).toEqual(judgement.verdicts.map(({ consistency, verdict }) => `${consistency} ${verdict}`));
-    expect(ofFile[0]).toMatch(/ok|violated/);
-  });
-});
+describe.each(WORKLOADS.map(({ id }, row) => [id, row] as const))(
+  'the history of a class with the workload %s',
+  (workload, row) => {
+    test.each(sweepRow(SYSTEMS, row))('of %s is judged as the class is', (system) => {
+      const { judgement, ofFile } = verdicts(scriptOf(system, workload));
+      expect(judgement.untested).toEqual([]);
+      expect(ofFile).toEqual(
+        judgement.verdicts.map(({ consistency, verdict }) => `${consistency} ${verdict}`),
+      );
+      expect(ofFile[0]).toMatch(/ok|violated/);
+    });
+  },
+);
 
 describe('keys of which no rule says what is right', () => {
   const at = (time: number, step: object) => ({ at: time, node: 'n1', ...step });

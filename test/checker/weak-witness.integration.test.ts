@@ -10,10 +10,11 @@ import { prepareLines, uniqueHistory, WEAKER } from '../support/checker/agreemen
 import { collectionHistory } from '../support/checker/collections-by-force.ts';
 import { BOUND } from '../support/checker/weak-by-force.ts';
 import { createChance } from '../support/runs.ts';
+import { sweepUntil } from '../support/sweep.ts';
 
 test('the witness of every weaker model is broken, and legal once any one of its operations is forgotten', () => {
   const seen = new Map<string, number>();
-  for (let seed = 1; seed <= 2000; seed++) {
+  for (const seed of sweepUntil(2000, () => WEAKER.every((model) => (seen.get(model) ?? 0) > 20))) {
     const history = prepareLines('kv', uniqueHistory(seed, 12));
     const relations = relationsOf(history);
     if (relations.kind !== 'known') continue;
@@ -33,7 +34,7 @@ test('the witness of every weaker model is broken, and legal once any one of its
 
 test('so is the witness in sets and lists', () => {
   const seen = new Map<string, number>();
-  for (let seed = 1; seed <= 1500; seed++) {
+  for (const seed of sweepUntil(1500, () => WEAKER.every((model) => (seen.get(model) ?? 0) > 10))) {
     const lines = collectionHistory(createChance(seed));
     const history = prepareLines(lines.some(({ op }) => op === 'append') ? 'append' : 'set', lines);
     const collections = collectionsOf(history);

@@ -10,6 +10,7 @@ import { lockHistory } from '../support/checker/orders-by-force.ts';
 import { bankHistory, countHistory } from '../support/checker/sums-by-force.ts';
 import { BOUND } from '../support/checker/weak-by-force.ts';
 import { createChance } from '../support/runs.ts';
+import { sweepSeeds } from '../support/sweep.ts';
 
 type Short = readonly [client: string, op: string, value: HistoryLine['value'], out: HistoryLine['out']];
 
@@ -137,7 +138,7 @@ test('a look at accounts that nobody opened tells what was in them, so it has a 
 describe('the witness is broken, and legal once any one of its operations is forgotten', () => {
   test('in counters and banks', () => {
     const seen = new Map<string, number>();
-    for (let seed = 1; seed <= 1500; seed++) {
+    for (const seed of sweepSeeds(1500, 500)) {
       const isBank = seed % 3 === 0;
       const lines = (isBank ? bankHistory : countHistory)(createChance(seed));
       const judged = prepareLines(isBank ? 'bank' : 'counter', lines);
@@ -166,7 +167,7 @@ describe('the witness is broken, and legal once any one of its operations is for
       'bounded-staleness',
     ];
     const seen = new Map<string, number>();
-    for (let seed = 1; seed <= 1500; seed++) {
+    for (const seed of sweepSeeds(1500, 500)) {
       const judged = prepareLines('lock', lockHistory(createChance(seed)));
       const tokens = tokensOf(judged);
       if (tokens.kind !== 'known') continue;

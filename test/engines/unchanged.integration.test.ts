@@ -5,9 +5,10 @@ import { World } from '../../shared/sim/world.ts';
 import { GOLDEN } from '../support/golden.ts';
 import { headerFor } from '../support/recordings.ts';
 import { createChance, lifetimeOf, liveThrough } from '../support/runs.ts';
+import { sweepCases, sweepSeeds } from '../support/sweep.ts';
 import { ADVICE, expectSameRun, LATEST_GOLDEN, loadBundle } from './bundle.ts';
 
-const SEEDS = [1, 2, 3, 4, 5];
+const SEEDS = sweepSeeds(5, 1);
 const UNTIL = 12_000;
 
 const bundle = await loadBundle();
@@ -28,5 +29,7 @@ describe('the source runs like the bundle of its engine number', () => {
 
   // These add what the random runs lack: other workloads, settings and membership changes.
   const older = GOLDEN.filter((file) => !LATEST_GOLDEN.includes(file));
-  test.each(older)('the commands of %s', (file) => expectSameRun(file, bundle));
+  test.each(sweepCases(older, (_, index) => index % 4 === 0))('the commands of %s', (file) =>
+    expectSameRun(file, bundle),
+  );
 });

@@ -6,6 +6,7 @@ import { World } from '../../shared/sim/world.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { flatten } from '../../shared/wire/frame.ts';
 import { commandsAmong, createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
+import { sweepSeeds } from '../support/sweep.ts';
 import { toySetup } from '../support/toy.ts';
 
 /**
@@ -72,7 +73,7 @@ describe.each(setups)(
   'what lies outside of the past of a node does not show in its stream: %s',
   { timeout: 30_000 },
   (_, setup) => {
-    test.each([1, 2, 3, 4])('seed %i', (seed) => {
+    test.each(sweepSeeds(4, 1))('seed %i', (seed) => {
       for (const partition of partitions) {
         const quiet = streams(setup, partition, seed, null);
         const busy = streams(setup, partition, seed, seed + 2000);

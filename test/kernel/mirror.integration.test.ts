@@ -6,6 +6,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { flatten, unflatten, type FlatInputs } from '../../shared/wire/frame.ts';
 import { packMirror, unpackMirror, type SeatMirror } from '../../shared/sim/seat.ts';
 import { createChance, liveThrough, setupOfSystem } from '../support/runs.ts';
+import { sweepSeeds } from '../support/sweep.ts';
 import { cut, operate, toySetup } from '../support/toy.ts';
 
 /** A node as a browser is given it: what the world has of it and of nothing else. */
@@ -53,7 +54,7 @@ const setups: readonly (readonly [string, Setup])[] = [
 
 describe.each(setups)("a student's mirror of a node: %s", { timeout: 30_000 }, (_, setup) => {
   test('agrees with the server after every input, through every fault', () => {
-    for (const seed of [1, 2]) {
+    for (const seed of sweepSeeds(2, 1)) {
       const world = new World({ ...setup, seed });
       const followed = follow(world);
       const chance = createChance(seed);

@@ -10,6 +10,7 @@ import { VIEW_KINDS } from '../../shared/scene/view.ts';
 import { ScriptError } from '../../shared/simulate/script.ts';
 import { golden, GOLDEN } from '../support/golden.ts';
 import { nodesIn, PLAIN, run } from '../support/scenes.ts';
+import { sweepCases, sweepRow } from '../support/sweep.ts';
 
 function checkEveryView(fold: Fold): void {
   const before = fold.digest();
@@ -29,11 +30,11 @@ function checkEveryView(fold: Fold): void {
   expect(fold.digest()).toBe(before);
 }
 
-test.each(currentEngine.systems.map(({ id }) => id))(
+test.each(currentEngine.systems.map(({ id }, row) => [id, row] as const))(
   '%s is drawn in every view, with every workload',
-  (system) => {
+  (system, row) => {
     let drawn = 0;
-    for (const { id: workload } of currentEngine.workloads) {
+    for (const { id: workload } of sweepRow(currentEngine.workloads, row)) {
       let cluster;
       try {
         cluster = run({
@@ -59,12 +60,15 @@ test.each(currentEngine.systems.map(({ id }) => id))(
   },
 );
 
-test.each(GOLDEN)('the released recording %s is drawn in every view', async (file) => {
-  const recording = golden(file);
-  await bringEngine(recording.header);
-  const replay = new Replay(recording);
-  for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
-});
+test.each(sweepCases(GOLDEN, (_, index) => index % 5 === 0))(
+  'the released recording %s is drawn in every view',
+  async (file) => {
+    const recording = golden(file);
+    await bringEngine(recording.header);
+    const replay = new Replay(recording);
+    for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
+  },
+);
 
 test.each([1, 2, 13, 120])('%i nodes fit into a picture, whatever the partition', (nodes) => {
   for (const system of ['etcd', 'lease', 'single-copy']) {

@@ -7,6 +7,7 @@ import { newSecret } from '../../server/secrets.ts';
 import { openClass, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { startServerProcess } from '../support/server-process.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -31,7 +32,7 @@ describe('one server at a folder', () => {
     // Unequal beginnings, the same in every run.
     let seed = 7;
     const draw = (bound: number) => (seed = (seed * 48_271) % 2_147_483_647) % bound;
-    for (let round = 0; round < 150; round++) {
+    for (let round = 0; round < sweepSize(150, 50); round++) {
       await leave(folder, here, 4_000_000);
       const starters = Array.from({ length: 2 + draw(3) }, async () => {
         for (let turns = draw(12); turns > 0; turns--) await new Promise((resolve) => setImmediate(resolve));

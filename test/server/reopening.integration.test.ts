@@ -5,18 +5,22 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 import { headerFor } from '../support/recordings.ts';
 import { ReopenedClass } from '../support/reopening.ts';
+import { sweepRow } from '../support/sweep.ts';
 
-describe.each(SYSTEMS.map(({ id }) => id))('a class that comes back from the disk: %s', (system) => {
-  test.each(WORKLOADS.map(({ id }) => id))('%s', async (workload) => {
-    const lesson = await ReopenedClass.begin({ ...headerFor(system, 3), workload, groups: {} });
-    await lesson.live(11_000);
-    await lesson.reopen();
-    expect(lesson.opened.wrongCheckpoint).toBeNull();
-    await lesson.live(21_000);
-    expect(lesson.leftOut).toEqual([]);
-    const { recording, damage } = readRecording(lesson.lines.join(''));
-    expect(damage).toBeNull();
-    expect(recording?.checkpoints.length).toBeGreaterThanOrEqual(3);
-    expect(recording && verifyRecording(recording)).toBeNull();
-  });
-});
+describe.each(SYSTEMS.map(({ id }, row) => [id, row] as const))(
+  'a class that comes back from the disk: %s',
+  (system, row) => {
+    test.each(sweepRow(WORKLOADS, row).map(({ id }) => id))('%s', async (workload) => {
+      const lesson = await ReopenedClass.begin({ ...headerFor(system, 3), workload, groups: {} });
+      await lesson.live(11_000);
+      await lesson.reopen();
+      expect(lesson.opened.wrongCheckpoint).toBeNull();
+      await lesson.live(21_000);
+      expect(lesson.leftOut).toEqual([]);
+      const { recording, damage } = readRecording(lesson.lines.join(''));
+      expect(damage).toBeNull();
+      expect(recording?.checkpoints.length).toBeGreaterThanOrEqual(3);
+      expect(recording && verifyRecording(recording)).toBeNull();
+    });
+  },
+);

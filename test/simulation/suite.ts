@@ -56,57 +56,43 @@ const TWICE = 25;
 const HOUR_MS = 3_600_000;
 
 export type Stretch = { readonly first: number; readonly count: number };
-/** At least so much must have happened in all stretches together. */
-type Demand = { readonly ends: number; readonly hours: number };
-
-const RUNS = 240;
-const RUNS_TOGETHER = 12;
-
-/**
- * The seeds of every `npm test`. They are always the same: a test that fails by chance blames whoever changed something
- * else. New ones are the business of `npm run fuzz`; any change of the server makes other runs of these as well.
- */
-export const CI_SEEDS = {
-  // The classes of the first half are shorter, so it needs one more stretch to meet the demand.
-  firstHalf: [...inStretches(1, RUNS / 2, RUNS_TOGETHER), { first: RUNS + 1, count: RUNS_TOGETHER }],
-  secondHalf: inStretches(1 + RUNS / 2, RUNS / 2, RUNS_TOGETHER),
-};
-
-/** What either half must have been through. */
-export const DEMAND: Demand = { ends: 2000, hours: 20 };
-
-function inStretches(first: number, count: number, most: number): Stretch[] {
-  return Array.from({ length: Math.ceil(count / most) }, (_, index) => {
-    return { first: first + index * most, count: Math.min(most, count - index * most) };
-  });
-}
+/** At least so much must have happened in all stretches together. `spareSeeds` run only until it has. */
+type Demand = { readonly ends: number; readonly hours: number; readonly spareSeeds?: readonly number[] };
 
 /** Simulates the server with every seed of some stretches. With a `demand` it must also have seen everything. */
 export function testServer(stretches: readonly Stretch[], demand: Demand | null): void {
   describe('the server keeps its promises whatever happens to it', () => {
-    const seen = new Map<string, number>();
-    const total = { ends: 0, classMs: 0 };
+    const seen = new Set<string>();
+    const total = { ends: 0, hours: 0 };
+    const missing = () => MUST_SEE.filter((point) => !seen.has(point));
+
+    async function findFaults(seed: number): Promise<string[]> {
+      const outcome = await simulate(seed);
+      const faults = outcome.broken === null ? [] : [describeOutcome(outcome)];
+      if (seed % TWICE === 0 && (await simulate(seed)).digest !== outcome.digest) {
+        faults.push(`seed ${seed} is not the same twice`);
+      }
+      total.ends += outcome.ends;
+      total.hours += outcome.classMs / HOUR_MS;
+      for (const point of outcome.seen.keys()) seen.add(point);
+      return faults;
+    }
 
     test.each(stretches)('$count seeds from $first', async ({ first, count }) => {
       const faults: string[] = [];
-      for (let seed = first; seed < first + count; seed++) {
-        const outcome = await simulate(seed);
-        if (outcome.broken !== null) faults.push(describeOutcome(outcome));
-        if (seed % TWICE === 0 && (await simulate(seed)).digest !== outcome.digest) {
-          faults.push(`seed ${seed} is not the same twice`);
-        }
-        total.ends += outcome.ends;
-        total.classMs += outcome.classMs;
-        for (const [point, times] of outcome.seen) seen.set(point, (seen.get(point) ?? 0) + times);
-      }
+      for (let seed = first; seed < first + count; seed++) faults.push(...(await findFaults(seed)));
       expect(faults).toEqual([]);
     });
 
     if (demand === null) return;
-    test('all that can happen has happened', () => {
-      expect(MUST_SEE.filter((point) => !seen.has(point))).toEqual([]);
+    test('all that can happen has happened', { timeout: 600_000 }, async () => {
+      for (const seed of demand.spareSeeds ?? []) {
+        if (missing().length === 0 && total.ends >= demand.ends && total.hours >= demand.hours) break;
+        expect(await findFaults(seed)).toEqual([]);
+      }
+      expect(missing()).toEqual([]);
       expect(total.ends).toBeGreaterThanOrEqual(demand.ends);
-      expect(total.classMs / HOUR_MS).toBeGreaterThanOrEqual(demand.hours);
+      expect(total.hours).toBeGreaterThanOrEqual(demand.hours);
     });
   });
 }

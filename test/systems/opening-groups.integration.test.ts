@@ -7,6 +7,7 @@ import { findSystem } from '../../shared/systems/index.ts';
 import { resolveKnobs, type System } from '../../shared/systems/system.ts';
 import { findWorkload } from '../../shared/workloads/index.ts';
 import type { Workload } from '../../shared/workloads/workload.ts';
+import { sweepRow } from '../support/sweep.ts';
 
 /** The application itself says no: it was served. */
 const REFUSED = /^(sold out|taken by|held by|insufficient funds)/;
@@ -44,17 +45,20 @@ function playCut(system: System, workload: Workload, nodes: number) {
 }
 
 describe('a cut between the groups that a class opens with', () => {
-  test.each(engine.systems.map((system) => ({ id: system.id, system })))('$id', ({ system }) => {
-    for (const workload of engine.workloads) {
-      const { served, differ } = playCut(system, workload, 12);
-      const [a = 0, b = 0] = served;
-      const text = `${workload.id}: ${a.toFixed(2)} and ${b.toFixed(2)} of the requests served`;
-      expect(Math.max(a, b), `${text}: somebody can go on`).toBeGreaterThan(0.3);
-      expect(differ || Math.min(a, b) < 0.7, `${text}: somebody cannot, or the copies differ`).toBe(true);
-      if (system.family === 'majority') expect(b, `${text}: the larger side can`).toBeGreaterThan(0.3);
-      if (system.family === 'any') expect(differ, `${text}: the copies differ`).toBe(true);
-    }
-  });
+  test.each(engine.systems.map((system, row) => ({ id: system.id, system, row })))(
+    '$id',
+    ({ system, row }) => {
+      for (const workload of sweepRow(engine.workloads, row)) {
+        const { served, differ } = playCut(system, workload, 12);
+        const [a = 0, b = 0] = served;
+        const text = `${workload.id}: ${a.toFixed(2)} and ${b.toFixed(2)} of the requests served`;
+        expect(Math.max(a, b), `${text}: somebody can go on`).toBeGreaterThan(0.3);
+        expect(differ || Math.min(a, b) < 0.7, `${text}: somebody cannot, or the copies differ`).toBe(true);
+        if (system.family === 'majority') expect(b, `${text}: the larger side can`).toBeGreaterThan(0.3);
+        if (system.family === 'any') expect(differ, `${text}: the copies differ`).toBe(true);
+      }
+    },
+  );
 });
 
 test('two groups keep a majority, votes and Regions where they show something', () => {

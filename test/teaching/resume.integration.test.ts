@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/support.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 
-test.each(BUILT_IN.map(({ id }) => id))('%s resumes after a kill at every step', async (id) => {
+const lessons = sweepCases(BUILT_IN, ({ goal }, index) => index % 6 === 0 || goal !== undefined);
+
+test.each(lessons.map(({ id }) => id))('%s resumes after a kill at every step', async (id) => {
   const { commands, ...quiet } = await playInterrupted(id, 2, async () => undefined);
   const { commands: resumed, ...interrupted } = await playInterrupted(id, 2, INTERRUPTIONS.kill);
   expect(interrupted).toEqual(quiet);

@@ -4,7 +4,9 @@ import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
 import { cassandraFuzz } from './cassandra-fuzz.ts';
 import type { Anomalies } from './cassandra-invariants.ts';
 import { cassandraMembersFuzz, cassandraRemovalsFuzz } from './cassandra-members-fuzz.ts';
-import { fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzz, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { acknowledgesAlone } from './wrong/cassandra-acknowledges-alone.ts';
 import { checksThenWrites } from './wrong/cassandra-checks-then-writes.ts';
 import { forgetsPending } from './wrong/cassandra-forgets-pending.ts';
@@ -13,6 +15,7 @@ import { keepsWhatComesLast } from './wrong/cassandra-keeps-what-comes-last.ts';
 /** `SEED=42 npx vitest run test/fuzz/cassandra.fuzz.ts` replays one; 10,000 of them: `npm run fuzz`. */
 describe('Cassandra under faults', () => {
   const anomalies: Anomalies = new Map();
+  const rare = ['a later write lost to an earlier one', 'a stale read', 'half a transaction completed'];
   const runs: readonly [name: string, knobs: object, seeds: number][] = [
     ['the defaults', {}, 30],
     ['reads that do not ask further', { speculativeRetry: 0, phiConvictThreshold: 5 }, 12],
@@ -20,18 +23,13 @@ describe('Cassandra under faults', () => {
   ];
 
   test.each(runs)('keeps what it promises: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
-    const seen = fuzzSeeds(cassandraFuzz(knobs, cassandra.protocol, anomalies), 1, seeds);
-    const expected = [
-      'mark hint',
-      'mark handoff',
-      'mark repair',
-      'mark suspect',
-      'mark trust',
-      'mark conflict',
-    ];
-    for (const what of [...expected, 'operation fail', 'operation info']) {
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
-    }
+    const marks = ['hint', 'handoff', 'repair', 'suspect', 'trust', 'conflict'].map((name) => `mark ${name}`);
+    fuzzSweep(cassandraFuzz(knobs, cassandra.protocol, anomalies), {
+      seeds,
+      events: [...marks, 'operation fail', 'operation info'],
+      moreThan: 5,
+      isCovered: () => rare.every((anomaly) => anomalies.has(anomaly)),
+    });
   });
 
   test('and shows what it is known for', () => {
@@ -52,10 +50,11 @@ describe('Cassandra with nodes that come and go under faults', () => {
   ];
 
   test.each(runs)('loses nothing on the way: %s', { timeout: 120_000 }, (_, subject) => {
-    const seen = fuzzSeeds(subject, 1, 7);
-    for (const what of ['leave ok', 'join ok', 'mark role', 'mark handoff']) {
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
-    }
+    fuzzSweep(subject, {
+      seeds: 7,
+      events: ['leave ok', 'join ok', 'mark role', 'mark handoff'],
+      moreThan: 0,
+    });
   });
 });
 
@@ -78,7 +77,7 @@ test('every error that a client gets is in the table of errors, with its class',
       .replace(/at consistency \w+/, 'at consistency #');
   const table = new Set(cassandra.errors.map(({ error, class: outcome }) => `${outcome} ${general(error)}`));
   const met = new Set<string>();
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= sweepSize(20, 6); seed++) {
     const subject = seed <= 3 ? cassandraRemovalsFuzz() : cassandraFuzz();
     for (const { class: outcome, error } of fuzz(subject, seed).world.operations) {
       if (error !== null) met.add(`${outcome} ${general(error)}`);
@@ -107,7 +106,7 @@ describe('the same claims find mistakes', () => {
   test('not writing to who is on the way in', { timeout: 120_000 }, () => {
     const subject = cassandraMembersFuzz({ replicationFactor: 1 }, forgetsPending);
     let found = '';
-    for (let seed = 20; seed <= 80 && found === ''; seed++) {
+    for (let seed = 24; seed <= 80 && found === ''; seed++) {
       const message = fuzz(subject, seed).violation?.message ?? '';
       if (message.startsWith('acknowledged writes stay: ')) found = message;
     }

@@ -4,6 +4,7 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { couchFuzz, noSurprises } from './couchdb-fuzz.ts';
 import { couchMembersFuzz } from './couchdb-members-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { dropsLosers } from './wrong/couchdb-drops-losers.ts';
 import { forgetsWhatItHeld } from './wrong/couchdb-forgets-what-it-held.ts';
 import { refusesBranches } from './wrong/couchdb-refuses-branches.ts';
@@ -17,7 +18,7 @@ describe('CouchDB under faults', () => {
 
   test.each(modes)('%s: nothing is lost, all converge, and edits hide each other', (mode, marks) => {
     const surprises = noSurprises();
-    const seen = fuzzSeeds(couchFuzz({ mode }, surprises), 1, 5);
+    const seen = fuzzSeeds(couchFuzz({ mode }, surprises), 1, sweepSize(5));
     for (const name of marks) expect(seen.get(`mark ${name}`) ?? 0, name).toBeGreaterThan(5);
     expect(surprises.hidden).toBeGreaterThan(0);
     expect(surprises.resurrected).toBeGreaterThan(0);
@@ -32,7 +33,7 @@ test('a hello said just before the connection stood does not end it, again and a
 
 describe('CouchDB under faults, with nodes that come and go', () => {
   test.each(['peers', 'cluster'] as const)('%s: nothing is lost, and all converge', (mode) => {
-    const seen = fuzzSeeds(couchMembersFuzz({ mode }), 1, 4);
+    const seen = fuzzSeeds(couchMembersFuzz({ mode }), 1, sweepSize(4));
     for (const name of ['join ok', 'leave ok']) expect(seen.get(name) ?? 0, name).toBeGreaterThan(0);
     if (mode === 'cluster') expect(seen.get('mark handoff') ?? 0).toBeGreaterThan(0);
   });

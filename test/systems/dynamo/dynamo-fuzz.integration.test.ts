@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { QuorumKnobs } from '../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
-import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzz } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { dynamoMembersFuzz, quorumFuzz } from './quorum-fuzz.ts';
 import { doubleCount } from './wrong/quorum-double-count.ts';
 import { dropsSibling } from './wrong/quorum-drops-sibling.ts';
@@ -20,11 +22,9 @@ describe('Dynamo under faults', () => {
   ];
 
   test.each(runs)('is safe and converges: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
-    const seen = fuzzSeeds(quorumFuzz(knobs), 1, seeds);
-    // The runs were worth something: each of these really happened.
     const expected = ['mark conflict', 'mark merge', 'mark repair', 'operation fail', 'operation info'];
     if (knobs.sloppy !== false) expected.push('mark hint', 'mark handoff');
-    for (const what of expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(20);
+    fuzzSweep(quorumFuzz(knobs), { seeds, events: expected, moreThan: 20 });
   });
 });
 
@@ -35,9 +35,11 @@ describe('Dynamo with nodes that join and leave under faults', () => {
   ];
 
   test.each(runs)('is safe and converges: %s', { timeout: 120_000 }, (_, knobs) => {
-    const seen = fuzzSeeds(dynamoMembersFuzz(knobs), 1, 12);
-    for (const what of ['join ok', 'leave ok', 'mark handoff'])
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
+    fuzzSweep(dynamoMembersFuzz(knobs), {
+      seeds: 12,
+      events: ['join ok', 'leave ok', 'mark handoff'],
+      moreThan: 5,
+    });
   });
 });
 
@@ -49,7 +51,7 @@ test('every error that a client gets is in the table of errors, with its class',
   });
   const table = new Set(entries.map(({ text }) => text));
   const met = new Set<string>();
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 1; seed <= sweepSize(12, 4); seed++) {
     for (const knobs of [{}, { sloppy: false }]) {
       for (const { class: outcome, error } of fuzz(quorumFuzz(knobs), seed).world.operations) {
         if (error !== null) met.add(`${outcome} ${withoutNumbers(error)}`);
@@ -70,15 +72,15 @@ describe('the same claims find mistakes', () => {
   ];
 
   test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, knobs, claim) => {
-    const found = Array.from({ length: 25 }, (_, i) => fuzz(quorumFuzz(knobs, wrong), i + 1).violation);
-    expect(
-      found.map((violation) => violation?.message ?? '').find((text) => text.startsWith(`${claim}: `)),
-    ).toBeDefined();
+    const finds = (seed: number) =>
+      fuzz(quorumFuzz(knobs, wrong), seed).violation?.message.startsWith(`${claim}: `);
+    expect(Array.from({ length: 25 }, (_, i) => i + 1).some(finds)).toBe(true);
   });
 
   test('forgetting to hand over what is not owned any more', { timeout: 120_000 }, () => {
     const subject = dynamoMembersFuzz({ n: 1, r: 1, w: 1 }, forgetsHandoff);
-    const found = Array.from({ length: 4 }, (_, i) => fuzz(subject, i + 1).violation?.message ?? '');
-    expect(found.filter((text) => text.startsWith('acknowledged writes stay: '))).not.toEqual([]);
+    const finds = (seed: number) =>
+      fuzz(subject, seed).violation?.message.startsWith('acknowledged writes stay: ');
+    expect([1, 2, 3, 4].some(finds)).toBe(true);
   });
 });

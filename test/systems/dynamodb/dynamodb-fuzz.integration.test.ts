@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { dynamoDbFuzz, noSurprises } from './dynamodb-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { readsWithoutLease } from './wrong/dynamodb-reads-without-lease.ts';
 import { takesNothingOver } from './wrong/dynamodb-takes-nothing-over.ts';
 
@@ -9,21 +11,23 @@ import { takesNothingOver } from './wrong/dynamodb-takes-nothing-over.ts';
 describe('DynamoDB under faults', () => {
   test('one Region loses nothing, consistent reads are never stale, default reads are', () => {
     const surprises = noSurprises();
-    const seen = fuzzSeeds(dynamoDbFuzz({}, surprises), 1, 8);
-    for (const name of ['lease', 'expire', 'commit']) {
-      expect(seen.get(`mark ${name}`) ?? 0, name).toBeGreaterThan(20);
-    }
+    fuzzSweep(dynamoDbFuzz({}, surprises), {
+      seeds: 8,
+      events: ['mark lease', 'mark expire', 'mark commit'],
+      moreThan: 20,
+      isCovered: () => surprises.staleReads > 0,
+    });
     expect(surprises.staleReads).toBeGreaterThan(0);
   });
 
   test('Regions on their own lose increments silently and agree in the end', () => {
     const surprises = noSurprises();
-    fuzzSeeds(dynamoDbFuzz({ mode: 'global-eventual' }, surprises), 1, 4);
+    fuzzSeeds(dynamoDbFuzz({ mode: 'global-eventual' }, surprises), 1, sweepSize(4));
     expect(surprises.lostIncrements).toBeGreaterThan(0);
   });
 
   test('Regions with strong consistency lose nothing', () => {
-    fuzzSeeds(dynamoDbFuzz({ mode: 'global-strong' }), 1, 4);
+    fuzzSeeds(dynamoDbFuzz({ mode: 'global-strong' }), 1, sweepSize(4));
   });
 });
 

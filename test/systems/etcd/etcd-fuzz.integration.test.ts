@@ -6,6 +6,8 @@ import type { Raft } from '../../../shared/systems/etcd/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { etcdDatagramFuzz, etcdFuzz, etcdMembersFuzz, etcdTransferFuzz } from './etcd-fuzz.ts';
 import { describeRun, fuzz, fuzzSeeds, type FuzzRun, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { runFigure37 } from './raft-figure-3-7.ts';
 import { runTrace } from '../../support/trace.ts';
 import { acknowledgesAlone } from './wrong/raft-acknowledges-alone.ts';
@@ -15,18 +17,8 @@ import { forgetsItsVote, votesTwice } from './wrong/raft-votes-twice.ts';
 import { subject as etcdTraces } from '../../traces/etcd/subject.ts';
 
 describe('under faults etcd is safe after every event and recovers', { timeout: 120_000 }, () => {
-  let seen = new Map<string, number>();
-
-  test('seeds 1 to 300, over streams', () => {
-    seen = fuzzSeeds(etcdFuzz, 1, 300);
-  });
-
-  test('seeds 301 to 400, over links that reorder', () => {
-    fuzzSeeds(etcdDatagramFuzz, 301, 100);
-  });
-
-  test('what the fuzz claims to survive did happen', () => {
-    const expected = [
+  test('over streams', () => {
+    const events = [
       'mark leader',
       'mark truncate',
       'mark commit',
@@ -41,15 +33,18 @@ describe('under faults etcd is safe after every event and recovers', { timeout: 
       'command pause',
       'command isolate',
     ];
-    for (const what of expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
+    fuzzSweep(etcdFuzz, { seeds: 300, events, moreThan: 10 });
+  });
+
+  test('over links that reorder', () => {
+    fuzzSeeds(etcdDatagramFuzz, 301, sweepSize(100, 5));
   });
 });
 
 describe('under faults etcd is safe while members come and go', { timeout: 120_000 }, () => {
-  let seen = new Map<string, number>();
-
-  test('seeds 1 to 150', () => {
-    seen = fuzzSeeds(etcdMembersFuzz, 1, 150);
+  test('at random', () => {
+    const events = ['join ok', 'join info', 'leave ok', 'leave fail', 'mark members'];
+    fuzzSweep(etcdMembersFuzz, { seeds: 150, events, moreThan: 10 });
   });
 
   test('seed 1049: a member that was added again leads, also one who knew only that it had been removed', () => {
@@ -59,20 +54,11 @@ describe('under faults etcd is safe while members come and go', { timeout: 120_0
   test('seed 5877: of two members the leader removes itself, and the other hears that it is alone', () => {
     fuzzSeeds(etcdMembersFuzz, 5877, 1);
   });
-
-  test('members did come and go', () => {
-    for (const what of ['join ok', 'join info', 'leave ok', 'leave fail', 'mark members']) {
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
-    }
-  });
 });
 
 describe('under faults etcd is safe while leaders hand over', { timeout: 120_000 }, () => {
-  test('seeds 1 to 170, in which some do and some give it up', () => {
-    const seen = fuzzSeeds(etcdTransferFuzz, 1, 170);
-    for (const what of ['lead ok', 'lead info', 'lead fail']) {
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
-    }
+  test('some do, and some give it up', () => {
+    fuzzSweep(etcdTransferFuzz, { seeds: 170, events: ['lead ok', 'lead info', 'lead fail'], moreThan: 10 });
   });
 });
 

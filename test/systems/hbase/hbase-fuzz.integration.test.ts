@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { hbase } from '../../../shared/systems/hbase/hbase.ts';
-import { describeRun, fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzz } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { hbaseFuzz, hbaseMembersFuzz } from './hbase-fuzz.ts';
 import { acknowledgesAlone } from './wrong/hbase-acknowledges-alone.ts';
 import { closesInNameOnly } from './wrong/hbase-closes-in-name-only.ts';
@@ -12,14 +13,8 @@ import { stopsAtOnce } from './wrong/hbase-stops-at-once.ts';
 const LISTED = hbase.errors.map(({ error }) => error);
 
 describe('under faults HBase is safe and recovers', { timeout: 240_000 }, () => {
-  let seen = new Map<string, number>();
-
-  test('seeds 1 to 20', () => {
-    seen = fuzzSeeds(hbaseFuzz, 1, 20);
-  });
-
-  test('what the fuzz claims to survive did happen', () => {
-    const expected = [
+  test('with a fixed set of servers', () => {
+    const events = [
       'mark leader',
       'mark failover',
       'mark suspect',
@@ -29,24 +24,22 @@ describe('under faults HBase is safe and recovers', { timeout: 240_000 }, () => 
       'lost cut',
       'lost down',
     ];
-    for (const what of expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
+    fuzzSweep(hbaseFuzz, { seeds: 20, events, moreThan: 5 });
   });
 });
 
 describe('while region servers come and go', { timeout: 240_000 }, () => {
-  test('nothing is lost, and every region is served in the end, seeds 1 to 15', () => {
-    const seen = new Map<string, number>();
-    for (let seed = 1; seed <= 15; seed++) {
-      const run = fuzz(hbaseMembersFuzz(), seed);
-      if (run.violation !== null) throw new Error(describeRun(run));
-      for (const [what, times] of run.seen) seen.set(what, (seen.get(what) ?? 0) + times);
-      for (const { error } of run.world.operations) {
-        if (error !== null) expect(LISTED).toContain(error.replace(/n\d/, 'n1'));
-      }
-    }
-    for (const what of ['join ok', 'join fail', 'leave ok', 'leave fail', 'mark members', 'mark failover']) {
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
-    }
+  test('nothing is lost, and every region is served in the end', () => {
+    fuzzSweep(hbaseMembersFuzz(), {
+      seeds: 15,
+      events: ['join ok', 'join fail', 'leave ok', 'leave fail', 'mark members', 'mark failover'],
+      moreThan: 5,
+      onRun({ world }) {
+        for (const { error } of world.operations) {
+          if (error !== null) expect(LISTED).toContain(error.replace(/n\d/, 'n1'));
+        }
+      },
+    });
   });
 
   const claims: readonly [name: string, wrong: Protocol, claim: string][] = [

@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { MemberState, MongoDb } from '../../../shared/systems/mongodb/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { describeRun, fuzz, fuzzSeeds, type FuzzRun } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize, sweepUntil } from '../../support/sweep.ts';
 import {
   mongoArbiterFuzz,
   mongoCausalFuzz,
@@ -15,25 +17,22 @@ import { electsTheStale } from './wrong/mongodb-elects-the-stale.ts';
 import { forgetsRetries } from './wrong/mongodb-forgets-retries.ts';
 
 describe('under faults what a majority acknowledged stays', { timeout: 120_000 }, () => {
-  let seen = new Map<string, number>();
-
-  test('seeds 1 to 40, and the set recovers', () => {
-    seen = fuzzSeeds(mongoFuzz(), 1, 40);
+  test('and the set recovers', () => {
+    const events = ['mark leader', 'mark commit', 'operation ok', 'operation fail', 'operation info'];
+    fuzzSweep(mongoFuzz(), { seeds: 40, events, moreThan: 10 });
   });
 
-  test('seeds 41 to 60, with an arbiter', () => {
-    fuzzSeeds(mongoArbiterFuzz(), 41, 20);
+  test('with an arbiter', () => {
+    fuzzSeeds(mongoArbiterFuzz(), 41, sweepSize(20));
   });
 
-  test('seeds 101 to 200, while members come and go', () => {
-    const members = fuzzSeeds(mongoMembersFuzz(), 101, 100);
-    for (const what of ['join ok', 'join fail', 'leave ok', 'leave fail', 'mark members']) {
-      expect(members.get(what) ?? 0, what).toBeGreaterThan(10);
-    }
+  test('while members come and go', () => {
+    const events = ['join ok', 'join fail', 'leave ok', 'leave fail', 'mark members'];
+    fuzzSweep(mongoMembersFuzz(), { first: 101, seeds: 100, events, moreThan: 10 });
   });
 
   test('a causal session reads its own writes and never goes back; without one, reads nearby do', () => {
-    fuzzSeeds(mongoCausalFuzz(), 1, 20);
+    fuzzSeeds(mongoCausalFuzz(), 1, sweepSize(20));
     const goesBack = (seed: number): boolean => {
       const { world } = fuzz(mongoCausalFuzz(null), seed);
       const asSession = world.operations.map((operation) => ({
@@ -47,18 +46,15 @@ describe('under faults what a majority acknowledged stays', { timeout: 120_000 }
       }
       return false;
     };
-    expect(Array.from({ length: 30 }, (_, i) => i + 1).filter(goesBack).length).toBeGreaterThan(5);
-  });
-
-  test('what the fuzz claims to survive did happen', () => {
-    const expected = ['mark leader', 'mark commit', 'operation ok', 'operation fail', 'operation info'];
-    for (const what of expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
+    let wentBack = 0;
+    for (const seed of sweepUntil(30, () => wentBack > 5)) if (goesBack(seed)) wentBack++;
+    expect(wentBack).toBeGreaterThan(5);
   });
 
   test('what one member acknowledged is lost now and then, and was read before', () => {
     const anomalies = new Set<string>();
     const hasty = mongoHastyFuzz((what) => anomalies.add(what));
-    expect(fuzzSeeds(hasty, 1, 10).get('mark rollback') ?? 0).toBeGreaterThan(0);
+    expect(fuzzSeeds(hasty, 1, sweepSize(10, 4)).get('mark rollback') ?? 0).toBeGreaterThan(0);
     expect(anomalies).toContain('acknowledged write lost');
     expect(anomalies).toContain('read of what was rolled back');
   });

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { describeRun, fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSeeds, sweepSize, sweepUntil } from '../../support/sweep.ts';
 import { unlisted } from './redis-errors.ts';
 import { lostWrites, redisFuzz, redisMoves } from './redis-fuzz.ts';
 import { forgetsVotes } from './wrong/redis-forgets-votes.ts';
@@ -15,35 +17,30 @@ describe('Redis Cluster under faults', () => {
       timeout: 300_000,
     },
     () => {
-      const seen = new Map<string, number>();
       let lost = 0;
-      for (let seed = 1; seed <= 60; seed++) {
-        // With an append-only file a crash loses nothing, so what is lost is lost by a failover.
-        const run = fuzz(redisFuzz({ appendOnly: true }), seed);
-        if (run.violation !== null) throw new Error(describeRun(run));
-        for (const [what, times] of run.seen) seen.set(what, (seen.get(what) ?? 0) + times);
-        lost += lostWrites(run.world).length;
-      }
-      for (const what of [
-        'mark failover',
-        'mark role',
-        'mark rollback',
-        'operation fail',
-        'operation info',
-      ]) {
-        expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
-      }
+      // With an append-only file a crash loses nothing, so what is lost is lost by a failover.
+      fuzzSweep(redisFuzz({ appendOnly: true }), {
+        seeds: 60,
+        events: ['mark failover', 'mark role', 'mark rollback', 'operation fail', 'operation info'],
+        moreThan: 5,
+        isCovered: () => lost > 2,
+        onRun: ({ world }) => (lost += lostWrites(world).length),
+      });
       expect(lost).toBeGreaterThan(2);
     },
   );
 
   test('without full coverage, and with replicas demanded, too', { timeout: 300_000 }, () => {
-    fuzzSeeds({ ...redisFuzz({ requireFullCoverage: false, minReplicasToWrite: 1 }), sizes: [6] }, 1, 20);
+    fuzzSeeds(
+      { ...redisFuzz({ requireFullCoverage: false, minReplicasToWrite: 1 }), sizes: [6] },
+      1,
+      sweepSize(20),
+    );
   });
 
   test('while slots are moved, too, in whatever state a fault leaves them', { timeout: 300_000 }, () => {
     let [done, failed, broken, asked] = [0, 0, 0, 0];
-    for (let seed = 1; seed <= 30; seed++) {
+    for (const seed of sweepUntil(30, () => Math.min(done, failed, broken, asked) > 5)) {
       const run = fuzz(redisMoves(), seed);
       if (run.violation !== null) throw new Error(describeRun(run));
       const moves = run.world.operations.filter(({ kind }) => kind === 'reshard');
@@ -57,7 +54,7 @@ describe('Redis Cluster under faults', () => {
 });
 
 test('every error that a client gets is in the table of errors', { timeout: 120_000 }, () => {
-  for (let seed = 1; seed <= 6; seed++) {
+  for (const seed of sweepSeeds(6, 1)) {
     for (const subject of [
       redisFuzz(),
       redisFuzz({ minReplicasToWrite: 1, allowReadsWhenDown: true }),
@@ -69,17 +66,18 @@ test('every error that a client gets is in the table of errors', { timeout: 120_
 });
 
 describe('the same claims find mistakes', () => {
-  const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
-    ['forgetting whom it voted for in a crash', forgetsVotes, 'votes never go back'],
-    ['a master that keeps its slots against a greater epoch', keepsItsSlots, 'all agree on the owners'],
-    ['a master that votes for anybody, and twice', votesForAnybody, 'one owner in an epoch'],
+  // Each search starts at a seed that is known to find the mistake.
+  const mistakes: readonly [name: string, wrong: Protocol, claim: string, first: number][] = [
+    ['forgetting whom it voted for in a crash', forgetsVotes, 'votes never go back', 6],
+    ['a master that keeps its slots against a greater epoch', keepsItsSlots, 'all agree on the owners', 1],
+    ['a master that votes for anybody, and twice', votesForAnybody, 'one owner in an epoch', 10],
   ];
 
-  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim) => {
+  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim, first) => {
     // With two replicas a master, so that they may stand against each other.
     const subject = { ...redisFuzz({}, wrong), sizes: [9] };
     const isFound = (seed: number): boolean =>
       fuzz(subject, seed).violation?.message.startsWith(`${claim}: `) === true;
-    expect(Array.from({ length: 100 }, (_, i) => i + 1).some(isFound)).toBe(true);
+    expect(Array.from({ length: 100 }, (_, i) => first + i).some(isFound)).toBe(true);
   });
 });

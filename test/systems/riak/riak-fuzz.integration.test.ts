@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { RiakKnobs } from '../../../shared/systems/riak/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { type Losses, riakFuzz } from './riak-fuzz.ts';
 import { riakMembersFuzz } from './riak-members-fuzz.ts';
 import { dropsRiakSibling } from './wrong/riak-drops-sibling.ts';
@@ -12,7 +14,7 @@ import { reusesActors } from './wrong/riak-reuses-actors.ts';
 describe('Riak under faults', () => {
   test('with siblings it is safe and converges', { timeout: 300_000 }, () => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
-    const seen = fuzzSeeds(riakFuzz({}, losses), 1, 4);
+    const seen = fuzzSeeds(riakFuzz({}, losses), 1, sweepSize(4, 1));
     const expected = ['conflict', 'merge', 'repair', 'hint', 'handoff', 'suspect', 'trust'];
     for (const what of expected) expect(seen.get(`mark ${what}`) ?? 0, what).toBeGreaterThan(5);
     for (const what of ['fail', 'info']) expect(seen.get(`operation ${what}`) ?? 0).toBeGreaterThan(20);
@@ -21,9 +23,11 @@ describe('Riak under faults', () => {
 
   test('with members that come and go every partition has one owner in the end', { timeout: 300_000 }, () => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
-    const seen = fuzzSeeds(riakMembersFuzz(losses), 1, 3);
-    for (const what of ['join ok', 'leave ok', 'mark members'])
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(1);
+    fuzzSweep(riakMembersFuzz(losses), {
+      seeds: 3,
+      events: ['join ok', 'leave ok', 'mark members'],
+      moreThan: 1,
+    });
     expect(losses.acknowledgedWrites).toBe(0);
   });
 
@@ -34,7 +38,7 @@ describe('Riak under faults', () => {
 
   test.each(lossy)('%s converges and loses acknowledged writes', { timeout: 300_000 }, (_, knobs) => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
-    fuzzSeeds(riakFuzz(knobs, losses), 1, 2);
+    fuzzSeeds(riakFuzz(knobs, losses), 1, sweepSize(2, 1));
     expect(losses.acknowledgedWrites).toBeGreaterThan(0);
   });
 });

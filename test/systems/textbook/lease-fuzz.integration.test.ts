@@ -1,16 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzz } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSeeds } from '../../support/sweep.ts';
 import { leaseFuzz } from './lease-fuzz.ts';
 
 describe('a lease with fencing tokens', { timeout: 60_000 }, () => {
   test('no write takes place after one of a later holder', () => {
-    const seen = fuzzSeeds(leaseFuzz(), 1, 120);
-    for (const what of ['mark lease', 'mark expire', 'mark abort', 'operation fail', 'command pause'])
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
+    const events = ['mark lease', 'mark expire', 'mark abort', 'operation fail', 'command pause'];
+    fuzzSweep(leaseFuzz(), { seeds: 120, events, moreThan: 10 });
   });
 
   test('a resource that does not look at tokens lets sleepers write over their successors', () => {
-    const seeds = Array.from({ length: 120 }, (_, i) => i + 1);
+    const seeds = sweepSeeds(120, 40);
     const claims = seeds.flatMap(
       (seed) => fuzz(leaseFuzz({ checkTokens: false }), seed).violation?.message ?? [],
     );

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { takeOnce, type Inbox } from '../../../shared/data/inbox.ts';
-import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzz } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { outboxFuzz } from './outbox-fuzz.ts';
 
 describe('an inbox', () => {
@@ -31,9 +32,8 @@ describe('an inbox', () => {
 
 describe('a transactional outbox', { timeout: 60_000 }, () => {
   test('every event takes effect at every node, and once', () => {
-    const seen = fuzzSeeds(outboxFuzz(), 1, 60);
-    for (const what of ['mark repair', 'lost cut', 'command crash', 'operation ok'])
-      expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
+    const events = ['mark repair', 'lost cut', 'command crash', 'operation ok'];
+    fuzzSweep(outboxFuzz(), { seeds: 60, events, moreThan: 10 });
   });
 
   test.each([

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { PrimaryKnobs } from '../../../shared/systems/textbook/primary-replica/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { describeRun, fuzz, type FuzzRun } from '../../support/fuzz.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { falseRefusals, lostWrites, primaryFuzz, SAFE } from './primary-fuzz.ts';
 import { trustsItself } from './wrong/primary-trusts-itself.ts';
 
@@ -19,7 +20,7 @@ describe('primary and replicas under faults', () => {
     'with promises, a majority’s choice and epochs no acknowledged write is lost',
     { timeout: 120_000 },
     () => {
-      const all = runs(SAFE, 80);
+      const all = runs(SAFE, sweepSize(80, 45));
       for (const run of all) {
         expect(lostWrites(run.world), describeRun(run)).toEqual([]);
         expect(falseRefusals(run.world), describeRun(run)).toEqual([]);
@@ -33,7 +34,7 @@ describe('primary and replicas under faults', () => {
     { timeout: 120_000 },
     () => {
       for (const mode of ['synchronous', 'semi-synchronous', 'asynchronous'] as const) {
-        for (const run of runs({ mode, failover: 'manual' }, 20)) {
+        for (const run of runs({ mode, failover: 'manual' }, sweepSize(20))) {
           expect(lostWrites(run.world), describeRun(run)).toEqual([]);
           expect(falseRefusals(run.world), describeRun(run)).toEqual([]);
         }

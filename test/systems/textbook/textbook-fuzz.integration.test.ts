@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzz, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSeeds } from '../../support/sweep.ts';
 import { lastWriteFuzz, quorumStoreFuzz, singleCopyFuzz, vectorClockFuzz } from './textbook-fuzz.ts';
 
 /** Each promise holds for every seed, and each anomaly is found in several of them. */
@@ -33,12 +35,16 @@ describe('the textbook’s stores under faults', { timeout: 120_000 }, () => {
 
   test.each(cases)('%s', (_, subject, anomalies) => {
     const found = new Map<string, number>();
-    const seen = fuzzSeeds(
+    fuzzSweep(
       subject((anomaly) => found.set(anomaly, (found.get(anomaly) ?? 0) + 1)),
-      1,
-      120,
+      {
+        seeds: 120,
+        events: ['operation ok'],
+        moreThan: 1000,
+        isCovered: () =>
+          Object.entries(anomalies).every(([anomaly, least]) => (found.get(anomaly) ?? 0) >= least),
+      },
     );
-    expect(seen.get('operation ok') ?? 0).toBeGreaterThan(1000);
     for (const [anomaly, least] of Object.entries(anomalies)) {
       expect(found.get(anomaly) ?? 0, anomaly).toBeGreaterThanOrEqual(least);
     }
@@ -46,7 +52,7 @@ describe('the textbook’s stores under faults', { timeout: 120_000 }, () => {
 
   test('nodes that number versions themselves let a majority miss what was acknowledged', () => {
     const subject = quorumStoreFuzz({ versions: 'node' });
-    const claims = Array.from({ length: 120 }, (_, i) => fuzz(subject, i + 1).violation?.message ?? '');
+    const claims = sweepSeeds(120).map((seed) => fuzz(subject, seed).violation?.message ?? '');
     expect(claims.filter((claim) => claim !== '').length).toBeGreaterThan(0);
     for (const claim of claims) expect(claim).toMatch(/^$|^a read sees what was acknowledged before it: /);
   });

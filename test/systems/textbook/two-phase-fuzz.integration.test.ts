@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { crashPointFuzz, twoPhaseFuzz } from './two-phase-fuzz.ts';
 import { forgetsVotes } from './wrong/two-phase-forgets-votes.ts';
 import { tellsBeforeLogging } from './wrong/two-phase-tells-before-logging.ts';
 
 describe('two-phase commit under faults', () => {
   test('[2P1] [2P4] all or nothing, and no money made or lost', { timeout: 120_000 }, () => {
-    const seen = fuzzSeeds(crashPointFuzz(), 1, 80);
-    fuzzSeeds(twoPhaseFuzz(), 1, 40);
-    for (const what of ['mark prepare', 'mark commit', 'mark abort', 'operation info']) {
-      expect(seen.get(what), what).toBeGreaterThan(50);
-    }
+    const events = ['mark prepare', 'mark commit', 'mark abort', 'operation info'];
+    fuzzSweep(crashPointFuzz(), { seeds: 80, events, moreThan: 50 });
+    fuzzSeeds(twoPhaseFuzz(), 1, sweepSize(40));
   });
 
   test.each([
@@ -18,7 +18,7 @@ describe('two-phase commit under faults', () => {
     ['with one coordinator for all', { coordinator: 'first' }],
     ['with reads that do not wait', { whenLocked: 'fail' }],
   ] as const)('the same %s', { timeout: 120_000 }, (_, knobs) => {
-    fuzzSeeds(crashPointFuzz(knobs), 1, 25);
+    fuzzSeeds(crashPointFuzz(knobs), 1, sweepSize(25));
   });
 
   test.each([

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
 import { fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { type Losses, voldemortFuzz } from './voldemort-fuzz.ts';
 import { type Unread, voldemortMembersFuzz } from './voldemort-members-fuzz.ts';
 import { confirmsUnseen } from './wrong/voldemort-confirms-unseen.ts';
@@ -13,9 +14,9 @@ import { takesOldVersions } from './wrong/voldemort-takes-old-versions.ts';
 describe('Voldemort under faults', () => {
   const losses: Losses = new Map();
   const runs: readonly [name: string, knobs: object, seeds: number][] = [
-    ['the defaults', {}, 40],
-    ['R = W = 1', { requiredReads: 1, requiredWrites: 1, preferredReads: 3 }, 40],
-    ['the union resolver', { resolver: 'union' }, 20],
+    ['the defaults', {}, sweepSize(40)],
+    ['R = W = 1', { requiredReads: 1, requiredWrites: 1, preferredReads: 3 }, sweepSize(40)],
+    ['the union resolver', { resolver: 'union' }, sweepSize(20)],
   ];
 
   test.each(runs)('keeps what it promises: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
@@ -36,7 +37,7 @@ describe('Voldemort under faults', () => {
 describe('Voldemort whose nodes come and go', () => {
   test('keeps what all owners had, and all agree in the end', { timeout: 300_000 }, () => {
     const unread: Unread = new Map();
-    const seen = fuzzSeeds(voldemortMembersFuzz({}, voldemort.protocol, unread), 9, 8);
+    const seen = fuzzSeeds(voldemortMembersFuzz({}, voldemort.protocol, unread), 9, sweepSize(8, 5));
     for (const what of ['mark members', 'mark handoff', 'mark role', 'join ok', 'leave ok'])
       expect(seen.get(what) ?? 0, what).toBeGreaterThan(3);
     expect(unread.get('runs that were judged') ?? 0).toBeGreaterThan(3);
@@ -48,11 +49,10 @@ describe('Voldemort whose nodes come and go', () => {
   ];
 
   test.each(mistakes)('and the same claims find a mistake: %s', { timeout: 300_000 }, (_, wrong, first) => {
-    const found = [first, first + 1, first + 2].map(
-      (seed) => fuzz(voldemortMembersFuzz({}, wrong), seed).violation?.message ?? '',
-    );
     const claim = 'what all owners had, all have: ';
-    expect(found.filter((message) => message.startsWith(claim)).length).toBeGreaterThan(0);
+    const finds = (seed: number) =>
+      fuzz(voldemortMembersFuzz({}, wrong), seed).violation?.message.startsWith(claim);
+    expect([first, first + 1, first + 2].some(finds)).toBe(true);
   });
 });
 
@@ -71,9 +71,9 @@ test('every error that a client gets is in the table of errors, with its class',
         if (error !== null) met.add(`${outcome} ${general(error)}`);
     }
   };
-  meet(voldemortFuzz(), 25);
-  meet(voldemortFuzz({ requiredReads: 1, resolver: 'siblings' }), 25);
-  meet(voldemortMembersFuzz(), 6);
+  meet(voldemortFuzz(), sweepSize(25));
+  meet(voldemortFuzz({ requiredReads: 1, resolver: 'siblings' }), sweepSize(25));
+  meet(voldemortMembersFuzz(), sweepSize(6));
   expect([...met].filter((error) => !table.has(error))).toEqual([]);
   expect(met.size).toBeGreaterThan(12);
 });
@@ -85,10 +85,8 @@ describe('the same claims find mistakes', () => {
   ];
 
   test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim) => {
-    const found = Array.from(
-      { length: 10 },
-      (_, i) => fuzz(voldemortFuzz({}, wrong), i + 1).violation?.message ?? '',
-    );
-    expect(found.filter((message) => message.startsWith(`${claim}: `)).length).toBeGreaterThan(0);
+    const finds = (seed: number) =>
+      fuzz(voldemortFuzz({}, wrong), seed).violation?.message.startsWith(`${claim}: `);
+    expect(Array.from({ length: 10 }, (_, i) => i + 1).some(finds)).toBe(true);
   });
 });

@@ -1,40 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { describeRun, fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
+import { describeRun, fuzz, type FuzzSubject } from '../../support/fuzz.ts';
+import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { acknowledgesEarly, forgetsItsEpoch } from './wrong/zab-short-disk.ts';
 import { commitsAlone } from './wrong/zab-own-quorum.ts';
 import { countStaleReads } from './zab-invariants.ts';
 import { zooKeeperFuzz, zooKeeperMembersFuzz } from './zookeeper-fuzz.ts';
 
 describe('under faults ZooKeeper is safe after every event and recovers', { timeout: 120_000 }, () => {
-  const seen = new Map<string, number>();
-
-  test('seeds 1 to 150', () => {
-    for (let seed = 1; seed <= 150; seed++) {
-      const run = fuzz(zooKeeperFuzz, seed);
-      if (run.violation !== null) throw new Error(describeRun(run), { cause: run.violation });
-      for (const [what, times] of run.seen) seen.set(what, (seen.get(what) ?? 0) + times);
-    }
-  });
-
-  test('seeds 201 to 300, while servers come to vote and go', () => {
-    const members = fuzzSeeds(zooKeeperMembersFuzz, 201, 100);
-    for (const what of ['join ok', 'join fail', 'leave ok', 'leave info', 'mark members']) {
-      expect(members.get(what) ?? 0, what).toBeGreaterThan(10);
-    }
-  });
-
-  test.each([
-    ['answers are not answered, or an instant never ends', [104, 1748]],
-    ['a configuration that was only logged decides alone on nothing', [3328, 5624, 7228]],
-    ['nor does one that another server has only logged', [7772]],
-    ['a future voter is not elected by those who know it', [3900]],
-    ['who has logged what came to nothing may stay out', [16868]],
-  ])('%s', (_, seeds) => {
-    for (const seed of seeds) expect(fuzz(zooKeeperMembersFuzz, seed).violation, `seed ${seed}`).toBeNull();
-  });
-
-  test('what the fuzz claims to survive did happen', () => {
-    const expected = [
+  test('with a fixed set of servers', () => {
+    const events = [
       'mark leader',
       'mark truncate',
       'mark expire',
@@ -49,7 +23,22 @@ describe('under faults ZooKeeper is safe after every event and recovers', { time
       'command restart',
       'command pause',
     ];
-    for (const what of expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(10);
+    fuzzSweep(zooKeeperFuzz, { seeds: 150, events, moreThan: 10 });
+  });
+
+  test('while servers come to vote and go', () => {
+    const events = ['join ok', 'join fail', 'leave ok', 'leave info', 'mark members'];
+    fuzzSweep(zooKeeperMembersFuzz, { first: 201, seeds: 100, events, moreThan: 10 });
+  });
+
+  test.each([
+    ['answers are not answered, or an instant never ends', [104, 1748]],
+    ['a configuration that was only logged decides alone on nothing', [3328, 5624, 7228]],
+    ['nor does one that another server has only logged', [7772]],
+    ['a future voter is not elected by those who know it', [3900]],
+    ['who has logged what came to nothing may stay out', [16868]],
+  ])('%s', (_, seeds) => {
+    for (const seed of seeds) expect(fuzz(zooKeeperMembersFuzz, seed).violation, `seed ${seed}`).toBeNull();
   });
 
   test('stale reads, which ZooKeeper allows, are found where a server serves on while it is cut off', () => {

@@ -3,11 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { readRegistry, registerEngine } from './support/engine/registry.ts';
-import { chooseVersion, closeChangelog } from './support/release.ts';
+import { chooseVersion, closeChangelog, runReleaseChecks } from './support/release.ts';
 
 const USAGE = `Usage: npm run release [-- VERSION]
 
-Freezes the engine if it has changed, sets the version, runs the compatibility tests and commits the result.
+Freezes the engine if it has changed, sets the version, runs the compatibility tests, the uncached lint and the
+full fuzz run, and commits the result. This takes hours.
 See docs/internals/releasing.md.`;
 
 const NUMBER_FILE = 'shared/engine/number.ts';
@@ -38,6 +39,11 @@ function runTests(...filters: string[]): { passed: boolean; output: string } {
     maxBuffer: Infinity,
   });
   return { passed: status === 0, output: stderr + stdout };
+}
+
+function runCommand(command: string, env: NodeJS.ProcessEnv): boolean {
+  console.log(`Running ${command} …`);
+  return spawnSync(command, { env, shell: true, stdio: 'inherit' }).status === 0;
 }
 
 /** The number to freeze the engine under; null if it runs exactly like a released one. */
@@ -89,6 +95,7 @@ async function release(requested: string | undefined): Promise<void> {
     const { passed, output } = runTests(...COMPATIBILITY_TESTS);
     console.log(output);
     if (!passed) throw new Error('The compatibility tests failed.');
+    runReleaseChecks(runCommand, process.env);
     git('add', '--', ...OUTPUTS);
     git('commit', '--message', `Release ${version}`, '--message', summary);
   } catch (error) {

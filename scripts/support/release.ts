@@ -27,3 +27,19 @@ export function chooseVersion(current: string, requested: string | undefined, is
 export function closeChangelog(text: string, version: string, date: string): string {
   return text.replace(/^## Unreleased$/m, `## ${version} (${date})`);
 }
+
+/** What CI and a developer's own runs abbreviate: cached lint results can be stale, and CI samples the sweeps. */
+const RELEASE_CHECKS = ['npm run lint:uncached', 'npm run fuzz'];
+/** Variables that would shorten the fuzz run. */
+const FUZZ_LIMITS = ['SEED', 'FIRST_SEED', 'FUZZ_SEEDS', 'ROUNDS'];
+
+/** Runs the checks that a release requires, and throws at the first for which `run` returns false. */
+export function runReleaseChecks(
+  run: (command: string, env: NodeJS.ProcessEnv) => boolean,
+  env: NodeJS.ProcessEnv,
+): void {
+  const unlimited = Object.fromEntries(Object.entries(env).filter(([name]) => !FUZZ_LIMITS.includes(name)));
+  for (const command of RELEASE_CHECKS) {
+    if (!run(command, unlimited)) throw new Error(`"${command}" failed: see the messages above.`);
+  }
+}

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { chooseVersion, closeChangelog } from '../../scripts/support/release.ts';
+import { expect, test, vi } from 'vitest';
+import { chooseVersion, closeChangelog, runReleaseChecks } from '../../scripts/support/release.ts';
 
 test.each([
   ['0.3.0-dev', undefined, true, '0.3.0'],
@@ -23,4 +23,17 @@ test('unreleased changes become those of the version', () => {
   expect(closeChangelog('# Changelog\n\n## Unreleased\n\n- A fix.\n', '1.0.0', '2027-01-05')).toBe(
     '# Changelog\n\n## 1.0.0 (2027-01-05)\n\n- A fix.\n',
   );
+});
+
+test('a release runs the uncached lint and the whole fuzz run, whatever the environment says', () => {
+  const run = vi.fn(() => true);
+  runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
+  expect(run.mock.calls).toEqual([
+    ['npm run lint:uncached', { PATH: '/bin' }],
+    ['npm run fuzz', { PATH: '/bin' }],
+  ]);
+});
+
+test.each(['npm run lint:uncached', 'npm run fuzz'])('a release stops if %s fails', (failing) => {
+  expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
 });

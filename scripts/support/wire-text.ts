@@ -51,7 +51,7 @@ export function wireText(): string {
     ...Object.entries(CLIENT_EVENTS).map(([name, event]) => clientEvent(name, event, text)),
     '## From the server to a browser',
     ...Object.entries(SERVER_EVENTS).map(([name, event]) => serverEvent(name, event, text)),
-    '`state` is the kernel’s plain data (`FoldState` in `shared/engine/fold.ts`), which the client ' +
+    '`state` is the kernel’s plain data (`SimulationState` in `shared/engine/simulation.ts`), which the client ' +
       'passes to its own copy of the kernel. `mirror` must be unpacked first (`shared/sim/seat.ts`). ' +
       '`inputs` is a list in the encoding below.',
     '## Flat inputs',

@@ -94,16 +94,16 @@ function replay(
 ): unknown {
   try {
     const run = new Replay(recording);
-    const writeHistory = historyWriter(history, run.fold);
+    const writeHistory = historyWriter(history, run.simulation);
     const end = Math.min(at ?? run.end, run.end);
     for (let now = SLICE; now < end; now += SLICE) {
       run.play(now);
       tell(now / end);
     }
-    const fold = run.play(end);
+    const simulation = run.play(end);
     if (run.disagreement === null) {
       writeHistory();
-      return outcomeOf(fold);
+      return outcomeOf(simulation);
     }
     const { at: when, message } = run.disagreement;
     throw new ProgramError(1, `${file}: at ${when} ms ${message}`);

@@ -71,7 +71,7 @@ function simulate(script: Script, { record, ...history }: Outputs, tell: Tell): 
     lines.push(`${encoded.text}\n`);
   };
   let writeHistory = () => {};
-  const fold = runScript(
+  const simulation = runScript(
     script,
     record === undefined ? null : note,
     (begun) => (writeHistory = historyWriter(history, begun)),
@@ -79,7 +79,7 @@ function simulate(script: Script, { record, ...history }: Outputs, tell: Tell): 
   );
   if (record !== undefined) writeOutput(record, lines);
   writeHistory();
-  return outcomeOf(fold);
+  return outcomeOf(simulation);
 }
 
 /** Where the cluster of a script keeps a key, the node first that is asked first. */

@@ -50,13 +50,13 @@ export class Cluster {
     this.#parts = parts;
     this.#host = host;
     const { clock, settings, store } = parts;
-    const { fold } = opened;
+    const { simulation } = opened;
     const scribe = createScribe(opened, parts, {
       computedMs: () => this.#pacer.computedMs,
       onBroken: (error) => this.sequencer.stop(error.message, true),
     });
     this.sequencer = new Sequencer({
-      fold,
+      simulation,
       scribe,
       references: opened.references,
       clock,
@@ -70,24 +70,26 @@ export class Cluster {
       },
     });
     this.decisions =
-      kindsByHand(fold.plan.knobs).length > 0 ? new DecisionGate(fold, () => host.decisionLimitMs()) : null;
+      kindsByHand(simulation.plan.knobs).length > 0
+        ? new DecisionGate(simulation, () => host.decisionLimitMs())
+        : null;
     this.#pacer = new Pacer(this.sequencer, clock, this.decisions);
     this.bots = new Bots(this.sequencer, clock);
-    this.watchers = new Watchers(fold, this.run, clock);
+    this.watchers = new Watchers(simulation, this.run, clock);
     this.#feeds = new Feeds({
-      fold,
+      simulation,
       run: this.run,
       heard: opened.heard,
       clock,
       newsOf: (person, node) => host.newsOf(person, node),
     });
-    this.presence = new Presence(fold, clock, settings, opened.stopped, (command, ref) => {
+    this.presence = new Presence(simulation, clock, settings, opened.stopped, (command, ref) => {
       this.sequencer.ask(command, { ref, durable: false }).catch(() => undefined);
     });
     const read = () => readText(store, this.id);
-    this.#operationNames = new OperationNames(fold, read);
+    this.#operationNames = new OperationNames(simulation, read);
     this.seats = new Seats(this.#feeds, this.presence, clock);
-    this.showing = new Showing(fold, this.seats, this.watchers, clock, read);
+    this.showing = new Showing(simulation, this.seats, this.watchers, clock, read);
     this.#pulse = new Pulse(clock, settings.idleAfterMs, {
       isAttended: () => host.isAttended(),
       run: (on) => this.#pacer.run(on),
@@ -102,22 +104,22 @@ export class Cluster {
 
   /** The id of its recording. */
   get id(): string {
-    return this.sequencer.fold.header.id;
+    return this.sequencer.simulation.header.id;
   }
 
   get ended(): boolean {
-    return this.sequencer.fold.class.ended;
+    return this.sequencer.simulation.class.ended;
   }
 
   /** How many nodes it has. */
   get size(): number {
-    return this.sequencer.fold.header.nodes.length;
+    return this.sequencer.simulation.header.nodes.length;
   }
 
   /** Whether every node has its student. */
   get full(): boolean {
-    const { seats } = this.sequencer.fold.class;
-    return this.sequencer.fold.header.nodes.every((node) => seats[node]?.by === 'student');
+    const { seats } = this.sequencer.simulation.class;
+    return this.sequencer.simulation.header.nodes.every((node) => seats[node]?.by === 'student');
   }
 
   get connected(): number {
@@ -214,15 +216,15 @@ export class Cluster {
       entries.some(({ command }) => !UNHURRIED.has(command.kind)),
     );
     this.#host.applied(entries);
-    const { held, ended } = this.sequencer.fold.class;
+    const { held, ended } = this.sequencer.simulation.class;
     if (!held) this.showing.end();
     if (ended) this.#host.ended();
   }
 
   #tick(count: number): void {
     const now = this.#parts.clock.now();
-    const { fold, health } = this.sequencer;
-    this.decisions?.tick(now, !fold.class.held && health.kind === 'well');
+    const { simulation, health } = this.sequencer;
+    this.decisions?.tick(now, !simulation.class.held && health.kind === 'well');
     this.#pacer.tick();
     this.bots.tick();
     this.#feeds.flush();

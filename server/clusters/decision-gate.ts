@@ -1,4 +1,4 @@
-import type { Fold } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/door.ts';
 import type { OpenDecision } from '../../shared/sim/decision.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
 
@@ -16,7 +16,7 @@ type Wait = { readonly id: string; readonly due: number; waitedMs: number; isOve
  * waiting, the node's timer fires and the protocol's rule decides.
  */
 export class DecisionGate {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #limitMs: () => number | null;
   readonly #waits = new Map<NodeId, Wait>();
   readonly #misses = new Map<NodeId, number>();
@@ -24,36 +24,36 @@ export class DecisionGate {
   #reported = '';
 
   /** `limitMs`: real time for one decision; null for no limit. */
-  constructor(fold: Fold, limitMs: () => number | null) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, limitMs: () => number | null) {
+    this.#simulation = simulation;
     this.#limitMs = limitMs;
   }
 
   /** The nodes whose students are deciding. */
   get awaited(): NodeId[] {
-    return this.#fold.header.nodes.filter((node) => this.openAt(node) !== null);
+    return this.#simulation.header.nodes.filter((node) => this.openAt(node) !== null);
   }
 
   get sittingOut(): NodeId[] {
-    return this.#fold.header.nodes.filter((node) => this.isSittingOut(node));
+    return this.#simulation.header.nodes.filter((node) => this.isSittingOut(node));
   }
 
   /** Whether time is paused for a decision. */
   get isWaiting(): boolean {
-    return this.stopAt <= this.#fold.now;
+    return this.stopAt <= this.#simulation.now;
   }
 
   /** The virtual time that must not be passed: just before the earliest timer of a decision that is waited for. */
   get stopAt(): number {
     let stop = Infinity;
-    for (const node of this.#fold.header.nodes)
+    for (const node of this.#simulation.header.nodes)
       stop = Math.min(stop, (this.openAt(node)?.due ?? Infinity) - 1);
     return stop;
   }
 
   /** The decision that a node's student can make now. */
   openAt(node: NodeId): OpenDecision | null {
-    const open = this.#isPlaying(node) ? (this.#fold.world.decision?.(node) ?? null) : null;
+    const open = this.#isPlaying(node) ? (this.#simulation.world.decision?.(node) ?? null) : null;
     return open?.chosen === null && this.#waitFor(node, open)?.isOver !== true ? open : null;
   }
 
@@ -93,7 +93,7 @@ export class DecisionGate {
   /** Whether a decision has opened or closed since the previous call. */
   takeNews(): boolean {
     const before = this.#reported;
-    this.#reported = this.#fold.header.nodes.map((node) => this.openAt(node)?.id).join();
+    this.#reported = this.#simulation.header.nodes.map((node) => this.openAt(node)?.id).join();
     return this.#reported !== before;
   }
 
@@ -103,7 +103,7 @@ export class DecisionGate {
   }
 
   #openWaits(): [NodeId, Wait][] {
-    return this.#fold.header.nodes.flatMap((node): [NodeId, Wait][] => {
+    return this.#simulation.header.nodes.flatMap((node): [NodeId, Wait][] => {
       const open = this.openAt(node);
       if (open === null) return [];
       const wait = this.#waitFor(node, open) ?? { id: open.id, due: open.due, waitedMs: 0, isOver: false };
@@ -118,7 +118,7 @@ export class DecisionGate {
   }
 
   #isPlaying(node: NodeId): boolean {
-    const seat = this.#fold.class.seats[node];
+    const seat = this.#simulation.class.seats[node];
     return seat?.by === 'student' && seat.is === 'here' && !this.isSittingOut(node);
   }
 }

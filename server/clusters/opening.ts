@@ -2,8 +2,8 @@ import { Checkpointer, entryLine, headerLine, type Recording } from '../../share
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import { patch } from '../../shared/base/delta.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import type { Fold, State } from '../../shared/engine/door.ts';
-import { engineOf, foldOf } from '../../shared/engine/engines.ts';
+import type { Simulation, State } from '../../shared/engine/door.ts';
+import { engineOf, createSimulation } from '../../shared/engine/engines.ts';
 import { HeaderError, type Header } from '../../shared/engine/header.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
@@ -16,7 +16,7 @@ import { References } from './recording/references.ts';
 
 /** A recording with everything that is needed to go on with it. */
 export type Opened = {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly log: RecordingLog;
   readonly chain: string;
   readonly checkpointer: Checkpointer;
@@ -45,7 +45,7 @@ export class CannotOpen extends Error {
  * Folded again at least, virtual milliseconds, although a later checkpoint is there: who heard from whom
  * is in no checkpoint, and a checkpoint passed on the way proves that this program still folds the same.
  */
-const FOLDED_AGAIN = 120_000;
+const REPLAYED_AGAIN = 120_000;
 
 /** Folded between two pauses, virtual milliseconds. */
 const STRIDE = 10;
@@ -58,8 +58,8 @@ export async function createRecording(
   header: Header,
   commands: readonly Command[] = [],
 ): Promise<Opened> {
-  const fold = foldOf(header);
-  const checkpointer = new Checkpointer(fold.save());
+  const simulation = createSimulation(header);
+  const checkpointer = new Checkpointer(simulation.save());
   const lines: string[] = [];
   let chain = CHAIN_START;
   const write = (line: Line) => {
@@ -70,12 +70,12 @@ export async function createRecording(
   write(headerLine(header));
   commands.forEach((command, i) => {
     const entry: Entry = { seq: i + 1, at: 0, command, ref: null };
-    fold.apply(entry);
+    simulation.apply(entry);
     write(entryLine(entry));
   });
   const log = await store.create(header.id, lines);
   return {
-    fold,
+    simulation,
     log,
     chain,
     checkpointer,
@@ -120,7 +120,7 @@ export async function continueRecording(
   const heard: HeardTable = bookmark?.heard ?? new Map<NodeId, Map<NodeId, number>>();
   const replay = await refold(recording, bookmark, heard, pause);
   return {
-    fold: replay.fold,
+    simulation: replay.simulation,
     log: found.log,
     chain,
     checkpointer: bookmark === null ? checkpointerAfter(replay) : checkpointerFrom(bookmark, recording),
@@ -142,11 +142,11 @@ async function refold(
 ): Promise<Replay> {
   try {
     const replay = bookmark === null ? await replayLast(recording, pause) : replayFrom(recording, bookmark);
-    replay.fold.world.onInput = (node, input) => noteHeard(heard, node, input);
+    replay.simulation.world.onInput = (node, input) => noteHeard(heard, node, input);
     // The entry that promised the last moments may lie before the bookmark.
-    const end = bookmark === null ? replay.end : Math.max(replay.end, replay.fold.class.horizon);
-    while (replay.fold.now < end) {
-      replay.play(Math.min(end, replay.fold.now + STRIDE));
+    const end = bookmark === null ? replay.end : Math.max(replay.end, replay.simulation.class.horizon);
+    while (replay.simulation.now < end) {
+      replay.play(Math.min(end, replay.simulation.now + STRIDE));
       await pause();
     }
     return replay;
@@ -161,7 +161,7 @@ async function refold(
 /** The rest of a recording, from the bookmark's state on. Throws BookmarkError when its checkpoint has another digest. */
 function replayFrom(recording: Recording, { state }: Bookmark): Replay {
   const replay = new Replay(recording, state);
-  const { now, seq } = replay.fold;
+  const { now, seq } = replay.simulation;
   const [marked] = recording.checkpoints;
   if (marked?.seq !== seq || marked.at !== now) throw new BookmarkError('its checkpoint is missing');
   replay.play(now);
@@ -173,7 +173,7 @@ function replayFrom(recording: Recording, { state }: Bookmark): Replay {
 async function replayLast(recording: Recording, pause: Pause): Promise<Replay> {
   const replay = new Replay(recording);
   while (replay.prepare()) await pause();
-  replay.seek(Math.max(0, replay.end - FOLDED_AGAIN), Infinity);
+  replay.seek(Math.max(0, replay.end - REPLAYED_AGAIN), Infinity);
   return replay;
 }
 

@@ -71,19 +71,19 @@ export class Pacer {
     const now = this.#clock.now();
     const elapsed = Math.max(0, now - this.#last);
     this.#last = now;
-    const { fold, health } = this.#sequencer;
-    if (!this.#running || fold.class.held || fold.class.ended || health.kind !== 'well') {
+    const { simulation, health } = this.#sequencer;
+    if (!this.#running || simulation.class.held || simulation.class.ended || health.kind !== 'well') {
       this.#owed = 0;
       return;
     }
-    const pace = fold.class.pacePerMille;
+    const pace = simulation.class.pacePerMille;
     this.#owed = Math.min(this.#owed + elapsed * pace, CATCH_UP_MS * pace);
     const due = Math.floor(this.#owed / 1000);
-    const end = Math.min(fold.now + due, fold.class.horizon, this.#limit ?? Infinity);
-    const advanced = end > fold.now ? this.#advance(end) : 0;
+    const end = Math.min(simulation.now + due, simulation.class.horizon, this.#limit ?? Infinity);
+    const advanced = end > simulation.now ? this.#advance(end) : 0;
     this.#owed -= advanced * 1000;
     this.#promise(pace);
-    if (advanced > 0 && fold.now === this.#limit) this.#onLimit();
+    if (advanced > 0 && simulation.now === this.#limit) this.#onLimit();
   }
 
   /** Time does not pass while a line is being written: its entry is stamped with the moment that is now. */
@@ -93,46 +93,47 @@ export class Pacer {
 
   /** The next 100 virtual milliseconds, or up to the next moment at which something happens. */
   async step(by: 'event' | 'frame'): Promise<number> {
-    const { fold } = this.#sequencer;
-    const begin = fold.now;
+    const { simulation } = this.#sequencer;
+    const begin = simulation.now;
     if (by === 'frame') {
       if (await this.#extend(begin + 100)) await this.#sequencer.exclusive(() => this.#jump(begin + 100));
-      return fold.now;
+      return simulation.now;
     }
-    const events = fold.world.counts.events;
-    const quiet = () => fold.now < begin + STEP_REACH && fold.world.counts.events === events;
+    const events = simulation.world.counts.events;
+    const quiet = () => simulation.now < begin + STEP_REACH && simulation.world.counts.events === events;
     while (quiet()) {
-      if (fold.now >= fold.class.horizon && !(await this.#extend(fold.now + STEP_STRIDE))) break;
-      const before = fold.now;
+      if (simulation.now >= simulation.class.horizon && !(await this.#extend(simulation.now + STEP_STRIDE)))
+        break;
+      const before = simulation.now;
       await this.#sequencer.exclusive(() => {
-        const end = Math.min(fold.class.horizon, begin + STEP_REACH);
-        while (fold.now < end && quiet() && this.#jump(fold.now + 1));
+        const end = Math.min(simulation.class.horizon, begin + STEP_REACH);
+        while (simulation.now < end && quiet() && this.#jump(simulation.now + 1));
       });
-      if (fold.now === before) break;
+      if (simulation.now === before) break;
     }
-    return fold.now;
+    return simulation.now;
   }
 
   /** Advances as far as the computing time allows. Returns how far. */
   #advance(end: number): number {
-    const { fold } = this.#sequencer;
-    const begin = fold.now;
+    const { simulation } = this.#sequencer;
+    const begin = simulation.now;
     const began = this.#clock.now();
     let now = began;
-    while (fold.now < end && now < began + BUDGET_MS) {
-      const next = Math.min(end, fold.now + SLICE, this.#decisions?.stopAt ?? Infinity);
-      if (next <= fold.now || !this.#jump(next)) break;
+    while (simulation.now < end && now < began + BUDGET_MS) {
+      const next = Math.min(end, simulation.now + SLICE, this.#decisions?.stopAt ?? Infinity);
+      if (next <= simulation.now || !this.#jump(next)) break;
       now = this.#clock.now();
     }
     this.#computedMs += now - began;
-    return fold.now - begin;
+    return simulation.now - begin;
   }
 
   /** False when time cannot pass, as after the classroom was stopped. */
   #jump(until: number): boolean {
-    if (this.#sequencer.health.kind !== 'well' || until < this.#sequencer.fold.now) return false;
+    if (this.#sequencer.health.kind !== 'well' || until < this.#sequencer.simulation.now) return false;
     try {
-      this.#sequencer.fold.advance(until);
+      this.#sequencer.simulation.advance(until);
       return true;
     } catch (error) {
       const message = error instanceof Error ? error.message : 'unknown';
@@ -142,15 +143,16 @@ export class Pacer {
   }
 
   #promise(pace: number): void {
-    const { fold } = this.#sequencer;
-    if (this.#asking || fold.class.horizon - fold.now > Math.ceil((RENEW_MS * pace) / 1000)) return;
+    const { simulation } = this.#sequencer;
+    if (this.#asking || simulation.class.horizon - simulation.now > Math.ceil((RENEW_MS * pace) / 1000))
+      return;
     // A restart continues from the horizon, so the horizon must not pass the limit.
     const until = Math.min(
-      fold.now + Math.ceil((HORIZON_MS * pace) / 1000),
+      simulation.now + Math.ceil((HORIZON_MS * pace) / 1000),
       this.#limit ?? Infinity,
       this.#decisionHorizon(),
     );
-    if (until <= fold.class.horizon) return;
+    if (until <= simulation.class.horizon) return;
     void this.#extend(until).then((isExtended) => {
       // Limits can be milliseconds apart: waiting a tick for each would slow a busy script down.
       if (isExtended && (this.#limit !== null || this.#decisions !== null)) this.tick();
@@ -163,12 +165,12 @@ export class Pacer {
     const {
       now,
       class: { horizon },
-    } = this.#sequencer.fold;
+    } = this.#sequencer.simulation;
     return now < horizon ? horizon : Math.min(now + DECISION_WINDOW - 1, this.#decisions.stopAt);
   }
 
   async #extend(until: number): Promise<boolean> {
-    if (until <= this.#sequencer.fold.class.horizon) return true;
+    if (until <= this.#sequencer.simulation.class.horizon) return true;
     this.#asking = true;
     try {
       const answer = await this.#sequencer.ask({ kind: 'horizon', until }, { ref: null, durable: false });

@@ -1,9 +1,9 @@
 import type { Delta } from '../../shared/base/delta.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { Replay, ReplayError } from '../../shared/recording/replay.ts';
-import type { Fold } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/door.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
-import { packFold } from '../../shared/wire/whole.ts';
+import { packSimulation } from '../../shared/wire/whole.ts';
 import { sleep, type Clock } from '../clock.ts';
 import { refusal, type Answer } from './recording/answer.ts';
 import type { Connection } from './seats/audience.ts';
@@ -19,7 +19,7 @@ const SLICE = 100;
 /** The class at a moment of its past. */
 type Past = {
   readonly at: number;
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly heard: HeardTable;
   readonly packed: Delta;
 };
@@ -29,7 +29,7 @@ type Past = {
  * through their own node's eyes, consoles and projectors the whole cluster. It is in no recording.
  */
 export class Showing {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #seats: Seats;
   readonly #watchers: Watchers;
   readonly #clock: Clock;
@@ -40,13 +40,13 @@ export class Showing {
 
   /** `read`: the text of the recording as far as it is written; undefined where it cannot be read. */
   constructor(
-    fold: Fold,
+    simulation: Simulation,
     seats: Seats,
     watchers: Watchers,
     clock: Clock,
     read: () => Promise<string | undefined>,
   ) {
-    this.#fold = fold;
+    this.#simulation = simulation;
     this.#seats = seats;
     this.#watchers = watchers;
     this.#clock = clock;
@@ -61,7 +61,7 @@ export class Showing {
       return { ok: true };
     }
     if (!this.#isStill) return refusal('refused', 'pause time first');
-    if (at > this.#fold.now) return refusal('refused', 'at: this has not happened yet');
+    if (at > this.#simulation.now) return refusal('refused', 'at: this has not happened yet');
     const past = await this.#workOut(at);
     if (past === null) return refusal('refused', 'the recording cannot be replayed to that point');
     // Meanwhile everybody may have been let go, or sent elsewhere.
@@ -84,8 +84,8 @@ export class Showing {
   /** Whoever comes, or comes back, is where everybody is. */
   greet(node: NodeId, connection: Connection): void {
     if (this.#past === null) return;
-    const { at, fold, heard } = this.#past;
-    connection.send('moment', { at, mirror: seatOf(fold, heard, node) });
+    const { at, simulation, heard } = this.#past;
+    connection.send('moment', { at, mirror: seatOf(simulation, heard, node) });
   }
 
   greetWatcher(connection: Connection): void {
@@ -95,7 +95,7 @@ export class Showing {
   }
 
   get #isStill(): boolean {
-    const { held, ended } = this.#fold.class;
+    const { held, ended } = this.#simulation.class;
     return held || ended;
   }
 
@@ -110,13 +110,13 @@ export class Showing {
       const before = recording.checkpoints.filter((checkpoint) => checkpoint.at <= start).length;
       for (let kept = 0; kept < before && replay.prepare(); kept++) await sleep(this.#clock, 0);
       replay.seek(recording.checkpoints[before - 1]?.at ?? 0);
-      const { world } = replay.fold;
+      const { world } = replay.simulation;
       world.onInput = (node, input) => noteHeard(heard, node, input);
-      while (replay.fold.now < at) {
-        replay.play(Math.min(at, replay.fold.now + SLICE));
+      while (replay.simulation.now < at) {
+        replay.play(Math.min(at, replay.simulation.now + SLICE));
         await sleep(this.#clock, 0);
       }
-      return { at, fold: replay.fold, heard, packed: packFold(replay.fold) };
+      return { at, simulation: replay.simulation, heard, packed: packSimulation(replay.simulation) };
     } catch (error) {
       if (error instanceof ReplayError) return null;
       throw error;

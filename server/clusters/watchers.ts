@@ -1,7 +1,7 @@
 import type { Delta } from '../../shared/base/delta.ts';
 import type { Entry } from '../../shared/engine/command.ts';
-import type { Fold } from '../../shared/engine/door.ts';
-import { packFold } from '../../shared/wire/whole.ts';
+import type { Simulation } from '../../shared/engine/door.ts';
+import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Clock } from '../clock.ts';
 import type { Connection } from './seats/audience.ts';
 import { Sparingly } from './recording/sparingly.ts';
@@ -18,7 +18,7 @@ type Watcher = { readonly role: 'instructor' | 'screen'; behind: boolean };
 
 /** Consoles and walls: they fold the recording themselves, as it is written. */
 export class Watchers {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #run: string;
   readonly #sparingly: Sparingly;
   readonly #watchers = new Map<Connection, Watcher>();
@@ -29,11 +29,12 @@ export class Watchers {
   #digestAt = 0;
   #newcomers = false;
 
-  constructor(fold: Fold, run: string, clock: Clock) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, run: string, clock: Clock) {
+    this.#simulation = simulation;
     this.#run = run;
     this.#sparingly = new Sparingly(clock);
-    this.#snapshot = fold.seq === 0 && fold.now === 0 ? { state: null, at: 0, entries: [] } : null;
+    this.#snapshot =
+      simulation.seq === 0 && simulation.now === 0 ? { state: null, at: 0, entries: [] } : null;
   }
 
   get size(): number {
@@ -73,7 +74,7 @@ export class Watchers {
   tick(realNow: number): void {
     this.#catchUp();
     this.flush();
-    const now = this.#fold.now;
+    const now = this.#simulation.now;
     if (now === this.#shownTo || this.#watchers.size === 0) return;
     this.#shownTo = now;
     let digest: string | null = null;
@@ -84,7 +85,7 @@ export class Watchers {
     }
     if (realNow >= this.#digestAt && this.#sparingly.rested) {
       this.#digestAt = realNow + DIGEST_EVERY_MS;
-      digest = this.#sparingly.do(() => this.#fold.digest());
+      digest = this.#sparingly.do(() => this.#simulation.digest());
     }
     this.#each((connection) => connection.send('clock', { now, digest }));
   }
@@ -116,10 +117,10 @@ export class Watchers {
 
   /** Many who come at once are given the same snapshot. */
   #sendRecording(connection: Connection): void {
-    const { header, now } = this.#fold;
+    const { header, now } = this.#simulation;
     let known = this.#snapshot;
     if (known === null || now - known.at > SNAPSHOT_AGE || known.entries.length > SNAPSHOT_ENTRIES) {
-      known = { state: packFold(this.#fold), at: now, entries: [] };
+      known = { state: packSimulation(this.#simulation), at: now, entries: [] };
       this.#snapshot = known;
     }
     const { state, entries } = known;

@@ -36,7 +36,7 @@ export class Reopener {
       await Promise.all(group);
     }
     // A class that resumes without a cluster drops its students, which a passing disk error must not cause.
-    const missing = ids.filter((id) => !opened.some(({ fold }) => fold.header.id === id));
+    const missing = ids.filter((id) => !opened.some(({ simulation }) => simulation.header.id === id));
     const unwritable = missing
       .map((id) => this.#damaged.get(id))
       .find((why) => why?.obstacle.kind === 'unwritable');

@@ -64,7 +64,7 @@ export const HANDLERS: Handlers = {
 
   async step(visitor, { by }) {
     const cluster = clusterOf(visitor);
-    if (!cluster.sequencer.fold.class.held) return refusal('refused', 'time is not paused');
+    if (!cluster.sequencer.simulation.class.held) return refusal('refused', 'time is not paused');
     return { ok: true, now: await cluster.step(by) };
   },
 

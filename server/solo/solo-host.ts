@@ -113,7 +113,7 @@ export class SoloHost {
     const code = parseRoomCode(opened.code);
     const classroom = code === null ? null : await this.#service.registry.find(code);
     if (code === null || classroom === null) throw new Error('the class was not opened');
-    const nodes = classroom.act.first.cluster.sequencer.fold.header.nodes.length;
+    const nodes = classroom.act.first.cluster.sequencer.simulation.header.nodes.length;
     const lesson = classroom.stored.lesson.position?.lesson;
     const wanted = Math.max(phonesMin, lesson === undefined ? 0 : phonesFor(planOf(lesson), nodes));
     const tokens: string[] = [];

@@ -1,5 +1,5 @@
 import { lookUp } from '../base/table.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 
 export type Account = {
@@ -13,7 +13,7 @@ export type Account = {
  * The accounts of a system in which each lives at one node and transfers are native. Numbers written before the first
  * transfer open accounts. Empty if anything else has changed an account, because then no total is to be expected.
  */
-export function accountsOf({ world, plan }: Pick<Fold, 'world' | 'plan'>): Account[] {
+export function accountsOf({ world, plan }: Pick<Simulation, 'world' | 'plan'>): Account[] {
   const usual = plan.knobs['openingBalance'];
   if (typeof usual !== 'number') return [];
   const transfers = world.operations.filter(({ kind }) => kind === 'transfer');

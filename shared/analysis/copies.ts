@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../base/table.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import type { NodeId, Stored } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
@@ -13,7 +13,7 @@ export type Copy = {
   readonly isStandIn: boolean;
 };
 
-type Run = Pick<Fold, 'header' | 'world' | 'plan'>;
+type Run = Pick<Simulation, 'header' | 'world' | 'plan'>;
 
 /** Roles of nodes that keep no copy of anything. */
 const WITHOUT_COPIES = ['client', 'spare', 'arbiter', 'lock service'];

@@ -1,8 +1,8 @@
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
-import type { Fold, World } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
+import type { Simulation, World } from '../engine/door.ts';
+import { createSimulation } from '../engine/engines.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { kindsByHand } from '../systems/system.ts';
 import { accountsOf } from './balances.ts';
@@ -17,19 +17,19 @@ const RECOVERY_MAX = 30_000;
  * Copies and balances are judged on a copy of the run in which every fault is repaired and the
  * rule decides from here on, so that what is only waiting for a heal does not count.
  */
-export function damageOf(fold: Fold): Generator<void, Damage[]> {
-  const { world } = fold;
+export function damageOf(simulation: Simulation): Generator<void, Damage[]> {
+  const { world } = simulation;
   // Taken now, because a live run goes on while the generator waits.
   const found = [...doubleBookings(world.operations), ...twoLeaders(world)].sort((a, b) => a.at - b.at);
-  return withLastingDamage(found, repair(fold));
+  return withLastingDamage(found, repair(simulation));
 }
 
 /** The same for the judge, whose findings on runs without decisions by hand come from their history alone. */
-export function damageByHand(fold: Fold): Generator<void, Damage[]> {
-  return kindsByHand(fold.plan.knobs).length === 0 ? withLastingDamage([], null) : damageOf(fold);
+export function damageByHand(simulation: Simulation): Generator<void, Damage[]> {
+  return kindsByHand(simulation.plan.knobs).length === 0 ? withLastingDamage([], null) : damageOf(simulation);
 }
 
-function* withLastingDamage(found: Damage[], repaired: Fold | null): Generator<void, Damage[]> {
+function* withLastingDamage(found: Damage[], repaired: Simulation | null): Generator<void, Damage[]> {
   if (repaired === null) return found;
   const { now } = repaired;
   let lasting: Damage[];
@@ -82,8 +82,8 @@ function twoLeaders({ leaders }: World): Damage[] {
 }
 
 /** A copy of the run with every link and node working. */
-function repair(fold: Fold): Fold {
-  const copy = foldOf(fold.header, fold.save());
+function repair(simulation: Simulation): Simulation {
+  const copy = createSimulation(simulation.header, simulation.save());
   const apply = (command: Command): void =>
     copy.apply({ seq: copy.seq + 1, at: copy.now, command, ref: null });
   const { world } = copy;
@@ -98,7 +98,7 @@ function repair(fold: Fold): Fold {
 }
 
 /** Keys of which members hold different values. `nodes`: those that differ from the most common value. */
-function divergedCopies({ world, plan }: Fold, at: number): Damage[] {
+function divergedCopies({ world, plan }: Simulation, at: number): Damage[] {
   // Where each key has its own place there are no copies to compare.
   if (plan.system.placement !== undefined) return [];
   const views = world.nodes
@@ -119,8 +119,8 @@ function divergedCopies({ world, plan }: Fold, at: number): Damage[] {
   });
 }
 
-function wrongBalances(fold: Fold, at: number): Damage[] {
-  const accounts = accountsOf(fold);
+function wrongBalances(simulation: Simulation, at: number): Damage[] {
+  const accounts = accountsOf(simulation);
   const amount = accounts.reduce((sum, { balance, opening }) => sum + balance - opening, 0);
   return [
     ...(amount === 0 ? [] : [damage('money made or lost', null, at, { amount })]),

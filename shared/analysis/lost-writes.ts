@@ -1,6 +1,6 @@
 import { lostWrites } from '../checker/losses.ts';
 import { heldBy } from './observation.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import { keptForOthers } from './copies.ts';
 import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations } from '../sim/operation.ts';
@@ -9,14 +9,16 @@ import { dataOperations } from '../sim/operation.ts';
 const LATEST = 60;
 
 /** Ids of late writes that were answered with ok and that no replica has kept, nor anything newer. */
-export function lostLately(fold: Fold): ReadonlySet<string> {
-  const operations = dataOperations(fold.world.operations).slice(-LATEST);
+export function lostLately(simulation: Simulation): ReadonlySet<string> {
+  const operations = dataOperations(simulation.world.operations).slice(-LATEST);
   if (operations.length === 0) return new Set();
-  const held = heldBy(fold);
-  const { parts } = judgeableOf({ header: fold.header, operations });
+  const held = heldBy(simulation);
+  const { parts } = judgeableOf({ header: simulation.header, operations });
   const lost = parts.flatMap(({ history }) => lostWrites(history, held));
   // What a node keeps for another one is on its way, though no replica has it.
-  const onTheWay = new Set(fold.header.nodes.flatMap((node) => keptForOthers(fold.world.view(node))));
+  const onTheWay = new Set(
+    simulation.header.nodes.flatMap((node) => keptForOthers(simulation.world.view(node))),
+  );
   const found = lost.flatMap(({ at }) => operations[at] ?? []);
   return new Set(found.flatMap(({ id, key }) => (onTheWay.has(key) ? [] : [id])));
 }

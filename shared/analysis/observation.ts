@@ -3,7 +3,7 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { ScoredSide, Stretch } from '../checker/scorecard.ts';
 import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import type { Header } from '../engine/header.ts';
 import { looksAt } from '../recording/looks.ts';
 import type { Recording } from '../recording/recording.ts';
@@ -39,7 +39,7 @@ export class Observation {
 }
 
 /** A run that was watched: where it stands, and how it stood when. */
-type Observed = { readonly fold: Fold; readonly observation: Observation };
+type Observed = { readonly simulation: Simulation; readonly observation: Observation };
 
 /**
  * Plays a recording to its end and looks at the cluster: whenever somebody did something to it, and at intervals. Yields
@@ -48,17 +48,17 @@ type Observed = { readonly fold: Fold; readonly observation: Observation };
 export function* observing(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
-  look: (fold: Fold) => void = () => undefined,
+  look: (simulation: Simulation) => void = () => undefined,
 ): Generator<number, Observed> {
   const replay = new Replay({ header, entries: [...entries], checkpoints: [] });
   const observation = new Observation();
   for (const at of looksAt(entries, end)) {
     replay.play(at);
-    observation.look(at, assess(replay.fold));
-    look(replay.fold);
+    observation.look(at, assess(replay.simulation));
+    look(replay.simulation);
     yield end === 0 ? 1 : at / end;
   }
-  return { fold: replay.fold, observation };
+  return { simulation: replay.simulation, observation };
 }
 
 /** The same in one go. `progress` is told how far it got. */
@@ -66,7 +66,7 @@ export function observe(
   recording: Pick<Recording, 'header' | 'entries'>,
   end: number,
   progress: (share: number) => void = () => undefined,
-  look?: (fold: Fold) => void,
+  look?: (simulation: Simulation) => void,
 ): Observed {
   const observed = observing(recording, end, look);
   for (;;) {
@@ -92,7 +92,7 @@ export function cutsOf(stretches: readonly Stretch[]): Cut[] {
 }
 
 /** The values of each key that replicas hold at the end, each value once. */
-export function heldBy({ header, world }: Fold): Readonly<Table<readonly Json[]>> {
+export function heldBy({ header, world }: Simulation): Readonly<Table<readonly Json[]>> {
   const held: Table<Json[]> = {};
   for (const node of header.nodes) {
     const { data } = world.view(node);

@@ -1,4 +1,4 @@
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import { membersOf } from '../sim/members.ts';
 import { isAdministration, type NodeId } from '../sim/operation.ts';
 import { systemFor } from '../systems/system.ts';
@@ -10,7 +10,7 @@ const SINGLE_COPY: readonly string[] = ['single-copy', 'lease', 'hbase'];
  * For each key, the nodes that should have a copy of it. It names none once members or shards have moved, because only
  * the initial placement is known outside a system.
  */
-export function expectedReplicas({ header, plan, world }: Fold): (key: string) => readonly NodeId[] {
+export function expectedReplicas({ header, plan, world }: Simulation): (key: string) => readonly NodeId[] {
   const members = membersOf(header);
   const hasMoved = world.operations.some(({ kind }) => kind !== 'lead' && isAdministration(kind));
   return (key) => {

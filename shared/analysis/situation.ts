@@ -1,6 +1,6 @@
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import type { Fold, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/door.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
@@ -64,9 +64,9 @@ const WITHOUT_DATA: readonly string[] = ['spare', 'arbiter', 'client'];
 const KEYS_SHOWN = 24;
 
 /** Judges the cluster as it stands. */
-export function assess(fold: Fold): Situation {
-  const { world, header } = fold;
-  const { system, workload, knobs } = fold.plan;
+export function assess(simulation: Simulation): Situation {
+  const { world, header } = simulation;
+  const { system, workload, knobs } = simulation.plan;
   const initial = membersOf(header);
   const views = new Map<NodeId, ReplicaView>();
   for (const node of header.nodes) if (isRunning(world, node)) views.set(node, world.view(node));
@@ -88,7 +88,7 @@ export function assess(fold: Fold): Situation {
     return { ...status, nodes, groups: groupsOf(world, nodes), keys: service };
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
-  const { conflicts, diverged } = compareData(views, expectedReplicas(fold));
+  const { conflicts, diverged } = compareData(views, expectedReplicas(simulation));
   const rivals = rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
   const headline = pickHeadline(world, sides, rivals, conflicts, diverged);

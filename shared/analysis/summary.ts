@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import { lostWrites } from '../checker/losses.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
@@ -39,9 +39,9 @@ const NO_WRITES: ReadonlySet<OperationKind> = new Set(['read', 'sync', 'watch'])
 const SHOWN_MAX = 16;
 
 /** `lost`: the number of lost writes, where it is known. To find it takes forty times as long as all the rest. */
-export function summarize(fold: Fold, lost = countLost(fold)): ClusterSummary {
-  const { headline, text, conflicts, sides } = assess(fold);
-  const key = keysOfWorkload(fold.plan.workload)[0];
+export function summarize(simulation: Simulation, lost = countLost(simulation)): ClusterSummary {
+  const { headline, text, conflicts, sides } = assess(simulation);
+  const key = keysOfWorkload(simulation.plan.workload)[0];
   return {
     headline,
     text,
@@ -51,14 +51,14 @@ export function summarize(fold: Fold, lost = countLost(fold)): ClusterSummary {
         groups,
         nodes: nodes.length,
         state,
-        holds: key === undefined ? null : heldAt(fold, nodes, key),
+        holds: key === undefined ? null : heldAt(simulation, nodes, key),
       };
     }),
-    writes: { ...endsOf(fold), lost },
+    writes: { ...endsOf(simulation), lost },
   };
 }
 
-function endsOf({ world }: Fold): Omit<Writes, 'lost'> {
+function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
   const writes = { ok: 0, fail: 0, info: 0 };
   for (const operation of dataOperations(world.operations)) {
     if (operation.returned !== null && !NO_WRITES.has(operation.kind)) writes[operation.class]++;
@@ -67,14 +67,17 @@ function endsOf({ world }: Fold): Omit<Writes, 'lost'> {
 }
 
 /** How many writes that ended ok no replica has kept, nor anything newer. */
-export function countLost(fold: Fold): number {
-  const held = heldBy(fold);
-  const { parts } = judgeableOf({ header: fold.header, operations: dataOperations(fold.world.operations) });
+export function countLost(simulation: Simulation): number {
+  const held = heldBy(simulation);
+  const { parts } = judgeableOf({
+    header: simulation.header,
+    operations: dataOperations(simulation.world.operations),
+  });
   return parts.reduce((sum, { history }) => sum + lostWrites(history, held).length, 0);
 }
 
 /** The value that most of these nodes hold under a key, as text; null when none holds any. */
-function heldAt({ world }: Fold, nodes: readonly NodeId[], key: string): string | null {
+function heldAt({ world }: Simulation, nodes: readonly NodeId[], key: string): string | null {
   const counts = new Map<string, number>();
   for (const node of nodes) {
     const values = lookUp(world.view(node).data, key)?.values ?? [];

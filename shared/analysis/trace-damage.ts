@@ -1,6 +1,6 @@
 import type { Entry } from '../engine/command.ts';
-import type { Fold, State } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
+import type { Simulation, State } from '../engine/door.ts';
+import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import type { Move } from '../sim/decision.ts';
 import { known } from '../systems/decisions.ts';
@@ -36,23 +36,23 @@ export function* traceDamage(
 ): Generator<void, Finding[]> {
   const played = entries.filter(({ at }) => at <= end);
   const first = played.filter(({ at }) => at < since).length;
-  const fold = foldOf(header);
-  for (const entry of played.slice(0, first)) yield* play(fold, entry);
-  yield* advance(fold, since);
-  const old = yield* damageOf(fold);
+  const simulation = createSimulation(header);
+  for (const entry of played.slice(0, first)) yield* play(simulation, entry);
+  yield* advance(simulation, since);
+  const old = yield* damageOf(simulation);
   const departures: Departure[] = [];
   for (const [offset, entry] of played.slice(first).entries()) {
-    yield* advance(fold, entry.at);
+    yield* advance(simulation, entry.at);
     const { command } = entry;
-    if (command.kind === 'decide' && fold.world.decision?.(command.node)?.rule !== command.option) {
-      departures.push({ index: first + offset, state: fold.save() });
+    if (command.kind === 'decide' && simulation.world.decision?.(command.node)?.rule !== command.option) {
+      departures.push({ index: first + offset, state: simulation.save() });
     }
-    yield* play(fold, entry);
+    yield* play(simulation, entry);
   }
-  yield* advance(fold, end);
+  yield* advance(simulation, end);
 
-  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= since);
-  const all = yield* damageOf(fold);
+  const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= since);
+  const all = yield* damageOf(simulation);
   const fresh = all.filter(({ id, kind }) => kind !== MONEY && !old.some((other) => other.id === id));
   const causes = new Map<string, Move>();
   const branches: Branch[] = [];
@@ -61,7 +61,7 @@ export function* traceDamage(
     if (move === undefined) continue;
     const open = fresh.filter(({ id, at }) => !causes.has(id) && at >= move.opened);
     if (open.length === 0 && transactionOf(move) === null) continue;
-    const damage = yield* finishByRule(foldOf(header, state), played.slice(index), end);
+    const damage = yield* finishByRule(createSimulation(header, state), played.slice(index), end);
     branches.unshift({ move, damage });
     for (const { id } of open) if (!damage.some((other) => other.id === id)) causes.set(id, move);
   }
@@ -111,24 +111,28 @@ function transactionOf({ facts: { transaction } }: Move): string | null {
 }
 
 /** Plays the rest of a run without anybody's choices. */
-function* finishByRule(fold: Fold, entries: readonly Entry[], end: number): Generator<void, Damage[]> {
-  for (const entry of entries) if (entry.command.kind !== 'decide') yield* play(fold, entry);
-  yield* advance(fold, end);
-  return yield* damageOf(fold);
+function* finishByRule(
+  simulation: Simulation,
+  entries: readonly Entry[],
+  end: number,
+): Generator<void, Damage[]> {
+  for (const entry of entries) if (entry.command.kind !== 'decide') yield* play(simulation, entry);
+  yield* advance(simulation, end);
+  return yield* damageOf(simulation);
 }
 
-function* play(fold: Fold, entry: Entry): Generator<void> {
-  yield* advance(fold, entry.at);
+function* play(simulation: Simulation, entry: Entry): Generator<void> {
+  yield* advance(simulation, entry.at);
   // A restart, say, of a node that only a choice made crash.
-  if (fold.refuse(entry.command) === null) fold.apply({ ...entry, seq: fold.seq + 1 });
+  if (simulation.refuse(entry.command) === null) simulation.apply({ ...entry, seq: simulation.seq + 1 });
 }
 
-function* advance(fold: Fold, until: number): Generator<void> {
-  while (fold.now < until) {
-    fold.advance(Math.min(until, fold.now + SLICE));
+function* advance(simulation: Simulation, until: number): Generator<void> {
+  while (simulation.now < until) {
+    simulation.advance(Math.min(until, simulation.now + SLICE));
     yield;
   }
-  fold.advance(until);
+  simulation.advance(until);
 }
 
 /** Of a double booking the sale that had the fewest nodes behind it; of wrong balances the first guess. */

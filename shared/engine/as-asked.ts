@@ -1,10 +1,10 @@
 import type { Command } from './command.ts';
-import type { Fold } from './door.ts';
+import type { Simulation } from './door.ts';
 
 /** Another system has other options: an operation that it refuses with them is asked without. */
-export function asAsked(fold: Pick<Fold, 'refuse'>, command: Command): Command {
+export function asAsked(simulation: Pick<Simulation, 'refuse'>, command: Command): Command {
   if (command.kind !== 'operate' || command.operation.options === undefined) return command;
-  if (fold.refuse(command) === null) return command;
+  if (simulation.refuse(command) === null) return command;
   const { options: _, ...operation } = command.operation;
   return { ...command, operation };
 }

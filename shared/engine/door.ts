@@ -31,13 +31,13 @@ export interface Engine {
    * A fold of nothing yet, or of what `save` or a checkpoint kept. `state` stays the caller's; the parts of it that
    * nothing changes any more are frozen, so that folds share them. Throws HeaderError.
    */
-  fold(header: Header, state?: State | null): Fold;
+  fold(header: Header, state?: State | null): Simulation;
   /** The digest of the fold that a state was saved from. Throws for what is no state. */
   digest(state: State): string;
   /** The same in short pieces, so that a server can do other things between them. Older engines do it in one. */
   readonly digestInPieces?: (state: State) => Generator<void, string>;
   /** Replaces the cluster of a class where it stands by one of another header. Throws HeaderError. */
-  replace(old: Fold, header: Header): Replaced;
+  replace(old: Simulation, header: Header): Replaced;
   /** One node alone, as a student's browser runs it; `seat` is what `World.seat` gave. Throws HeaderError and RangeError. */
   mirror(choice: Choice, seat: PackedSeat): Mirror;
 }
@@ -61,10 +61,10 @@ export type State = { readonly seq: number };
 export type PackedSeat = object;
 
 /** A cluster that took another one's place, and how many acknowledged operations it has and has not. */
-export type Replaced = { readonly fold: Fold; readonly carried: number; readonly missed: number };
+export type Replaced = { readonly fold: Simulation; readonly carried: number; readonly missed: number };
 
 /** A recording played up to some point: its commands applied to the cluster and the class, in order. */
-export interface Fold {
+export interface Simulation {
   readonly header: Header;
   readonly plan: Plan;
   readonly world: World;

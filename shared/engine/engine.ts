@@ -1,7 +1,7 @@
 import { SYSTEMS } from '../systems/index.ts';
 import { WORKLOADS } from '../workloads/index.ts';
 import type { Engine } from './door.ts';
-import { digestOf, digestOfInPieces, Fold, type FoldState } from './fold.ts';
+import { digestOf, digestOfInPieces, Simulation, type SimulationState } from './simulation.ts';
 import { handOver } from './hand-over.ts';
 import { ENGINE_NUMBER } from './number.ts';
 import { SeatedNode } from './seated.ts';
@@ -13,9 +13,9 @@ export const engine: Engine = {
   systems: SYSTEMS,
   workloads: WORKLOADS,
   plan: planOf,
-  fold: (header, state = null) => new Fold(header, state),
-  digest: (state) => digestOf(state as FoldState),
-  digestInPieces: (state) => digestOfInPieces(state as FoldState),
+  fold: (header, state = null) => new Simulation(header, state),
+  digest: (state) => digestOf(state as SimulationState),
+  digestInPieces: (state) => digestOfInPieces(state as SimulationState),
   replace: handOver,
   mirror: (choice, seat) => new SeatedNode(partsOf(choice), choice, seat),
 };

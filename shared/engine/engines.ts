@@ -1,4 +1,4 @@
-import type { Engine, Fold, Plan, State } from './door.ts';
+import type { Engine, Simulation, Plan, State } from './door.ts';
 import { engine } from './engine.ts';
 import { HeaderError, type Header } from './header.ts';
 import { playedBy, RELEASED } from './released.ts';
@@ -38,7 +38,7 @@ export function planOf(header: Header): Plan {
 }
 
 /** A fold of nothing yet, or of what a checkpoint kept, in the header's own engine. Throws HeaderError. */
-export function foldOf(header: Header, state: State | null = null): Fold {
+export function createSimulation(header: Header, state: State | null = null): Simulation {
   return engineOf(header).fold(header, state);
 }
 

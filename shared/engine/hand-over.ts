@@ -1,8 +1,8 @@
 import type { OperationRecord, OperationRequest } from '../sim/operation.ts';
 import type { WorldState } from '../sim/state.ts';
 import { asAsked } from './as-asked.ts';
-import type { Fold as AnyFold, Replaced } from './door.ts';
-import { Fold, type FoldState } from './fold.ts';
+import type { Simulation as AnySimulation, Replaced } from './door.ts';
+import { Simulation, type SimulationState } from './simulation.ts';
 import type { Header } from './header.ts';
 
 /**
@@ -11,8 +11,8 @@ import type { Header } from './header.ts';
  * acknowledged, in the order of the answers. From here on it has the old one's links, and its nodes are down, paused or
  * wrong about the time where the old ones are. Throws HeaderError.
  */
-export function handOver(old: AnyFold, header: Header): Replaced {
-  const fresh = new Fold(header);
+export function handOver(old: AnySimulation, header: Header): Replaced {
+  const fresh = new Simulation(header);
   const acknowledged = old.world.operations
     .filter(({ returned, class: outcome }) => returned !== null && outcome === 'ok')
     .sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
@@ -28,15 +28,16 @@ export function handOver(old: AnyFold, header: Header): Replaced {
   }
   fresh.advance(old.now);
   const carried = fresh.world.operations.filter((operation) => operation.class === 'ok').length;
-  const before = old.state as FoldState;
-  const state: FoldState = {
+  const before = old.state as SimulationState;
+  const state: SimulationState = {
     seq: before.seq,
     class: before.class,
     world: onOldLinks(fresh.world.save(), before.world),
   };
-  const fold = new Fold(header, state);
-  for (const command of conditionsOf(old)) if (fold.world.refuse(command) === null) fold.world.apply(command);
-  return { fold, carried, missed: acknowledged.length - carried };
+  const simulation = new Simulation(header, state);
+  for (const command of conditionsOf(old))
+    if (simulation.world.refuse(command) === null) simulation.world.apply(command);
+  return { fold: simulation, carried, missed: acknowledged.length - carried };
 }
 
 function requestOf({ kind, key, value, expected, to, options }: OperationRecord): OperationRequest {
@@ -64,7 +65,7 @@ function onOldLinks(fresh: WorldState, old: WorldState): WorldState {
   };
 }
 
-function conditionsOf({ header, world }: AnyFold) {
+function conditionsOf({ header, world }: AnySimulation) {
   return header.nodes.flatMap((id) => {
     const { up, paused, hasClient, clockOffset, drift } = world.node(id);
     const part = hasClient === true ? { only: 'server' as const } : {};

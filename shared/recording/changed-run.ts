@@ -1,5 +1,5 @@
 import type { TimelineEvent } from '../sim/timeline.ts';
-import type { Fold, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/door.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { asAsked } from '../engine/as-asked.ts';
 
@@ -8,7 +8,7 @@ export type Skipped = { readonly seq: number; readonly at: number; readonly reas
 
 /** A fold of entries of which some may be refused, with the faults that each of them made. */
 export class Run {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly applied: Entry[];
   readonly skipped: Skipped[] = [];
   /** The entry that made each fault, by the fault's number in this run. */
@@ -20,38 +20,38 @@ export class Run {
   #events: TimelineEvent[] = [];
 
   /** `entries`: what is still to be played, in order. What `original` has done up to here, this run has done. */
-  constructor(fold: Fold, entries: readonly Entry[], original: Run | null = null) {
-    this.fold = fold;
+  constructor(simulation: Simulation, entries: readonly Entry[], original: Run | null = null) {
+    this.simulation = simulation;
     this.applied = [...(original?.applied ?? [])];
     this.made = new Map(original?.made);
     this.#entries = entries;
     this.#original = original;
-    fold.world.observe = (event) => this.#events.push(event);
+    simulation.world.observe = (event) => this.#events.push(event);
   }
 
   /** Plays everything up to a time, and all entries of that time too unless it is only to come `near` it. */
   play(until: number, isNear = false): void {
     for (let entry = this.#entries[this.#next]; entry !== undefined; entry = this.#entries[++this.#next]) {
       if (entry.at > until || (isNear && entry.at === until)) break;
-      this.fold.advance(entry.at);
+      this.simulation.advance(entry.at);
       this.take(entry);
     }
-    this.fold.advance(until);
+    this.simulation.advance(until);
   }
 
   /** Carries an entry out, or notes why it cannot be. */
   take(entry: Entry): void {
-    const command = asAsked(this.fold, this.#translate(entry.command));
-    const reason = this.fold.refuse(command);
+    const command = asAsked(this.simulation, this.#translate(entry.command));
+    const reason = this.simulation.refuse(command);
     if (reason !== null) {
       this.skipped.push({ seq: entry.seq, at: entry.at, reason });
       return;
     }
-    const before = lastFault(this.fold.world);
-    const taken = { ...entry, seq: this.fold.seq + 1, command };
-    this.fold.apply(taken);
+    const before = lastFault(this.simulation.world);
+    const taken = { ...entry, seq: this.simulation.seq + 1, command };
+    this.simulation.apply(taken);
     this.applied.push(taken);
-    const after = lastFault(this.fold.world);
+    const after = lastFault(this.simulation.world);
     if (after > before) this.made.set(after, entry.seq);
   }
 
@@ -62,7 +62,7 @@ export class Run {
   }
 
   stopWatching(): void {
-    this.fold.world.observe = null;
+    this.simulation.world.observe = null;
     this.#events = [];
   }
 

@@ -1,7 +1,7 @@
 import { patch } from '../base/delta.ts';
 import type { Checkpoint } from './codec.ts';
 import type { State } from '../engine/door.ts';
-import { engineOf, foldOf } from '../engine/engines.ts';
+import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Recording } from './recording.ts';
 
 /** Every so many checkpoints' states are kept; those between are worked out again when they are needed. */
@@ -105,7 +105,8 @@ export class KeptStates {
 
   /** Works out states in order up to a checkpoint at least. */
   #reach(index: number): Reached {
-    let reached = this.#reached ?? this.#keep(0, this.#patched(foldOf(this.#recording.header).save(), 0));
+    let reached =
+      this.#reached ?? this.#keep(0, this.#patched(createSimulation(this.#recording.header).save(), 0));
     while (reached.index < index) {
       const next = reached.index + 1;
       reached = this.#keep(next, this.#patched(reached.state, next));

@@ -4,8 +4,8 @@ import { atOnce, cloneInPieces } from '../base/pieces.ts';
 import { provenDifference } from '../base/proven-difference.ts';
 import type { Checkpoint, Line } from './codec.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Fold, State } from '../engine/door.ts';
-import { engineOf, foldOf } from '../engine/engines.ts';
+import type { Simulation, State } from '../engine/door.ts';
+import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 
 /** A whole run: how it was set up, what people did, and checkpoints to find one's way quickly. */
@@ -77,22 +77,22 @@ export class Checkpointer {
   }
 
   /** Whether the fold has gone on far enough for another one. `lastAt`: when the last one was tried, virtual time. */
-  isDue({ now, world }: Fold, lastAt: number): boolean {
+  isDue({ now, world }: Simulation, lastAt: number): boolean {
     if (now - lastAt < CHECKPOINT_EVERY) return false;
     const known = world.operations.length * world.nodes.length;
     return known <= KNOWN_ALWAYS + KNOWN_PER_EVENT * (world.counts.events - this.#events);
   }
 
   /** The checkpoint of this moment. Throws as `compare` does. */
-  take(fold: Fold): Checkpoint {
-    return atOnce(this.compare(atOnce(this.copy(fold))));
+  take(simulation: Simulation): Checkpoint {
+    return atOnce(this.compare(atOnce(this.copy(simulation))));
   }
 
   /** The fold as it is, in short pieces. It must not go on until then. */
-  *copy(fold: Fold): Generator<void, Moment> {
-    const { header, seq, now: at } = fold;
-    this.#events = fold.world.counts.events;
-    return { header, seq, at, state: yield* cloneInPieces(fold.state) };
+  *copy(simulation: Simulation): Generator<void, Moment> {
+    const { header, seq, now: at } = simulation;
+    this.#events = simulation.world.counts.events;
+    return { header, seq, at, state: yield* cloneInPieces(simulation.state) };
   }
 
   /**
@@ -100,7 +100,7 @@ export class Checkpointer {
    * lead to another state. It is to be left out then: the next one keeps its whole state, and follows from none.
    */
   *compare({ header, seq, at, state }: Moment): Generator<void, Checkpoint> {
-    const before = this.#last === 'start' ? foldOf(header).save() : this.#last;
+    const before = this.#last === 'start' ? createSimulation(header).save() : this.#last;
     this.#last = null;
     const delta: Delta =
       before === null ? { is: 'value', value: state as Json } : yield* provenDifference(before, state);

@@ -1,6 +1,6 @@
 import type { Entry } from '../engine/command.ts';
-import type { Fold, State } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
+import type { Simulation, State } from '../engine/door.ts';
+import { createSimulation } from '../engine/engines.ts';
 import type { Checkpoint } from './codec.ts';
 import { KeptStates, type KeptState } from './kept-states.ts';
 import { endOf, type Recording } from './recording.ts';
@@ -38,7 +38,7 @@ export class Replay {
   readonly recording: Recording;
   readonly states: KeptStates;
   readonly #start: State | null;
-  #fold: Fold;
+  #simulation: Simulation;
   /** Checkpoints passed so far by going forward. */
   #passed = 0;
   #disagreement: Disagreement | null = null;
@@ -48,12 +48,12 @@ export class Replay {
     this.recording = recording;
     this.states = new KeptStates(recording);
     this.#start = start;
-    this.#fold = foldOf(recording.header, start);
+    this.#simulation = createSimulation(recording.header, start);
   }
 
   /** The state at the place last sought. */
-  get fold(): Fold {
-    return this.#fold;
+  get simulation(): Simulation {
+    return this.#simulation;
   }
 
   get end(): number {
@@ -69,13 +69,13 @@ export class Replay {
    * Brings the fold to a virtual time, or to its start when that is later. Entries at that time have taken effect.
    * Throws ReplayError when more than `eventsMax` events would have to be folded for it.
    */
-  seek(at: number, eventsMax = SEEK_EVENTS_MAX): Fold {
-    const { now } = this.#fold;
+  seek(at: number, eventsMax = SEEK_EVENTS_MAX): Simulation {
+    const { now } = this.#simulation;
     const isBehind = at < now;
     if (isBehind || this.#timeOf(this.states.indexBefore(at)) > now) {
       const kept = this.states.before(at);
       if (isBehind || this.#timeOf(kept?.index ?? -1) > now) {
-        if (kept !== null && this.#jump(kept, at, eventsMax)) return this.#fold;
+        if (kept !== null && this.#jump(kept, at, eventsMax)) return this.#simulation;
         this.#restart();
       }
     }
@@ -83,13 +83,13 @@ export class Replay {
   }
 
   /** A fold of its own at a virtual time; the place last sought stays as it is. Throws ReplayError as `seek` does. */
-  foldAt(at: number): Fold {
-    const [fold, passed] = [this.#fold, this.#passed];
+  simulationAt(at: number): Simulation {
+    const [simulation, passed] = [this.#simulation, this.#passed];
     this.#restart();
     try {
       return this.seek(at);
     } finally {
-      this.#fold = fold;
+      this.#simulation = simulation;
       this.#passed = passed;
     }
   }
@@ -103,23 +103,28 @@ export class Replay {
   }
 
   /** Plays everything from where the fold stands, comparing every checkpoint on the way. */
-  play(at: number): Fold {
+  play(at: number): Simulation {
     return this.#play(at, Infinity);
   }
 
-  #play(at: number, eventsMax: number): Fold {
+  #play(at: number, eventsMax: number): Simulation {
     try {
       this.#forward(at, eventsMax);
     } catch (error) {
       if (error instanceof ReplayError) throw error;
       const message = error instanceof Error ? error.message : 'unknown';
-      throw new ReplayError(this.#fold.now, this.#fold.seq, `the run cannot continue: ${message}`, error);
+      throw new ReplayError(
+        this.#simulation.now,
+        this.#simulation.seq,
+        `the run cannot continue: ${message}`,
+        error,
+      );
     }
-    return this.#fold;
+    return this.#simulation;
   }
 
   #restart(): void {
-    this.#fold = foldOf(this.recording.header, this.#start);
+    this.#simulation = createSimulation(this.recording.header, this.#start);
     this.#passed = 0;
   }
 
@@ -130,7 +135,7 @@ export class Replay {
   /** Goes on from what a checkpoint kept. False when that cannot be used. */
   #jump({ index, state }: KeptState, at: number, eventsMax: number): boolean {
     try {
-      this.#fold = foldOf(this.recording.header, state);
+      this.#simulation = createSimulation(this.recording.header, state);
       this.#passed = index + 1;
       this.#forward(at, eventsMax);
       return true;
@@ -142,14 +147,14 @@ export class Replay {
   }
 
   #forward(at: number, eventsMax: number): void {
-    const limit = this.#fold.world.counts.events + eventsMax;
+    const limit = this.#simulation.world.counts.events + eventsMax;
     for (;;) {
-      const entry = this.recording.entries[this.#fold.seq - this.#firstSeq()];
+      const entry = this.recording.entries[this.#simulation.seq - this.#firstSeq()];
       const checkpoint = this.recording.checkpoints[this.#passed];
-      if (checkpoint !== undefined && checkpoint.at <= at && checkpoint.seq <= this.#fold.seq) {
+      if (checkpoint !== undefined && checkpoint.at <= at && checkpoint.seq <= this.#simulation.seq) {
         this.#passed++;
         // Beyond its last entry a fold can stand later than an old checkpoint; then there is nothing to compare.
-        if (checkpoint.seq < this.#fold.seq || checkpoint.at < this.#fold.now) continue;
+        if (checkpoint.seq < this.#simulation.seq || checkpoint.at < this.#simulation.now) continue;
         this.#advance(checkpoint.at, limit);
         this.#compare(checkpoint);
       } else if (entry !== undefined && entry.at <= at) {
@@ -162,29 +167,29 @@ export class Replay {
 
   /** Lets time pass, until the run has had `limit` events: what comes from anybody must not take for ever. */
   #advance(until: number, limit: number): void {
-    while (this.#fold.now < until) {
-      this.#fold.advance(Math.min(until, this.#fold.now + SLICE));
-      if (this.#fold.world.counts.events <= limit) continue;
+    while (this.#simulation.now < until) {
+      this.#simulation.advance(Math.min(until, this.#simulation.now + SLICE));
+      if (this.#simulation.world.counts.events <= limit) continue;
       const message = 'too many events since the last checkpoint';
-      throw new ReplayError(this.#fold.now, this.#fold.seq, message);
+      throw new ReplayError(this.#simulation.now, this.#simulation.seq, message);
     }
   }
 
   #compare(checkpoint: Checkpoint): void {
-    const digest = this.#fold.digest();
+    const digest = this.#simulation.digest();
     if (digest === checkpoint.digest) return;
     const message = `the replay's digest is ${digest}, but the recording has ${checkpoint.digest}`;
     this.#disagreement ??= { at: checkpoint.at, seq: checkpoint.seq, message };
   }
 
   #apply(entry: Entry): void {
-    const refusal = this.#fold.refuse(entry.command);
+    const refusal = this.#simulation.refuse(entry.command);
     if (refusal !== null) throw new ReplayError(entry.at, entry.seq, `the command was rejected: ${refusal}`);
-    this.#fold.apply(entry);
+    this.#simulation.apply(entry);
   }
 
   /** The sequence number before the first entry that the recording holds. */
   #firstSeq(): number {
-    return (this.recording.entries[0]?.seq ?? this.#fold.seq + 1) - 1;
+    return (this.recording.entries[0]?.seq ?? this.#simulation.seq + 1) - 1;
   }
 }

@@ -2,8 +2,8 @@ import { hasMembership } from '../systems/system.ts';
 import { Run, type Skipped } from './changed-run.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { firstDifference, type Difference } from './first-difference.ts';
-import type { Fold } from '../engine/door.ts';
-import { engineOf, foldOf } from '../engine/engines.ts';
+import type { Simulation } from '../engine/door.ts';
+import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { looksAt } from './looks.ts';
 import type { Recording } from './recording.ts';
@@ -31,7 +31,7 @@ export type OtherRun = {
    */
   readonly recording: Recording | null;
   /** The changed run at its end. */
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   /** All operations of the changed run: before `from` those of the original. */
   readonly operations: readonly OperationRecord[];
   readonly skipped: readonly Skipped[];
@@ -43,7 +43,7 @@ export type OtherRun = {
 /** Told while a what-if is played: how far it got, from 0 to 1, and how the changed run stands. */
 export interface Looker {
   progress?(share: number): void;
-  look?(fold: Fold): void;
+  look?(simulation: Simulation): void;
 }
 
 /**
@@ -58,7 +58,7 @@ export function whatIf(
   looker: Looker = {},
 ): OtherRun {
   const entries = changedEntries(recording, change);
-  const original = new Run(foldOf(recording.header), recording.entries);
+  const original = new Run(createSimulation(recording.header), recording.entries);
   let branch: Branch | null = null;
   let difference: Difference | null = null;
   for (const at of looksAt([...recording.entries, ...entries], end)) {
@@ -72,18 +72,18 @@ export function whatIf(
     if (branch !== null && difference === null) {
       const { run } = branch;
       const [was, now] = [original.takeEvents(), run.takeEvents()];
-      difference = firstDifference(was, now, original.fold.plan, run.fold.plan);
+      difference = firstDifference(was, now, original.simulation.plan, run.simulation.plan);
       if (difference !== null) [original, run].forEach((each) => each.stopWatching());
     }
-    looker.look?.((branch?.run ?? original).fold);
+    looker.look?.((branch?.run ?? original).simulation);
     looker.progress?.(end === 0 ? 1 : at / end);
   }
   const { run, before, handedOver } = branch ?? { run: original, before: null, handedOver: null };
-  const { header } = run.fold;
-  const { operations } = run.fold.world;
+  const { header } = run.simulation;
+  const { operations } = run.simulation.world;
   return {
     recording: handedOver === null ? { header, entries: run.applied, checkpoints: [] } : null,
-    fold: run.fold,
+    simulation: run.simulation,
     operations: before === null ? operations : [...before.operations, ...operations.slice(before.count)],
     skipped: run.skipped,
     difference,
@@ -108,8 +108,9 @@ function branchOff(
   if (change.from > 0) original.takeEvents();
   const changed = changedHeader(header, change);
   const isReplaced = change.from > 0 && (change.system !== undefined || change.knobs !== undefined);
-  const replaced = isReplaced ? engineOf(changed).replace(original.fold, changed) : null;
-  const same = change.from === 0 ? foldOf(changed) : foldOf(header, original.fold.save());
+  const replaced = isReplaced ? engineOf(changed).replace(original.simulation, changed) : null;
+  const same =
+    change.from === 0 ? createSimulation(changed) : createSimulation(header, original.simulation.save());
   const run = new Run(replaced?.fold ?? same, entries, original);
   for (const seq of change.without) {
     const entry = recorded[seq - 1];
@@ -119,16 +120,16 @@ function branchOff(
   }
   if (replaced === null) return { run, before: null, handedOver: null };
   const { carried, missed } = replaced;
-  const operations = original.fold.world.operations.map((operation) => ({ ...operation }));
+  const operations = original.simulation.world.operations.map((operation) => ({ ...operation }));
   return {
     run,
-    before: { operations, count: run.fold.world.operations.length },
+    before: { operations, count: run.simulation.world.operations.length },
     handedOver: { carried, missed },
   };
 }
 
 /** What ends a fault that stands; null where nothing stands any more. */
-function endOfFault({ seq, command }: Entry, { fold, made }: Run): Command | null {
+function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command | null {
   switch (command.kind) {
     case 'crash':
       return { kind: 'restart', node: command.node };
@@ -138,7 +139,7 @@ function endOfFault({ seq, command }: Entry, { fold, made }: Run): Command | nul
       return { kind: 'skew', node: command.node, offset: 0 };
     default: {
       const fault = [...made].find(([, maker]) => maker === seq)?.[0];
-      return fold.world.faults.some(({ id }) => id === fault) && fault !== undefined
+      return simulation.world.faults.some(({ id }) => id === fault) && fault !== undefined
         ? { kind: 'undo', fault }
         : null;
     }

@@ -68,7 +68,7 @@ function isOldSum(
   value: Stored,
   updates: readonly OperationRecord[],
 ): boolean {
-  let sum = openingValue(subject.fold.plan.workload, read.key) ?? 0;
+  let sum = openingValue(subject.simulation.plan.workload, read.key) ?? 0;
   for (const update of updates) {
     const amount = amountOf(update, read.key);
     if (amount === null || !precedes(update, read)) return false;

@@ -33,7 +33,7 @@ export class NetworkPicture {
 
   /** The cluster's groups from left to right. Groups that overlap others, or stand alone, only serve grading. */
   namedBlocks(): Block[] {
-    const { world } = this.#subject.fold;
+    const { world } = this.#subject.simulation;
     const taken = new Set<NodeId>();
     const blocks = keysOf(world.groups)
       .map((name) => ({
@@ -58,7 +58,7 @@ export class NetworkPicture {
 
   /** Splits blocks until the nodes of each have the same links. What does not fit is returned as `rest`. */
   split(blocks: readonly Block[]): { blocks: Block[]; rest: NodeId[] } {
-    if (this.#subject.fold.world.faults.length === 0 && this.#plannedCuts.size === 0)
+    if (this.#subject.simulation.world.faults.length === 0 && this.#plannedCuts.size === 0)
       return { blocks: [...blocks], rest: [] };
     const all = blocks.flatMap(({ nodes }) => nodes);
     const stride = Math.ceil(all.length / PROBES_MAX);
@@ -108,7 +108,7 @@ export class NetworkPicture {
   }
 
   #plan(planned: readonly Command[]): void {
-    const { world } = this.#subject.fold;
+    const { world } = this.#subject.simulation;
     const faults = new Faults(world.nodes, {});
     for (const name of keysOf(world.groups))
       faults.apply(
@@ -137,12 +137,12 @@ export class NetworkPicture {
   }
 
   #linkNumber(from: NodeId, to: NodeId): number {
-    const { nodes } = this.#subject.fold.world;
+    const { nodes } = this.#subject.simulation.world;
     return nodes.indexOf(from) * nodes.length + nodes.indexOf(to);
   }
 
   #isCut(from: NodeId, to: NodeId, traffic: Traffic): boolean {
-    if (this.#subject.fold.world.isCut(from, to, traffic)) return true;
+    if (this.#subject.simulation.world.isCut(from, to, traffic)) return true;
     const planned =
       this.#plannedCuts.size === 0 ? undefined : this.#plannedCuts.get(this.#linkNumber(from, to));
     return planned === 'all' || planned === traffic;
@@ -160,7 +160,7 @@ export class NetworkPicture {
   }
 
   #link(left: NodeId, right: NodeId): Omit<SceneLink, 'from' | 'to'> {
-    const { world } = this.#subject.fold;
+    const { world } = this.#subject.simulation;
     const directions = (traffic: Traffic): SceneLink['cut'] => {
       const isBackward = this.#isCut(right, left, traffic);
       if (this.#isCut(left, right, traffic)) return isBackward ? 'both' : 'forward';
@@ -185,7 +185,7 @@ export class NetworkPicture {
   }
 
   #qualityLabel(from: NodeId, to: NodeId): string | null {
-    const { world, header } = this.#subject.fold;
+    const { world, header } = this.#subject.simulation;
     const { delay, loss } = {
       ...world.quality(from, to),
       ...this.#plannedQuality.get(this.#linkNumber(from, to)),
@@ -199,9 +199,9 @@ export class NetworkPicture {
 
   /** Names the heal where there was a partition. Between two groups it can have been nowhere else. */
   #markHealed(link: SceneLink, isOnlyLink: boolean): SceneLink {
-    const { fold, options } = this.#subject;
+    const { simulation, options } = this.#subject;
     const wasCut =
-      (isOnlyLink && (fold.world.wholeSince ?? 0) > 0) ||
+      (isOnlyLink && (simulation.world.wholeSince ?? 0) > 0) ||
       (options.earlier ?? []).some(({ links }) =>
         links.some(
           ({ from, to, cut, isPlanned }) =>

@@ -41,7 +41,7 @@ export function sceneNode(
 }
 
 function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
-  const { up, paused } = subject.fold.world.node(node);
+  const { up, paused } = subject.simulation.world.node(node);
   if (!up) return 'crashed';
   if (paused) return 'frozen';
   return subject.view(node).role === 'spare' ? 'spare' : 'up';
@@ -50,7 +50,8 @@ function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
 /** In a system where each key has one owner, a node that keeps none of the keys in view plays no part. */
 function isOtherShard(subject: Subject, node: NodeId): boolean {
   return (
-    subject.fold.plan.system.family === 'owner' && subject.keys.every((key) => !subject.copies(key).has(node))
+    subject.simulation.plan.system.family === 'owner' &&
+    subject.keys.every((key) => !subject.copies(key).has(node))
   );
 }
 
@@ -62,12 +63,12 @@ function isStopped(subject: Subject, node: NodeId): boolean {
 function roleOf(subject: Subject, node: NodeId): string | null {
   const { role, leader } = subject.view(node);
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
-  if (role === 'leader') return words.leaders[subject.fold.plan.system.id] ?? role;
+  if (role === 'leader') return words.leaders[subject.simulation.plan.system.id] ?? role;
   if (role === 'master' && isOtherShard(subject, node)) return null;
   if (role === 'master' && isStopped(subject, node)) return words.stoppedMaster;
   if (role === 'client' && subject.storyName(node) !== undefined) return null;
   // Where there are several masters, a replica means little without its own.
-  if (role === 'replica' && leader !== null && subject.fold.plan.system.family === 'owner')
+  if (role === 'replica' && leader !== null && subject.simulation.plan.system.family === 'owner')
     return isOtherShard(subject, node) ? null : words.replicaOf(subject.label(leader));
   return ORDINARY_ROLES.includes(role) ? null : role;
 }
@@ -114,7 +115,7 @@ export function keyLabel(subject: Subject, key: string): string {
   return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
 }
 
-function plannedNote({ fold }: Subject, command: Command, node: NodeId): Note[] {
+function plannedNote({ simulation }: Subject, command: Command, node: NodeId): Note[] {
   if (!('node' in command) || command.node !== node) return [];
   const note = (text: string): Note[] => [{ text, tone: 'warning', icon: 'planned' }];
   switch (command.kind) {
@@ -124,7 +125,7 @@ function plannedNote({ fold }: Subject, command: Command, node: NodeId): Note[] 
     case 'resume':
       return note(words.planned[command.kind]);
     case 'skew':
-      return note(words.planned.clock(command.offset - fold.world.node(node).clockOffset));
+      return note(words.planned.clock(command.offset - simulation.world.node(node).clockOffset));
     case 'jump':
       return note(words.planned.clock(command.by));
     default:

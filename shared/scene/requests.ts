@@ -60,13 +60,13 @@ function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
 }
 
 function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
-  const { fold, options } = subject;
+  const { simulation, options } = subject;
   const candidates =
     overlay.hidesLoad === true
       ? subject.history.filter(
           (operation) => storyLabelOf(subject, operation.node, operation, []) !== undefined,
         )
-      : fold.world.operations;
+      : simulation.world.operations;
   const operations = candidates
     .slice(-CANDIDATES_MAX)
     .filter(({ kind }) => kind !== 'lead')
@@ -74,7 +74,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       ({ invoked, returned }) => invoked >= options.since || returned === null || returned > options.since,
     );
   const hasUpdates = operations.some(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
-  const lost = hasUpdates ? lostLately(fold) : new Set<string>();
+  const lost = hasUpdates ? lostLately(simulation) : new Set<string>();
   const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
     groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests)),
   );
@@ -134,7 +134,7 @@ function plannedRequests(subject: Subject): Sent[] {
       notes: isAfterHeal ? [{ text: sceneWords.planned.afterHeal, tone: 'plain' }] : [],
       meter: null,
     };
-    return [{ node, at: subject.options.plannedAt?.[i] ?? subject.fold.now + 1 + i, request }];
+    return [{ node, at: subject.options.plannedAt?.[i] ?? subject.simulation.now + 1 + i, request }];
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import { condense } from './condense.ts';
 import type { Note, Scene, SceneOptions } from './model.ts';
 import { NetworkPicture } from './network.ts';
@@ -45,9 +45,9 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
 };
 
 /** The picture of a cluster as it stands. It does not change the fold. */
-export function sceneOf(fold: Fold, options: SceneOptions): Scene {
-  const subject = new Subject(fold, options);
-  const overlay = OVERLAYS[options.view?.kind ?? defaultView(fold)](subject);
+export function sceneOf(simulation: Simulation, options: SceneOptions): Scene {
+  const subject = new Subject(simulation, options);
+  const overlay = OVERLAYS[options.view?.kind ?? defaultView(simulation)](subject);
   const network = new NetworkPicture(subject);
   const inView = (overlay.blocks ?? network.namedBlocks())
     .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => subject.nodes.has(node)) }))
@@ -73,7 +73,7 @@ export function sceneOf(fold: Fold, options: SceneOptions): Scene {
 }
 
 /** The view that says most about a system and its workload. */
-export function defaultView({ plan: { system, workload } }: Pick<Fold, 'plan'>): View['kind'] {
+export function defaultView({ plan: { system, workload } }: Pick<Simulation, 'plan'>): View['kind'] {
   if (system.id === 'lease' || workload.id === 'lock') return 'lease';
   if (system.id === 'box-office' && workload.id === 'seats') return 'seats';
   if (system.id === 'two-phase-commit') return 'locks';

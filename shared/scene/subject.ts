@@ -1,6 +1,6 @@
 import { copiesOf, type Copy } from '../analysis/copies.ts';
 import { lookUp } from '../base/table.ts';
-import type { Fold } from '../engine/door.ts';
+import type { Simulation } from '../engine/door.ts';
 import type { Traffic } from '../sim/command.ts';
 import {
   dataOperations,
@@ -19,7 +19,7 @@ const KEYS_MAX = 3;
 
 /** The cluster that a picture is drawn of, with the look-ups that its parts share. */
 export class Subject {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly options: SceneOptions;
   /** The latest data operations, oldest first. */
   readonly history: readonly OperationRecord[];
@@ -33,16 +33,16 @@ export class Subject {
   readonly isHistoryComplete: boolean;
   readonly #copies = new Map<string, ReadonlyMap<NodeId, Copy>>();
 
-  constructor(fold: Fold, options: SceneOptions) {
-    this.fold = fold;
+  constructor(simulation: Simulation, options: SceneOptions) {
+    this.simulation = simulation;
     this.options = options;
-    this.history = dataOperations(fold.world.operations.slice(-HISTORY_MAX));
-    this.isHistoryComplete = fold.world.operations.length <= HISTORY_MAX;
-    this.keys = options.view?.keys ?? namedKeys(this.history, options) ?? firstKey(fold.plan.workload);
+    this.history = dataOperations(simulation.world.operations.slice(-HISTORY_MAX));
+    this.isHistoryComplete = simulation.world.operations.length <= HISTORY_MAX;
+    this.keys = options.view?.keys ?? namedKeys(this.history, options) ?? firstKey(simulation.plan.workload);
     // A lesson's runs can have different nodes. A choice that names none of this run's does not apply to it.
-    const chosen = fold.world.nodes.filter((node) => options.view?.nodes?.includes(node) === true);
-    this.nodes = new Set(chosen.length > 0 ? chosen : fold.world.nodes);
-    this.views = new Map(fold.header.nodes.map((node) => [node, fold.world.view(node)]));
+    const chosen = simulation.world.nodes.filter((node) => options.view?.nodes?.includes(node) === true);
+    this.nodes = new Set(chosen.length > 0 ? chosen : simulation.world.nodes);
+    this.views = new Map(simulation.header.nodes.map((node) => [node, simulation.world.view(node)]));
     this.isQuestion = options.isQuestion === true || options.planned.length > 0;
   }
 
@@ -55,7 +55,7 @@ export class Subject {
   }
 
   view(node: NodeId): ReplicaView {
-    return this.views.get(node) ?? this.fold.world.view(node);
+    return this.views.get(node) ?? this.simulation.world.view(node);
   }
 
   fact(node: NodeId, label: string): string | undefined {
@@ -64,33 +64,33 @@ export class Subject {
 
   /** The copies of a key, by the nodes that keep one. */
   copies(key: string): ReadonlyMap<NodeId, Copy> {
-    const copies = this.#copies.get(key) ?? copiesOf(key, this.fold, this.views);
+    const copies = this.#copies.get(key) ?? copiesOf(key, this.simulation, this.views);
     this.#copies.set(key, copies);
     return copies;
   }
 
   /** What a node's clock shows at a virtual time, given its present skew and drift. */
-  clock(node: NodeId, at = this.fold.now): number {
-    const { clockOffset, drift } = this.fold.world.node(node);
+  clock(node: NodeId, at = this.simulation.now): number {
+    const { clockOffset, drift } = this.simulation.world.node(node);
     const gained = drift === undefined ? 0 : Math.trunc(((at - drift.since) * drift.perMillion) / 1_000_000);
     return at + clockOffset + gained;
   }
 
   isRunning(node: NodeId): boolean {
-    const { up, paused } = this.fold.world.node(node);
+    const { up, paused } = this.simulation.world.node(node);
     return up && !paused;
   }
 
   /** Whether a message to a node would be answered now. */
   reaches(from: NodeId, to: NodeId, traffic: Traffic = 'replicas'): boolean {
-    const { world } = this.fold;
+    const { world } = this.simulation;
     if (!this.isRunning(to)) return false;
     return from === to || !(world.isCut(from, to, traffic) || world.isCut(to, from, traffic));
   }
 
   /** False if a partition has healed since the operation began: the links then say nothing about its fate. */
   sawCurrentNetwork({ invoked }: OperationRecord): boolean {
-    return invoked >= (this.fold.world.wholeSince ?? 0);
+    return invoked >= (this.simulation.world.wholeSince ?? 0);
   }
 }
 

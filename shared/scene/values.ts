@@ -10,7 +10,7 @@ const TEXT_MAX = 32;
 
 /** Stored values as people read them. A key that holds nothing gives one value that says so. */
 export function shownValues(subject: Subject, key: string, stored: readonly Stored[]): SceneValue[] {
-  const { workload } = subject.fold.plan;
+  const { workload } = subject.simulation.plan;
   const isSet = workload.offers.some(({ kind, keys }) => kind === 'add' && keys.includes(key));
   const values = stored.length === 0 ? [null] : stored;
   const shown = values

@@ -1,4 +1,4 @@
-import { foldOf, planOf } from '../engine/engines.ts';
+import { createSimulation, planOf } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import type { ClusterCommand } from '../sim/command.ts';
 import { DECISION_WINDOW } from '../sim/decision.ts';
@@ -21,29 +21,29 @@ export function placeChoices(header: Header, commands: readonly Placed[], until:
   if (kindsByHand(planOf(header).knobs).length === 0) {
     throw new ScriptError(`${first.place}.do: decide needs the setting knobs.byHand`);
   }
-  const fold = foldOf(header);
+  const simulation = createSimulation(header);
   const placed: Placed[] = [];
   let waiting: Choice[] = [];
 
   const apply = (step: Placed): void => {
     const { place, at, command } = step;
-    const refusal = fold.refuse(command);
+    const refusal = simulation.refuse(command);
     if (refusal !== null) throw new ScriptError(`${place}.${refusal}, at ${at}`);
-    fold.apply({ seq: fold.seq + 1, at, command, ref: null });
+    simulation.apply({ seq: simulation.seq + 1, at, command, ref: null });
     placed.push(step);
   };
   const tryChoice = ({ place, command }: Choice): boolean => {
-    const open = fold.world.decision?.(command.node) ?? null;
+    const open = simulation.world.decision?.(command.node) ?? null;
     if (open?.chosen !== null || !['', open.kind, open.id].includes(command.decision)) return false;
-    apply({ place, at: fold.now, command: { ...command, decision: open.id } });
+    apply({ place, at: simulation.now, command: { ...command, decision: open.id } });
     return true;
   };
   const advance = (to: number): void => {
     do {
       // Half a window at a time, so that no decision opens and closes unseen.
-      fold.advance(waiting.length === 0 ? to : Math.min(to, fold.now + DECISION_WINDOW / 2));
+      simulation.advance(waiting.length === 0 ? to : Math.min(to, simulation.now + DECISION_WINDOW / 2));
       waiting = waiting.filter((choice) => !tryChoice(choice));
-    } while (fold.now < to);
+    } while (simulation.now < to);
   };
 
   for (const step of commands) {

@@ -4,7 +4,7 @@ import type { Leadership } from '../sim/ledger.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { DataView } from '../sim/protocol.ts';
 import type { LossCause } from '../sim/timeline.ts';
-import type { Fold, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/door.ts';
 
 /** How a run went, as the command-line programs print it. docs/reference/formats.md describes it. */
 export type RunOutcome = {
@@ -31,7 +31,7 @@ type NodeOutcome = {
   readonly data: Table<Json>;
 };
 
-export function outcomeOf({ header, world }: Fold): RunOutcome {
+export function outcomeOf({ header, world }: Simulation): RunOutcome {
   const nodes: Table<NodeOutcome> = {};
   for (const id of header.nodes) nodes[id] = nodeOutcome(world, id);
   const { events, sent, delivered, lost } = world.counts;

@@ -1,6 +1,6 @@
 import type { Entry } from '../engine/command.ts';
-import type { Fold } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
+import type { Simulation } from '../engine/door.ts';
+import { createSimulation } from '../engine/engines.ts';
 import {
   CHECKPOINT_EVERY,
   Checkpointer,
@@ -23,51 +23,51 @@ const SLICE = 10_000;
 export function runScript(
   script: Script,
   record: ((line: Line) => void) | null = null,
-  begin: ((fold: Fold) => void) | null = null,
+  begin: ((simulation: Simulation) => void) | null = null,
   pass: ((now: number) => void) | null = null,
-): Fold {
+): Simulation {
   const { header, entries, places } = compileScript(script);
-  const fold = foldOf(header);
-  begin?.(fold);
-  const recorder = record === null ? null : new Recorder(fold, record);
+  const simulation = createSimulation(header);
+  begin?.(simulation);
+  const recorder = record === null ? null : new Recorder(simulation, record);
   recorder?.begin();
   const step = (at: number) => {
     recorder?.checkpointsUntil(at);
-    fold.advance(at);
+    simulation.advance(at);
     pass?.(at);
   };
   const advance = (at: number) => {
-    for (let now = fold.now + SLICE; pass !== null && now < at; now += SLICE) step(now);
+    for (let now = simulation.now + SLICE; pass !== null && now < at; now += SLICE) step(now);
     step(at);
   };
   entries.forEach((entry, index) => {
     advance(entry.at);
-    const refusal = fold.refuse(entry.command);
+    const refusal = simulation.refuse(entry.command);
     if (refusal !== null) throw new ScriptError(`${places[index]}.${refusal}, at ${entry.at}`);
     recorder?.write(entry);
-    fold.apply(entry);
+    simulation.apply(entry);
   });
   advance(script.until);
   recorder?.end();
-  return fold;
+  return simulation;
 }
 
 /** Writes a run down as it goes. */
 class Recorder {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #record: (line: Line) => void;
   readonly #checkpointer: Checkpointer;
   #last = 0;
   #due = CHECKPOINT_EVERY;
 
-  constructor(fold: Fold, record: (line: Line) => void) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, record: (line: Line) => void) {
+    this.#simulation = simulation;
     this.#record = record;
     this.#checkpointer = new Checkpointer(null);
   }
 
   begin(): void {
-    this.#record(headerLine(this.#fold.header));
+    this.#record(headerLine(this.#simulation.header));
   }
 
   write(entry: Entry): void {
@@ -77,8 +77,8 @@ class Recorder {
   /** Takes the checkpoints that are due before a time. */
   checkpointsUntil(at: number): void {
     for (; this.#due < at; this.#due += CHECKPOINT_EVERY) {
-      this.#fold.advance(this.#due);
-      if (!this.#checkpointer.isDue(this.#fold, this.#last)) continue;
+      this.#simulation.advance(this.#due);
+      if (!this.#checkpointer.isDue(this.#simulation, this.#last)) continue;
       this.#last = this.#due;
       this.end();
     }
@@ -87,7 +87,7 @@ class Recorder {
   end(): void {
     let checkpoint;
     try {
-      checkpoint = this.#checkpointer.take(this.#fold);
+      checkpoint = this.#checkpointer.take(this.#simulation);
     } catch {
       // A short cut for readers: without it they fold from the one before.
       return;

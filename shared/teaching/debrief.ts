@@ -1,8 +1,8 @@
 import { traceDamage, type Finding } from '../analysis/trace-damage.ts';
 import { keysOf } from '../base/table.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Fold } from '../engine/door.ts';
-import { foldOf } from '../engine/engines.ts';
+import type { Simulation } from '../engine/door.ts';
+import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../scene/scene.ts';
 import { DECISION_WINDOW, type Move } from '../sim/decision.ts';
@@ -43,11 +43,13 @@ export function* debriefOf(plan: LessonPlan, index: number, played: Played): Gen
   const slide = plan.slides[index];
   if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is not a debrief`);
   const { spec, until, picture } = slide;
-  const fold = yield* playTo(played, until);
-  const requests = dataOperations(fold.world.operations).filter(({ invoked }) => invoked >= picture.since);
+  const simulation = yield* playTo(played, until);
+  const requests = dataOperations(simulation.world.operations).filter(
+    ({ invoked }) => invoked >= picture.since,
+  );
   const count = (outcome: 'ok' | 'fail'): number =>
     requests.filter((request) => request.returned !== null && request.class === outcome).length;
-  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= picture.since);
+  const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= picture.since);
   const found = yield* traceDamage(
     { ...played, entries: played.entries.filter(({ at }) => at < until) },
     until,
@@ -56,7 +58,7 @@ export function* debriefOf(plan: LessonPlan, index: number, played: Played): Gen
   const counted = found.filter(({ kind }) => spec.damage?.includes(kind) ?? true);
   const damage = counted.sort((a, b) => (a.move?.at ?? until) - (b.move?.at ?? until));
   return {
-    scene: sceneOf(fold, picture),
+    scene: sceneOf(simulation, picture),
     score: { ok: count('ok'), fail: count('fail'), damage: damage.length },
     requests: requests.length,
     damage: damage.map((one) => ({ ...seenDamage(one), move: one.move && seen(one.move) })),
@@ -71,17 +73,17 @@ export function* pictureAt(played: Played, at: number, options: SceneOptions): G
 }
 
 /** Plays a run up to just before the commands at a time. */
-export function* playTo({ header, entries }: Played, until: number): Generator<void, Fold> {
-  const fold = foldOf(header);
+export function* playTo({ header, entries }: Played, until: number): Generator<void, Simulation> {
+  const simulation = createSimulation(header);
   for (const entry of [...entries.filter(({ at }) => at < until), null]) {
     const end = entry?.at ?? until;
-    while (fold.now < end) {
-      fold.advance(Math.min(end, fold.now + STRIDE));
+    while (simulation.now < end) {
+      simulation.advance(Math.min(end, simulation.now + STRIDE));
       yield;
     }
-    if (entry !== null) fold.apply(entry);
+    if (entry !== null) simulation.apply(entry);
   }
-  return fold;
+  return simulation;
 }
 
 function seenDamage({ kind, key, amount }: Finding): SeenDamage {
@@ -133,8 +135,8 @@ function* momentOf(
   // A little later, so that the other decisions of that instant have taken effect too.
   // Damage that followed within the round belongs in the picture as well.
   const shownAt = first !== undefined && first.at < debrief.until ? Math.max(move.at, first.at) : move.at;
-  const fold = yield* playTo(played, Math.min(debrief.until, shownAt + DECISION_WINDOW));
-  const key = fold.world.operations.find((operation) => isAbout(move, operation.key))?.key;
+  const simulation = yield* playTo(played, Math.min(debrief.until, shownAt + DECISION_WINDOW));
+  const key = simulation.world.operations.find((operation) => isAbout(move, operation.key))?.key;
   const { view } = debrief.picture;
   const options = {
     ...debrief.picture,
@@ -144,6 +146,6 @@ function* momentOf(
   return {
     move: seen(move),
     damage: first === undefined ? null : seenDamage(first),
-    scene: sceneOf(fold, options),
+    scene: sceneOf(simulation, options),
   };
 }

@@ -4,7 +4,7 @@ import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Fold, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/door.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { find, modelsWithin, needsJudgement, type Evidence, type Runs } from './facts.ts';
 import { examine, type Examination } from '../analysis/judge.ts';
@@ -62,18 +62,22 @@ export function faultsAfter(
 }
 
 /** A run as it stands, for facts. `stretches`: how the cluster stood when, as somebody has noted it. */
-export function evidenceOf(fold: Fold, faults: Evidence['faults'], stretches: readonly Stretch[]): Evidence {
-  return gather(fold, faults, stretches).evidence;
+export function evidenceOf(
+  simulation: Simulation,
+  faults: Evidence['faults'],
+  stretches: readonly Stretch[],
+): Evidence {
+  return gather(simulation, faults, stretches).evidence;
 }
 
 /** The same for a server: what the facts within `asked` need of the judge is worked out now, in pieces. */
 export function* evidenceFor(
   asked: unknown,
-  fold: Fold,
+  simulation: Simulation,
   faults: Evidence['faults'],
   stretches: readonly Stretch[],
 ): Generator<void, Evidence> {
-  const { evidence, examined } = gather(fold, faults, stretches);
+  const { evidence, examined } = gather(simulation, faults, stretches);
   if (needsJudgement(asked)) {
     const { verdictOn } = yield* examined();
     yield* flatMapInPieces(modelsWithin(asked), (model) => [verdictOn(model)]);
@@ -82,15 +86,15 @@ export function* evidenceFor(
 }
 
 function gather(
-  fold: Fold,
+  simulation: Simulation,
   faults: Evidence['faults'],
   stretches: readonly Stretch[],
 ): { readonly evidence: Evidence; readonly examined: () => Generator<void, Examination> } {
-  const { header, world } = fold;
+  const { header, world } = simulation;
   // A live cluster goes on while it is judged.
-  const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(fold)];
+  const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(simulation)];
   const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
-  const finding = damageByHand(fold);
+  const finding = damageByHand(simulation);
   let damage: Damage[] | undefined;
   let examination: Examination | null = null;
   function* examined(): Generator<void, Examination> {

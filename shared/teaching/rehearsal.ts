@@ -1,8 +1,8 @@
 import { Observation } from '../analysis/observation.ts';
 import { assess } from '../analysis/situation.ts';
 import { keysOf, type Table } from '../base/table.ts';
-import type { Fold } from '../engine/door.ts';
-import { currentEngine, foldOf } from '../engine/engines.ts';
+import type { Simulation } from '../engine/door.ts';
+import { currentEngine, createSimulation } from '../engine/engines.ts';
 import { looksAt } from '../recording/looks.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';
 import type { OperationRecord } from '../sim/operation.ts';
@@ -99,19 +99,19 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
     const at = pictureTime(slide, run, end);
     return at === null ? [] : [{ slide, at, still: stills[i] }];
   });
-  const fold = foldOf({ ...header, engine });
+  const simulation = createSimulation({ ...header, engine });
   const observation = new Observation();
   const earlier: Scene[] = [];
   function* capture(now: number): Generator<void> {
     for (const { slide, at, still } of pictured) {
       if (at !== now || still === undefined) continue;
-      const scene = sceneOf(fold, { ...pictureOptions(plan, slide, run), earlier });
+      const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier });
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') earlier.push(scene);
       yield;
       if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
       const { when } = slide.spec;
-      const main = yield* evidenceFor(when, fold, faults, observation.stretches);
+      const main = yield* evidenceFor(when, simulation, faults, observation.stretches);
       still.holds = find(when, { main }).is === true;
     }
   }
@@ -119,29 +119,29 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
   const stops = new Set([...looks, ...entries.map(({ at }) => at), ...pictured.map(({ at }) => at)]);
   let next = 0;
   for (const now of [...stops].sort((a, b) => a - b)) {
-    yield* advance(fold, now, run);
+    yield* advance(simulation, now, run);
     // A scene ends just before the steps at its `until`. The last one includes them.
     if (now < end) yield* capture(now);
     for (let entry = entries[next]; entry?.at === now; entry = entries[++next]) {
-      const refusal = fold.refuse(entry.command);
+      const refusal = simulation.refuse(entry.command);
       if (refusal !== null) throw errorInRun(run, `${places[next]}.${refusal}`);
-      fold.apply(entry);
+      simulation.apply(entry);
       yield;
     }
-    if (looks.has(now)) observation.look(now, assess(fold));
+    if (looks.has(now)) observation.look(now, assess(simulation));
   }
   yield* capture(end);
   const asked = [
     predictionOf(plan.lesson),
     plan.slides.filter(({ spec }) => spec.kind === 'compare').map(({ spec }) => spec),
   ];
-  return yield* evidenceFor(asked, fold, faults, observation.stretches);
+  return yield* evidenceFor(asked, simulation, faults, observation.stretches);
 }
 
-function* advance(fold: Fold, until: number, run: string): Generator<void> {
-  while (fold.now < until) {
-    fold.advance(Math.min(until, fold.now + STRIDE));
-    if (fold.world.counts.events > EVENTS_MAX) {
+function* advance(simulation: Simulation, until: number, run: string): Generator<void> {
+  while (simulation.now < until) {
+    simulation.advance(Math.min(until, simulation.now + STRIDE));
+    if (simulation.world.counts.events > EVENTS_MAX) {
       const advice = 'use fewer nodes or an earlier `until`';
       throw new LessonError(placeOfRun(run), `takes more than ${EVENTS_MAX} simulation events: ${advice}`);
     }

@@ -1,7 +1,7 @@
 import { realClock } from '../../server/clock.ts';
 import { Slices } from '../../server/clusters/recording/slices.ts';
 import { stringifyInPieces } from '../../shared/base/pieces.ts';
-import { foldOf } from '../../shared/engine/engines.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
 import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
 import { timed } from './measure.ts';
@@ -21,12 +21,12 @@ export const checkpoints: Bench = {
 };
 
 function measure(nodes: number): Row[] {
-  const fold = foldOf(headerFor('etcd', nodes));
-  const checkpointer = new Checkpointer(fold.save());
+  const simulation = createSimulation(headerFor('etcd', nodes));
+  const checkpointer = new Checkpointer(simulation.save());
   let [copied, longest, first, whole] = [0, 0, 0, 0];
   for (let taken = 1; taken <= TAKEN; taken++) {
     live(taken * CHECKPOINT_EVERY);
-    const copying = slicesOf(checkpointer.copy(fold));
+    const copying = slicesOf(checkpointer.copy(simulation));
     const making = slicesOf(make(copying.result));
     copied = copying.costMs;
     longest = Math.max(copying.longest, making.longest);
@@ -44,12 +44,12 @@ function measure(nodes: number): Row[] {
 
   function live(until: number): void {
     const every = 1000 / OPERATIONS_PER_SECOND;
-    for (let at = fold.now + every; at <= until; at += every) {
-      fold.advance(at);
-      const seq = fold.seq + 1;
+    for (let at = simulation.now + every; at <= until; at += every) {
+      simulation.advance(at);
+      const seq = simulation.seq + 1;
       const operation = { kind: 'write', key: 'colour', value: `value ${seq}` } as const;
       const node = `n${1 + (seq % nodes)}`;
-      fold.apply({ seq, at, command: { kind: 'operate', node, operation }, ref: null });
+      simulation.apply({ seq, at, command: { kind: 'operate', node, operation }, ref: null });
     }
   }
 

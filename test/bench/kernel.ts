@@ -1,6 +1,6 @@
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import type { Entry } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { Checkpointer, checkpointLine, entryLine } from '../../shared/recording/recording.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { headerFor } from '../support/recordings.ts';
@@ -41,23 +41,23 @@ function measure(system: string, nodes: number): Row {
 
 /** A cluster under load with everything that a recording of it takes. */
 class Run {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #checkpointer: Checkpointer;
   #chain = CHAIN_START;
   #checkpointAt = 0;
 
   constructor(system: string, nodes: number) {
     const header = { ...headerFor(system, nodes), groups: {} };
-    this.#fold = new Fold(header);
+    this.#simulation = new Simulation(header);
     this.#checkpointer = new Checkpointer(null);
   }
 
   get delivered(): number {
-    return this.#fold.world.counts.delivered;
+    return this.#simulation.world.counts.delivered;
   }
 
   get now(): number {
-    return this.#fold.now;
+    return this.#simulation.now;
   }
 
   /** Goes on from operation to operation until so much processor time is spent; returns how much was. */
@@ -69,16 +69,16 @@ class Run {
   }
 
   #operate(): void {
-    const index = this.#fold.seq;
+    const index = this.#simulation.seq;
     const at = index * (1000 / OPERATIONS_PER_SECOND);
-    this.#fold.advance(at);
-    if (this.#checkpointer.isDue(this.#fold, this.#checkpointAt)) {
+    this.#simulation.advance(at);
+    if (this.#checkpointer.isDue(this.#simulation, this.#checkpointAt)) {
       this.#checkpointAt = at;
-      this.#write(checkpointLine(this.#checkpointer.take(this.#fold)));
+      this.#write(checkpointLine(this.#checkpointer.take(this.#simulation)));
     }
-    const entry = operation(index, at, this.#fold.header.nodes.length);
+    const entry = operation(index, at, this.#simulation.header.nodes.length);
     this.#write(entryLine(entry));
-    this.#fold.apply(entry);
+    this.#simulation.apply(entry);
   }
 
   #write(line: Line): void {

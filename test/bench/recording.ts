@@ -34,7 +34,7 @@ function measure(system: string): Row[] {
   // What the page does in idle moments after that; whoever seeks before pays for it at once.
   const preparing = timed(() => {
     while (replays[0]?.prepare());
-    replays[0]?.foldAt(HOUR);
+    replays[0]?.simulationAt(HOUR);
   });
   const chance = createChance(1);
   const seeks = Array.from({ length: SEEKS }, () => timed(() => replays[0]?.seek(chance(HOUR))));

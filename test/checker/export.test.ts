@@ -41,10 +41,10 @@ describe('a run as ShiViz reads it', () => {
   );
   const events: TimelineEvent[] = [];
   const logs: ShivizLog[] = [];
-  runScript(script, null, (fold) => {
-    const log = new ShivizLog(fold.plan);
+  runScript(script, null, (simulation) => {
+    const log = new ShivizLog(simulation.plan);
     logs.push(log);
-    fold.world.observe = (event) => {
+    simulation.world.observe = (event) => {
       events.push(event);
       log.add(event);
     };

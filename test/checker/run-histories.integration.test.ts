@@ -41,10 +41,10 @@ function scriptOf(system: string, workload: string): Script {
 
 /** What the judge of a console says of a run, and what the file says that is written of it. */
 function verdicts(script: Script) {
-  const fold = runScript(parseScript(JSON.stringify(script)));
-  const { header, world } = fold;
+  const simulation = runScript(parseScript(JSON.stringify(script)));
+  const { header, world } = simulation;
   const { operations } = world;
-  const judgement = judge({ header, operations, stretches: [], groups: [], held: heldBy(fold) }, NONE);
+  const judgement = judge({ header, operations, stretches: [], groups: [], held: heldBy(simulation) }, NONE);
   const parts = partsOf(readHistory(historyText(historyOf({ header, operations }))).lines);
   const ofFile = CONSISTENCIES.map(
     (consistency) => `${consistency} ${checkParts(parts, consistency).verdict}`,

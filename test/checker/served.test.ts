@@ -64,10 +64,10 @@ describe('how an operation counts for availability', () => {
 function judged(system: string, until: number, steps: readonly object[]): RunJudgement {
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
   const script = { system, seed: 1, nodes: 5, workload: 'key-value', groups, until, steps };
-  const { fold, observation } = observe(compileScript(parseScript(JSON.stringify(script))), until);
-  const { header, world } = fold;
+  const { simulation, observation } = observe(compileScript(parseScript(JSON.stringify(script))), until);
+  const { header, world } = simulation;
   const { stretches } = observation;
-  const run = { header, operations: world.operations, stretches, groups: [], held: heldBy(fold) };
+  const run = { header, operations: world.operations, stretches, groups: [], held: heldBy(simulation) };
   return judge(run, { availability: 0.9, window: null });
 }
 

@@ -3,7 +3,7 @@ import { score, type Scorecard } from '../../shared/checker/scorecard.ts';
 import { Observation } from '../../shared/analysis/observation.ts';
 import { acceptsWrites, assess, type Situation } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import { headerFor } from '../support/recordings.ts';
 
@@ -25,24 +25,24 @@ type Timed = readonly [at: number, command: Command];
 
 /** A cluster that is healed at 90 s, as the wall says it every 500 ms, and its scorecard. */
 function watched(system: string, nodes: number, steps: readonly Timed[], knobs: Header['knobs'] = {}) {
-  const fold = new Fold({ ...headerFor(system, nodes), knobs, groups: {} });
+  const simulation = new Simulation({ ...headerFor(system, nodes), knobs, groups: {} });
   const observation = new Observation();
   const moments: Moment[] = [];
   const situations: Situation[] = [];
   let seq = 0;
   for (let at = 500; at <= UNTIL; at += 500) {
-    fold.advance(at);
+    simulation.advance(at);
     for (const [time, command] of [...steps, HEAL]) {
-      if (time === at) fold.apply({ seq: ++seq, at, command, ref: null });
+      if (time === at) simulation.apply({ seq: ++seq, at, command, ref: null });
     }
-    const situation = assess(fold);
+    const situation = assess(simulation);
     observation.look(at, situation);
     situations.push(situation);
     const isStuck = !situation.sides.some(acceptsWrites);
     moments.push({ at, isSplit: situation.headline === 'split-brain', isStuck });
   }
   const card = score({ operations: [], stretches: observation.stretches, groups: [] });
-  return { moments, card, situations, operations: fold.world.operations };
+  return { moments, card, situations, operations: simulation.world.operations };
 }
 
 const within = (at: number, intervals: readonly { readonly from: number; readonly until: number }[]) =>

@@ -30,8 +30,8 @@ const WHOLE: Stretch = {
 
 /** A class of five that is cut in three and two from 5 s to 30 s, as the judge sees it. */
 function judged(workload: string, system: string, steps: readonly Step[], stores?: object): RunJudgement {
-  const { fold, run } = played(workload, system, steps, stores);
-  return judge({ ...run, stretches: [SPLIT, WHOLE], held: heldBy(fold) }, NONE);
+  const { simulation, run } = played(workload, system, steps, stores);
+  return judge({ ...run, stretches: [SPLIT, WHOLE], held: heldBy(simulation) }, NONE);
 }
 
 /** The same, not judged yet. */
@@ -46,9 +46,9 @@ function played(workload: string, system: string, steps: readonly Step[], stores
     steps: [{ at: 5000, do: 'cut', between: ['A', 'B'] }, { at: 30_000, do: 'heal' }, ...steps],
     until: 90_000,
   };
-  const fold = runScript(parseScript(JSON.stringify(script)));
-  const { header, world } = fold;
-  return { fold, run: { header, operations: world.operations, groups: [] } };
+  const simulation = runScript(parseScript(JSON.stringify(script)));
+  const { header, world } = simulation;
+  return { simulation, run: { header, operations: world.operations, groups: [] } };
 }
 
 function linearizable({ verdicts }: RunJudgement): Verdict | undefined {

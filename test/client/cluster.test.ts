@@ -7,7 +7,7 @@ import { pictureOf, type Picture } from '../../client/src/diagrams/stage/cluster
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 
 beforeAll(() => {
   // The test's page has no layout; the picture takes its size from one.
@@ -16,8 +16,8 @@ beforeAll(() => {
   }
 });
 
-function foldAfter(...commands: Command[]): Fold {
-  const fold = new Fold({
+function simulationAfter(...commands: Command[]): Simulation {
+  const simulation = new Simulation({
     format: 'quorum-call',
     version: 1,
     engine: ENGINE_NUMBER,
@@ -31,9 +31,9 @@ function foldAfter(...commands: Command[]): Fold {
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5'] },
     network: { delay: 10, jitter: 5 },
   });
-  fold.advance(4000);
-  commands.forEach((command, index) => fold.apply({ seq: index + 1, at: 4000, command, ref: null }));
-  return fold;
+  simulation.advance(4000);
+  commands.forEach((command, index) => simulation.apply({ seq: index + 1, at: 4000, command, ref: null }));
+  return simulation;
 }
 
 const CUT: Command = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
@@ -42,46 +42,48 @@ const ONE_WAY: Command = { ...CUT, oneWay: true };
 describe('the picture as data', () => {
   test('a bundle says whether messages get through, and which way', () => {
     const states = ([[], [CUT], [ONE_WAY]] as Command[][]).map(
-      (commands) => pictureOf(foldAfter(...commands)).bundles[0]?.state,
+      (commands) => pictureOf(simulationAfter(...commands)).bundles[0]?.state,
     );
     expect(states).toEqual(['up', 'cut', 'one-way-ba']);
   });
 
   test('a bundle says how many messages wait for its links, and after the heal the situation says until when', () => {
-    const fold = foldAfter(CUT);
-    const whole = pictureOf(foldAfter());
-    fold.advance(9000);
-    const during = pictureOf(fold);
+    const simulation = simulationAfter(CUT);
+    const whole = pictureOf(simulationAfter());
+    simulation.advance(9000);
+    const during = pictureOf(simulation);
     expect(during.bundles[0]?.waiting).toBeGreaterThan(3);
-    expect(pictureOf(fold, during)).toBe(during);
-    expect([whole.bundles[0]?.waiting, assess(fold).late]).toEqual([0, null]);
-    fold.apply({ seq: 2, at: 9000, command: { kind: 'heal', between: null }, ref: null });
-    const { late, text } = assess(fold);
+    expect(pictureOf(simulation, during)).toBe(during);
+    expect([whole.bundles[0]?.waiting, assess(simulation).late]).toEqual([0, null]);
+    simulation.apply({ seq: 2, at: 9000, command: { kind: 'heal', between: null }, ref: null });
+    const { late, text } = assess(simulation);
     expect(late?.messages).toBe(during.bundles[0]?.waiting);
     expect(late?.retryIn).toBeGreaterThan(0);
     expect(whyOf({ text, late: { messages: 4, retryIn: 2100 } })).toMatch(
       /4 messages still queued: next retry in 3 s\.$/,
     );
     expect(whyOf({ text, late: { messages: 4, retryIn: 900 } })).not.toContain('wait');
-    fold.advance(20_000);
-    expect(pictureOf(fold, during).bundles[0]?.waiting).toBe(0);
+    simulation.advance(20_000);
+    expect(pictureOf(simulation, during).bundles[0]?.waiting).toBe(0);
   });
 
   test('an isolated node says so itself; the bundle of the others stays up', () => {
-    const picture = pictureOf(foldAfter({ kind: 'isolate', node: 'n4' }));
+    const picture = pictureOf(simulationAfter({ kind: 'isolate', node: 'n4' }));
     expect(picture.nodes.filter(({ isolated }) => isolated).map(({ id }) => id)).toEqual(['n4']);
     expect(picture.bundles[0]?.state).toBe('up');
   });
 
   test('a slow and lossy link shows on its bundle', () => {
     const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
-    const picture = pictureOf(foldAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }));
+    const picture = pictureOf(
+      simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }),
+    );
     expect(picture.bundles[0]).toMatchObject({ state: 'up', slowBy: 200, loss: 300_000 });
   });
 
   test('a node is crashed or paused, and its student really away, independently of each other', () => {
     const picture = pictureOf(
-      foldAfter(
+      simulationAfter(
         { kind: 'crash', node: 'n1', disk: 'kept' },
         { kind: 'pause', node: 'n2' },
         { kind: 'seat', node: 'n3', by: 'student' },
@@ -98,9 +100,9 @@ describe('the picture as data', () => {
   });
 
   test('nothing changed: the very same picture', () => {
-    const fold = foldAfter(CUT);
-    const picture = pictureOf(fold);
-    expect(pictureOf(fold, picture)).toBe(picture);
+    const simulation = simulationAfter(CUT);
+    const picture = pictureOf(simulation);
+    expect(pictureOf(simulation, picture)).toBe(picture);
   });
 });
 
@@ -110,16 +112,16 @@ describe('the picture on the page', () => {
   }
 
   test('every node has a name that says all that its signs say', () => {
-    const fold = foldAfter(CUT);
-    const leader = fold.world.leader ?? '';
-    show(pictureOf(fold));
+    const simulation = simulationAfter(CUT);
+    const leader = simulation.world.leader ?? '';
+    show(pictureOf(simulation));
     const group = ['n4', 'n5'].includes(leader) ? 'B' : 'A';
     const name = new RegExp(`^${leader}, Group ${group}, leader, term \\d+, bot$`);
     expect(screen.getByRole('button', { name })).toBeTruthy();
   });
 
   test('one node is in the tab order, arrows go to the others', async () => {
-    show(pictureOf(foldAfter()));
+    show(pictureOf(simulationAfter()));
     const nodes = screen.getAllByRole('button', { name: /^n\d/ });
     expect(nodes.filter((node) => node.getAttribute('tabindex') === '0')).toHaveLength(1);
     const first = nodes.find((node) => node.getAttribute('tabindex') === '0');
@@ -132,7 +134,7 @@ describe('the picture on the page', () => {
   test('Enter chooses a node; Shift and an arrow move it to the next group', async () => {
     const onselect = vi.fn();
     const onmove = vi.fn();
-    show(pictureOf(foldAfter()), { onselect, onmove });
+    show(pictureOf(simulationAfter()), { onselect, onmove });
     const node = screen.getByRole('button', { name: /^n1,/ });
     await fireEvent.keyDown(node, { key: 'Enter' });
     expect(onselect).toHaveBeenCalledWith('n1');
@@ -142,7 +144,7 @@ describe('the picture on the page', () => {
 
   test('a bundle is a button that says its state; Shift means one way', async () => {
     const onlink = vi.fn();
-    show(pictureOf(foldAfter()), { onlink });
+    show(pictureOf(simulationAfter()), { onlink });
     const bundle = screen.getByRole('button', { name: /Links between Group A and Group B: up/ });
     await fireEvent.keyDown(bundle, { key: 'Enter' });
     expect(onlink).toHaveBeenLastCalledWith('A', 'B', false, 'up');
@@ -151,8 +153,8 @@ describe('the picture on the page', () => {
   });
 
   test('the same is there as text, with what each side can do', () => {
-    const fold = foldAfter(CUT);
-    show(pictureOf(fold), { sides: assess(fold).sides, names: { n5: 'Ana' } });
+    const simulation = simulationAfter(CUT);
+    show(pictureOf(simulation), { sides: assess(simulation).sides, names: { n5: 'Ana' } });
     const twin = within(screen.getByRole('region', { name: 'The cluster as text' }));
     expect(twin.getByText('Links between Group A and Group B: cut')).toBeTruthy();
     expect(twin.getByText('Group A, 3 nodes')).toBeTruthy();
@@ -160,7 +162,10 @@ describe('the picture on the page', () => {
   });
 
   test('messages pass under the names of nodes and groups, and over the links', () => {
-    const { container } = render(Cluster, { picture: pictureOf(foldAfter()), inFlight: new InFlight() });
+    const { container } = render(Cluster, {
+      picture: pictureOf(simulationAfter()),
+      inFlight: new InFlight(),
+    });
     const order = [...container.querySelectorAll('.tube, canvas, .label, .node')].map((part) =>
       part.tagName === 'CANVAS' ? 'messages' : (part.classList[0] ?? ''),
     );
@@ -170,7 +175,7 @@ describe('the picture on the page', () => {
   });
 
   test('on a wall nothing can be focused', () => {
-    render(Cluster, { picture: pictureOf(foldAfter()) });
+    render(Cluster, { picture: pictureOf(simulationAfter()) });
     expect(screen.getByRole('img', { name: 'The cluster' })).toBeTruthy();
     expect(screen.queryAllByRole('button')).toEqual([]);
   });

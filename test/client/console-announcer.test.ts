@@ -16,7 +16,7 @@ class Listener {
 
   until(time: number): string[] {
     const told: string[] = [];
-    for (let at = this.run.fold.now; at <= time; at += 100) {
+    for (let at = this.run.simulation.now; at <= time; at += 100) {
       this.run.advance(at);
       told.push(...this.#read().map(short));
     }
@@ -24,11 +24,11 @@ class Listener {
   }
 
   #read(): News[] {
-    const { fold, entries } = this.run;
-    const faults = this.#faults.read(fold, entries);
+    const { simulation, entries } = this.run;
+    const faults = this.#faults.read(simulation, entries);
     return this.#announcer.read(
-      { faults, situation: assess(fold), leader: fold.world.leader, held: fold.class.held },
-      fold.now,
+      { faults, situation: assess(simulation), leader: simulation.world.leader, held: simulation.class.held },
+      simulation.now,
     );
   }
 }

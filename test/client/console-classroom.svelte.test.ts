@@ -141,21 +141,21 @@ test.each([
   const here = new Run().give(fault as never);
   const there = new Run().give({ kind: 'isolate', node: 'n5' }).give({ kind: 'heal', between: null });
   there.give(fault as never);
-  const [standing] = new FaultList().read(here.fold, here.entries);
-  const commands = standing === undefined ? [] : forEveryCluster(standing.undo, here.fold);
+  const [standing] = new FaultList().read(here.simulation, here.entries);
+  const commands = standing === undefined ? [] : forEveryCluster(standing.undo, here.simulation);
   expect(commands).not.toEqual([]);
   for (const run of [here, there]) {
     for (const command of commands) run.give(command);
-    expect(new FaultList().read(run.fold, run.entries)).toEqual([]);
+    expect(new FaultList().read(run.simulation, run.entries)).toEqual([]);
   }
 });
 
 describe('the form of the next act', () => {
-  const { fold } = new Run();
+  const { simulation } = new Run();
 
   test('begins with what is played, and a node for everybody', () => {
     const clusters = [cluster('a')];
-    expect(startOf({ ...NEWS, clusters, students: 5, waiting: 3 }, fold)).toMatchObject({
+    expect(startOf({ ...NEWS, clusters, students: 5, waiting: 3 }, simulation)).toMatchObject({
       first: { system: 'etcd' },
       second: null,
       nodes: 8,
@@ -163,7 +163,7 @@ describe('the form of the next act', () => {
       overflow: 'refuse',
     });
     const pair = [cluster('a', 'dynamo', 3), cluster('b', 'etcd', 2), cluster('c', 'dynamo', 3)];
-    expect(startOf({ ...NEWS, clusters: pair, students: 30, overflow: 'grow' }, fold)).toMatchObject({
+    expect(startOf({ ...NEWS, clusters: pair, students: 30, overflow: 'grow' }, simulation)).toMatchObject({
       first: { system: 'dynamo' },
       second: { system: 'etcd' },
       nodes: 5,

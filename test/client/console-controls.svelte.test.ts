@@ -36,7 +36,7 @@ test('Undo takes back the healing, too, and then the cut', async () => {
   expect(desk.state.faults).toEqual([]);
   controls.undo();
   await vi.waitFor(() => expect(desk.state.faults).toHaveLength(2));
-  expect(desk.run.fold.world.isCut('n1', 'n4')).toBe(true);
+  expect(desk.run.simulation.world.isCut('n1', 'n4')).toBe(true);
   controls.undo();
   await vi.waitFor(() => expect(desk.state.faults).toHaveLength(1));
 });

@@ -25,7 +25,7 @@ export class LocalDesk {
       close: () => undefined,
     };
     this.state = new Desk(new ConsoleClassroom('K7M2QD', connection), connection, HEADER.id);
-    this.state.watch.fold = this.run.fold;
+    this.state.watch.simulation = this.run.simulation;
     this.show();
   }
 
@@ -33,8 +33,8 @@ export class LocalDesk {
   show(): void {
     const { watch } = this.state;
     watch.entries = [...this.run.entries];
-    watch.now = this.run.fold.now;
-    watch.situation = assess(this.run.fold);
+    watch.now = this.run.simulation.now;
+    watch.situation = assess(this.run.simulation);
     flushSync();
   }
 
@@ -47,11 +47,11 @@ export class LocalDesk {
     if (event === 'people') this.actions.push(payload as PeopleAction);
     if (event !== 'command' || !('command' in payload)) return { ok: true };
     const command = payload.command as InstructorCommand;
-    const refusal = this.run.fold.refuse(command);
+    const refusal = this.run.simulation.refuse(command);
     if (refusal !== null) return { ok: false, code: 'refused', message: refusal };
     this.commands.push(command);
     this.run.give(command);
     this.show();
-    return { ok: true, seq: this.run.fold.seq };
+    return { ok: true, seq: this.run.simulation.seq };
   }
 }

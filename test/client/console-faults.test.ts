@@ -5,7 +5,7 @@ import { CUT_AB, Run } from './console-support.ts';
 
 function listed(run: Run): string[] {
   return new FaultList()
-    .read(run.fold, run.entries)
+    .read(run.simulation, run.entries)
     .map(({ what, made }) => `${faultText(what)} @${made?.at}`);
 }
 
@@ -27,25 +27,25 @@ test('every standing fault is listed with its time, in the order of making', () 
 
 test('a fault from before what this browser was told has no time', () => {
   const run = new Run().give(CUT_AB, 200);
-  expect(new FaultList().read(run.fold, [])[0]?.made).toBeNull();
+  expect(new FaultList().read(run.simulation, [])[0]?.made).toBeNull();
 });
 
 test('a fault keeps its time when the same is made again', () => {
   const run = new Run().give(CUT_AB, 200);
   const list = new FaultList();
-  list.read(run.fold, run.entries);
+  list.read(run.simulation, run.entries);
   run.give(CUT_AB, 900);
-  expect(list.read(run.fold, run.entries).map((fault) => fault.made?.at)).toEqual([200, 900]);
+  expect(list.read(run.simulation, run.entries).map((fault) => fault.made?.at)).toEqual([200, 900]);
 });
 
 test('a cut that was healed for one pair says so, and each fault can be undone by its command', () => {
   const run = new Run().give({ kind: 'isolate', node: 'n1' }, 50);
   const between = { from: { nodes: ['n1'] }, to: { nodes: ['n2'] }, oneWay: false };
   run.give({ kind: 'heal', between }, 60);
-  const [fault] = new FaultList().read(run.fold, run.entries);
+  const [fault] = new FaultList().read(run.simulation, run.entries);
   expect(fault && faultText(fault.what)).toBe('Isolated n1 (partly healed)');
   if (fault) run.give(fault.undo, 70);
-  expect(run.fold.world.faults).toEqual([]);
+  expect(run.simulation.world.faults).toEqual([]);
 });
 
 test('undoing every fault leaves nothing standing', () => {
@@ -53,17 +53,17 @@ test('undoing every fault leaves nothing standing', () => {
   run.give({ kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 300 }, 30);
   run.give({ kind: 'crash', node: 'n5', disk: 'lost' }, 40).give({ kind: 'skew', node: 'n1', offset: 9 }, 50);
   const list = new FaultList();
-  for (const command of undoAll(list.read(run.fold, run.entries))) {
-    expect(run.fold.refuse(command)).toBeNull();
+  for (const command of undoAll(list.read(run.simulation, run.entries))) {
+    expect(run.simulation.refuse(command)).toBeNull();
     run.give(command);
   }
-  expect(list.read(run.fold, run.entries)).toEqual([]);
+  expect(list.read(run.simulation, run.entries)).toEqual([]);
 });
 
 test('faults stand until they are healed, undone or over, each with the entry that made it', () => {
   const run = new Run();
   const standing = (): (number | undefined)[] =>
-    new FaultList().read(run.fold, run.entries).map(({ made }) => made?.seq);
+    new FaultList().read(run.simulation, run.entries).map(({ made }) => made?.seq);
   run.give(CUT_AB, 100).give({ kind: 'crash', node: 'n1', disk: 'kept' }, 200);
   run.give({ kind: 'isolate', node: 'n2' }, 300).give(CUT_AB, 400);
   expect(standing()).toEqual([1, 2, 3, 4]);

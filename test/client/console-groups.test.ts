@@ -13,8 +13,8 @@ import {
 import { CUT_AB, NODES, Run } from './console-support.ts';
 
 function sizesAfter(run: Run, arrangement: Arrangement): { [name: string]: number } {
-  for (const command of arrange(arrangement, NODES, groupsOf(run.fold.world))) run.give(command);
-  return Object.fromEntries(groupsOf(run.fold.world).map(({ name, nodes }) => [name, nodes.length]));
+  for (const command of arrange(arrangement, NODES, groupsOf(run.simulation.world))) run.give(command);
+  return Object.fromEntries(groupsOf(run.simulation.world).map(({ name, nodes }) => [name, nodes.length]));
 }
 
 describe('quick arrangements', () => {
@@ -31,7 +31,7 @@ describe('quick arrangements', () => {
     const run = new Run().give({ kind: 'move', node: 'n1', group: 'Paris' });
     for (const arrangement of ARRANGEMENTS) {
       sizesAfter(run, arrangement);
-      const members = groupsOf(run.fold.world).flatMap((group) => group.nodes);
+      const members = groupsOf(run.simulation.world).flatMap((group) => group.nodes);
       expect([...members].sort()).toEqual(NODES);
     }
   });
@@ -40,8 +40,8 @@ describe('quick arrangements', () => {
 test('the links of a pair of groups: up, cut, one way, and what is neither', () => {
   const run = new Run();
   const state = (): string => {
-    const [a, b] = groupsOf(run.fold.world);
-    return a && b ? pairState(run.fold.world, a, b) : '';
+    const [a, b] = groupsOf(run.simulation.world);
+    return a && b ? pairState(run.simulation.world, a, b) : '';
   };
   expect(state()).toBe('up');
   for (const command of cutPairs([['A', 'B']], true)) run.give(command);
@@ -63,5 +63,5 @@ test('three groups make three pairs', () => {
 });
 
 test('a new group takes the first free letter', () => {
-  expect(freeName(groupsOf(new Run().fold.world))).toBe('C');
+  expect(freeName(groupsOf(new Run().simulation.world))).toBe('C');
 });

@@ -1,5 +1,5 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
@@ -24,19 +24,19 @@ export const HEADER: Header = {
 
 /** A fold together with the entries it has applied. */
 export class Run {
-  readonly fold = new Fold(HEADER);
+  readonly simulation = new Simulation(HEADER);
   readonly entries: Entry[] = [];
 
   /** Gives a command at the fold's own time, or later. */
-  give(command: Command, at = this.fold.now): this {
-    const entry: Entry = { seq: this.fold.seq + 1, at, command, ref: null };
+  give(command: Command, at = this.simulation.now): this {
+    const entry: Entry = { seq: this.simulation.seq + 1, at, command, ref: null };
     this.entries.push(entry);
-    this.fold.apply(entry);
+    this.simulation.apply(entry);
     return this;
   }
 
   advance(until: number): this {
-    this.fold.advance(until);
+    this.simulation.advance(until);
     return this;
   }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lessonFromScript } from '../../client/src/features/lesson-from-run/lesson-from-script.ts';
 import { scriptFromRun, type Run } from '../../client/src/features/lesson-from-run/script-from-run.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { foldOf } from '../../shared/engine/engines.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { play } from './editor-support.ts';
 
@@ -23,10 +23,10 @@ function runOf(system: string, commands: readonly (readonly [number, Command, re
 }
 
 function operationsOf({ header, entries }: Run, until: number) {
-  const fold = foldOf(header);
-  for (const entry of entries) fold.apply(entry);
-  fold.advance(until);
-  return fold.world.operations;
+  const simulation = createSimulation(header);
+  for (const entry of entries) simulation.apply(entry);
+  simulation.advance(until);
+  return simulation.world.operations;
 }
 
 test('the script repeats the run, with its regrouping, undone faults and slow links', () => {

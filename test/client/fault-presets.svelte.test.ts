@@ -30,8 +30,10 @@ async function undoEach(desk: LocalDesk): Promise<void> {
     await vi.waitFor(() => expect(desk.state.faults.length).toBeLessThan(left));
   }
   expect(desk.state.faults).toEqual([]);
-  expect(desk.run.fold.world.faults).toEqual([]);
-  expect(desk.run.fold.header.nodes.every((node) => desk.run.fold.world.node(node).up)).toBe(true);
+  expect(desk.run.simulation.world.faults).toEqual([]);
+  expect(desk.run.simulation.header.nodes.every((node) => desk.run.simulation.world.node(node).up)).toBe(
+    true,
+  );
 }
 
 test.each(CauseName.options)('%s is one press, says what it models, and is undone', async (cause) => {

@@ -13,7 +13,7 @@ import WhatIf from '../../client/src/features/analysis/WhatIf.svelte';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 
@@ -49,7 +49,7 @@ const SCRIPT: Script = {
   until: 20_000,
 };
 
-const foldAt = (at: number): Fold => new Replay({ ...SCRIPT, checkpoints: [] }).foldAt(at);
+const simulationAt = (at: number): Simulation => new Replay({ ...SCRIPT, checkpoints: [] }).simulationAt(at);
 
 /** A worker that answers when it is told to. */
 class Waiting implements Bench {
@@ -86,17 +86,17 @@ describe('the judge', () => {
   test('is told of a live class what is new, and not while the last answer is awaited', () => {
     const bench = new Waiting();
     const live = new LiveJudge(() => bench);
-    const fold = new Fold(HEADER);
+    const simulation = new Simulation(HEADER);
     const tick = (at: number) => {
-      fold.advance(at);
-      live.look(fold, assess(fold));
-      live.judge(fold);
+      simulation.advance(at);
+      live.look(simulation, assess(simulation));
+      live.judge(simulation);
     };
     tick(1000);
     tick(2000);
     expect(bench.orders).toHaveLength(1);
     bench.work();
-    SCRIPT.entries.slice(0, 1).forEach((entry) => fold.apply(entry));
+    SCRIPT.entries.slice(0, 1).forEach((entry) => simulation.apply(entry));
     tick(4000);
     const told = bench.orders.at(-1);
     expect(told?.kind === 'live' && [told.news.isAnew, told.news.operations.length]).toEqual([false, 1]);
@@ -110,21 +110,21 @@ describe('the judge', () => {
       return bench;
     };
     const { header, entries } = SCRIPT;
-    const fold = new Fold(header);
-    entries.forEach((entry) => fold.apply(entry));
+    const simulation = new Simulation(header);
+    entries.forEach((entry) => simulation.apply(entry));
     const horizon: Entry = { seq: 5, at: 12_000, command: { kind: 'horizon', until: 18_000 }, ref: null };
     const text = recordingText({ header, entries: [...entries, horizon] });
     const recollection = new Recollection(open, () => Promise.resolve(text));
     const live = new LiveJudge(open, recollection);
     const asked = () => {
-      live.judge(fold);
+      live.judge(simulation);
       benches[0]?.work();
       const sides = live.judging?.judged?.judgement.scorecard.sides ?? [];
       return sides.map(({ name, lasted, tally }) => [name, Math.round(lasted / 1000), tally.ok]);
     };
-    live.look(fold, assess(fold), true);
-    fold.advance(20_000);
-    live.look(fold, assess(fold));
+    live.look(simulation, assess(simulation), true);
+    simulation.advance(20_000);
+    live.look(simulation, assess(simulation));
     expect(live.since).toBe(20_000);
     expect(asked()).toEqual([
       ['A', 0, 0],
@@ -142,17 +142,17 @@ describe('the judge', () => {
       text: 'Cut A ↔ B',
     });
     expect(recollection.entriesWith(entries.slice(3)).map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
-    fold.advance(21_000);
-    live.look(fold, assess(fold));
+    simulation.advance(21_000);
+    live.look(simulation, assess(simulation));
     expect(asked()).toEqual([
       ['A + B', 5, 1],
       ['A', 16, 1],
       ['B', 16, 1],
     ]);
-    fold.advance(24_000);
-    live.look(fold, assess(fold), true);
-    fold.advance(30_000);
-    live.look(fold, assess(fold));
+    simulation.advance(24_000);
+    live.look(simulation, assess(simulation), true);
+    simulation.advance(30_000);
+    live.look(simulation, assess(simulation));
     expect([live.since, recollection.recalled]).toEqual([30_000, null]);
     const tooLate = recollection.recall('judged');
     recollection.forget();
@@ -175,10 +175,10 @@ describe('the judge', () => {
       availabilityPerMille: 990,
       window: 500,
     });
-    const fold = new Fold(HEADER);
-    entries.forEach((entry) => fold.apply(entry));
+    const simulation = new Simulation(HEADER);
+    entries.forEach((entry) => simulation.apply(entry));
     const live = new LiveJudge(() => new Waiting());
-    live.look(fold, assess(fold));
+    live.look(simulation, assess(simulation));
     expect(live.judging?.promises).toEqual({ availability: 0.99, window: 500 });
   });
 });
@@ -214,7 +214,7 @@ describe('the panel', () => {
     const judging = judgingWith(bench);
     judging.judge(SCRIPT);
     bench.work();
-    render(WhatIf, { judging, script: SCRIPT, at: 4000, moments: [], foldAt });
+    render(WhatIf, { judging, script: SCRIPT, at: 4000, moments: [], simulationAt });
     await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A/ }));
     await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
     expect(bench.orders).toMatchObject([{ kind: 'what-if', change: { without: [2] } }]);
@@ -229,7 +229,7 @@ describe('the panel', () => {
     judging.judge(SCRIPT);
     bench.work();
     const moments = [{ at: 5000, sign: 'cut' as const, node: null, text: 'Cut A | B' }];
-    render(WhatIf, { judging, script: SCRIPT, at: 7000, moments, foldAt });
+    render(WhatIf, { judging, script: SCRIPT, at: 7000, moments, simulationAt });
     await fireEvent.click(screen.getByRole('button', { name: 'From here: 0:07.0' }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A.*ends at that point$/ }));
     await fireEvent.change(screen.getByLabelText('System'), { target: { value: 'etcd' } });

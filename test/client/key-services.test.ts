@@ -6,7 +6,7 @@ import { holdingsOf, type Holdings } from '../../client/src/diagrams/stage/clust
 import { clusterWords } from '../../client/src/diagrams/stage/cluster/words.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
 
@@ -17,13 +17,13 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 /** Six nodes in two halves that are cut from each other, a while after the cut. */
 function halved(system: string): { situation: Situation; holdings: Holdings } {
   const groups = { A: ['n1', 'n3', 'n5'], B: ['n2', 'n4', 'n6'] };
-  const fold = new Fold({ ...HEADER, system, nodes: NODES, groups });
+  const simulation = new Simulation({ ...HEADER, system, nodes: NODES, groups });
   const give = (command: Command, at: number): void =>
-    fold.apply({ seq: fold.seq + 1, at, command, ref: null });
+    simulation.apply({ seq: simulation.seq + 1, at, command, ref: null });
   give({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'red' } }, 1000);
   give(CUT_AB, 3000);
-  fold.advance(60_000);
-  return { situation: assess(fold), holdings: holdingsOf(fold) };
+  simulation.advance(60_000);
+  return { situation: assess(simulation), holdings: holdingsOf(simulation) };
 }
 
 test('masters on both sides are no split brain while no key is written on both', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LiveMoments } from '../../client/src/pages/console/state/live-moments.svelte.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { CUT_AB, HEADER, Run } from './console-support.ts';
 
 function texts(moments: LiveMoments): string[] {
@@ -9,20 +9,20 @@ function texts(moments: LiveMoments): string[] {
 
 test('who leads, what people did and what turned, each once and in order', () => {
   const [run, moments] = [new Run().advance(3000), new LiveMoments()];
-  moments.look(run.fold, run.entries);
+  moments.look(run.simulation, run.entries);
   expect(texts(moments)).toEqual(['leader']);
   run.give(CUT_AB).advance(3500);
-  moments.look(run.fold, run.entries);
-  moments.look(run.fold, run.entries);
+  moments.look(run.simulation, run.entries);
+  moments.look(run.simulation, run.entries);
   expect(texts(moments)).toEqual(['leader', 'cut', 'no-quorum']);
 });
 
 test('a recording that comes anew with a later beginning takes nothing away, and repeats nothing', () => {
   const [run, moments] = [new Run().advance(3000), new LiveMoments()];
   run.give(CUT_AB).advance(3500);
-  moments.look(run.fold, run.entries);
+  moments.look(run.simulation, run.entries);
   const before = texts(moments);
-  const later = new Fold(HEADER, run.fold.save());
+  const later = new Simulation(HEADER, run.simulation.save());
   later.advance(4500);
   moments.look(later, []);
   expect(texts(moments).slice(0, before.length)).toEqual(before);
@@ -34,14 +34,14 @@ test('what is recalled stands in place of what a page that came late made of it'
   run.give(CUT_AB);
   for (const at of [3500, 4000, 4500]) {
     run.advance(at);
-    whole.look(run.fold, run.entries);
+    whole.look(run.simulation, run.entries);
   }
-  late.look(run.fold, run.entries);
+  late.look(run.simulation, run.entries);
   expect(late.list.find(({ sign }) => sign === 'no-quorum')?.at).toBe(4500);
   late.recall(
     whole.list.filter(({ sign }) => sign !== 'leader'),
     4500,
   );
-  late.look(run.fold, run.entries);
+  late.look(run.simulation, run.entries);
   expect(late.list).toEqual(whole.list);
 });

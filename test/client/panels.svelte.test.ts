@@ -28,7 +28,7 @@ describe('faults', () => {
     expect(desk.commands).toEqual([CUT_AB]);
     await fireEvent.click(button('Undo: Cut A ↔ B'));
     await screen.findByText(/No faults/);
-    expect(desk.run.fold.world.isCut('n1', 'n4')).toBe(false);
+    expect(desk.run.simulation.world.isCut('n1', 'n4')).toBe(false);
   });
 
   test('one way is in the order of choice, and can be turned round', async () => {
@@ -51,7 +51,7 @@ describe('faults', () => {
     await fireEvent.input(screen.getByRole('spinbutton', { name: /^Loss/ }), { target: { value: '12.5' } });
     await fireEvent.click(button('Apply to these links'));
     await screen.findByText('A ↔ B: loss 12.5 %');
-    expect(desk.run.fold.world.quality('n1', 'n4').loss).toBe(125_000);
+    expect(desk.run.simulation.world.quality('n1', 'n4').loss).toBe(125_000);
   });
 });
 
@@ -168,7 +168,7 @@ test('groups are arranged in one press, and their links are cut and healed from 
   await screen.findByRole('button', { name: 'Cut B from C' });
   await fireEvent.click(button('Cut B from C'));
   await fireEvent.click(await screen.findByRole('button', { name: 'Heal B and C' }));
-  await vi.waitFor(() => expect(desk.run.fold.world.faults).toEqual([]));
+  await vi.waitFor(() => expect(desk.run.simulation.world.faults).toEqual([]));
 });
 
 test('the situation is told in words: headline, sentence, every side', () => {
@@ -190,5 +190,5 @@ test('a pace pressed twice before the server answered goes two stops', async () 
   );
   controls.slower();
   controls.slower();
-  await vi.waitFor(() => expect(desk.run.fold.class.pacePerMille).toBe(200));
+  await vi.waitFor(() => expect(desk.run.simulation.class.pacePerMille).toBe(200));
 });

@@ -49,7 +49,7 @@ function open(): void {
   const classroom = new ConsoleClassroom(CODE, connection);
   classroom.listen(connection);
   desk = new Desk(classroom, connection, HEADER.id);
-  desk.watch.fold = new Run().fold;
+  desk.watch.simulation = new Run().simulation;
   show();
   render(Views, { desk, key: new InstructorKey(CODE), secret: SECRET, onrotated: () => undefined });
 }

@@ -4,7 +4,7 @@ import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import {
   Checkpointer,
@@ -41,15 +41,15 @@ function record(): Recording {
     [40_000, { kind: 'end' }],
   ];
   const entries = commands.map(([at, command], index): Entry => ({ seq: index + 1, at, command, ref: null }));
-  const fold = new Fold(HEADER);
+  const simulation = new Simulation(HEADER);
   const checkpointer = new Checkpointer(null);
   const recording: Recording = { header: HEADER, entries: [], checkpoints: [] };
   for (const entry of entries) {
     for (let at = 10_000 * (recording.checkpoints.length + 1); at < entry.at; at += 10_000) {
-      fold.advance(at);
-      recording.checkpoints.push(checkpointer.take(fold));
+      simulation.advance(at);
+      recording.checkpoints.push(checkpointer.take(simulation));
     }
-    fold.apply(entry);
+    simulation.apply(entry);
     recording.entries.push(entry);
   }
   return recording;
@@ -76,10 +76,10 @@ function asText({ header, entries, checkpoints }: Recording): string {
 }
 
 function digestAt(at: number): string {
-  const fold = new Fold(HEADER);
-  for (const entry of RECORDING.entries) if (entry.at <= at) fold.apply(entry);
-  if (at > fold.now) fold.advance(at);
-  return fold.digest();
+  const simulation = new Simulation(HEADER);
+  for (const entry of RECORDING.entries) if (entry.at <= at) simulation.apply(entry);
+  if (at > simulation.now) simulation.advance(at);
+  return simulation.digest();
 }
 
 test('it opens at the beginning, with everything that will happen already on the scrubber', () => {
@@ -99,12 +99,12 @@ test('any moment shows the same, whichever way it was reached', () => {
   const run = new ReplayRun(RECORDING);
   for (const at of [24_999, 5000, 25_000, 0]) {
     run.seek(at);
-    expect(run.fold.digest(), `at ${at}`).toBe(digestAt(at));
+    expect(run.simulation.digest(), `at ${at}`).toBe(digestAt(at));
   }
   run.seek(12_000);
   for (let i = 0; i < 5; i++) run.stepBy(100);
   run.stepBy(-200);
-  expect(run.fold.digest()).toBe(digestAt(12_300));
+  expect(run.simulation.digest()).toBe(digestAt(12_300));
 });
 
 test('a moment beyond either end is that end', () => {
@@ -122,10 +122,10 @@ test('playing goes with real time and the chosen speed, and stops at the end', (
   };
   run.toggle();
   play(2000, 0);
-  expect(run.fold.now).toBe(2000);
+  expect(run.simulation.now).toBe(2000);
   run.pace = 10;
   play(2000, 2000);
-  expect(run.fold.now).toBeGreaterThan(21_000);
+  expect(run.simulation.now).toBeGreaterThan(21_000);
   play(4000, 4000);
   expect(run.at).toBe(40_000);
   expect(run.playing).toBe(false);
@@ -136,9 +136,9 @@ test('playing goes with real time and the chosen speed, and stops at the end', (
 test('a step goes to the next instant at which something happens', () => {
   const run = new ReplayRun(RECORDING);
   run.seek(5000);
-  const { events } = run.fold.world.counts;
+  const { events } = run.simulation.world.counts;
   run.stepEvent();
-  expect(run.fold.world.counts.events).toBeGreaterThan(events);
+  expect(run.simulation.world.counts.events).toBeGreaterThan(events);
   expect(run.at).toBeLessThan(5200);
 });
 

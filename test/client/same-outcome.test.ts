@@ -18,7 +18,7 @@ import { requestLinesOf } from '../../client/src/pages/wall/request-lines.ts';
 import RequestLines from '../../client/src/pages/wall/RequestLines.svelte';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
 import { valuesOf, valuesText } from '../../shared/describe/values.ts';
-import type { Fold } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/door.ts';
 import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
 import { adopt, RELEASED, type Released } from '../../shared/engine/released.ts';
 import { endOf } from '../../shared/recording/recording.ts';
@@ -32,7 +32,7 @@ import { BUILT_IN } from '../lessons/support.ts';
 import { GOLDEN, golden } from '../support/golden.ts';
 import { PLAIN, run } from '../support/scenes.ts';
 
-type Sample = { readonly record: OperationRecord; readonly fold: Fold };
+type Sample = { readonly record: OperationRecord; readonly simulation: Simulation };
 /** The words that a screen shows, and its mark if it draws one. */
 type Shown = { readonly text: string; readonly mark?: string | undefined };
 
@@ -87,15 +87,15 @@ const seen = (record: OperationRecord) => ({ ...record, reason: '', since: '' })
 
 /** Null where a screen leaves the request out. */
 const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
-  'phone in free play': ({ record, fold }) =>
-    show(Operation, { record: seen(record), now: fold.now }, '.word', 'svg'),
+  'phone in free play': ({ record, simulation }) =>
+    show(Operation, { record: seen(record), now: simulation.now }, '.word', 'svg'),
   'phone in a lesson': ({ record }) =>
     show(RequestOutcome, { request: { label: '', isMine: true, record: seen(record) } }, '.sentence', 'svg'),
-  wall: ({ record, fold }) => {
+  wall: ({ record, simulation }) => {
     if (isAdministration(record.kind)) return null;
     const none = new Set<string>();
     const holdings = { at: new Map() } as never;
-    const context = { operations: [record], now: fold.now, lost: none, people: none, holdings };
+    const context = { operations: [record], now: simulation.now, lost: none, people: none, holdings };
     const shown = show(
       RequestLines,
       { lines: requestLinesOf(context, [record.node], 1), names: {} },
@@ -105,8 +105,8 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
     // The wall shows the value of a read in place of a word.
     return shown.text === valuesText(valuesOf(record.result)) ? { ...shown, text: 'got' } : shown;
   },
-  'picture on a slide': ({ record, fold }) => {
-    const alone = withField(fold, 'world', withField(fold.world, 'operations', [record]));
+  'picture on a slide': ({ record, simulation }) => {
+    const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
     const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node) ?? [];
     return request === undefined
       ? null
@@ -116,12 +116,12 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
     show(Evidence, { lines: [evidenceLine(lessonPlan, 'main', record)] }, 'bdi + b', 'svg'),
   console: ({ record }) => show(OperationList, { operations: [record] }, 'td.outcome', 'svg'),
   replay: ({ record }) => show(OperationTable, { operations: [record], node: null }, '.mark', '.mark'),
-  'student’s replay': ({ record, fold }) => {
-    const revealed = revealFor(record.node, [record], NO_FINDINGS, fold.plan.system);
+  'student’s replay': ({ record, simulation }) => {
+    const revealed = revealFor(record.node, [record], NO_FINDINGS, simulation.plan.system);
     return show(Reveal, { node: record.node, revealed, onseek: () => undefined }, '.verdict', 'li');
   },
-  'space-time diagram': ({ record, fold }) => {
-    const line = new Teller(fold).thing({ kind: 'operation', operation: record, node: 0, lane: 0 });
+  'space-time diagram': ({ record, simulation }) => {
+    const line = new Teller(simulation).thing({ kind: 'operation', operation: record, node: 0, lane: 0 });
     return { text: line.split(' · ')[2] ?? '' };
   },
   report: ({ record }) => {
@@ -142,11 +142,11 @@ function loadReleasedEngines(): void {
 }
 
 /** No golden recording has a conditional write whose condition is false. */
-function runWithUnappliedWrite(): Fold {
+function runWithUnappliedWrite(): Simulation {
   const cas = { at: 5000, do: 'cas', node: 'n1', key: 'colour', expected: 'red', value: 'blue' } as const;
   const played = run({ system: 'etcd', steps: [cas] });
   played.at(8000);
-  return played.fold;
+  return played.simulation;
 }
 
 let samples: Sample[] = [];
@@ -154,9 +154,9 @@ let samples: Sample[] = [];
 beforeAll(() => {
   loadReleasedEngines();
   const recordings = GOLDEN.map(golden).filter(({ header }) => RELEASED.includes(header.engine));
-  const folds = recordings.map((recording) => new Replay(recording).play(endOf(recording)));
-  const all = [...folds, runWithUnappliedWrite()].flatMap((fold) =>
-    fold.world.operations.map((record) => ({ record, fold })),
+  const simulations = recordings.map((recording) => new Replay(recording).play(endOf(recording)));
+  const all = [...simulations, runWithUnappliedWrite()].flatMap((simulation) =>
+    simulation.world.operations.map((record) => ({ record, simulation })),
   );
   // Requests that differ only in node, time, key or value are rendered once.
   const keyOf = ({ record }: Sample): string =>

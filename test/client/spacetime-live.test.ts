@@ -4,7 +4,7 @@ import { Chronicle } from '../../client/src/diagrams/spacetime/chronicle.ts';
 import { Diagram } from '../../client/src/diagrams/spacetime/diagram-state.svelte.ts';
 import { LivePast } from '../../client/src/diagrams/spacetime/live-past.ts';
 import { mergeSpans } from '../../client/src/diagrams/spacetime/spans.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import { headerFor, recordingOf, recordSome } from '../support/recordings.ts';
 
@@ -14,30 +14,30 @@ const END = endOf(RECORDING);
 /** A class as a console sees it: told of everything, and looking ten times a second. */
 class Live {
   readonly past: LivePast;
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   #next = 0;
 
   constructor({ header }: Recording, eventsMax?: number) {
     this.past = new LivePast(eventsMax);
-    this.fold = new Fold(header);
+    this.simulation = new Simulation(header);
     this.watch();
   }
 
   watch(): void {
-    const { world } = this.fold;
+    const { world } = this.simulation;
     this.past.start(world);
     world.observe = (event) => this.past.observe(event);
     world.onInput = (node, { input }) => this.past.takeInput(node, input);
   }
 
   goTo(until: number): this {
-    while (this.fold.now < until) {
-      const at = Math.min(until, this.fold.now + 100);
+    while (this.simulation.now < until) {
+      const at = Math.min(until, this.simulation.now + 100);
       for (let entry = RECORDING.entries[this.#next]; entry !== undefined && entry.at <= at;) {
-        this.fold.apply(entry);
+        this.simulation.apply(entry);
         entry = RECORDING.entries[++this.#next];
       }
-      this.fold.advance(at);
+      this.simulation.advance(at);
       this.past.passed();
     }
     return this;
@@ -88,7 +88,7 @@ test('the oldest is let go, and from when on all is known is said', () => {
 
 test('after a gap the past begins anew: nothing is shown that was not seen', () => {
   const live = new Live(RECORDING).goTo(4000);
-  live.fold.world.observe = null;
+  live.simulation.world.observe = null;
   live.goTo(7000).watch();
   live.goTo(8000);
   expect(live.past.begin).toBe(7000);
@@ -97,7 +97,7 @@ test('after a gap the past begins anew: nothing is shown that was not seen', () 
 
 test('a diagram of a class stops following whatever is chosen, and never shows what was let go', () => {
   const live = new Live(RECORDING).goTo(5000);
-  const diagram = new Diagram(live.fold, live.past, 2000);
+  const diagram = new Diagram(live.simulation, live.past, 2000);
   diagram.work(() => false);
   diagram.show(5000);
   expect(diagram.view.until).toBeGreaterThan(5000);

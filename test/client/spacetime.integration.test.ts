@@ -11,7 +11,7 @@ import { arrowsIn, sceneOf } from '../../client/src/diagrams/spacetime/scene.ts'
 import { ARROWS_MAX, tilesOf } from '../../client/src/diagrams/spacetime/tiles.ts';
 import { moved, showing, ticksOf, turned, zoomed } from '../../client/src/diagrams/spacetime/view.ts';
 import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { headerFor, record, recordingOf, recordSome } from '../support/recordings.ts';
@@ -24,15 +24,15 @@ const keep = (): boolean => false;
 
 /** Folds a recording from its very beginning while counting, with nothing of the diagram in between. */
 function countAll(recording: Recording): Record<string, number> {
-  const fold = new Fold(recording.header);
+  const simulation = new Simulation(recording.header);
   // Messages sent while the nodes started are under way already.
-  const counts: Record<string, number> = { sent: fold.world.flights().length };
-  fold.world.observe = (event) => {
+  const counts: Record<string, number> = { sent: simulation.world.flights().length };
+  simulation.world.observe = (event) => {
     const name = event.kind === 'lost' ? `lost ${event.cause}` : event.kind;
     counts[name] = (counts[name] ?? 0) + 1;
   };
-  for (const entry of recording.entries) fold.apply(entry);
-  fold.advance(endOf(recording));
+  for (const entry of recording.entries) simulation.apply(entry);
+  simulation.advance(endOf(recording));
   return counts;
 }
 

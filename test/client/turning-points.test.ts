@@ -1,32 +1,32 @@
 import { describe, expect, test } from 'vitest';
 import { momentOfRefusal } from '../../client/src/moments/key-moments.ts';
 import { TurningPoints } from '../../client/src/moments/turning-points.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { headerFor } from '../support/recordings.ts';
 
 /** A write on each side of a cut, and a heal. */
 function signsOf(system: string): { readonly at: number; readonly sign: string | null }[] {
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
-  const fold = new Fold({ ...headerFor(system, 5), groups });
+  const simulation = new Simulation({ ...headerFor(system, 5), groups });
   const turns = new TurningPoints();
   const found: { at: number; sign: string | null }[] = [];
   const goOn = (until: number): void => {
-    while (fold.now < until) {
-      fold.advance(fold.now + 50);
-      found.push(...turns.look(fold));
+    while (simulation.now < until) {
+      simulation.advance(simulation.now + 50);
+      found.push(...turns.look(simulation));
     }
   };
   const write = (node: string, value: string): void =>
-    fold.world.apply({ kind: 'operate', node, operation: { kind: 'write', key: 'x', value } });
+    simulation.world.apply({ kind: 'operate', node, operation: { kind: 'write', key: 'x', value } });
   goOn(3000);
   write('n1', 'first');
   goOn(4000);
-  fold.world.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+  simulation.world.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
   goOn(8000);
   write('n4', 'second');
   write('n2', 'third');
   goOn(14_000);
-  fold.world.apply({ kind: 'heal', between: null });
+  simulation.world.apply({ kind: 'heal', between: null });
   goOn(60_000);
   return found;
 }

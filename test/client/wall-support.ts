@@ -1,5 +1,5 @@
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
 
@@ -7,17 +7,17 @@ export const SIDES = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] } as const;
 
 /** A class of five in two groups, of which the first has no majority. */
 export class Played {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
 
   constructor(system: string, workload = 'key-value') {
     const groups = { A: [...SIDES.A], B: [...SIDES.B] };
-    this.fold = new Fold({ ...HEADER, system, workload, groups });
-    this.fold.advance(12_000);
+    this.simulation = new Simulation({ ...HEADER, system, workload, groups });
+    this.simulation.advance(12_000);
   }
 
   give(command: Command, then = 0): this {
-    this.fold.apply({ seq: this.fold.seq + 1, at: this.fold.now, command, ref: null });
-    this.fold.advance(this.fold.now + then);
+    this.simulation.apply({ seq: this.simulation.seq + 1, at: this.simulation.now, command, ref: null });
+    this.simulation.advance(this.simulation.now + then);
     return this;
   }
 

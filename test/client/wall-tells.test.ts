@@ -25,12 +25,12 @@ afterEach(() => {
 
 const write = (value: string): OperationRequest => ({ kind: 'write', key: 'colour', value });
 
-function groupsIn({ fold }: Played) {
-  return groupsOf(fold.world.groups, fold.header.nodes);
+function groupsIn({ simulation }: Played) {
+  return groupsOf(simulation.world.groups, simulation.header.nodes);
 }
 
 function standing(played: Played): Standing {
-  return standingOf(assess(played.fold), groupsIn(played));
+  return standingOf(assess(played.simulation), groupsIn(played));
 }
 
 function said(played: Played): string {
@@ -40,8 +40,8 @@ function said(played: Played): string {
 }
 
 /** What most of some nodes hold, key by key. */
-function held({ fold }: Played, nodes: readonly NodeId[]): Record<string, string> {
-  const holdings = holdingsOf(fold);
+function held({ simulation }: Played, nodes: readonly NodeId[]): Record<string, string> {
+  const holdings = holdingsOf(simulation);
   return Object.fromEntries(
     holdings.keys.map((key) => {
       const [most] = versionsAt(holdings, key, nodes);
@@ -51,13 +51,13 @@ function held({ fold }: Played, nodes: readonly NodeId[]): Record<string, string
 }
 
 function asked(played: Played, nodes: readonly NodeId[], people: readonly NodeId[] = []): string[] {
-  const { fold } = played;
+  const { simulation } = played;
   const context: RequestContext = {
-    operations: fold.world.operations,
-    now: fold.now,
-    lost: lostLately(fold),
+    operations: simulation.world.operations,
+    now: simulation.now,
+    lost: lostLately(simulation),
     people: new Set(people),
-    holdings: holdingsOf(fold),
+    holdings: holdingsOf(simulation),
   };
   return requestLinesOf(context, nodes, 3).map(
     ({ node, label, outcome, seconds }) =>
@@ -111,7 +111,7 @@ describe('what each side holds', () => {
     expect([held(played, SIDES.A), held(played, SIDES.B)]).toEqual([{ colour: 'red' }, { colour: 'blue' }]);
     played.heal();
     expect(held(played, SIDES.A)['colour']?.split(' | ').sort()).toEqual(['blue', 'red']);
-    const { at } = holdingsOf(played.fold);
+    const { at } = holdingsOf(played.simulation);
     const colours = [...at.values()].map(
       (keys) => keys.get('colour')?.find(({ text }) => text === 'red')?.colour,
     );
@@ -121,9 +121,9 @@ describe('what each side holds', () => {
   test('what Dynamo’s stand-ins keep for others is what their side holds, and is not lost', () => {
     const add = (value: string): OperationRequest => ({ kind: 'add', key: 'cart', value });
     const played = new Played('dynamo', 'cart');
-    const { system, knobs } = played.fold.plan;
-    const owners = system.placement?.('cart', played.fold.header.nodes, knobs) ?? [];
-    const others = played.fold.header.nodes.filter((node) => !owners.includes(node));
+    const { system, knobs } = played.simulation.plan;
+    const owners = system.placement?.('cart', played.simulation.header.nodes, knobs) ?? [];
+    const others = played.simulation.header.nodes.filter((node) => !owners.includes(node));
     played.give({ kind: 'cut', from: { nodes: others }, to: { nodes: [...owners] }, oneWay: false }, 20_000);
     played.ask(others[0] ?? '', add('figs'), 3000);
     expect(held(played, others)).toEqual({ cart: 'figs' });
@@ -161,18 +161,18 @@ describe('who can write', () => {
 
   test('a single node that is cut off has a part of its own, and its group keeps its place', () => {
     const played = new Played('etcd').give({ kind: 'isolate', node: 'n1' }, 8000);
-    const { blocs } = blocsOf(groupsIn(played), assess(played.fold).sides);
+    const { blocs } = blocsOf(groupsIn(played), assess(played.simulation).sides);
     expect(blocs.map(({ name }) => name).sort()).toEqual(['Group B', 'n1', 'n2']);
     expect(blocs.at(-1)?.name).toBe('Group B');
   });
 
   test('nodes that hear the leader by way of others only are not among those who can write', () => {
     const played = new Played('etcd');
-    const leader = played.fold.world.leader ?? '';
+    const leader = played.simulation.world.leader ?? '';
     const [far = ''] = SIDES.A.filter((node) => node !== leader);
     played.give({ kind: 'cut', from: { nodes: [far] }, to: { nodes: [leader] }, oneWay: false }, 5000);
-    expect(assess(played.fold).sides).toHaveLength(1);
-    const told = withStranded(assess(played.fold), played.fold);
+    expect(assess(played.simulation).sides).toHaveLength(1);
+    const told = withStranded(assess(played.simulation), played.simulation);
     const { parts, why } = standingOf(told, groupsIn(played));
     expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
     expect(why).toMatch(`${far}: cannot reach the leader, ${leader}`);
@@ -195,7 +195,7 @@ describe('what became of what was asked', () => {
     played.ask('n1', write('blue'), 4200);
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: waiting 4 s']);
     expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 Write green: OK', 'n3 Read colour: green']);
-    played.fold.advance(played.fold.now + 8000);
+    played.simulation.advance(played.simulation.now + 8000);
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timed out']);
   });
 
@@ -207,8 +207,8 @@ describe('what became of what was asked', () => {
   });
 
   test('a long value in a small picture ends with an ellipsis', () => {
-    const { fold } = new Played('etcd').ask('n1', write('apples, bread, cheese'));
-    expect(summarize(fold).sides[0]?.holds).toBe('apples, bread, …');
+    const { simulation } = new Played('etcd').ask('n1', write('apples, bread, cheese'));
+    expect(summarize(simulation).sides[0]?.holds).toBe('apples, bread, …');
   });
 
   test('a write that was saved and is in no replica any more is lost; one that was written over is replaced', () => {
@@ -227,8 +227,12 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
   const played = new Played('etcd');
   const listen = (ms: number): string[] => {
     const news: string[] = [];
-    for (const end = played.fold.now + ms; played.fold.now < end; played.fold.advance(played.fold.now + 250))
-      news.push(...narrator.read(assess(played.fold), groupsIn(played), played.fold.now));
+    for (
+      const end = played.simulation.now + ms;
+      played.simulation.now < end;
+      played.simulation.advance(played.simulation.now + 250)
+    )
+      news.push(...narrator.read(assess(played.simulation), groupsIn(played), played.simulation.now));
     return news;
   };
   expect(listen(3000)).toEqual([]);
@@ -271,7 +275,7 @@ test('a changed address is marked for a while, the first one is not', () => {
 
 test('a part of the cluster says its people’s names, and an old leader that it only thinks it leads', () => {
   const played = new Played('etcd').cut().ask('n1', write('blue'), 3000);
-  const { blocs } = blocsOf(groupsIn(played), assess(played.fold).sides);
+  const { blocs } = blocsOf(groupsIn(played), assess(played.simulation).sides);
   const [bloc] = blocs;
   if (bloc === undefined) throw new Error('there is no part');
   const requests = [
@@ -279,7 +283,7 @@ test('a part of the cluster says its people’s names, and an old leader that it
   ] as const;
   render(BlocCard, {
     bloc,
-    holdings: holdingsOf(played.fold),
+    holdings: holdingsOf(played.simulation),
     requests,
     names: { n1: 'Ana' },
     leaders: ['n2'],

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { Watch } from '../../client/src/live/watch.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Entry, Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
-import { packFold } from '../../shared/wire/whole.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
+import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Header } from '../../shared/engine/header.ts';
 
 const HEADER: Header = {
@@ -51,13 +51,13 @@ test('it goes with the clock and never ahead of it', () => {
   for (let now = 100; now <= 4000; now += 100) {
     watch.takeClock({ now, digest: null });
     run(now, now + 99);
-    expect(watch.fold?.now).toBeLessThanOrEqual(now);
+    expect(watch.simulation?.now).toBeLessThanOrEqual(now);
   }
-  expect(watch.fold?.now).toBeGreaterThan(3500);
+  expect(watch.simulation?.now).toBeGreaterThan(3500);
   expect(watch.situation?.headline).toBe('quorum');
   // The clock stands: what is left is shown, and no more.
   run(4100, 8000);
-  expect(watch.fold?.now).toBe(4000);
+  expect(watch.simulation?.now).toBe(4000);
 });
 
 test('a cut is in the picture in the frame after it is known', () => {
@@ -67,14 +67,14 @@ test('a cut is in the picture in the frame after it is known', () => {
   watch.takeClock({ now: 2100, digest: null });
   watch.takeEntries({ entries: [entry(1, 2100, CUT)] });
   run(3016, 3016);
-  expect(watch.fold?.seq).toBe(1);
+  expect(watch.simulation?.seq).toBe(1);
   expect(watch.picture?.bundles).toMatchObject([{ state: 'cut', open: 0 }]);
   expect(watch.entries).toHaveLength(1);
 });
 
 test('a digest that agrees changes nothing; one that differs asks for the recording anew', () => {
   const { watch, asked, run } = watching();
-  const truth = new Fold(HEADER);
+  const truth = new Simulation(HEADER);
   truth.apply(entry(1, 500, CUT));
   truth.advance(900);
   watch.takeEntries({ entries: [entry(1, 500, CUT)] });
@@ -88,13 +88,13 @@ test('a digest that agrees changes nothing; one that differs asks for the record
 
 test('a digest is compared before entries that came after it, even at its very time', () => {
   const { watch, asked, run } = watching();
-  const truth = new Fold(HEADER);
+  const truth = new Simulation(HEADER);
   truth.advance(900);
   watch.takeClock({ now: 900, digest: truth.digest() });
   watch.takeEntries({ entries: [entry(1, 900, CUT)] });
   run(0, 2000);
   expect(asked()).toBe(0);
-  expect(watch.fold?.seq).toBe(1);
+  expect(watch.simulation?.seq).toBe(1);
 });
 
 test('a gap in the sequence asks anew; entries it has already do not', () => {
@@ -114,11 +114,11 @@ test('after a hidden tab it asks for the state of now instead of folding what it
   watch.takeClock({ now: 60_000, digest: null });
   watch.tick(61_000);
   expect(asked()).toBe(1);
-  const later = new Fold(HEADER);
+  const later = new Simulation(HEADER);
   later.advance(60_000);
-  watch.takeRecording({ run: 'r1', header: HEADER, state: packFold(later), entries: [], now: 60_000 });
+  watch.takeRecording({ run: 'r1', header: HEADER, state: packSimulation(later), entries: [], now: 60_000 });
   run(61_016, 61_100);
-  expect(watch.fold?.now).toBe(60_000);
+  expect(watch.simulation?.now).toBe(60_000);
   expect(watch.catchingUp).toBe(false);
 });
 
@@ -127,10 +127,10 @@ test('folding a long past is spread over frames', () => {
   const watch = new Watch({ askAnew: () => undefined, clock: () => (work += 3) });
   watch.takeRecording({ run: 'r1', header: HEADER, state: null, entries: [], now: 10_000 });
   watch.tick(0);
-  expect(watch.fold?.now).toBeLessThan(200);
+  expect(watch.simulation?.now).toBeLessThan(200);
   expect(watch.catchingUp).toBe(true);
   for (let now = 16; now < 10_000; now += 16) watch.tick(now);
-  expect(watch.fold?.now).toBe(10_000);
+  expect(watch.simulation?.now).toBe(10_000);
   expect(watch.catchingUp).toBe(false);
 });
 

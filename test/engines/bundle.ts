@@ -39,11 +39,11 @@ export function expectSameRun(file: string, bundle: Engine): void {
 
 /** The recording may be another engine's, so commands that this one refuses are left out. */
 function rerun(target: Engine, recording: Recording) {
-  const fold = target.fold({ ...recording.header, engine: number });
+  const simulation = target.fold({ ...recording.header, engine: number });
   for (const entry of recording.entries) {
-    fold.advance(entry.at);
-    if (fold.refuse(entry.command) === null) fold.apply({ ...entry, seq: fold.seq + 1 });
+    simulation.advance(entry.at);
+    if (simulation.refuse(entry.command) === null) simulation.apply({ ...entry, seq: simulation.seq + 1 });
   }
-  fold.advance(endOf(recording));
-  return { applied: fold.seq, digest: fold.digest() };
+  simulation.advance(endOf(recording));
+  return { applied: simulation.seq, digest: simulation.digest() };
 }

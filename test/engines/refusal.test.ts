@@ -16,8 +16,8 @@ const LATER = [
 
 describe.each(RELEASED)('engine %i refuses what only later ones know, and does no part of it', (number) => {
   test.each(LATER)('%s', async (_, command, field) => {
-    const fold = (await readEngine(number)).fold(headerFor('etcd', 3));
-    expect(fold.refuse(command as unknown as Command)).toMatch(new RegExp(`^${field}: `));
+    const simulation = (await readEngine(number)).fold(headerFor('etcd', 3));
+    expect(simulation.refuse(command as unknown as Command)).toMatch(new RegExp(`^${field}: `));
   });
 
   test('a member of a header', async () => {

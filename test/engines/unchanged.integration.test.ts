@@ -20,10 +20,12 @@ describe('the source runs like the bundle of its engine number', () => {
       const world = new World(setupOf(header));
       const until = lifetimeOf(id, UNTIL);
       const commands = liveThrough(world, until, createChance(seed));
-      const fold = bundle.fold(header);
-      commands.forEach(({ at, command }, index) => fold.apply({ seq: index + 1, at, command, ref: null }));
-      fold.advance(until);
-      expect(world.digest(), `seed ${seed}: ${ADVICE}`).toBe(fold.world.digest());
+      const simulation = bundle.fold(header);
+      commands.forEach(({ at, command }, index) =>
+        simulation.apply({ seq: index + 1, at, command, ref: null }),
+      );
+      simulation.advance(until);
+      expect(world.digest(), `seed ${seed}: ${ADVICE}`).toBe(simulation.world.digest());
     }
   });
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { atOnce } from '../../shared/base/pieces.ts';
 import { damageOf } from '../../shared/analysis/find-damage.ts';
-import { currentEngine, foldOf } from '../../shared/engine/engines.ts';
+import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
 import { flatten, unflatten } from '../../shared/wire/frame.ts';
@@ -37,8 +37,8 @@ export function playByHand(system, seed, students, seen = new Set()) {
   const { workload, knobs } = BY_HAND[system];
   const cluster = { system, workload, seed, nodes: 3 + chance(3), knobs: { byHand: true, ...knobs(chance) } };
   const { header } = compileScript({ ...cluster, steps: [], until: 0 });
-  const fold = foldOf(header);
-  const { world } = fold;
+  const simulation = createSimulation(header);
+  const { world } = simulation;
   const phones = new Map(
     world.nodes.map((node) => [node, currentEngine.mirror(header, world.seat(node, {}))]),
   );
@@ -47,20 +47,20 @@ export function playByHand(system, seed, students, seen = new Set()) {
   const entries = [];
   let resumed = null;
   const give = (command) => {
-    if (fold.refuse(command) !== null) return;
-    const entry = { seq: fold.seq + 1, at: fold.now, command, ref: null };
+    if (simulation.refuse(command) !== null) return;
+    const entry = { seq: simulation.seq + 1, at: simulation.now, command, ref: null };
     entries.push(entry);
-    for (const each of [fold, resumed]) each?.apply(entry);
+    for (const each of [simulation, resumed]) each?.apply(entry);
   };
 
-  while (fold.now < LENGTH) {
-    fold.advance(fold.now + 10 + chance(70));
+  while (simulation.now < LENGTH) {
+    simulation.advance(simulation.now + 10 + chance(70));
     const anybody = world.nodes[chance(world.nodes.length)];
     if (chance(5) === 0) {
       give({
         kind: 'operate',
         node: anybody,
-        operation: drawRequest(fold.plan.workload, chance(0x7fffffff)),
+        operation: drawRequest(simulation.plan.workload, chance(0x7fffffff)),
       });
     }
     if (chance(25) === 0) give(nextFault(world, COMMON_FAULTS, chance));
@@ -70,13 +70,14 @@ export function playByHand(system, seed, students, seen = new Set()) {
     for (const node of world.nodes) {
       const open = world.decision(node);
       if (open === null) continue;
-      expect(open.due).toBeGreaterThan(fold.now);
+      expect(open.due).toBeGreaterThan(simulation.now);
       expect(open.options).toContain(open.rule);
       if (students !== 'absent' && press(4) > 0) {
         const option = students === 'wild' ? open.options[press(open.options.length)] : open.rule;
         give({ kind: 'decide', node, decision: open.id, option });
       }
-      if (resumed === null && fold.now > LENGTH / 3) resumed = foldOf(header, copy(fold.save()));
+      if (resumed === null && simulation.now > LENGTH / 3)
+        resumed = createSimulation(header, copy(simulation.save()));
       const mishap = [
         { kind: 'crash', node, disk: 'kept' },
         { kind: 'crash', node, disk: 'kept', only: 'server' },
@@ -95,11 +96,11 @@ export function playByHand(system, seed, students, seen = new Set()) {
     expect(phone.digest(), `the phone at ${node}, seed ${seed}`).toBe(world.nodeDigest(node));
   }
   if (resumed !== null) {
-    resumed.advance(fold.now);
-    expect(resumed.digest(), `the resumed run, seed ${seed}`).toBe(fold.digest());
+    resumed.advance(simulation.now);
+    expect(resumed.digest(), `the resumed run, seed ${seed}`).toBe(simulation.digest());
     seen.add('resumed');
   }
   // A storm of messages would stall a classroom as surely as an exception.
   expect(world.counts.events, `events, seed ${seed}`).toBeLessThan(20_000);
-  return { fold, entries, damage: atOnce(damageOf(fold)) };
+  return { simulation, entries, damage: atOnce(damageOf(simulation)) };
 }

@@ -29,19 +29,19 @@ describe.each(Object.keys(OPTIONS))('%s by hand', { timeout: 120_000 }, (system)
   test('runs the same whether students agree with the rule or are absent', () => {
     for (const seed of seeds(3)) {
       const [obedient, absent] = ['obedient', 'absent'].map((students) => playByHand(system, seed, students));
-      expect(obedient.fold.world.moves.some(({ by }) => by === 'hand')).toBe(true);
-      expect(obedient.fold.world.operations).toEqual(absent.fold.world.operations);
-      expect(obedient.fold.world.counts).toEqual(absent.fold.world.counts);
-      if (absent.fold.plan.knobs.prefers !== 'availability') expect(absent.damage).toEqual([]);
+      expect(obedient.simulation.world.moves.some(({ by }) => by === 'hand')).toBe(true);
+      expect(obedient.simulation.world.operations).toEqual(absent.simulation.world.operations);
+      expect(obedient.simulation.world.counts).toEqual(absent.simulation.world.counts);
+      if (absent.simulation.plan.knobs.prefers !== 'availability') expect(absent.damage).toEqual([]);
     }
   });
 
   test('traces damage to choices against the rule', () => {
     const traced = [];
     for (let seed = 1; seed <= 40 && traced.length === 0; seed++) {
-      const { fold, entries, damage } = playByHand(system, seed, 'wild');
-      if (damage.length === 0 || fold.plan.knobs.prefers === 'availability') continue;
-      traced.push(...atOnce(traceDamage({ header: fold.header, entries }, fold.now)));
+      const { simulation, entries, damage } = playByHand(system, seed, 'wild');
+      if (damage.length === 0 || simulation.plan.knobs.prefers === 'availability') continue;
+      traced.push(...atOnce(traceDamage({ header: simulation.header, entries }, simulation.now)));
     }
     expect(traced).not.toEqual([]);
     for (const { move } of traced) expect(move.option).not.toBe(move.rule);

@@ -12,8 +12,8 @@ import { BUILT_IN, check, finish } from './support.ts';
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
 function decidingNodes(lesson): string[] {
-  const fold = finish(playTo(compileRun(lesson, MAIN), lesson.script.until));
-  return [...new Set(fold.world.moves.map(({ node }) => node))];
+  const simulation = finish(playTo(compileRun(lesson, MAIN), lesson.script.until));
+  return [...new Set(simulation.world.moves.map(({ node }) => node))];
 }
 
 describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { entryLine } from '../../shared/recording/recording.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
@@ -160,9 +160,9 @@ test('[D11] a file of a newer format is refused with its version named', () => {
 
 test('a fold that goes on from a damaged file is the fold of what was whole', () => {
   const { recording } = read(bytes.subarray(0, bytes.length - 30));
-  const fold = new Fold(header);
-  for (const entry of recording?.entries ?? []) fold.apply(entry);
-  const whole = new Fold(header);
+  const simulation = new Simulation(header);
+  for (const entry of recording?.entries ?? []) simulation.apply(entry);
+  const whole = new Simulation(header);
   for (const line of lines) if (line.line === 'entry') whole.apply(line);
-  expect(fold.digest()).toBe(whole.digest());
+  expect(simulation.digest()).toBe(whole.digest());
 });

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { promisedIn } from '../../client/src/features/analysis/promises.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { InstructorCommand } from '../../shared/wire/watch.ts';
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
@@ -30,13 +30,13 @@ describe('what a class promises itself', () => {
     const { recording, damage } = readRecording(recordingText({ header, entries }));
     expect(damage).toBeNull();
     expect(promisedIn(recording?.entries ?? [])).toEqual({ availability: 0.99, window: 500 });
-    const fold = new Fold(header);
-    for (const entry of entries) fold.apply(entry);
-    expect(fold.class.promised).toEqual({ availabilityPerMille: 990, window: 500 });
-    expect(new Fold(header, fold.save()).class.promised).toEqual(fold.class.promised);
+    const simulation = new Simulation(header);
+    for (const entry of entries) simulation.apply(entry);
+    expect(simulation.class.promised).toEqual({ availabilityPerMille: 990, window: 500 });
+    expect(new Simulation(header, simulation.save()).class.promised).toEqual(simulation.class.promised);
   });
 
   test('leaves a class that promises nothing as it always was', () => {
-    expect(Object.keys(new Fold(headerFor('etcd', 3)).class)).not.toContain('promised');
+    expect(Object.keys(new Simulation(headerFor('etcd', 3)).class)).not.toContain('promised');
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import {
   Checkpointer,
@@ -18,11 +18,11 @@ import { createChance } from '../support/runs.ts';
 const END = 9000;
 
 /** The truth: every entry up to a time, folded from the start. */
-function foldTo(recording: Recording, at: number): Fold {
-  const fold = new Fold(recording.header);
-  for (const entry of recording.entries) if (entry.at <= at) fold.apply(entry);
-  fold.advance(at);
-  return fold;
+function replayTo(recording: Recording, at: number): Simulation {
+  const simulation = new Simulation(recording.header);
+  for (const entry of recording.entries) if (entry.at <= at) simulation.apply(entry);
+  simulation.advance(at);
+  return simulation;
 }
 
 describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, (system) => {
@@ -35,7 +35,7 @@ describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, 
     const times = [...boundaries, ...recording.entries.slice(0, 8).map(({ at }) => at)];
     for (let i = 0; i < 15; i++) times.push(chance(END));
     for (const at of times.sort((a, b) => ((a * 7919) % 101) - ((b * 7919) % 101))) {
-      expect(replay.seek(at).digest()).toBe(foldTo(recording, at).digest());
+      expect(replay.seek(at).digest()).toBe(replayTo(recording, at).digest());
     }
     expect(replay.disagreement).toBeNull();
   });
@@ -43,29 +43,29 @@ describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, 
   test('a look at another moment leaves the place where it is', () => {
     const replay = new Replay(recording);
     replay.seek(3000);
-    expect(replay.foldAt(END).digest()).toBe(foldTo(recording, END).digest());
-    expect(replay.fold.digest()).toBe(foldTo(recording, 3000).digest());
-    expect(replay.play(4000).digest()).toBe(foldTo(recording, 4000).digest());
+    expect(replay.simulationAt(END).digest()).toBe(replayTo(recording, END).digest());
+    expect(replay.simulation.digest()).toBe(replayTo(recording, 3000).digest());
+    expect(replay.play(4000).digest()).toBe(replayTo(recording, 4000).digest());
   });
 
   test('played in small steps it agrees with every checkpoint', () => {
     const replay = new Replay(recording);
     for (let at = 0; at <= END; at += 40) replay.play(at);
     expect(replay.disagreement).toBeNull();
-    expect(replay.play(END).digest()).toBe(foldTo(recording, END).digest());
+    expect(replay.play(END).digest()).toBe(replayTo(recording, END).digest());
     expect(verifyRecording(recording)).toBeNull();
   });
 
   test('begun late from a kept state it goes on the same, and back no further than that', () => {
-    const start = foldTo(recording, 4000);
+    const start = replayTo(recording, 4000);
     const late: Recording = {
       header: recording.header,
       entries: recording.entries.filter(({ seq }) => seq > start.seq),
       checkpoints: [],
     };
     const replay = new Replay(late, start.save());
-    expect(replay.seek(7000).digest()).toBe(foldTo(recording, 7000).digest());
-    expect(replay.seek(5000).digest()).toBe(foldTo(recording, 5000).digest());
+    expect(replay.seek(7000).digest()).toBe(replayTo(recording, 7000).digest());
+    expect(replay.seek(5000).digest()).toBe(replayTo(recording, 5000).digest());
     expect(replay.seek(100).now).toBe(4000);
   });
 
@@ -79,7 +79,7 @@ describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, 
       );
       replay.play(at);
     }
-    expect(replay.fold.digest()).toBe(foldTo(recording, END).digest());
+    expect(replay.simulation.digest()).toBe(replayTo(recording, END).digest());
     expect(replay.disagreement).toBeNull();
   });
 
@@ -101,18 +101,18 @@ describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, 
     const reading = readRecording(text);
     const before = reading.recording as Recording;
     const replay = new Replay(before);
-    const fold = replay.seek(endOf(before));
-    const checkpointer = new Checkpointer(replay.fold.save());
+    const simulation = replay.seek(endOf(before));
+    const checkpointer = new Checkpointer(replay.simulation.save());
     const entry = {
-      seq: fold.seq + 1,
+      seq: simulation.seq + 1,
       at: END + 10,
       command: { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'late', value: 'x' } },
       ref: null,
     } as const;
-    fold.apply(entry);
-    fold.advance(END + 500);
+    simulation.apply(entry);
+    simulation.advance(END + 500);
     let { chain } = reading;
-    const added = [entryLine(entry), checkpointLine(checkpointer.take(fold))].map((line: Line) => {
+    const added = [entryLine(entry), checkpointLine(checkpointer.take(simulation))].map((line: Line) => {
       const encoded = encodeLine(line, chain);
       chain = encoded.chain;
       return `${encoded.text}\n`;

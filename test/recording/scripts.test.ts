@@ -356,12 +356,12 @@ describe('a run', () => {
 
   test('written down it is a recording with checkpoints to the end, which folds to the same', () => {
     const lines: Line[] = [];
-    const fold = runScript(split, (line) => lines.push(line));
+    const simulation = runScript(split, (line) => lines.push(line));
     const recording = recordingOf(lines);
     expect(recording.checkpoints.map(({ at }) => at)).toEqual([
       10_000, 20_000, 30_000, 40_000, 50_000, 60_000, 61_000,
     ]);
-    expect(recording.checkpoints.at(-1)?.digest).toBe(fold.digest());
+    expect(recording.checkpoints.at(-1)?.digest).toBe(simulation.digest());
     expect(verifyRecording(recording)).toBeNull();
   });
 

@@ -33,15 +33,15 @@ const CLASS = recordingOf(
   ),
 );
 
-function outcomes(run: { fold: { world: { operations: readonly { class: string }[] } } }): string[] {
-  return run.fold.world.operations.map((operation) => operation.class);
+function outcomes(run: { simulation: { world: { operations: readonly { class: string }[] } } }): string[] {
+  return run.simulation.world.operations.map((operation) => operation.class);
 }
 
 describe('a what-if', () => {
   test.each(['etcd', 'dynamo'])('without a change is the identical run: %s', (system) => {
     const recording = recordingOf(recordSome(headerFor(system, 5, 7), UNTIL, 10_000));
     const again = whatIf(recording, UNTIL, NO_CHANGE);
-    expect(again.fold.digest()).toBe(new Replay(recording).seek(UNTIL).digest());
+    expect(again.simulation.digest()).toBe(new Replay(recording).seek(UNTIL).digest());
     expect(again.skipped).toEqual([]);
     expect(again.difference).toBeNull();
     expect(again.recording?.entries).toEqual(recording.entries);
@@ -79,7 +79,7 @@ describe('a what-if', () => {
     const other = whatIf(CLASS, UNTIL, { ...NO_CHANGE, system: 'dynamo' });
     if (other.recording === null) throw new Error('it is one system from beginning to end');
     expect(other.recording.header.system).toBe('dynamo');
-    expect(new Replay(other.recording).seek(UNTIL).digest()).toBe(other.fold.digest());
+    expect(new Replay(other.recording).seek(UNTIL).digest()).toBe(other.simulation.digest());
     expect(() => whatIf(CLASS, UNTIL, { ...NO_CHANGE, system: 'abacus' })).toThrow(HeaderError);
     expect(() => whatIf(CLASS, UNTIL, { ...NO_CHANGE, knobs: { colour: 'red' } })).toThrow(HeaderError);
   });
@@ -96,7 +96,7 @@ describe('a what-if from a moment on', () => {
 
   test.each([1, 9000, 14_321, UNTIL])('without a change is the identical run: %i', (from) => {
     const again = whatIf(recording, UNTIL, { ...NO_CHANGE, from });
-    expect(again.fold.digest()).toBe(new Replay(recording).seek(UNTIL).digest());
+    expect(again.simulation.digest()).toBe(new Replay(recording).seek(UNTIL).digest());
     expect(again.difference).toBeNull();
     expect(again.recording?.entries).toEqual(recording.entries);
   });
@@ -110,7 +110,7 @@ describe('a what-if from a moment on', () => {
     // The cut of n3 ended at the moment, so that its write at ten seconds succeeds.
     expect(outcomes(other)).toEqual(['ok', 'ok']);
     expect(other.operations.map(({ invoked }) => invoked)).toEqual([3000, 10_000]);
-    expect(new Replay(other.recording).seek(UNTIL).digest()).toBe(other.fold.digest());
+    expect(new Replay(other.recording).seek(UNTIL).digest()).toBe(other.simulation.digest());
   });
 
   test('a fault that comes later is left out or moved, but to no time before the moment', () => {
@@ -138,18 +138,18 @@ describe('a what-if from a moment on', () => {
       ['n1-1', 'ok'],
       ['n3-1', 'fail'],
     ]);
-    expect(other.fold.world.view('n3').data['x']?.values).toContain('a');
-    expect(other.fold.world.faults).toEqual([]);
+    expect(other.simulation.world.view('n3').data['x']?.values).toContain('a');
+    expect(other.simulation.world.faults).toEqual([]);
     const before = whatIf(CLASS, from, { ...NO_CHANGE, from, system: 'dynamo' });
-    expect(before.fold.world.view('n3').data['x']?.values).toEqual(['a']);
-    expect(before.fold.world.faults).toHaveLength(1);
+    expect(before.simulation.world.view('n3').data['x']?.values).toEqual(['a']);
+    expect(before.simulation.world.faults).toHaveLength(1);
   });
 
   test('other settings take over in the same way, wherever nodes are down or paused', () => {
     const other = whatIf(CLASS, 13_000, { ...NO_CHANGE, from: 13_000, knobs: { heartbeatMs: 50 } });
     expect(other.handedOver?.missed).toBe(0);
-    expect(other.fold.world.node('n2').up).toBe(false);
-    expect(other.fold.world.node('n1').up).toBe(true);
+    expect(other.simulation.world.node('n2').up).toBe(false);
+    expect(other.simulation.world.node('n1').up).toBe(true);
   });
 
   test('ids stay unique over the change', () => {

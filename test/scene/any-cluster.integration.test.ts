@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bringEngine } from '../../server/engines.ts';
-import type { Fold } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/door.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
@@ -12,10 +12,10 @@ import { golden, GOLDEN } from '../support/golden.ts';
 import { nodesIn, PLAIN, run } from '../support/scenes.ts';
 import { sweepCases, sweepRow } from '../support/sweep.ts';
 
-function checkEveryView(fold: Fold): void {
-  const before = fold.digest();
+function checkEveryView(simulation: Simulation): void {
+  const before = simulation.digest();
   for (const view of [null, ...VIEW_KINDS.map((kind) => ({ kind }))]) {
-    const scene = sceneOf(fold, { ...PLAIN, view });
+    const scene = sceneOf(simulation, { ...PLAIN, view });
     const json = JSON.stringify(scene);
     expect(JSON.parse(json)).toEqual(scene);
     expect(json).not.toMatch(/undefined|NaN|Infinity|\[object/);
@@ -27,7 +27,7 @@ function checkEveryView(fold: Fold): void {
       expect(nodesIn(picture).length).toBeLessThanOrEqual(14);
     }
   }
-  expect(fold.digest()).toBe(before);
+  expect(simulation.digest()).toBe(before);
 }
 
 test.each(currentEngine.systems.map(({ id }, row) => [id, row] as const))(
@@ -53,7 +53,7 @@ test.each(currentEngine.systems.map(({ id }, row) => [id, row] as const))(
         throw error;
       }
       cluster.at(7000);
-      checkEveryView(cluster.fold);
+      checkEveryView(cluster.simulation);
       drawn++;
     }
     expect(drawn).toBeGreaterThan(0);
@@ -82,7 +82,7 @@ test.each([1, 2, 13, 120])('%i nodes fit into a picture, whatever the partition'
         steps,
       });
       cluster.at(3000);
-      checkEveryView(cluster.fold);
+      checkEveryView(cluster.simulation);
     }
   }
 });

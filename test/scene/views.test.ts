@@ -38,7 +38,7 @@ describe('the base picture', () => {
   test('a question announces faults and requests, and no verdict', () => {
     const etcd = splitEtcd();
     etcd.at(12_000);
-    const before = etcd.fold.digest();
+    const before = etcd.simulation.digest();
     const scene = etcd.at(12_000, { since: 12_000, planned: etcd.planned() });
     expect(scene.links).toMatchObject([{ cut: 'both', isPlanned: true }]);
     expect(nodesIn(scene).flatMap(({ requests }) => requests)).toMatchObject([
@@ -46,7 +46,7 @@ describe('the base picture', () => {
       { label: 'Write green', fate: 'planned', order: 2, outcome: null, meter: null },
     ]);
     expect([scene.meter, ...scene.groups.map(({ meter }) => meter)]).toEqual([null, null, null]);
-    expect(etcd.fold.digest()).toBe(before);
+    expect(etcd.simulation.digest()).toBe(before);
   });
 
   test('changes since the previous picture are marked, and stale reads named', () => {
@@ -449,7 +449,7 @@ describe('views', () => {
       steps: [{ at: 1, do: 'link', from: 'A', to: 'B', delay: 80 }, write(8000, 'n1', 'red')],
     });
     const scene = far.at(9000, { view: { kind: 'latency' } });
-    const { invoked, returned } = far.fold.world.operations[0]!;
+    const { invoked, returned } = far.simulation.world.operations[0]!;
     expect(nodeIn(scene, 'n1').requests[0]?.meter?.text).toBe(`${returned! - invoked} ms`);
     expect(scene.links).toMatchObject([{ isSlow: true, label: '80 ms' }]);
   });

@@ -55,7 +55,7 @@ test('a server that is killed while an act begins goes on with the old one or wi
     seen.add(act);
     const [classroom] = reopened.registry.classrooms;
     for (const { cluster } of classroom?.act.seated ?? []) {
-      const taken = Object.entries(cluster.sequencer.fold.class.seats).filter(
+      const taken = Object.entries(cluster.sequencer.simulation.class.seats).filter(
         ([, { by }]) => by === 'student',
       );
       const owned = classroom?.stored.roster

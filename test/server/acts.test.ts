@@ -63,7 +63,7 @@ test('the next act: the same people at their nodes of another system, on every s
   expect(seated).toEqual(students.map(({ node }) => node));
   const replay = new Replay(begun);
   replay.play(0);
-  expect(replay.fold.class.onLoss).toBe('pause');
+  expect(replay.simulation.class.onLoss).toBe('pause');
   expect((await readdir(folder)).filter((name) => name.endsWith('.jsonl'))).toHaveLength(2);
 
   await first.stop();

@@ -38,14 +38,16 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
     ];
     expect(quick.bookmarked).toBeGreaterThan(0);
     expect(quick.lastCheckpoint).toBeGreaterThan(15_000);
-    for (const opened of [quick, whole]) opened.fold.advance(LESSON_MS + 3000);
-    expect(quick.fold.digest()).toBe(whole.fold.digest());
+    for (const opened of [quick, whole]) opened.simulation.advance(LESSON_MS + 3000);
+    expect(quick.simulation.digest()).toBe(whole.simulation.digest());
     expect(quick.chain).toBe(whole.chain);
     expect(quick.heard).toEqual(whole.heard);
     expect(quick.stopped).toEqual(whole.stopped);
     expect(quick.references.latest()).toEqual(whole.references.latest());
     // The next checkpoint follows from the last one, whichever way the class came back.
-    const [next, expected] = [quick, whole].map(({ checkpointer, fold }) => checkpointer.take(fold));
+    const [next, expected] = [quick, whole].map(({ checkpointer, simulation }) =>
+      checkpointer.take(simulation),
+    );
     expect(next).toEqual(expected);
   });
 });
@@ -61,7 +63,7 @@ test('a class goes on after all that anybody may have seen, also where a line be
   await lesson.close(false);
   const opened = await reopen(folder, header.id, 'bookmark');
   expect(opened.bookmarked).toBeGreaterThan(0);
-  expect(opened.fold.now).toBe(12_000);
+  expect(opened.simulation.now).toBe(12_000);
 });
 
 test('a class that was opened lets everybody in before it takes a checkpoint', async () => {
@@ -81,11 +83,11 @@ test('a class that was opened lets everybody in before it takes a checkpoint', a
   const gauge = { appended: () => undefined, synced: () => undefined };
   const parts = { clock: { ...realClock, now: () => 0 }, gauge, log: createLog('error') };
   const scribe = createScribe({ ...opened, log }, parts, { computedMs: () => 0, onBroken: () => undefined });
-  const { fold } = opened;
+  const { simulation } = opened;
   const checkpointsAfter = async (ms: number) => {
-    fold.advance(24_000 + ms);
+    simulation.advance(24_000 + ms);
     const command = { kind: 'lock', locked: false } as const;
-    await scribe.write(fold, [{ seq: fold.seq + 1, at: fold.now, command, ref: null }]);
+    await scribe.write(simulation, [{ seq: simulation.seq + 1, at: simulation.now, command, ref: null }]);
     return written.filter((line) => line.includes('"line":"checkpoint"')).length;
   };
   expect([await checkpointsAfter(0), await checkpointsAfter(4000), await checkpointsAfter(5000)]).toEqual([
@@ -112,16 +114,16 @@ test('while a class fills, computing is no reason for a checkpoint', async () =>
     computedMs: () => 5000,
     onBroken: () => undefined,
   });
-  const { fold } = opened;
+  const { simulation } = opened;
   const write = async () => {
     const entry = {
-      seq: fold.seq + 1,
-      at: fold.now,
+      seq: simulation.seq + 1,
+      at: simulation.now,
       command: { kind: 'lock', locked: true },
       ref: null,
     } as const;
-    await scribe.write(fold, [entry]);
-    fold.apply(entry);
+    await scribe.write(simulation, [entry]);
+    simulation.apply(entry);
     return checkpoints;
   };
   expect(await write()).toBe(0);
@@ -179,7 +181,7 @@ test('killed between any two writes, the class is where its recording says', asy
   const lesson = await BookmarkedClass.create(folder, header, disk);
   for (const some of someCommands(setupOf(header), 5000, 5)) {
     await lesson.live([some]);
-    seq = lesson.opened.fold.seq;
+    seq = lesson.opened.simulation.seq;
   }
   await lesson.close(true);
   expect(lesson.failures).toEqual([]);
@@ -194,9 +196,9 @@ test('killed between any two writes, the class is where its recording says', asy
     if (files.join() === before) continue;
     before = files.join();
     const whole = await reopen(left, header.id, 'whole');
-    expect(whole.fold.seq, `death ${death}`).toBeGreaterThanOrEqual(acknowledged);
+    expect(whole.simulation.seq, `death ${death}`).toBeGreaterThanOrEqual(acknowledged);
     const quick = await reopen(left, header.id, 'bookmark');
-    expect(quick.fold.digest(), `death ${death}`).toBe(whole.fold.digest());
+    expect(quick.simulation.digest(), `death ${death}`).toBe(whole.simulation.digest());
     expect(quick.chain).toBe(whole.chain);
     withBookmark++;
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Bots } from '../../server/clusters/seats/bots.ts';
 import type { Sequencer } from '../../server/clusters/recording/sequencer.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
@@ -14,11 +14,11 @@ import { FakeClock } from '../support/clock.ts';
 class Small {
   readonly clock = new FakeClock();
   readonly asked: Command[] = [];
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly bots: Bots;
 
   constructor(workload: string) {
-    this.fold = new Fold({
+    this.simulation = new Simulation({
       format: 'quorum-call',
       version: FORMAT_VERSION,
       engine: ENGINE_NUMBER,
@@ -33,13 +33,13 @@ class Small {
       network: { delay: 1, jitter: 0 },
     });
     const ask = (command: Command) => {
-      expect(this.fold.refuse(command)).toBeNull();
+      expect(this.simulation.refuse(command)).toBeNull();
       this.asked.push(command);
       this.give(command);
-      return Promise.resolve({ ok: true as const, seq: this.fold.seq });
+      return Promise.resolve({ ok: true as const, seq: this.simulation.seq });
     };
-    const sequencer: Pick<Sequencer, 'fold' | 'health' | 'ask'> = {
-      fold: this.fold,
+    const sequencer: Pick<Sequencer, 'simulation' | 'health' | 'ask'> = {
+      simulation: this.simulation,
       health: { kind: 'well' },
       ask,
     };
@@ -47,14 +47,14 @@ class Small {
   }
 
   give(command: Command): void {
-    this.fold.apply({ seq: this.fold.seq + 1, at: this.fold.now, command, ref: null });
+    this.simulation.apply({ seq: this.simulation.seq + 1, at: this.simulation.now, command, ref: null });
   }
 
   /** Lets so many milliseconds pass, virtual and real ones, with a tick every 50. */
   async pass(milliseconds: number): Promise<void> {
     for (let passed = 0; passed < milliseconds; passed += 50) {
       await this.clock.pass(50);
-      if (!this.fold.class.held) this.fold.advance(this.fold.now + 50);
+      if (!this.simulation.class.held) this.simulation.advance(this.simulation.now + 50);
       this.bots.tick();
     }
   }

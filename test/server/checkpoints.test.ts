@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Checkpoints } from '../../server/clusters/recording/checkpoints.ts';
-import { foldOf } from '../../shared/engine/engines.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
 import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
 
@@ -8,15 +8,19 @@ test('a checkpoint that a restart would need does not wait for the rest that a s
   let now = 0;
   // Every look at the clock takes a millisecond, so that a checkpoint has a cost.
   const clock = { now: () => now++, after: (_: number, task: () => void) => queueMicrotask(task) };
-  const fold = foldOf(headerFor('etcd', 3, 5));
+  const simulation = createSimulation(headerFor('etcd', 3, 5));
   const checkpoints = new Checkpoints(
-    { checkpointer: new Checkpointer(fold.save()), lastAt: 0 },
+    { checkpointer: new Checkpointer(simulation.save()), lastAt: 0 },
     clock,
     expect.fail,
   );
   const isTaken = async (isWanted: boolean) => {
-    fold.advance(fold.now + CHECKPOINT_EVERY);
-    await checkpoints.pass(fold, { bytes: 0, chain: '', seq: fold.seq, at: fold.now }, isWanted);
+    simulation.advance(simulation.now + CHECKPOINT_EVERY);
+    await checkpoints.pass(
+      simulation,
+      { bytes: 0, chain: '', seq: simulation.seq, at: simulation.now },
+      isWanted,
+    );
     await checkpoints.settled();
     const { made } = checkpoints;
     checkpoints.written();

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { clone } from '../../shared/base/json.ts';
 import { Mirror } from '../../shared/sim/mirror.ts';
-import { Fold } from '../../shared/engine/fold.ts';
-import { unpackFold } from '../../shared/wire/whole.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
+import { unpackSimulation } from '../../shared/wire/whole.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { setupOf } from '../../shared/engine/setup.ts';
 import { unflatten } from '../../shared/wire/frame.ts';
@@ -116,13 +116,13 @@ describe('a class', () => {
             .some((old) => old.now >= clock.now),
       );
       const { header, state, entries } = await watcher.next('recording');
-      const fold = state === null ? new Fold(header) : unpackFold(header, state);
+      const simulation = state === null ? new Simulation(header) : unpackSimulation(header, state);
       const rest = watcher.all('entries').flatMap((batch) => batch.entries);
       for (const entry of [...entries, ...rest])
-        if (entry.seq > fold.seq && entry.at <= now) fold.apply(entry);
-      fold.advance(now);
-      expect(fold.digest()).toBe(digest);
-      expect(fold.world.isCut('n1', 'n5')).toBe(true);
+        if (entry.seq > simulation.seq && entry.at <= now) simulation.apply(entry);
+      simulation.advance(now);
+      expect(simulation.digest()).toBe(digest);
+      expect(simulation.world.isCut('n1', 'n5')).toBe(true);
     }
   });
 

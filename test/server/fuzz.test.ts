@@ -183,14 +183,14 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
   expect(taken).toBeGreaterThan(200);
   // The end stands still, so that the file and the fold can be compared.
   await classroom.act.first.cluster.ask({ kind: 'end' }, 'the-end-of-it', true);
-  const digest = classroom.act.first.cluster.sequencer.fold.digest();
+  const digest = classroom.act.first.cluster.sequencer.simulation.digest();
   const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());
   expect(damage).toBeNull();
   if (recording === null) throw new Error('no recording');
   const replay = new Replay(recording);
-  replay.play(classroom.act.first.cluster.sequencer.fold.now);
-  expect(endOf(recording)).toBe(classroom.act.first.cluster.sequencer.fold.now);
-  expect(replay.fold.digest()).toBe(digest);
+  replay.play(classroom.act.first.cluster.sequencer.simulation.now);
+  expect(endOf(recording)).toBe(classroom.act.first.cluster.sequencer.simulation.now);
+  expect(replay.simulation.digest()).toBe(digest);
   expect({}).not.toHaveProperty('polluted');
   console.log(`${count} requests, ${taken} taken, ${recording.entries.length} entries`);
 });

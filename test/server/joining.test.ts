@@ -24,12 +24,12 @@ async function opened(env: Record<string, string>, nodes = 5) {
 
 /** The nodes with a student, as the recording has it. */
 function studentsOf(app: TestApp['app']): string[] {
-  const seats = app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.class.seats ?? {};
+  const seats = app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.class.seats ?? {};
   return Object.keys(seats).filter((node) => seats[node]?.by === 'student');
 }
 
 function presenceOf(app: TestApp['app'], node: string): string | undefined {
-  return app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.class.seats[node]?.is;
+  return app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.class.seats[node]?.is;
 }
 
 async function taken(line: BrowserLine, ref: string): Promise<{ token: string; node: string; name: string }> {

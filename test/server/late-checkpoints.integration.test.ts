@@ -58,7 +58,7 @@ describe('a checkpoint that is made while the class goes on', () => {
         await reopen(folder, header.id, 'whole'),
       ];
       expect(quick.bookmarked).toBeGreaterThan(0);
-      expect(quick.fold.digest()).toBe(whole.fold.digest());
+      expect(quick.simulation.digest()).toBe(whole.simulation.digest());
       expect(quick.references.latest()).toEqual(whole.references.latest());
       expect(quick.stopped).toEqual(whole.stopped);
     },
@@ -104,7 +104,7 @@ test('killed between any two writes, a class whose checkpoints come late is wher
       await reopen(left, header.id, 'bookmark'),
       await reopen(left, header.id, 'whole'),
     ];
-    expect(quick.fold.digest(), `death ${death}`).toBe(whole.fold.digest());
+    expect(quick.simulation.digest(), `death ${death}`).toBe(whole.simulation.digest());
     expect(quick.chain).toBe(whole.chain);
   }
   expect(count).toBeGreaterThan(20);

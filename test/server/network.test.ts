@@ -8,10 +8,10 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-function foldOf({ app }: TestApp) {
+function simulationOf({ app }: TestApp) {
   const [classroom] = app.registry.classrooms;
   if (classroom === undefined) throw new Error('there is no classroom');
-  return classroom.act.first.cluster.sequencer.fold;
+  return classroom.act.first.cluster.sequencer.simulation;
 }
 
 /** A student's browser that comes back by itself, keeps count of its inputs, and asks until it is answered. */
@@ -100,7 +100,7 @@ test('[G5] a network that is cut for 0.3 s again and again: everything is done o
     );
   }
   await Promise.all(writing);
-  const written = foldOf(server).world.operations.map((operation) =>
+  const written = simulationOf(server).world.operations.map((operation) =>
     'value' in operation ? operation.value : null,
   );
   expect(written.toSorted()).toEqual(values.toSorted());
@@ -118,7 +118,7 @@ test('[G5] a longer cut: the node is away and not left, and its student comes ba
   const teacher = await connectInstructor(server.url, room.code, room.secret);
   network.cut();
   await teacher.next('people', ({ people }) => people.some(({ presence }) => presence === 'away'));
-  expect(foldOf(server).class.seats[ana?.node ?? '']).toEqual({ by: 'student', is: 'away' });
+  expect(simulationOf(server).class.seats[ana?.node ?? '']).toEqual({ by: 'student', is: 'away' });
   const from = teacher.heard.length;
   network.mend();
   await teacher.next('people', ({ people }) => people.every(({ presence }) => presence !== 'away'), from);
@@ -136,8 +136,8 @@ test('[G6] a browser that is gone without a word is seen to be gone when it miss
   const teacher = await connectInstructor(server.url, room.code, room.secret);
   network.swallow();
   await teacher.next('people', ({ people }) => people.some(({ presence }) => presence === 'away'));
-  expect(foldOf(server).class.seats[ana?.node ?? '']?.by).toBe('student');
-  expect(foldOf(server).world.node(ana?.node ?? '')).toMatchObject({ up: true, paused: false });
+  expect(simulationOf(server).class.seats[ana?.node ?? '']?.by).toBe('student');
+  expect(simulationOf(server).world.node(ana?.node ?? '')).toMatchObject({ up: true, paused: false });
   network.mend();
   await ana?.write('back');
   expect(ana?.gaps).toEqual([]);

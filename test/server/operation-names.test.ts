@@ -8,7 +8,7 @@ const write = (value: string) => ({ kind: 'write', key: 'colour', value }) as co
 
 /** What the node made of an operation, by the server's own fold. */
 function valueOf({ app }: TestApp, id: string | undefined): unknown {
-  return app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.world.operations.find(
+  return app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.world.operations.find(
     (one) => one.id === id,
   )?.value;
 }

@@ -2,8 +2,8 @@ import { cp, readFile, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { InvariantError } from '../../shared/base/assert.ts';
-import { Fold } from '../../shared/engine/fold.ts';
-import { unpackFold } from '../../shared/wire/whole.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
+import { unpackSimulation } from '../../shared/wire/whole.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import type { Store } from '../../server/stores/store.ts';
@@ -133,11 +133,11 @@ describe('the server comes back', () => {
     const watcher = await connectInstructor(second.url, room.code, room.secret);
     const { header, state, entries, now } = await watcher.next('recording');
     expect(now).toBeGreaterThanOrEqual(shown);
-    const fold = state === null ? new Fold(header) : unpackFold(header, state);
-    for (const entry of entries) fold.apply(entry);
-    expect(fold.seq).toBeGreaterThanOrEqual(cut.ok ? cut.seq : 0);
-    expect(fold.world.isCut('n1', 'n5')).toBe(true);
-    expect(fold.world.operations.filter(({ node }) => node === 'n1')).toHaveLength(1);
+    const simulation = state === null ? new Simulation(header) : unpackSimulation(header, state);
+    for (const entry of entries) simulation.apply(entry);
+    expect(simulation.seq).toBeGreaterThanOrEqual(cut.ok ? cut.seq : 0);
+    expect(simulation.world.isCut('n1', 'n5')).toBe(true);
+    expect(simulation.world.operations.filter(({ node }) => node === 'n1')).toHaveLength(1);
   });
 
   test('a torn tail is cut off and reported; a damaged middle is left as it is and not gone on with', async () => {
@@ -205,7 +205,7 @@ describe('what cannot be recorded does not happen', () => {
     const refused = await teacher.ask('command', { ref: newRef(), command: cutAB });
     expect(refused).toMatchObject({ ok: false, code: 'cannot-record' });
     await teacher.next('people', ({ trouble }) => trouble !== null);
-    const now = () => app.registry.classrooms[0]?.act.first.cluster.sequencer.fold.now;
+    const now = () => app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.now;
     const stood = now();
     expect(await ana.line.ask('operate', { ref: newRef(), request: write('x') })).toMatchObject({
       code: 'cannot-record',
@@ -256,9 +256,9 @@ describe('what cannot be recorded does not happen', () => {
     const { url, app } = await startApp();
     const [room, other] = [await openClass(url), await openClass(url)];
     const teacher = await connectInstructor(url, room.code, room.secret);
-    const fold = app.registry.classroomOf(room.id)?.act.first.cluster.sequencer.fold;
-    if (fold === undefined) throw new Error('no classroom');
-    (fold.world as World).apply = () => {
+    const simulation = app.registry.classroomOf(room.id)?.act.first.cluster.sequencer.simulation;
+    if (simulation === undefined) throw new Error('no classroom');
+    (simulation.world as World).apply = () => {
       throw new InvariantError('by the test');
     };
     let answered: unknown = null;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { bringEngine } from '../../server/engines.ts';
 import { encodeLine } from '../../shared/recording/codec.ts';
-import { foldOf } from '../../shared/engine/engines.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { entryLine, type Recording } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
@@ -32,33 +32,33 @@ async function read(): Promise<{ text: string; recording: Recording }> {
   return { text: `${text}${encodeLine(entryLine(entry), chain).text}\n`, recording };
 }
 
-function foldTo({ header, entries }: Recording, at: number): string {
-  const fold = foldOf(header);
-  for (const entry of entries) if (entry.at <= at) fold.apply(entry);
-  fold.advance(at);
-  return fold.digest();
+function replayTo({ header, entries }: Recording, at: number): string {
+  const simulation = createSimulation(header);
+  for (const entry of entries) if (entry.at <= at) simulation.apply(entry);
+  simulation.advance(at);
+  return simulation.digest();
 }
 
 test('a class whose recording has a wrong checkpoint opens, goes on, and has right ones from then on', async () => {
   const { text, recording } = await read();
   const lesson = await ReopenedClass.of(text);
   expect(lesson.opened.wrongCheckpoint).toMatchObject({ at: WRONG.at });
-  expect(lesson.opened.fold.digest()).toBe(foldTo(recording, 170_000));
+  expect(lesson.opened.simulation.digest()).toBe(replayTo(recording, 170_000));
   await lesson.live(150_000);
   expect(lesson.leftOut).toEqual([]);
   await lesson.reopen();
   const grown = readRecording(lesson.lines.join('')).recording as Recording;
-  const now = lesson.opened.fold.now;
+  const now = lesson.opened.simulation.now;
   expect(now).toBeGreaterThan(310_000);
   expect(lesson.opened.wrongCheckpoint).toBeNull();
-  expect(lesson.opened.fold.digest()).toBe(foldTo(grown, now));
+  expect(lesson.opened.simulation.digest()).toBe(replayTo(grown, now));
 });
 
 test('the replay shows what the entries say, whatever a checkpoint keeps; verifying names it', async () => {
   const { recording } = await read();
   const replay = new Replay(recording);
   for (const at of [170_000, 30_001, 20_500, 35_000]) {
-    expect(replay.seek(at).digest()).toBe(foldTo(recording, at));
+    expect(replay.seek(at).digest()).toBe(replayTo(recording, at));
   }
   expect(replay.disagreement).toBeNull();
   expect(verifyRecording(recording)).toMatchObject(WRONG);
@@ -67,8 +67,8 @@ test('the replay shows what the entries say, whatever a checkpoint keeps; verify
 test('a checkpoint that cannot be taken is left out, and the next one can be used again', async () => {
   const lesson = await ReopenedClass.begin(headerFor('etcd', 3));
   await lesson.live(11_000);
-  const { fold } = lesson.opened;
-  const state = vi.spyOn(fold, 'state', 'get').mockImplementationOnce(() => {
+  const { simulation } = lesson.opened;
+  const state = vi.spyOn(simulation, 'state', 'get').mockImplementationOnce(() => {
     throw new RangeError('by the test');
   });
   await lesson.live(10_000);
@@ -93,7 +93,7 @@ test('a checkpoint that cannot be written as text is left out, and its entries a
   expect(lesson.leftOut).toHaveLength(1);
   const { recording, damage } = readRecording(lesson.lines.join(''));
   expect(damage).toBeNull();
-  expect(recording?.entries).toHaveLength(lesson.opened.fold.seq);
+  expect(recording?.entries).toHaveLength(lesson.opened.simulation.seq);
   expect(recording?.checkpoints).toHaveLength(1);
   expect(recording && verifyRecording(recording)).toBeNull();
 });

@@ -13,7 +13,7 @@ export class Colleague extends Screen {
     this.#secret = secret;
   }
 
-  protected override get folds(): boolean {
+  protected override get simulations(): boolean {
     return false;
   }
 

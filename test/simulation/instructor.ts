@@ -42,7 +42,7 @@ export class Instructor extends Screen {
     this.#nodes = nodes;
   }
 
-  protected override get folds(): boolean {
+  protected override get simulations(): boolean {
     return false;
   }
 

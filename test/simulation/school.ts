@@ -183,7 +183,7 @@ export class School {
       const mayShare = act > 1 || promises.rooms.some((room) => room.id === id && room.hasHadAbsences);
       if (!mayShare && new Set(owners).size < owners.length)
         promises.break('P5', `${id}: two people sit at one of ${owners.join()}`);
-      for (const [node, seat] of Object.entries(cluster.sequencer.fold.class.seats)) {
+      for (const [node, seat] of Object.entries(cluster.sequencer.simulation.class.seats)) {
         const isOwned = owners.includes(node);
         if (isOwned === (seat.by === 'student')) continue;
         const owner = isOwned ? 'somebody' : 'nobody';

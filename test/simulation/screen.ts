@@ -5,7 +5,7 @@ import { Person } from './person.ts';
 
 /** A wall: folds the recording itself, and compares. */
 export class Screen extends Person {
-  #fold: ReturnType<typeof classOf> | null = null;
+  #simulation: ReturnType<typeof classOf> | null = null;
   #now = 0;
   /** The recording that is shown. */
   protected recorded = this.room.recording(this.room.id);
@@ -19,7 +19,7 @@ export class Screen extends Person {
   protected refused(_reason: string): void {}
 
   /** Whether it computes the class: one in each room does, which is enough to compare. */
-  protected get folds(): boolean {
+  protected get simulations(): boolean {
     return true;
   }
 
@@ -30,18 +30,18 @@ export class Screen extends Person {
       this.recorded = this.room.recording(recording.header.id);
       promises.shown(this.recorded, recording.entries);
       this.#show(recording.now, this.recorded.keptTo);
-      if (this.folds) this.#fold = classOf(recording);
+      if (this.simulations) this.#simulation = classOf(recording);
     } else if (event === 'entries') {
       const { entries } = JSON.parse(text) as ServerPayload<'entries'>;
       promises.shown(this.recorded, entries);
-      for (const entry of entries) this.#fold?.apply(entry);
+      for (const entry of entries) this.#simulation?.apply(entry);
     } else if (event === 'clock') {
       const { now, digest } = JSON.parse(text) as ServerPayload<'clock'>;
       this.#show(now, this.#now);
-      this.#fold?.advance(now);
-      if (digest === null || this.#fold === null) return;
+      this.#simulation?.advance(now);
+      if (digest === null || this.#simulation === null) return;
       machine.saw('a whole class compared');
-      if (this.#fold.digest() !== digest) promises.break('P7', `${this.name} folded another class`);
+      if (this.#simulation.digest() !== digest) promises.break('P7', `${this.name} folded another class`);
     }
   }
 

@@ -42,7 +42,7 @@ export class BookmarkedClass {
   private constructor(store: Store, opened: Opened, clock: Clock) {
     this.store = store;
     this.opened = opened;
-    opened.fold.world.onInput = (node, input) => noteHeard(opened.heard, node, input);
+    opened.simulation.world.onInput = (node, input) => noteHeard(opened.heard, node, input);
     const fail = (error: unknown) => void this.failures.push(error);
     const gauge = { appended: () => undefined, synced: () => undefined };
     const recorder = new Recorder(opened.log, opened.chain, clock, gauge, fail);
@@ -51,7 +51,7 @@ export class BookmarkedClass {
     let openedAgo = 0;
     const later = { ...clock, now: () => clock.now() + openedAgo };
     this.#bookmarker = new Bookmarker(
-      { id: opened.fold.header.id, store, recorder, clock: later, computedMs, onFailure: fail },
+      { id: opened.simulation.header.id, store, recorder, clock: later, computedMs, onFailure: fail },
       opened,
     );
     // Everybody is there: a bookmark may ask for a checkpoint.
@@ -67,14 +67,14 @@ export class BookmarkedClass {
 
   /** Carries commands out at their times, each once it is written, as the server does. */
   async live(commands: readonly { readonly at: number; readonly command: Command }[]): Promise<void> {
-    const { fold, references } = this.opened;
+    const { simulation, references } = this.opened;
     for (const { at, command } of commands) {
-      fold.advance(at);
-      if (fold.refuse(command) !== null) continue;
-      const seq = fold.seq + 1;
+      simulation.advance(at);
+      if (simulation.refuse(command) !== null) continue;
+      const seq = simulation.seq + 1;
       const entry = { seq, at, command, ref: `ref-${String(seq).padStart(8, '0')}` };
-      await this.#scribe.write(fold, [entry]);
-      fold.apply(entry);
+      await this.#scribe.write(simulation, [entry]);
+      simulation.apply(entry);
       references.recorded(entry.ref, seq);
       this.#bookmarker.applied([entry]);
       await this.#bookmarker.settled();
@@ -83,7 +83,7 @@ export class BookmarkedClass {
 
   /** `true`: as at a planned stop, with a last bookmark. */
   async close(isPlanned: boolean): Promise<void> {
-    await this.#scribe.close(isPlanned ? this.opened.fold : null);
+    await this.#scribe.close(isPlanned ? this.opened.simulation : null);
     await this.store.close();
   }
 }

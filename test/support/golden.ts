@@ -16,7 +16,7 @@ export const GOLDEN: readonly string[] = readdirSync(folder)
   .sort();
 
 /** Recordings of engines before the first that was released, which no engine that is left folds alike, and why. */
-export const FOLDED_OTHERWISE: ReadonlyMap<string, string> = new Map([
+export const REPLAYED_DIFFERENTLY: ReadonlyMap<string, string> = new Map([
   [
     'mongodb-1.jsonl',
     'members know sessions, and one takes over from a primary that cannot catch up with it',

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { LiveFold } from '../../client/src/live/live-fold.ts';
+import { LiveSimulation } from '../../client/src/live/live-simulation.ts';
 import { readEngine } from '../../server/engines.ts';
 import type { Mirror } from '../../shared/engine/door.ts';
 import { readRecording } from '../../shared/recording/read.ts';
@@ -40,16 +40,16 @@ export async function goOn(name: string): Promise<void> {
   // Somebody who comes has it told soon.
   await connectScreen(url, room.code);
   await wall.next('clock', ({ digest }) => digest !== null, from);
-  const fold = new LiveFold(given);
+  const simulation = new LiveSimulation(given);
   for (const { event, payload } of wall.heard) {
-    if (event === 'entries') fold.add((payload as ServerPayload<'entries'>).entries);
+    if (event === 'entries') simulation.add((payload as ServerPayload<'entries'>).entries);
     if (event === 'clock') {
       const { now, digest } = payload as ServerPayload<'clock'>;
-      fold.allow(now, digest);
+      simulation.allow(now, digest);
     }
   }
-  fold.advance(fold.ceiling, () => false);
-  expect(fold.disagrees).toBe(false);
+  simulation.advance(simulation.ceiling, () => false);
+  expect(simulation.disagrees).toBe(false);
 
   const { recording } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());
   expect(recording?.header.engine).toBe(given.header.engine);

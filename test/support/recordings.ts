@@ -1,6 +1,6 @@
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import type { Command } from '../../shared/engine/command.ts';
-import { Fold } from '../../shared/engine/fold.ts';
+import { Simulation } from '../../shared/engine/simulation.ts';
 import { DEFAULT_NETWORK, type Header } from '../../shared/engine/header.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
@@ -39,23 +39,23 @@ export function record(
   until: number,
   every: number,
 ): Line[] {
-  const fold = new Fold(header);
+  const simulation = new Simulation(header);
   const checkpointer = new Checkpointer(null);
   const lines: Line[] = [headerLine(header)];
   let due = every;
   const advance = (at: number): void => {
     for (; due <= at; due += every) {
-      fold.advance(due);
-      lines.push(checkpointLine(checkpointer.take(fold)));
+      simulation.advance(due);
+      lines.push(checkpointLine(checkpointer.take(simulation)));
     }
-    fold.advance(at);
+    simulation.advance(at);
   };
   for (const { at, command } of commands) {
     advance(at);
-    const seq = fold.seq + 1;
+    const seq = simulation.seq + 1;
     const entry = { seq, at, command, ref: seq % 3 === 0 ? `ref-${String(seq).padStart(8, '0')}` : null };
     lines.push(entryLine(entry));
-    fold.apply(entry);
+    simulation.apply(entry);
   }
   advance(until);
   return lines;

@@ -54,18 +54,18 @@ export class ReopenedClass {
 
   /** Lets the class go on for so many virtual milliseconds. */
   async live(milliseconds: number): Promise<void> {
-    const { fold } = this.#opened;
-    const { nodes, seed } = fold.header;
-    const until = fold.now + milliseconds;
-    for (let at = fold.now; at < until; at += OPERATION_EVERY_MS) {
-      fold.advance(at);
+    const { simulation } = this.#opened;
+    const { nodes, seed } = simulation.header;
+    const until = simulation.now + milliseconds;
+    for (let at = simulation.now; at < until; at += OPERATION_EVERY_MS) {
+      simulation.advance(at);
       const random = draw(seed, this.#draws++);
-      const operation = drawRequest(planOf(fold.header).workload, random);
+      const operation = drawRequest(planOf(simulation.header).workload, random);
       const command = { kind: 'operate', node: nodes[random % nodes.length] ?? '', operation } as const;
-      if (fold.refuse(command) !== null) continue;
-      const entry = { seq: fold.seq + 1, at, command, ref: null };
-      await this.#scribe.write(fold, [entry]);
-      fold.apply(entry);
+      if (simulation.refuse(command) !== null) continue;
+      const entry = { seq: simulation.seq + 1, at, command, ref: null };
+      await this.#scribe.write(simulation, [entry]);
+      simulation.apply(entry);
     }
   }
 
@@ -76,12 +76,12 @@ export class ReopenedClass {
   }
 
   #write(): Scribe {
-    const { log, chain, fold } = this.#opened;
+    const { log, chain, simulation } = this.#opened;
     const gauge = { appended: () => undefined, synced: () => undefined };
     const recorder = new Recorder(log, chain, this.#clock, gauge, () => undefined);
     const onFailure = (error: unknown) => this.leftOut.push(error);
     const parts = {
-      id: fold.header.id,
+      id: simulation.header.id,
       store: NO_STORE,
       recorder,
       clock: this.#clock,

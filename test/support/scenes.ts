@@ -1,4 +1,4 @@
-import { foldOf } from '../../shared/engine/engines.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../../shared/scene/scene.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import type { Script } from '../../shared/simulate/script.ts';
@@ -9,17 +9,17 @@ export const PLAIN: SceneOptions = { view: null, focus: [], since: 0, labels: {}
 export function run(script: Partial<Script> & Pick<Script, 'system' | 'steps'>) {
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
   const { header, entries } = compileScript({ seed: 1, nodes: 5, groups, until: 200_000, ...script });
-  const fold = foldOf(header);
+  const simulation = createSimulation(header);
   const coming = [...entries];
   return {
-    fold,
+    simulation,
     /** The commands that have not been played yet. */
     planned: () => coming.map(({ command }) => command),
     /** Plays the steps before `time` and takes a picture. */
     at(time: number, options: Partial<SceneOptions> = {}): Scene {
-      while (coming[0] !== undefined && coming[0].at < time) fold.apply(coming.shift()!);
-      fold.advance(time);
-      return sceneOf(fold, { ...PLAIN, ...options });
+      while (coming[0] !== undefined && coming[0].at < time) simulation.apply(coming.shift()!);
+      simulation.advance(time);
+      return sceneOf(simulation, { ...PLAIN, ...options });
     },
   };
 }

@@ -31,10 +31,10 @@ function playCut(system: System, workload: Workload, nodes: number) {
     steps: [{ at: 8000, do: 'cut', between: ['A', 'B'] }],
     until: 36_000,
   });
-  const { fold, observation } = observe(script, 36_000);
+  const { simulation, observation } = observe(script, 36_000);
   const served = groups.map((side) => {
     // By then both sides have noticed the cut.
-    const asked = fold.world.operations.filter(
+    const asked = simulation.world.operations.filter(
       ({ node, invoked }) => side.includes(node) && invoked >= 18_000 && invoked < 30_000,
     );
     const answered = asked.filter(({ class: ended, error }) => ended === 'ok' || REFUSED.test(error ?? ''));

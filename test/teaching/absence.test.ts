@@ -21,7 +21,7 @@ async function comeBack(room: VirtualClass, student: Screen): Promise<void> {
 
 const takenNodes = ({ classroom }: VirtualClass): number =>
   classroom.act.clusters
-    .flatMap(({ sequencer }) => Object.values(sequencer.fold.class.seats))
+    .flatMap(({ sequencer }) => Object.values(sequencer.simulation.class.seats))
     .filter(({ by }) => by === 'student').length;
 
 const placeOf = (room: VirtualClass, { person }: Screen) => room.classroom.stored.roster.placeOf(person);

@@ -37,7 +37,9 @@ async function afterDeciding(option: string): Promise<VirtualClass> {
   const room = await VirtualClass.open(ONE_CUSTOMER, 3);
   room.at('n1').prefers = () => option;
   await room.playTo('run');
-  expect(room.classroom.act.first.cluster.sequencer.fold.world.moves).toMatchObject([{ option, by: 'hand' }]);
+  expect(room.classroom.act.first.cluster.sequencer.simulation.world.moves).toMatchObject([
+    { option, by: 'hand' },
+  ]);
   return room;
 }
 

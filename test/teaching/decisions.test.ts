@@ -14,7 +14,9 @@ async function freePlay(students = 2) {
     await room.pass(1000);
   };
   const moves = () =>
-    room.classroom.act.first.cluster.sequencer.fold.world.moves.map(({ option, by }) => `${option} by ${by}`);
+    room.classroom.act.first.cluster.sequencer.simulation.world.moves.map(
+      ({ option, by }) => `${option} by ${by}`,
+    );
   return { room, student: room.students[0], customer, moves };
 }
 
@@ -22,9 +24,9 @@ describe('time waits for a decision', () => {
   test('until the student has made it, and the card has only what the node knows', async () => {
     const { room, student, customer, moves } = await freePlay();
     await customer(student);
-    const { now } = room.classroom.act.first.cluster.sequencer.fold;
+    const { now } = room.classroom.act.first.cluster.sequencer.simulation;
     await room.pass(10_000);
-    expect(room.classroom.act.first.cluster.sequencer.fold.now).toBe(now);
+    expect(room.classroom.act.first.cluster.sequencer.simulation.now).toBe(now);
     expect(Object.keys(student.turn.open).toSorted()).toEqual(['facts', 'id', 'kind', 'leftMs', 'options']);
     expect(room.students[1].turn).toMatchObject({ open: null, isWaiting: true });
     expect(room.teacher.latest['deciding'].waitingFor).toMatchObject([{ name: 'Student 1' }]);

@@ -28,13 +28,13 @@ export async function playInterrupted(
   let seen = '';
   for (let ticks = 0; room.teacher.slide.section !== 'result'; ticks++) {
     expect(ticks).toBeLessThan(20_000);
-    const steps = room.classroom.act.clusters.map(({ sequencer: { fold } }) => {
-      const { operations, faults, nodes } = fold.world;
+    const steps = room.classroom.act.clusters.map(({ sequencer: { simulation } }) => {
+      const { operations, faults, nodes } = simulation.world;
       // Of the load, every twentieth request is enough.
       return [
         Math.min(operations.length, 20 + Math.floor(operations.length / 20)),
         faults,
-        nodes.map((id) => fold.world.node(id).up && !fold.world.node(id).paused),
+        nodes.map((id) => simulation.world.node(id).up && !simulation.world.node(id).paused),
       ];
     });
     const state = JSON.stringify([room.teacher.slide.index, steps]);
@@ -55,9 +55,9 @@ export async function playInterrupted(
   const sorted = (entries) => entries.map(({ at, command }) => JSON.stringify([at, command])).toSorted();
   return {
     commands: room.commands().map(sorted),
-    moves: room.classroom.act.clusters.map(({ sequencer }) => sequencer.fold.world.moves),
+    moves: room.classroom.act.clusters.map(({ sequencer }) => sequencer.simulation.world.moves),
     grades: room.students.map(({ activity }) => activity.result),
     votes: room.wall.slide.content.votes,
-    pace: room.classroom.act.first.cluster.sequencer.fold.class.pacePerMille,
+    pace: room.classroom.act.first.cluster.sequencer.simulation.class.pacePerMille,
   };
 }

@@ -107,7 +107,7 @@ test('restart, free play and another lesson work on every slide, even while a ca
       null,
       slide % 2 === 0 ? 0 : undefined,
     ]);
-    expect(room.classroom.act.first.cluster.sequencer.fold.class.pacePerMille).toBe(1000);
+    expect(room.classroom.act.first.cluster.sequencer.simulation.class.pacePerMille).toBe(1000);
     expect(await room.give(EXAMPLE)).toEqual({ ok: true });
     expect(room.wall.slide).toMatchObject({ index: 0, count: 9 });
   }
@@ -119,7 +119,7 @@ test('a locked classroom stays locked in the next lesson, and a sleeping phone d
   await command(room, { kind: 'policy', onLoss: 'crash' });
   await room.give(EXAMPLE);
   await expect(room.join()).rejects.toThrow('the classroom is locked');
-  expect(room.classroom.act.first.cluster.sequencer.fold.class.onLoss).toBe('keep');
+  expect(room.classroom.act.first.cluster.sequencer.simulation.class.onLoss).toBe('keep');
 });
 
 test('Next releases clusters that the instructor has paused', async () => {
@@ -139,7 +139,7 @@ test('free play opens after the result, at the instructor’s pace', async () =>
   expect(student.activity).toMatchObject({ allowsFreePlay: true, isPaused: false });
   await student.send('operate', { ref: newRef(), request: write('blue') });
   await room.pass(2000);
-  const { now, class: state } = room.classroom.act.first.cluster.sequencer.fold;
+  const { now, class: state } = room.classroom.act.first.cluster.sequencer.simulation;
   expect([state.pacePerMille, now > STAGED.script.until + 900]).toEqual([500, true]);
 });
 

@@ -112,7 +112,7 @@ class UnrulyClass {
     };
     const command = (given) =>
       this.#twice(() => room.teacher.send('everywhere', { ref: newRef(), command: given }));
-    const node = () => this.#pick(room.classroom.act.first.cluster.sequencer.fold.header.nodes);
+    const node = () => this.#pick(room.classroom.act.first.cluster.sequencer.simulation.header.nodes);
     const interfere = (act: () => unknown) => () => {
       if (!this.#interferes) return false;
       const { number } = room.classroom.stored.history;
@@ -183,7 +183,7 @@ class UnrulyClass {
 
   #anyRequest() {
     return drawRequest(
-      this.#room.classroom.act.first.cluster.sequencer.fold.plan.workload,
+      this.#room.classroom.act.first.cluster.sequencer.simulation.plan.workload,
       this.#chance(2 ** 31),
     );
   }
@@ -277,7 +277,7 @@ class UnrulyClass {
     const room = this.#room;
     await this.#calmDown();
     const { clusters } = room.classroom.act;
-    const held = clusters.filter(({ sequencer }) => !sequencer.fold.class.held);
+    const held = clusters.filter(({ sequencer }) => !sequencer.simulation.class.held);
     await room.settle(
       Promise.all(held.map((cluster) => cluster.ask({ kind: 'hold', held: true }, newRef(), false))),
     );
@@ -330,7 +330,7 @@ class UnrulyClass {
     await room.until(
       () =>
         room.students.every(({ activity }) => !activity.isPaused) &&
-        room.classroom.act.clusters.every(({ sequencer }) => sequencer.fold.now >= lesson.script.until),
+        room.classroom.act.clusters.every(({ sequencer }) => sequencer.simulation.now >= lesson.script.until),
     );
     for (const entries of played()) expect(sorted(entries)).toEqual(sorted(steps));
     this.seen.add('an undisturbed run');

@@ -1,14 +1,14 @@
 import { assess, type Situation } from '../../../shared/analysis/situation.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
-import { unpackFold } from '../../../shared/wire/whole.ts';
+import { unpackSimulation } from '../../../shared/wire/whole.ts';
 import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
 
 /** The class at a moment of its past. */
 export type PastMoment = {
   readonly at: number;
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly picture: Picture;
   readonly situation: Situation;
 };
@@ -16,6 +16,6 @@ export type PastMoment = {
 /** The moment that a server shows; null for the present. */
 export function pastMomentOf(header: Header, { at, state }: ServerPayload<'scene'>): PastMoment | null {
   if (at === null || state === null) return null;
-  const fold = unpackFold(header, state);
-  return { at, fold, picture: pictureOf(fold), situation: assess(fold) };
+  const simulation = unpackSimulation(header, state);
+  return { at, simulation, picture: pictureOf(simulation), situation: assess(simulation) };
 }

@@ -1,6 +1,6 @@
 import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Fold, World } from '../../../shared/engine/door.ts';
+import type { Simulation, World } from '../../../shared/engine/door.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';
 import type { NodeInput } from '../../../shared/sim/node.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -13,7 +13,7 @@ import type { Connection } from '../net/connection.ts';
 import { bringEngine } from '../net/engine-for.ts';
 import { everyFrame, NEWS_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { follow, lagOf, type Following } from './follow.ts';
-import { LiveFold } from './live-fold.ts';
+import { LiveSimulation } from './live-simulation.ts';
 import { pastMomentOf, type PastMoment } from './past-moment.ts';
 
 /** A recording whose engine is still being loaded, with what was recorded since, and the moment that all look at. */
@@ -53,7 +53,7 @@ const SITUATION_EVERY_MS = 250;
  */
 export class Watch {
   /** The run so far; null until the recording has come. It advances in place: read `now` to follow it. */
-  fold: Fold | null = $state.raw(null);
+  simulation: Simulation | null = $state.raw(null);
   /** Virtual time reached. */
   now = $state(0);
   picture: Picture | null = $state.raw(null);
@@ -81,7 +81,7 @@ export class Watch {
   readonly inFlight = new InFlight();
 
   readonly #host: WatchHost;
-  #live: LiveFold | null = null;
+  #live: LiveSimulation | null = null;
   #arriving: Arriving | null = null;
   #shown = 0;
   #lastTick: number | null = null;
@@ -154,7 +154,7 @@ export class Watch {
 
   #begin(payload: ServerPayload<'recording'>): void {
     try {
-      this.#live = new LiveFold(payload);
+      this.#live = new LiveSimulation(payload);
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
       return;
@@ -162,12 +162,12 @@ export class Watch {
     this.failure = null;
     this.moment = null;
     // Another cluster, or the next act: nothing of the one before may be taken for it.
-    if (this.fold?.header.id !== payload.header.id) {
+    if (this.simulation?.header.id !== payload.header.id) {
       this.situation = null;
       this.inFlight.clear();
     }
-    this.fold = this.#live.fold;
-    this.#shown = this.fold.now;
+    this.simulation = this.#live.simulation;
+    this.#shown = this.simulation.now;
     this.picture = null;
     this.catchingUp = true;
     this.#entriesKnown = -1;
@@ -207,7 +207,7 @@ export class Watch {
       this.#arriving.scene = payload;
       return;
     }
-    const header = this.#live?.fold.header;
+    const header = this.#live?.simulation.header;
     this.moment = header === undefined ? null : pastMomentOf(header, payload);
   }
 
@@ -234,7 +234,7 @@ export class Watch {
     this.#publish(live, realNow);
   }
 
-  #advance(live: LiveFold, elapsed: number): void {
+  #advance(live: LiveSimulation, elapsed: number): void {
     const clock = this.#host.clock ?? (() => performance.now());
     const deadline = clock() + WORK_MS;
     const following = this.#following(live);
@@ -242,14 +242,14 @@ export class Watch {
       ? live.ceiling
       : Math.max(follow(following, elapsed), live.commandDue(following));
     const isDone = live.advance(Math.floor(target), () => clock() > deadline);
-    this.#shown = isDone ? target : live.fold.now;
+    this.#shown = isDone ? target : live.simulation.now;
     if (!this.catchingUp) this.inFlight.advance(this.#shown, following.pace);
   }
 
-  #setCatchingUp(live: LiveFold, catchingUp: boolean): void {
+  #setCatchingUp(live: LiveSimulation, catchingUp: boolean): void {
     if (catchingUp === this.catchingUp) return;
     this.catchingUp = catchingUp;
-    const { world } = live.fold;
+    const { world } = live.simulation;
     // Nobody wants to see an hour's messages at once.
     world.observe = catchingUp ? null : this.#observe;
     world.onInput = catchingUp ? null : (node, { input }) => this.#host.onlooker?.takeInput(node, input);
@@ -263,26 +263,26 @@ export class Watch {
     this.#host.onlooker?.observe(event);
   };
 
-  #following(live: LiveFold): Following {
-    const { pacePerMille, held } = live.fold.class;
+  #following(live: LiveSimulation): Following {
+    const { pacePerMille, held } = live.simulation.class;
     return { shown: this.#shown, ceiling: live.ceiling, pace: pacePerMille / 1000, held };
   }
 
-  #publish(live: LiveFold, realNow: number): void {
-    const { fold, entries } = live;
-    const isNews = fold.seq !== this.#entriesKnown;
+  #publish(live: LiveSimulation, realNow: number): void {
+    const { simulation, entries } = live;
+    const isNews = simulation.seq !== this.#entriesKnown;
     if (!isNews && realNow - this.#lastNews < NEWS_EVERY_MS) return;
     this.#lastNews = realNow;
     if (!this.catchingUp) this.#host.onlooker?.passed();
-    this.now = fold.now;
-    this.picture = pictureOf(fold, this.picture);
+    this.now = simulation.now;
+    this.picture = pictureOf(simulation, this.picture);
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))
       this.entries = [...entries];
     if (isNews || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {
       this.#lastSituation = realNow;
-      this.situation = assess(fold);
+      this.situation = assess(simulation);
     }
-    this.#entriesKnown = fold.seq;
+    this.#entriesKnown = simulation.seq;
   }
 
   #askAnew(): void {

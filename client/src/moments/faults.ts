@@ -1,7 +1,7 @@
 import { unreachable } from '../../../shared/base/assert.ts';
 import { equal } from '../../../shared/base/json.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Flap, Traffic } from '../../../shared/sim/command.ts';
 import type { Fault, Links, Quality } from '../../../shared/sim/faults.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -51,14 +51,14 @@ export class FaultList {
   #made = new Map<string, Entry | null>();
 
   /** The faults of this fold. `entries`: the recording as far as this browser has it. */
-  read(fold: Fold, entries: readonly Entry[]): StandingFault[] {
-    const found = [...networkFaults(fold), ...nodeFaults(fold)];
+  read(simulation: Simulation, entries: readonly Entry[]): StandingFault[] {
+    const found = [...networkFaults(simulation), ...nodeFaults(simulation)];
     const made = new Map<string, Entry | null>();
     // The same may have been done twice: the latest fault has the latest entry, and no entry made two.
     const taken = new Set<Entry>();
     for (const { key, what } of found.toReversed()) {
       const known = this.#made.get(key);
-      const maker = known === undefined ? lastMaker(what, entries, fold.seq, taken) : known;
+      const maker = known === undefined ? lastMaker(what, entries, simulation.seq, taken) : known;
       made.set(key, maker);
       if (maker !== null) taken.add(maker);
     }
@@ -71,9 +71,9 @@ export class FaultList {
 
 type Found = Omit<StandingFault, 'made'>;
 
-function networkFaults(fold: Fold): Found[] {
-  return fold.world.faults
-    .filter((fault) => !isUsual(fault, fold.header.network))
+function networkFaults(simulation: Simulation): Found[] {
+  return simulation.world.faults
+    .filter((fault) => !isUsual(fault, simulation.header.network))
     .map((fault) => ({
       key: `network ${fault.id}`,
       what: describeNetworkFault(fault),
@@ -107,10 +107,10 @@ export function describeNetworkFault(fault: Fault): FaultKind {
   }
 }
 
-function nodeFaults(fold: Fold): Found[] {
+function nodeFaults(simulation: Simulation): Found[] {
   const found: Found[] = [];
-  for (const id of fold.header.nodes) {
-    const { up, paused, clockOffset, drift } = fold.world.node(id);
+  for (const id of simulation.header.nodes) {
+    const { up, paused, clockOffset, drift } = simulation.world.node(id);
     if (!up) {
       found.push({
         key: `crash ${id}`,

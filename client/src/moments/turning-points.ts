@@ -1,5 +1,5 @@
 import { assess, type SideReport, type Situation } from '../../../shared/analysis/situation.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import { sideName } from '../text/faults.ts';
 import { turningWords as words } from '../text/moments.ts';
 import type { Moment } from './key-moments.ts';
@@ -22,11 +22,11 @@ export class TurningPoints {
   #isDiverged = false;
 
   /** The turning points since the last look. */
-  look(fold: Fold): Moment[] {
-    const { now } = fold;
+  look(simulation: Simulation): Moment[] {
+    const { now } = simulation;
     if (now < this.#next) return [];
-    this.#next = now + LOOK_EVERY_MS * Math.ceil(fold.header.nodes.length / NODES);
-    const situation = assess(fold);
+    this.#next = now + LOOK_EVERY_MS * Math.ceil(simulation.header.nodes.length / NODES);
+    const situation = assess(simulation);
     return [...this.#quorums(now, situation), ...this.#split(now, situation), ...this.#data(now, situation)];
   }
 

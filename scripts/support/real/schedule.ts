@@ -1,4 +1,4 @@
-import { foldOf } from '../../../shared/engine/engines.ts';
+import { createSimulation } from '../../../shared/engine/engines.ts';
 import type { World } from '../../../shared/engine/door.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
@@ -24,28 +24,28 @@ const LOOK = 50;
  */
 export function scheduleOf(script: Script): readonly Moment[] {
   const { header, entries, places } = compileScript(script);
-  const fold = foldOf(header);
+  const simulation = createSimulation(header);
   const moments: Moment[] = [];
   let known = '';
   const look = () => {
-    const links = linksCutIn(fold.world);
+    const links = linksCutIn(simulation.world);
     if (links.join(' ') === known) return;
     known = links.join(' ');
-    moments.push({ at: fold.now, do: 'cut', links });
+    moments.push({ at: simulation.now, do: 'cut', links });
   };
   const advance = (at: number) => {
-    const flaps = fold.world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
-    for (let now = fold.now + LOOK; flaps && now < at; now += LOOK) {
-      fold.advance(now);
+    const flaps = simulation.world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
+    for (let now = simulation.now + LOOK; flaps && now < at; now += LOOK) {
+      simulation.advance(now);
       look();
     }
-    fold.advance(at);
+    simulation.advance(at);
   };
   entries.forEach((entry, index) => {
     advance(entry.at);
     const place = places[index] ?? '';
     const command = entry.command as ClusterCommand;
-    fold.apply(entry);
+    simulation.apply(entry);
     const moment = momentOf(entry.at, command, place, script);
     if (moment === null) look();
     else moments.push(moment);

@@ -1,4 +1,4 @@
-import type { Fold } from '../../../shared/engine/fold.ts';
+import type { Simulation } from '../../../shared/engine/simulation.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
 import type { Cast, Client, Scenario } from './scenarios.ts';
@@ -39,8 +39,8 @@ const PATIENCE = 600_000;
 
 /** Plays a scenario: writes before it, reads and writes soon after the fault and late, and reads after the heal. */
 export function play(subject: Subject, scenario: Scenario): Played {
-  const { fold, cast, keys } = openStage(subject, scenario);
-  const run = new Run(fold, cast, subject);
+  const { simulation, cast, keys } = openStage(subject, scenario);
+  const run = new Run(simulation, cast, subject);
   const take = (): string => keys.next().value as string;
   const plan = { soon: take(), late: take() };
   const own = scenario.clients.map(() => ({ soon: take(), late: take() }));
@@ -53,14 +53,14 @@ export function play(subject: Subject, scenario: Scenario): Played {
   run.settle(PATIENCE);
   if (before.some((id) => run.record(id).class !== 'ok')) throw new Error('nothing could be written before');
 
-  const begun = fold.now;
+  const begun = simulation.now;
   run.command(...scenario.begin(cast));
   const phase = (name: When, at: number) => {
     run.until(begun + at);
     return scenario.clients.map((client, index) => {
       run.until(begun + at + index * BETWEEN_CLIENTS);
       const read = run.read(client, plan[name]);
-      run.until(fold.now + READ_FIRST);
+      run.until(simulation.now + READ_FIRST);
       const alone = run.write(client, own[index]?.[name] ?? '', `${client.name}, ${name}`);
       return { read, alone, shared: run.write(client, plan[name], `${client.name}, ${name}`) };
     });
@@ -69,13 +69,13 @@ export function play(subject: Subject, scenario: Scenario): Played {
   const late = phase('late', LATE);
   run.settle(begun + LASTS_AT_MOST);
   run.command(...scenario.end(cast));
-  run.until(fold.now + AFTER_HEAL);
+  run.until(simulation.now + AFTER_HEAL);
   const readAll = (key: string) => scenario.clients.map((client) => run.read(client, key));
   const after = {
     shared: { soon: readAll(plan.soon), late: readAll(plan.late) },
     alone: own.map((keysOf) => ({ soon: readAll(keysOf.soon), late: readAll(keysOf.late) })),
   };
-  run.settle(PATIENCE + fold.now);
+  run.settle(PATIENCE + simulation.now);
 
   const asked = (name: When, index: number): Asked => {
     const ids = (name === 'soon' ? soon : late)[index];
@@ -99,19 +99,19 @@ export function play(subject: Subject, scenario: Scenario): Played {
 
 /** A fold that takes commands one after the other. */
 class Run {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #cast: Cast;
   readonly #subject: Subject;
 
-  constructor(fold: Fold, cast: Cast, subject: Subject) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, cast: Cast, subject: Subject) {
+    this.#simulation = simulation;
     this.#cast = cast;
     this.#subject = subject;
   }
 
   command(...commands: readonly ClusterCommand[]): void {
     for (const command of commands) {
-      this.#fold.apply({ seq: this.#fold.seq + 1, at: this.#fold.now, command, ref: null });
+      this.#simulation.apply({ seq: this.#simulation.seq + 1, at: this.#simulation.now, command, ref: null });
     }
   }
 
@@ -124,18 +124,18 @@ class Run {
   }
 
   until(at: number): void {
-    this.#fold.advance(at);
+    this.#simulation.advance(at);
   }
 
   /** Until everything is answered, at most until a time. */
   settle(at: number): void {
-    const isOpen = (): boolean => this.#fold.world.operations.some(({ returned }) => returned === null);
-    while (isOpen() && this.#fold.now < at) this.#fold.advance(this.#fold.now + 1000);
-    this.#fold.advance(this.#fold.now + 1000);
+    const isOpen = (): boolean => this.#simulation.world.operations.some(({ returned }) => returned === null);
+    while (isOpen() && this.#simulation.now < at) this.#simulation.advance(this.#simulation.now + 1000);
+    this.#simulation.advance(this.#simulation.now + 1000);
   }
 
   record(id: string): OperationRecord {
-    const found = this.#fold.world.operations.find((operation) => operation.id === id);
+    const found = this.#simulation.world.operations.find((operation) => operation.id === id);
     if (found === undefined) throw new Error(`there is no operation ${id}`);
     return found;
   }
@@ -145,7 +145,7 @@ class Run {
     const node: NodeId | undefined = this.#cast[client.place];
     if (node === undefined) throw new Error(`nobody plays ${client.name}`);
     this.command({ kind: 'operate', node, operation });
-    const last = this.#fold.world.operations.at(-1);
+    const last = this.#simulation.world.operations.at(-1);
     if (last === undefined) throw new Error('an operation is not in the history');
     return last.id;
   }

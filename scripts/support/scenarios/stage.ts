@@ -1,4 +1,4 @@
-import { Fold } from '../../../shared/engine/fold.ts';
+import { Simulation } from '../../../shared/engine/simulation.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
 import { parseScript } from '../../../shared/simulate/script.ts';
 import { resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
@@ -7,7 +7,11 @@ import type { Cast, Scenario } from './scenarios.ts';
 import type { Subject } from './subjects.ts';
 
 /** A cluster that has settled, who plays which part in it, and keys for which they do. */
-export type Stage = { readonly fold: Fold; readonly cast: Cast; readonly keys: Generator<string> };
+export type Stage = {
+  readonly simulation: Simulation;
+  readonly cast: Cast;
+  readonly keys: Generator<string>;
+};
 
 /** By then every system has elected whom it elects, after a split vote too. Virtual milliseconds. */
 const SETTLED = 40_000;
@@ -21,13 +25,13 @@ export function openStage(subject: Subject, scenario: Scenario): Stage {
   const { nodes, knobs } = sizeOf(subject, scenario);
   const script = { system: system.id, knobs, seed: SEED, nodes, steps: [], until: 0 };
   const { header } = compileScript(parseScript(JSON.stringify(script)));
-  const fold = new Fold(header);
-  fold.advance(SETTLED);
+  const simulation = new Simulation(header);
+  simulation.advance(SETTLED);
   const resolved = resolveKnobs(system, header.knobs, nodes);
   const ownersOf = (key: string): readonly NodeId[] => system.placement?.(key, header.nodes, resolved) ?? [];
   const owners = ownersOf(FIRST_KEY);
   const keys = keysWhere((key) => ownersOf(key).join() === owners.join());
-  return { fold, cast: castOf(fold, owners), keys };
+  return { simulation, cast: castOf(simulation, owners), keys };
 }
 
 /** Real Redis clusters have at least three masters, each with a replica; an even split needs four masters. */
@@ -43,7 +47,7 @@ function* keysWhere(isGood: (key: string) => boolean): Generator<string> {
   for (let number = 1; ; number++) if (isGood(`k${number}`)) yield `k${number}`;
 }
 
-function castOf({ header, world }: Fold, owners: readonly NodeId[]): Cast {
+function castOf({ header, world }: Simulation, owners: readonly NodeId[]): Cast {
   switch (header.system) {
     // No master lies on one side of a cut with its own replica, as operators place them.
     case 'redis-cluster':

@@ -1,5 +1,5 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import { readInPieces } from '../../../shared/recording/read.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
@@ -14,11 +14,14 @@ import type { ActHistory } from '../state/act-history.ts';
 const STRIDE = 100;
 
 /** How an act went, with its clusters grouped by what they played. `pause` is awaited between clusters. */
-export async function resultsOf(folds: readonly Fold[], pause: () => Promise<void>): Promise<ActResult[]> {
+export async function resultsOf(
+  simulations: readonly Simulation[],
+  pause: () => Promise<void>,
+): Promise<ActResult[]> {
   const results = new Map<string, ActResult>();
-  for (const fold of folds) {
-    const { id, system, workload } = fold.header;
-    const { writes, conflicts } = summarize(fold);
+  for (const simulation of simulations) {
+    const { id, system, workload } = simulation.header;
+    const { writes, conflicts } = summarize(simulation);
     await pause();
     const key = `${system} ${workload}`;
     const known = results.get(key);
@@ -60,27 +63,27 @@ export async function restoreResults(
     }
     const ended = recordings.filter(({ entries }) => entries.at(-1)?.command.kind === 'end');
     if (recordings.length === 0 || (isLast && ended.length < clusters.length)) continue;
-    const folds: Fold[] = [];
+    const simulations: Simulation[] = [];
     for (const recording of recordings) {
       await bringEngine(recording.header);
-      folds.push(await background.run(replayToEnd(recording)));
+      simulations.push(await background.run(replayToEnd(recording)));
     }
-    await history.conclude(index + 1, await resultsOf(folds, () => background.pause()));
+    await history.conclude(index + 1, await resultsOf(simulations, () => background.pause()));
   }
 }
 
 /** A recording that cannot be replayed to its end counts as far as it goes. */
-function* replayToEnd(recording: Recording): Generator<void, Fold> {
+function* replayToEnd(recording: Recording): Generator<void, Simulation> {
   const replay = new Replay(recording);
   try {
     while (replay.prepare()) yield;
     replay.seek(recording.checkpoints.at(-1)?.at ?? 0);
     do {
-      replay.play(Math.min(replay.end, replay.fold.now + STRIDE));
+      replay.play(Math.min(replay.end, replay.simulation.now + STRIDE));
       yield;
-    } while (replay.fold.now < replay.end);
+    } while (replay.simulation.now < replay.end);
   } catch (error) {
     if (!(error instanceof ReplayError)) throw error;
   }
-  return replay.fold;
+  return replay.simulation;
 }

@@ -1,6 +1,6 @@
 import { belongingOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import { hasStandingFault } from '../../../shared/teaching/grading.ts';
@@ -160,21 +160,23 @@ export class Acts {
 
   async #grow(students: number): Promise<Answer<object>> {
     const { history, lesson, seated } = this.#deps;
-    const folds = seated().map(({ cluster }) => cluster.sequencer.fold);
+    const simulations = seated().map(({ cluster }) => cluster.sequencer.simulation);
     const full = refusal('full', 'no more clusters can be started');
     // One that begins after a cut would have lived through something else than the others.
-    if (folds.some(hasHadFault) || history.current.overflow !== 'grow') return full;
+    if (simulations.some(hasHadFault) || history.current.overflow !== 'grow') return full;
     const { position } = lesson;
     // It catches up with a lesson's set-up, but the class should not have to wait for more than that.
     if (position !== null && position.reached > planOf(position.lesson).questionSlide) return full;
     const added = this.#furtherHeaders(
-      folds.map(({ header }) => header),
+      simulations.map(({ header }) => header),
       students,
     );
     if (added.length === 0) return full;
     const links =
-      position === null ? folds.slice(0, 1).flatMap(qualitiesOf) : clusterOfLesson(position.lesson).commands;
-    const hold = folds[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
+      position === null
+        ? simulations.slice(0, 1).flatMap(qualitiesOf)
+        : clusterOfLesson(position.lesson).commands;
+    const hold = simulations[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
     const opened = await this.#create(added, () => [...this.#settings(position !== null), ...hold, ...links]);
     await this.#orRemove(opened, () =>
       history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, ...added.map(({ id }) => id)] })),
@@ -255,9 +257,9 @@ export class Acts {
 
   /** The instructor's settings, which carry over. In a lesson a sleeping phone must not stop its node. */
   #settings(isLesson: boolean): Command[] {
-    const fold = this.#deps.seated()[0]?.cluster.sequencer.fold;
-    if (fold === undefined) return [];
-    const { locked, onLoss, pacePerMille, promised } = fold.class;
+    const simulation = this.#deps.seated()[0]?.cluster.sequencer.simulation;
+    if (simulation === undefined) return [];
+    const { locked, onLoss, pacePerMille, promised } = simulation.class;
     const perMille = this.#deps.instructorPace() ?? pacePerMille;
     return [
       ...(locked ? [{ kind: 'lock', locked } as const] : []),
@@ -283,9 +285,9 @@ export class Acts {
     try {
       await commit();
     } catch (error) {
-      for (const { log, fold } of opened) {
+      for (const { log, simulation } of opened) {
         await log.close().catch(() => undefined);
-        await this.#deps.store.remove(fold.header.id, false).catch(() => undefined);
+        await this.#deps.store.remove(simulation.header.id, false).catch(() => undefined);
       }
       throw error;
     }
@@ -311,12 +313,12 @@ function kindsOf(headers: readonly Header[]): Header[] {
 }
 
 /** Slow or lossy links, as of continents far from each other. */
-function qualitiesOf({ world }: Fold): Command[] {
+function qualitiesOf({ world }: Simulation): Command[] {
   return world.faults.flatMap((fault): Command[] =>
     fault.kind === 'link' ? [{ kind: 'link', ...fault.links, ...fault.quality }] : [],
   );
 }
 
-function hasHadFault({ world }: Fold): boolean {
+function hasHadFault({ world }: Simulation): boolean {
   return world.wholeSince !== 0 || hasStandingFault(world);
 }

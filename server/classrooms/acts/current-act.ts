@@ -73,7 +73,7 @@ export class CurrentAct {
 
   /** The newest engine that any of the clusters uses. */
   get engine(): number {
-    return Math.max(...this.#clusters.map(({ sequencer }) => sequencer.fold.header.engine));
+    return Math.max(...this.#clusters.map(({ sequencer }) => sequencer.simulation.header.engine));
   }
 
   /** The number of connections, including consoles and walls. */
@@ -179,8 +179,8 @@ export class CurrentAct {
 
   async #conclude(parts: readonly SeatedCluster[], act: number): Promise<void> {
     try {
-      const folds = parts.map(({ cluster }) => cluster.sequencer.fold);
-      await this.#history.conclude(act, await resultsOf(folds, () => sleep(this.#deps.clock, 0)));
+      const simulations = parts.map(({ cluster }) => cluster.sequencer.simulation);
+      await this.#history.conclude(act, await resultsOf(simulations, () => sleep(this.#deps.clock, 0)));
     } catch (error) {
       this.#warn(error);
     }

@@ -106,7 +106,7 @@ export class Entrance {
       this.#queued--;
       const going = this.#seated().filter(({ cluster }) => !cluster.ended);
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
-      const open = going.filter(({ cluster }) => !cluster.sequencer.fold.class.locked);
+      const open = going.filter(({ cluster }) => !cluster.sequencer.simulation.class.locked);
       if (open.length === 0) return refusal('locked', 'the classroom is locked');
       const wanted = asked === null ? '' : cleanName(asked);
       if (isReserved(wanted))
@@ -183,7 +183,7 @@ export class Entrance {
         crowds.set(key, (crowds.get(key) ?? 0) + 1);
     }
     const seats = open.flatMap((part) => {
-      const { id, nodes } = part.cluster.sequencer.fold.header;
+      const { id, nodes } = part.cluster.sequencer.simulation.header;
       const fill = (crowds.get(id) ?? 0) / nodes.length;
       return nodes.map((node) => ({
         part,

@@ -68,7 +68,7 @@ export class SeatedCluster {
       ticked: (now) => listener.ticked(this, now),
     });
     this.cluster = cluster;
-    this.seating = new Seating(opened.fold, roles);
+    this.seating = new Seating(opened.simulation, roles);
     this.grants = new SeatGrants(roster, cluster.sequencer);
     this.roll = new Roll({
       cluster,
@@ -82,10 +82,10 @@ export class SeatedCluster {
 
   /** The payload of `class`, which is also part of `seat`. */
   classNews(person: PersonId, node: NodeId): ServerPayload<'class'> {
-    const { fold } = this.cluster.sequencer;
-    const { held, pacePerMille, ended } = fold.class;
+    const { simulation } = this.cluster.sequencer;
+    const { held, pacePerMille, ended } = simulation.class;
     const name = this.#roster.nameOf(person) ?? '';
-    return { name, group: groupsOf(fold).get(node) ?? null, held, pacePerMille, ended };
+    return { name, group: groupsOf(simulation).get(node) ?? null, held, pacePerMille, ended };
   }
 
   /** A browser comes back that has proved whose it is. */

@@ -35,9 +35,9 @@ export class Tallies {
   /** Looks at the cluster that was not looked at for longest. To be called often. */
   refresh(parts: readonly SeatedCluster[]): void {
     if (parts.length < 2) return;
-    this.#renew(this.#lost, this.#counting, parts, (part) => countLost(part.cluster.sequencer.fold));
+    this.#renew(this.#lost, this.#counting, parts, (part) => countLost(part.cluster.sequencer.simulation));
     this.#renew(this.#known, this.#looking, parts, (part) =>
-      summarize(part.cluster.sequencer.fold, this.#lost.get(part)?.what ?? 0),
+      summarize(part.cluster.sequencer.simulation, this.#lost.get(part)?.what ?? 0),
     );
   }
 
@@ -67,7 +67,7 @@ export class Tallies {
   }
 
   newsOf(part: SeatedCluster): ClusterNews {
-    const { header, class: state } = part.cluster.sequencer.fold;
+    const { header, class: state } = part.cluster.sequencer.simulation;
     const summary = this.#known.get(part)?.what ?? null;
     return {
       id: header.id,

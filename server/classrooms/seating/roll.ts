@@ -110,7 +110,7 @@ export class Roll {
   /** Everybody who sits at the cluster, node by node. */
   persons(): Person[] {
     const { seats, presence, sequencer } = this.#cluster;
-    const { header, class: state } = sequencer.fold;
+    const { header, class: state } = sequencer.simulation;
     const sitting = new Map<NodeId, PersonId[]>();
     for (const person of this.#roster.at(header.id)) {
       const node = this.#roster.placeOf(person)?.node ?? '';

@@ -86,17 +86,17 @@ export class SeatGrants {
     const claimed = new Set(
       this.#roster.at(this.#cluster).map((person) => this.#roster.placeOf(person)?.node),
     );
-    for (const node of this.#sequencer.fold.header.nodes) {
+    for (const node of this.#sequencer.simulation.header.nodes) {
       if (this.#isTaken(node) && !claimed.has(node)) void this.free(node);
     }
   }
 
   get #cluster(): string {
-    return this.#sequencer.fold.header.id;
+    return this.#sequencer.simulation.header.id;
   }
 
   /** Whether the recording gives the seat to a student. */
   #isTaken(node: NodeId): boolean {
-    return this.#sequencer.fold.class.seats[node]?.by === 'student';
+    return this.#sequencer.simulation.class.seats[node]?.by === 'student';
   }
 }

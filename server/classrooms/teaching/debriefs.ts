@@ -53,7 +53,7 @@ export class Debriefs {
   of(cluster: Cluster, index: number): Debrief | null {
     const { plan, background } = this.#deps;
     const slide = plan.slides[index];
-    if (slide?.spec.kind !== 'debrief' || cluster.sequencer.fold.now < slide.until) return null;
+    if (slide?.spec.kind !== 'debrief' || cluster.sequencer.simulation.now < slide.until) return null;
     return this.#result(this.#debriefs, `${cluster.id} ${index}`, async () =>
       background.run(debriefOf(plan, index, await this.#played(cluster))),
     );
@@ -74,7 +74,7 @@ export class Debriefs {
   sceneOf(cluster: Cluster, index: number): Scene | null {
     const { plan, background } = this.#deps;
     const slide = plan.slides[index];
-    if (slide === undefined || cluster.sequencer.fold.now < slide.until) return null;
+    if (slide === undefined || cluster.sequencer.simulation.now < slide.until) return null;
     return this.#result(this.#scenes, `${cluster.id} ${index}`, async () =>
       background.run(pictureAt(await this.#played(cluster), slide.until, slide.picture)),
     );
@@ -89,7 +89,10 @@ export class Debriefs {
   }
 
   async #played(cluster: Cluster): Promise<Played> {
-    return { header: cluster.sequencer.fold.header, entries: await this.#deps.grader.entriesOf(cluster) };
+    return {
+      header: cluster.sequencer.simulation.header,
+      entries: await this.#deps.grader.entriesOf(cluster),
+    };
   }
 
   #result<T>(jobs: Map<string, Job<T>>, key: string, work: () => Promise<T>): T | null {

@@ -23,8 +23,8 @@ import type { Background } from '../../clusters/background.ts';
 type OtherRuns = Readonly<Table<Evidence>>;
 
 export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
-  const moments = clusters.map(({ id, sequencer: { fold } }) => {
-    return [id, { at: fold.now, isBroken: hasStandingFault(fold.world) }] as const;
+  const moments = clusters.map(({ id, sequencer: { simulation } }) => {
+    return [id, { at: simulation.now, isBroken: hasStandingFault(simulation.world) }] as const;
   });
   return Object.fromEntries(moments);
 }
@@ -58,7 +58,9 @@ export class Grader {
     const entries = await this.entriesOf(cluster);
     const stretches = await this.#stretchesOf(cluster, question, entries);
     const faults = faultsAfter(entries, at, isBroken);
-    const run = await this.#background.run(evidenceFor(question, cluster.sequencer.fold, faults, stretches));
+    const run = await this.#background.run(
+      evidenceFor(question, cluster.sequencer.simulation, faults, stretches),
+    );
     return gradeOf(question, since(run, stretches, at, question.goal !== undefined), others);
   }
 
@@ -72,7 +74,9 @@ export class Grader {
     const entries = await this.entriesOf(cluster);
     const stretches = await this.#stretchesOf(cluster, question, entries);
     const period = typeof faults === 'number' ? faultsAfter(entries, faults) : faults;
-    const run = await this.#background.run(evidenceFor(question, cluster.sequencer.fold, period, stretches));
+    const run = await this.#background.run(
+      evidenceFor(question, cluster.sequencer.simulation, period, stretches),
+    );
     return gradeOf(question, run, others);
   }
 
@@ -83,7 +87,7 @@ export class Grader {
   ): Promise<readonly Stretch[]> {
     await this.#background.pause();
     if (!isWatched(question)) return [];
-    const { header, now } = cluster.sequencer.fold;
+    const { header, now } = cluster.sequencer.simulation;
     const { observation } = await this.#background.run(observing({ header, entries }, now));
     return observation.stretches;
   }

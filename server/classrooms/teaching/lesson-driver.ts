@@ -79,7 +79,7 @@ export class LessonDriver {
       reached: () => this.#position.reached,
     });
     for (const cluster of clusters) this.add(cluster);
-    this.#rehearsing = this.#rehearse(clusters[0]?.sequencer.fold.header.engine ?? 0);
+    this.#rehearsing = this.#rehearse(clusters[0]?.sequencer.simulation.header.engine ?? 0);
   }
 
   get position(): LessonPosition {
@@ -267,7 +267,7 @@ export class LessonDriver {
   }
 
   async #releaseHolds(): Promise<void> {
-    const held = this.players.filter(({ cluster }) => cluster.sequencer.fold.class.held);
+    const held = this.players.filter(({ cluster }) => cluster.sequencer.simulation.class.held);
     await Promise.allSettled(
       held.map(({ cluster }) => cluster.ask({ kind: 'hold', held: false }, newSecret(16), false)),
     );
@@ -278,7 +278,7 @@ export class LessonDriver {
     const slide = this.plan.slides[reached];
     const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
-      const main = evidenceOf(player.cluster.sequencer.fold, this.#faultsIn(player), []);
+      const main = evidenceOf(player.cluster.sequencer.simulation, this.#faultsIn(player), []);
       // A fact that needs the judge would hold up other classes. It is trusted only if nobody has interfered.
       const holds = needsJudgement(when)
         ? !player.progress.isDisturbed && !this.plan.isByHand

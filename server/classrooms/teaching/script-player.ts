@@ -62,8 +62,8 @@ export class ScriptPlayer {
     this.cluster = cluster;
     this.timeline = timeline;
     this.#track = { act, steps: plan.steps, offset: timeline?.offset ?? 0 };
-    this.#loadedUpTo = cluster.sequencer.fold.seq;
-    cluster.passUntil(cluster.sequencer.fold.now);
+    this.#loadedUpTo = cluster.sequencer.simulation.seq;
+    cluster.passUntil(cluster.sequencer.simulation.now);
   }
 
   /** Null until the recording has been read. */
@@ -140,16 +140,16 @@ export class ScriptPlayer {
     if (progress === null) return this.#attempt(() => this.#load());
     const { reached, firstCard } = position();
     const slide = plan.slides[reached];
-    const { fold } = this.cluster.sequencer;
+    const { simulation } = this.cluster.sequencer;
     const batch = this.#batch(progress);
     const action: Action =
       slide === undefined || this.timeline?.offset === null
         ? { kind: 'done', isFree: true }
         : nextAction(this.#track, slide, firstCard, {
-            now: fold.now,
+            now: simulation.now,
             progress,
             isAttended: (node) =>
-              fold.class.seats[node]?.by === 'student' && fold.class.seats[node].is === 'here',
+              simulation.class.seats[node]?.by === 'student' && simulation.class.seats[node].is === 'here',
             waitedMs: this.#waitedMs(batch),
           });
     if (action.kind === 'wait' && this.#waiting?.step !== batch)
@@ -178,15 +178,15 @@ export class ScriptPlayer {
   }
 
   #carryOut(action: Action, progress: ClusterProgress): void {
-    const { fold } = this.cluster.sequencer;
+    const { simulation } = this.cluster.sequencer;
     if (action.kind === 'submit') {
       if (!this.#inFlight.has(action.step)) this.#attempt(() => this.#submit(action.step));
       return;
     }
     // Cards wait at whatever pace there is: no time passes anyway.
     const pace = action.kind === 'advance' ? action.pace : action.kind === 'done' ? progress.pace : null;
-    if (pace !== null && pace !== fold.class.pacePerMille) {
-      const ref = paceRef(fold.seq);
+    if (pace !== null && pace !== simulation.class.pacePerMille) {
+      const ref = paceRef(simulation.seq);
       return this.#attempt(
         async () => (await this.cluster.ask({ kind: 'pace', perMille: pace }, ref, false)).ok,
       );
@@ -199,7 +199,7 @@ export class ScriptPlayer {
     const { plan, readEntries } = this.#deps;
     const stored = (await readEntries()).filter(({ seq }) => seq <= this.#loadedUpTo);
     if (stored.length < this.#loadedUpTo) return false;
-    const { header } = this.cluster.sequencer.fold;
+    const { header } = this.cluster.sequencer.simulation;
     const isExact = this.timeline === undefined && header.seed === plan.lesson.script.seed;
     this.#progress = initialProgress(this.timeline?.step ?? 0, isExact);
     this.applied([...stored, ...this.#backlog]);

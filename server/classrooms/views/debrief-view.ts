@@ -18,10 +18,10 @@ export function roundContent({ words, until, picture }: PlannedSlide, driver: Le
     kind: 'round',
     caption: words.caption ?? '',
     isPlaying: !isReview && driver.isPlaying,
-    nodes: players[0]?.cluster.sequencer.fold.header.nodes ?? [],
+    nodes: players[0]?.cluster.sequencer.simulation.header.nodes ?? [],
     clusters: players.map(({ cluster, isDone, deciding }) => {
       if (isReview || isDone) return { share: 1, deciding: [] };
-      const percent = Math.floor((100 * (cluster.sequencer.fold.now - start)) / (until - start));
+      const percent = Math.floor((100 * (cluster.sequencer.simulation.now - start)) / (until - start));
       return { share: Math.max(0, Math.min(99, percent)) / 100, deciding };
     }),
   };
@@ -119,7 +119,7 @@ function feature(
   const until = plan.slides[index]?.until ?? 0;
   // Which cluster is shown must not change while the results come in.
   const isLoading = players.some(
-    ({ cluster }, i) => debriefs[i] === null && cluster.sequencer.fold.now >= until,
+    ({ cluster }, i) => debriefs[i] === null && cluster.sequencer.simulation.now >= until,
   );
   const telling = all.find(({ damage }) => damage.some(({ move }) => move !== null)) ?? all[0];
   const own = players.findIndex(({ cluster }) => cluster.id === chosen);

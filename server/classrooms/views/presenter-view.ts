@@ -77,7 +77,7 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
   const { plan, position, players } = driver;
   const isReview = position.shown < position.reached;
   if (!isReview && driver.isPlaying) {
-    if (players.some(({ cluster }) => cluster.sequencer.fold.class.held)) return { does: 'resume' };
+    if (players.some(({ cluster }) => cluster.sequencer.simulation.class.held)) return { does: 'resume' };
     const isWaiting = players.some(({ cards, deciding }) => cards.length + deciding.length > 0);
     return { does: isWaiting ? 'skip-cards' : 'wait' };
   }

@@ -108,7 +108,7 @@ function commonPart(
 
 function hasBegun({ askedAt }: Asked, clusters: readonly Cluster[]): boolean {
   return clusters.some(({ id, sequencer }) => {
-    const last = sequencer.fold.world.operations.at(-1);
+    const last = sequencer.simulation.world.operations.at(-1);
     return last !== undefined && last.invoked >= (askedAt[id]?.at ?? 0);
   });
 }

@@ -222,7 +222,7 @@ function sceneContent(
   return {
     ...common,
     outcome: featured.isDone && driver.holdsIn(featured) ? outcome : null,
-    scene: sceneOf(featured.cluster.sequencer.fold, {
+    scene: sceneOf(featured.cluster.sequencer.simulation, {
       ...slide.picture,
       since,
       earlier: plan.isByHand ? [] : earlierScenes(driver),

@@ -30,7 +30,7 @@ export function turnMessages(
       leftMs: gate.leftMs(node),
     },
     limitMs: decisionLimit.ms,
-    isHeld: sequencer.fold.class.held || sequencer.health.kind !== 'well',
+    isHeld: sequencer.simulation.class.held || sequencer.health.kind !== 'well',
     isWaiting: gate.isWaiting,
     isSittingOut: gate.isSittingOut(node),
     stage: driver === null || cluster.ended ? null : stageOf(driver, cluster),

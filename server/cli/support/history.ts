@@ -3,7 +3,7 @@ import { toPorcupine } from '../../../shared/checker/formats/to-porcupine.ts';
 import type { HistoryLine } from '../../../shared/checker/history.ts';
 import { historyText } from '../../../shared/histories/history.ts';
 import { historyOf } from '../../../shared/histories/judgeable.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import { ShivizLog } from '../../../shared/histories/shiviz.ts';
 import { writeOutput } from './output.ts';
 import { ProgramError } from './program.ts';
@@ -42,11 +42,14 @@ export function checkFormat({ format = 'jsonl' }: HistoryArguments): void {
  * Watches a fold that is at its beginning, as far as the format needs it. Returns what writes the history once the fold
  * is at its end, when a file was named for it.
  */
-export function historyWriter({ history, format = 'jsonl' }: HistoryArguments, fold: Fold): () => void {
+export function historyWriter(
+  { history, format = 'jsonl' }: HistoryArguments,
+  simulation: Simulation,
+): () => void {
   if (history === undefined) return () => undefined;
   if (format === SHIVIZ) {
-    const log = new ShivizLog(fold.plan);
-    fold.world.observe = (event) => {
+    const log = new ShivizLog(simulation.plan);
+    simulation.world.observe = (event) => {
       log.add(event);
       if (log.size > SHIVIZ_MAX) throw new ProgramError(2, TOO_LONG_FOR_SHIVIZ);
     };
@@ -54,7 +57,9 @@ export function historyWriter({ history, format = 'jsonl' }: HistoryArguments, f
   }
   const textOf = FORMATS.get(format) ?? historyText;
   return () => {
-    writeOutput(history, [textOf(historyOf({ header: fold.header, operations: fold.world.operations }))]);
+    writeOutput(history, [
+      textOf(historyOf({ header: simulation.header, operations: simulation.world.operations })),
+    ]);
   };
 }
 

@@ -1,5 +1,5 @@
 import { stringifyInPieces } from '../../../shared/base/pieces.ts';
-import type { Fold, State } from '../../../shared/engine/door.ts';
+import type { Simulation, State } from '../../../shared/engine/door.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import type { Checkpointer, Moment } from '../../../shared/recording/recording.ts';
@@ -60,17 +60,17 @@ export class Checkpoints {
   }
 
   /** Begins one if it is due, or wanted for a bookmark. Resolves when the fold may go on. `place`: where it stands. */
-  async pass(fold: Fold, place: Place, isWanted: boolean): Promise<void> {
+  async pass(simulation: Simulation, place: Place, isWanted: boolean): Promise<void> {
     if (this.#made !== null || this.#isMaking) return;
-    const isDue = this.#checkpointer.isDue(fold, this.#lastAt) && this.#sparingly.rested;
+    const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#sparingly.rested;
     // One that is wanted does not wait for the rest: it is already known to be worth its cost.
-    if (isDue || (isWanted && !this.#isLeftOut)) await this.take(fold, place);
+    if (isDue || (isWanted && !this.#isLeftOut)) await this.take(simulation, place);
   }
 
   /** Begins one. Resolves when the fold may go on. */
-  async take(fold: Fold, place: Place): Promise<void> {
-    this.#lastAt = fold.now;
-    const copying = new Slices(this.#checkpointer.copy(fold), this.#clock);
+  async take(simulation: Simulation, place: Place): Promise<void> {
+    this.#lastAt = simulation.now;
+    const copying = new Slices(this.#checkpointer.copy(simulation), this.#clock);
     let moment: Moment;
     try {
       moment = await copying.finish(WAITED_FOR_MS);
@@ -80,7 +80,7 @@ export class Checkpoints {
     }
     this.#settled = this.#make(moment, place, copying.costMs);
     // Readers of an older recording expect the line where its moment is.
-    if (fold.header.version < LATE_SINCE) await this.settled();
+    if (simulation.header.version < LATE_SINCE) await this.settled();
   }
 
   /** Resolves when none is being made. */

@@ -1,5 +1,5 @@
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { TokenBucket } from '../../limits.ts';
@@ -23,13 +23,13 @@ const STUDENTS = { perSecond: 1500, burst: 3000 };
 
 /** Commands that wait for their turn, in the order in which they came. Bounded: beyond it they are refused. */
 export class CommandQueue {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #clock: Clock;
   readonly #budget: TokenBucket;
   #waiting: Waiting[] = [];
 
-  constructor(fold: Fold, clock: Clock) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, clock: Clock) {
+    this.#simulation = simulation;
     this.#clock = clock;
     this.#budget = new TokenBucket(STUDENTS.perSecond, STUDENTS.burst, clock.now());
   }
@@ -55,9 +55,9 @@ export class CommandQueue {
     while (batch.length < BATCH_MAX) {
       const next = this.#waiting.shift();
       if (next === undefined) break;
-      const message = this.#fold.refuse(next.command);
+      const message = this.#simulation.refuse(next.command);
       if (message !== null) {
-        next.resolve(refusal(this.#fold.class.ended ? 'ended' : 'refused', message));
+        next.resolve(refusal(this.#simulation.class.ended ? 'ended' : 'refused', message));
         continue;
       }
       batch.push(next);

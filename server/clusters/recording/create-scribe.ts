@@ -16,14 +16,14 @@ export function createScribe(
   { store, clock, gauge, log }: ClusterParts,
   hooks: { readonly computedMs: () => number; readonly onBroken: (error: StoreError) => void },
 ): Scribe {
-  const { id } = opened.fold.header;
+  const { id } = opened.simulation.header;
   const recorder = new Recorder(opened.log, opened.chain, clock, gauge, hooks.onBroken);
   const onFailure = (error: unknown) =>
     log.warn({ recording: id, ...describeError(error) }, 'failed to write a restart snapshot');
   const { computedMs } = hooks;
   const bookmarker = new Bookmarker({ id, store, recorder, clock, computedMs, onFailure }, opened);
-  const { checkpointer, fold, bookmarked } = opened;
-  const soonest = bookmarked === null ? 0 : fold.now - CHECKPOINT_EVERY + SETTLING_MS;
+  const { checkpointer, simulation, bookmarked } = opened;
+  const soonest = bookmarked === null ? 0 : simulation.now - CHECKPOINT_EVERY + SETTLING_MS;
   const lastCheckpoint = Math.max(opened.lastCheckpoint, soonest);
   return new Scribe(recorder, { checkpointer, lastCheckpoint }, clock, bookmarker, (error) =>
     log.error({ recording: id, ...describeError(error) }, 'a checkpoint was skipped'),

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import { operationId, type NodeId } from '../../../shared/sim/operation.ts';
 
 /** How many of the latest references can be asked for. */
@@ -26,10 +26,13 @@ export class OperationNames {
   #earlier: Promise<ReadonlyMap<string, string>> | null = null;
 
   /** `read`: the text of the recording as far as it is written; undefined where it cannot be read. */
-  constructor(fold: Fold, read: () => Promise<string | undefined>) {
+  constructor(simulation: Simulation, read: () => Promise<string | undefined>) {
     this.#read = read;
-    const counts = fold.header.nodes.map((node): [NodeId, number] => [node, fold.world.asked(node)]);
-    this.#before = { seq: fold.seq, counts: new Map(counts) };
+    const counts = simulation.header.nodes.map((node): [NodeId, number] => [
+      node,
+      simulation.world.asked(node),
+    ]);
+    this.#before = { seq: simulation.seq, counts: new Map(counts) };
     this.#counts = new Map(counts);
   }
 

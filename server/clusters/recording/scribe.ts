@@ -1,5 +1,5 @@
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import { contentOf } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
@@ -34,21 +34,21 @@ export class Scribe {
   }
 
   /** Appends entries. The fold must stand still until then. Throws StoreError, and then none of them is in the recording. */
-  async write(fold: Fold, entries: readonly Entry[]): Promise<void> {
+  async write(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
     const isWanted = this.#bookmarker.isWanted(this.#checkpoints.costMs);
-    await this.#checkpoints.pass(fold, this.#placeOf(fold), isWanted);
+    await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted);
     await this.#append(
-      fold,
+      simulation,
       entries.map((entry) => contentOf(entryLine(entry))),
     );
   }
 
   /** Appends what entries say, and before them the checkpoint that was made. */
-  async #append(fold: Fold, contents: readonly string[]): Promise<void> {
+  async #append(simulation: Simulation, contents: readonly string[]): Promise<void> {
     const { made } = this.#checkpoints;
     if (made === null) return this.#recorder.append(contents);
     try {
-      await this.#recorder.append([contentAfter(fold.seq, made), ...contents]);
+      await this.#recorder.append([contentAfter(simulation.seq, made), ...contents]);
     } catch (error) {
       if (error instanceof StoreError) throw error;
       // Nothing was written, because the lines are too long for a text. It must be the checkpoint's.
@@ -59,7 +59,7 @@ export class Scribe {
     this.#bookmarker.passed(made.place, made.state);
   }
 
-  #placeOf({ seq, now }: Fold): Place {
+  #placeOf({ seq, now }: Simulation): Place {
     return { ...this.#recorder.place, seq, at: now };
   }
 
@@ -74,9 +74,9 @@ export class Scribe {
   }
 
   /** Closes the recording. `fold`: where the class stands and may be gone on with; null where it may not. */
-  async close(fold: Fold | null): Promise<void> {
+  async close(simulation: Simulation | null): Promise<void> {
     try {
-      if (fold !== null) await this.#leaveBookmark(fold);
+      if (simulation !== null) await this.#leaveBookmark(simulation);
     } catch (error) {
       this.#onLeftOut(error);
     } finally {
@@ -85,17 +85,17 @@ export class Scribe {
   }
 
   /** A last checkpoint with its bookmark: whoever comes back finds the class at once. */
-  async #leaveBookmark(fold: Fold): Promise<void> {
+  async #leaveBookmark(simulation: Simulation): Promise<void> {
     await Promise.all([this.#bookmarker.settled(), this.#checkpoints.settled()]);
-    if (fold.class.ended) return this.#bookmarker.remove();
+    if (simulation.class.ended) return this.#bookmarker.remove();
     if (!this.#bookmarker.isBehind) return;
     if (this.#checkpoints.made === null) {
-      await this.#checkpoints.take(fold, this.#placeOf(fold));
+      await this.#checkpoints.take(simulation, this.#placeOf(simulation));
       await this.#checkpoints.settled();
     }
     const { made } = this.#checkpoints;
     if (made === null) return;
-    await this.#recorder.append([contentAfter(fold.seq, made)]);
+    await this.#recorder.append([contentAfter(simulation.seq, made)]);
     await this.#bookmarker.write(made.place, made.state);
   }
 }

@@ -1,5 +1,5 @@
 import type { Command, Entry } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { StoreError } from '../../stores/store.ts';
@@ -26,7 +26,7 @@ const CLOSED = 'the server is shutting down';
  * are shown. Nobody ever sees what a crash could undo.
  */
 export class Sequencer {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly #scribe: Scribe;
   readonly #clock: Clock;
   readonly #listener: SequencerListener;
@@ -39,18 +39,18 @@ export class Sequencer {
   #cancelProbe: (() => void) | null = null;
 
   constructor(parts: {
-    fold: Fold;
+    simulation: Simulation;
     scribe: Scribe;
     references: References;
     clock: Clock;
     listener: SequencerListener;
   }) {
-    this.fold = parts.fold;
+    this.simulation = parts.simulation;
     this.#scribe = parts.scribe;
     this.#references = parts.references;
     this.#clock = parts.clock;
     this.#listener = parts.listener;
-    this.#queue = new CommandQueue(parts.fold, parts.clock);
+    this.#queue = new CommandQueue(parts.simulation, parts.clock);
   }
 
   get health(): Health {
@@ -60,7 +60,7 @@ export class Sequencer {
   /** Why nothing can be recorded at present; null when it can. */
   get refused(): Refusal | null {
     const health = this.#health;
-    if (this.fold.class.ended) return refusal('ended', 'the classroom has ended');
+    if (this.simulation.class.ended) return refusal('ended', 'the classroom has ended');
     if (this.#closed) return refusal('internal', CLOSED);
     if (health.kind === 'stopped') return refusal('internal', health.message);
     if (health.kind === 'cannot-record') return refusal('cannot-record', health.message);
@@ -124,7 +124,7 @@ export class Sequencer {
     this.#cancelProbe?.();
     this.#queue.refuseAll(refusal('internal', CLOSED));
     await this.exclusive(() => undefined);
-    await this.#scribe.close(this.#health.kind === 'well' ? this.fold : null);
+    await this.#scribe.close(this.#health.kind === 'well' ? this.simulation : null);
   }
 
   #enqueue(command: Command, options: AskOptions): Promise<Recorded> {
@@ -158,7 +158,7 @@ export class Sequencer {
 
   async #record(batch: readonly Waiting[]): Promise<void> {
     if (this.#health.kind !== 'well') return;
-    const { seq, now } = this.fold;
+    const { seq, now } = this.simulation;
     const entries = batch.map(({ command, ref }, i): Entry => ({ seq: seq + 1 + i, at: now, command, ref }));
     const written = await this.#write(entries);
     if (written === 'yes') {
@@ -177,7 +177,7 @@ export class Sequencer {
   /** Whether entries are in the recording now. Unless they are, the health says why. */
   async #write(entries: readonly Entry[]): Promise<'yes' | 'no' | 'perhaps'> {
     try {
-      await this.#scribe.write(this.fold, entries);
+      await this.#scribe.write(this.simulation, entries);
       return 'yes';
     } catch (error) {
       if (error instanceof StoreError && error.kind === 'unwritable') this.cannotRecord(error.message);
@@ -195,7 +195,7 @@ export class Sequencer {
     let applied = 0;
     try {
       for (const entry of entries) {
-        this.fold.apply(entry);
+        this.simulation.apply(entry);
         if (entry.ref !== null) this.#references.recorded(entry.ref, entry.seq);
         applied++;
       }
@@ -214,7 +214,7 @@ export class Sequencer {
 
   /** Refuses everything until a line can be written again, and tries that by itself. */
   cannotRecord(message: string): void {
-    if (this.#closed || this.fold.class.ended) return;
+    if (this.#closed || this.simulation.class.ended) return;
     this.#queue.refuseAll(refusal('cannot-record', message));
     this.#changeHealth({ kind: 'cannot-record', message });
     this.#cancelProbe ??= this.#clock.every(PROBE_EVERY_MS, () => void this.#probe());
@@ -225,9 +225,9 @@ export class Sequencer {
     if (this.#working || this.#health.kind !== 'cannot-record') return;
     this.#working = true;
     try {
-      const until = Math.max(this.fold.class.horizon, this.fold.now);
-      const seq = this.fold.seq + 1;
-      const entry: Entry = { seq, at: this.fold.now, command: { kind: 'horizon', until }, ref: null };
+      const until = Math.max(this.simulation.class.horizon, this.simulation.now);
+      const seq = this.simulation.seq + 1;
+      const entry: Entry = { seq, at: this.simulation.now, command: { kind: 'horizon', until }, ref: null };
       if ((await this.#write([entry])) !== 'yes') return;
       this.#apply([entry], []);
       this.#cancelProbe?.();

@@ -8,7 +8,7 @@ import { drawBelow } from '../../secrets.ts';
 import type { Sequencer } from '../recording/sequencer.ts';
 
 /** The part of the sequencer that bots need. */
-type Recording = Pick<Sequencer, 'fold' | 'health' | 'ask'>;
+type Recording = Pick<Sequencer, 'simulation' | 'health' | 'ask'>;
 
 /** Virtual time between two operations, milliseconds; null: none. */
 const EVERY_MS: Readonly<Record<BotLoad, number | null>> = { off: null, slow: 2000, busy: 250 };
@@ -37,23 +37,23 @@ export class Bots {
 
   /** Asks for one operation if it is time. To be called often. */
   tick(): void {
-    const { fold, health } = this.#sequencer;
+    const { simulation, health } = this.#sequencer;
     const every = EVERY_MS[this.load];
-    const isStill = fold.class.held || fold.class.ended || health.kind !== 'well';
+    const isStill = simulation.class.held || simulation.class.ended || health.kind !== 'well';
     if (every === null || isStill || this.#asking) return;
     const real = this.#clock.now();
-    if (fold.now - this.#last.virtual < every || real - this.#last.real < PAUSE_MS) return;
-    this.#last = { virtual: fold.now, real };
+    if (simulation.now - this.#last.virtual < every || real - this.#last.real < PAUSE_MS) return;
+    this.#last = { virtual: simulation.now, real };
     void this.#ask(drawBelow(2 ** 32));
   }
 
   async #ask(random: number): Promise<void> {
-    const { fold } = this.#sequencer;
-    const nodes = fold.header.nodes.filter((node) => this.#isFree(node));
+    const { simulation } = this.#sequencer;
+    const nodes = simulation.header.nodes.filter((node) => this.#isFree(node));
     const node = nodes[draw(random, NODE_DRAW) % Math.max(1, nodes.length)];
     if (node === undefined) return;
-    const drawn = drawRequest(fold.plan.workload, random);
-    const isOwn = drawn.value !== undefined && isTakenByNodes(fold.plan.workload);
+    const drawn = drawRequest(simulation.plan.workload, random);
+    const isOwn = drawn.value !== undefined && isTakenByNodes(simulation.plan.workload);
     const operation = isOwn ? { ...drawn, value: node } : drawn;
     this.#asking = true;
     // Its outcome is in the recording, or it was refused: bots do not insist.
@@ -65,7 +65,7 @@ export class Bots {
 
   /** A bot's node that runs. */
   #isFree(node: NodeId): boolean {
-    const { world, class: lesson } = this.#sequencer.fold;
+    const { world, class: lesson } = this.#sequencer.simulation;
     const { up, paused } = world.node(node);
     return lesson.seats[node]?.by === 'bot' && up && !paused;
   }

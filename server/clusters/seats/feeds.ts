@@ -1,4 +1,4 @@
-import type { Fold, PackedSeat } from '../../../shared/engine/door.ts';
+import type { Simulation, PackedSeat } from '../../../shared/engine/door.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
@@ -18,7 +18,7 @@ export function noteHeard(heard: HeardTable, node: NodeId, { at, input }: SeatIn
 }
 
 /** A node as its own student may see it: nothing in it tells of what others did. */
-export function seatOf({ world }: Fold, heard: HeardTable, node: NodeId): PackedSeat {
+export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): PackedSeat {
   return world.seat(node, Object.fromEntries(heard.get(node) ?? []));
 }
 
@@ -26,7 +26,7 @@ export function seatOf({ world }: Fold, heard: HeardTable, node: NodeId): Packed
 const BUDGET_MS = 15;
 
 export interface FeedsParts {
-  readonly fold: Fold;
+  readonly simulation: Simulation;
   readonly run: string;
   readonly heard: HeardTable;
   readonly clock: Clock;
@@ -35,7 +35,7 @@ export interface FeedsParts {
 
 /** The feeds of everybody who sits at a node, or sat there a moment ago. Other nodes cost nothing. */
 export class Feeds {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #run: string;
   readonly #heard: HeardTable;
   readonly #clock: Clock;
@@ -46,13 +46,13 @@ export class Feeds {
   #turn = this.#feeds.values();
   #count = 0;
 
-  constructor({ fold, run, heard, clock, newsOf }: FeedsParts) {
-    this.#fold = fold;
+  constructor({ simulation, run, heard, clock, newsOf }: FeedsParts) {
+    this.#simulation = simulation;
     this.#run = run;
     this.#heard = heard;
     this.#clock = clock;
     this.#newsOf = newsOf;
-    fold.world.onInput = (node, input) => {
+    simulation.world.onInput = (node, input) => {
       noteHeard(heard, node, input);
       const feeds = this.#at.get(node);
       if (feeds !== undefined) for (const feed of feeds) feed.take(input);
@@ -73,17 +73,17 @@ export class Feeds {
     if (known !== undefined) return known;
     // Staggered: the digests of three hundred nodes at the same moment would be a stall.
     const firstReportAt = realNow + 1000 + (this.#count++ % 40) * 100;
-    const fold = this.#fold;
+    const simulation = this.#simulation;
     const feed = new Feed(
       {
         run: this.#run,
         get now() {
-          return fold.now;
+          return simulation.now;
         },
-        nodeDigest: () => fold.world.nodeDigest(node),
+        nodeDigest: () => simulation.world.nodeDigest(node),
         sendSeat: (connection) => this.#sendSeat(person, node, connection),
       },
-      fold.world.node(node).inputs,
+      simulation.world.node(node).inputs,
       firstReportAt,
     );
     this.#feeds.set(person, feed);
@@ -93,7 +93,7 @@ export class Feeds {
 
   /** Lets go of the run. */
   close(): void {
-    this.#fold.world.onInput = null;
+    this.#simulation.world.onInput = null;
   }
 
   drop(person: PersonId, node: NodeId): void {
@@ -128,7 +128,7 @@ export class Feeds {
   }
 
   #sendSeat(person: PersonId, node: NodeId, connection: Connection): void {
-    const { header, plan } = this.#fold;
+    const { header, plan } = this.#simulation;
     connection.send('engine', { engine: header.engine });
     connection.send('seat', {
       run: this.#run,
@@ -138,7 +138,7 @@ export class Feeds {
       workload: header.workload,
       nodes: header.nodes,
       ...(header.spares === undefined ? {} : { spares: header.spares }),
-      mirror: seatOf(this.#fold, this.#heard, node),
+      mirror: seatOf(this.#simulation, this.#heard, node),
       class: this.#newsOf(person, node),
     });
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { Clock } from '../../clock.ts';
 import { newSecret } from '../../secrets.ts';
 
@@ -17,7 +17,7 @@ export type Record = (command: Command, ref: string | null) => void;
  * does to its node. Patient: a reload must not be seen by anybody.
  */
 export class Presence {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #clock: Clock;
   readonly #times: PresenceTimes;
   readonly #record: Record;
@@ -28,13 +28,13 @@ export class Presence {
   readonly #stopped: Map<NodeId, 'pause' | 'crash'>;
 
   constructor(
-    fold: Fold,
+    simulation: Simulation,
     clock: Clock,
     times: PresenceTimes,
     stopped: Map<NodeId, 'pause' | 'crash'>,
     record: Record,
   ) {
-    this.#fold = fold;
+    this.#simulation = simulation;
     this.#clock = clock;
     this.#times = times;
     this.#stopped = stopped;
@@ -49,7 +49,7 @@ export class Presence {
 
   arrived(node: NodeId): void {
     this.#settle(node);
-    if (this.#fold.class.seats[node]?.is === 'away')
+    if (this.#simulation.class.seats[node]?.is === 'away')
       this.#record({ kind: 'presence', node, is: 'here' }, null);
     this.#bringBack(node);
   }
@@ -59,7 +59,7 @@ export class Presence {
     this.#goneSince.set(node, this.#clock.now());
     this.#wait(node, this.#times.awayAfterMs + patienceMs, () => {
       if (!this.#isTaken(node)) return;
-      if (this.#fold.class.seats[node]?.is === 'here') {
+      if (this.#simulation.class.seats[node]?.is === 'here') {
         this.#record({ kind: 'presence', node, is: 'away' }, null);
       }
       this.#wait(node, this.#times.lossAfterMs, () => this.#lose(node));
@@ -105,8 +105,8 @@ export class Presence {
   }
 
   #lose(node: NodeId): void {
-    const { up, paused } = this.#fold.world.node(node);
-    const policy = this.#fold.class.onLoss;
+    const { up, paused } = this.#simulation.world.node(node);
+    const policy = this.#simulation.class.onLoss;
     if (policy === 'keep' || !up || paused || !this.#isTaken(node)) return;
     this.#stopped.set(node, policy);
     const ref = `${LOSS_MARK}${newSecret(16)}`;
@@ -116,13 +116,13 @@ export class Presence {
   #bringBack(node: NodeId): void {
     const how = this.#stopped.get(node);
     this.#stopped.delete(node);
-    const { up, paused } = this.#fold.world.node(node);
+    const { up, paused } = this.#simulation.world.node(node);
     if (how === 'pause' && up && paused) this.#record({ kind: 'resume', node }, null);
     if (how === 'crash' && !up) this.#record({ kind: 'restart', node }, null);
   }
 
   #isTaken(node: NodeId): boolean {
-    return this.#fold.class.seats[node]?.by === 'student';
+    return this.#simulation.class.seats[node]?.by === 'student';
   }
 }
 

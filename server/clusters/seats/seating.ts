@@ -1,24 +1,24 @@
 import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 
 /** Gives away the bots' nodes: the preferred ones first, then where the group has fewest students, then in the order of the nodes. */
 export class Seating {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   readonly #preferred: readonly NodeId[];
   /** Free seats in the order in which they are given away, while nobody stands up and groups stay as they are. */
   #order: NodeId[] = [];
-  #groups: Fold['world']['groups'] | null = null;
+  #groups: Simulation['world']['groups'] | null = null;
   readonly #reserved = new Set<NodeId>();
 
-  constructor(fold: Fold, preferred: readonly NodeId[] = []) {
-    this.#fold = fold;
+  constructor(simulation: Simulation, preferred: readonly NodeId[] = []) {
+    this.#simulation = simulation;
     this.#preferred = preferred;
   }
 
   /** Keeps the next free seat for somebody until it is taken or released; null when there is none. */
   reserve(): NodeId | null {
-    if (this.#groups !== this.#fold.world.groups) this.#arrange();
+    if (this.#groups !== this.#simulation.world.groups) this.#arrange();
     let node = this.#order.shift();
     while (node !== undefined && this.#isTaken(node)) node = this.#order.shift();
     if (node === undefined) return null;
@@ -36,8 +36,8 @@ export class Seating {
 
   /** The share of its nodes that nobody sits at, from 0 to 1. */
   get free(): number {
-    if (this.#groups !== this.#fold.world.groups) this.#arrange();
-    return this.#order.length / this.#fold.header.nodes.length;
+    if (this.#groups !== this.#simulation.world.groups) this.#arrange();
+    return this.#order.length / this.#simulation.header.nodes.length;
   }
 
   /** The recording says who sits there, or nobody does. */
@@ -52,14 +52,14 @@ export class Seating {
   }
 
   #isTaken(node: NodeId): boolean {
-    return this.#reserved.has(node) || lookUp(this.#fold.class.seats, node)?.by === 'student';
+    return this.#reserved.has(node) || lookUp(this.#simulation.class.seats, node)?.by === 'student';
   }
 
   /** Once for a whole class that comes in, where each one's look at everybody's seat would be a stall. */
   #arrange(): void {
-    this.#groups = this.#fold.world.groups;
+    this.#groups = this.#simulation.world.groups;
     const crowds = new Map<string | null, { free: NodeId[]; students: number }>();
-    for (const [node, group] of groupsOf(this.#fold)) {
+    for (const [node, group] of groupsOf(this.#simulation)) {
       const crowd = crowds.get(group) ?? { free: [], students: 0 };
       crowds.set(group, crowd);
       if (this.#isTaken(node)) crowd.students++;
@@ -77,7 +77,7 @@ export class Seating {
 /** The group a student is told to be in: the first by name that holds the node. */
 export function groupsBy(
   nodes: readonly NodeId[],
-  groups: Fold['world']['groups'],
+  groups: Simulation['world']['groups'],
 ): ReadonlyMap<NodeId, string | null> {
   const all = new Map<NodeId, string | null>(nodes.map((node) => [node, null]));
   for (const name of keysOf(groups).reverse()) for (const node of groups[name] ?? []) all.set(node, name);
@@ -85,12 +85,12 @@ export function groupsBy(
 }
 
 /** The same as a run has them now. */
-export function groupsOf(fold: Fold): ReadonlyMap<NodeId, string | null> {
-  const { groups } = fold.world;
-  const known = found.get(groups) ?? groupsBy(fold.header.nodes, groups);
+export function groupsOf(simulation: Simulation): ReadonlyMap<NodeId, string | null> {
+  const { groups } = simulation.world;
+  const known = found.get(groups) ?? groupsBy(simulation.header.nodes, groups);
   found.set(groups, known);
   return known;
 }
 
 /** Found once for each state of the groups: whoever changes them makes new ones. */
-const found = new WeakMap<Fold['world']['groups'], ReadonlyMap<NodeId, string | null>>();
+const found = new WeakMap<Simulation['world']['groups'], ReadonlyMap<NodeId, string | null>>();

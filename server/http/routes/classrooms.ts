@@ -112,8 +112,8 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
   const { classroom, recording, obstacle, acts } = found;
   if (classroom === null || classroom.act.ended)
     return ok({ code: formatRoomCode(code), open: false, ended: true, recording, obstacle, acts });
-  const { header, plan } = classroom.act.first.cluster.sequencer.fold;
-  const locked = classroom.act.clusters.every(({ sequencer }) => sequencer.fold.class.locked);
+  const { header, plan } = classroom.act.first.cluster.sequencer.simulation;
+  const locked = classroom.act.clusters.every(({ sequencer }) => sequencer.simulation.class.locked);
   const full = classroom.act.full && classroom.stored.history.current.overflow === 'refuse';
   return ok({
     code: formatRoomCode(code),

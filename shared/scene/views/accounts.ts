@@ -14,7 +14,7 @@ const ACCOUNTS_PER_NODE = 2;
 
 /** Two-phase commit by hand: every account and their total, and each guess beside what the coordinator had decided. */
 export function accounts(subject: Subject): Overlay {
-  const all = accountsOf(subject.fold);
+  const all = accountsOf(subject.simulation);
   if (all.length === 0) return locks(subject);
   const reads = subject.history.filter(
     ({ kind, invoked }) => kind === 'read' && invoked >= subject.options.since,
@@ -32,7 +32,9 @@ export function accounts(subject: Subject): Overlay {
     return { key, label: subject.label(key), values, isChanged: false, was: null };
   };
   const chosen = all.filter(({ key }) => subject.options.view?.keys?.includes(key) === true);
-  const holders = subject.fold.world.nodes.filter((node) => chosen.some((account) => account.node === node));
+  const holders = subject.simulation.world.nodes.filter((node) =>
+    chosen.some((account) => account.node === node),
+  );
   return {
     ...(holders.length === 0 ? {} : { blocks: [{ name: null, nodes: holders }] }),
     hidesLoad: reads.length > 0,
@@ -67,7 +69,7 @@ function totalOf(all: readonly Account[], isPartial: boolean, isUnsettled: boole
 
 /** The votes behind the outcome that a coordinator announced at a time. */
 function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note[] {
-  const moves = (subject.fold.world.moves ?? []).map(known);
+  const moves = (subject.simulation.world.moves ?? []).map(known);
   const move = moves.find((one) => one.kind === 'outcome' && one.node === coordinator && one.at === at);
   if (move?.kind !== 'outcome') return [];
   const { no, silent } = move.facts;
@@ -77,8 +79,8 @@ function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note
 }
 
 /** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
-function doubtAt({ fold, options }: Subject, node: NodeId): Note[] {
-  const moves = (fold.world.moves ?? []).filter(({ at }) => at >= options.since);
+function doubtAt({ simulation, options }: Subject, node: NodeId): Note[] {
+  const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= options.since);
   const doubts = moves.filter(({ kind }) => kind === 'doubt');
   const doubt = doubts.findLast((move) => move.node === node);
   if (doubt === undefined || doubt.facts['coordinator'] !== doubts.at(-1)?.facts['coordinator']) return [];

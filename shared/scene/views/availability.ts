@@ -9,16 +9,16 @@ const words = sceneWords.availability;
 type Tally = { ok: number; all: number };
 
 export function availability(subject: Subject): Overlay {
-  const { fold, options, isQuestion } = subject;
-  const promised = fold.class.promised?.availabilityPerMille ?? null;
+  const { simulation, options, isQuestion } = subject;
+  const promised = simulation.class.promised?.availabilityPerMille ?? null;
   const {
     from = 0,
-    clients = fold.world.nodes,
+    clients = simulation.world.nodes,
     target = promised === null ? null : promised / 1000,
   } = options.view ?? {};
   const byNode = new Map<NodeId, Tally>(clients.map((node) => [node, { ok: 0, all: 0 }]));
   const total: Tally = { ok: 0, all: 0 };
-  for (const { node, kind, invoked, returned, class: outcome } of fold.world.operations) {
+  for (const { node, kind, invoked, returned, class: outcome } of simulation.world.operations) {
     const own = byNode.get(node);
     if (own === undefined || invoked < from || returned === null || isAdministration(kind)) continue;
     for (const tally of [own, total]) {
@@ -42,7 +42,7 @@ export function availability(subject: Subject): Overlay {
     const tone = toneOf(total);
     return { text: tone === 'good' ? words.met(share) : words.missed(share), tone };
   };
-  const { nodes } = fold.world;
+  const { nodes } = simulation.world;
   const running = nodes.filter((node) => subject.isRunning(node)).length;
   const uptime: Note = { text: words.running(running, nodes.length), tone: 'plain' };
   return {

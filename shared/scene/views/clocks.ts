@@ -14,7 +14,7 @@ const SKEW_MIN = 1000;
 
 export function clocks(subject: Subject): Overlay {
   const [key] = subject.keys;
-  const { world } = subject.fold;
+  const { world } = subject.simulation;
   const isSkewed = world.nodes.some((node) => Math.abs(subject.clock(node) - world.now) >= SKEW_MIN);
   return {
     // Clocks that agree add nothing to the timestamps on the values.
@@ -35,7 +35,7 @@ export function clocks(subject: Subject): Overlay {
 }
 
 function clockNotes(subject: Subject, node: NodeId): Note[] {
-  const { now } = subject.fold;
+  const { now } = subject.simulation;
   const offset = subject.clock(node) - now;
   const text = timeOfDay(now + offset);
   if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock' }];
@@ -46,7 +46,7 @@ function clockNotes(subject: Subject, node: NodeId): Note[] {
 }
 
 /** The wall-clock time in a version, in milliseconds; null for versions that are counters or vectors. */
-function timestampIn({ fold: { plan } }: Subject, version = ''): number | null {
+function timestampIn({ simulation: { plan } }: Subject, version = ''): number | null {
   const seconds = /^@(-?[\d.]+) s$/.exec(version)?.[1];
   if (seconds !== undefined) return Math.round(Number(seconds) * 1000);
   const pattern = plan.knobs['clock'] === 'wall' ? /^(-?\d+) by / : /^@(-?\d+)$/;

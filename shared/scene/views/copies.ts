@@ -22,7 +22,7 @@ export function copies(subject: Subject): Overlay {
 }
 
 function moneyAt(subject: Subject, node: NodeId): Note[] {
-  const { workload } = subject.fold.plan;
+  const { workload } = subject.simulation.plan;
   const accounts = workload.offers.find(({ kind }) => kind === 'transfer')?.keys ?? [];
   let [sum, opening] = [0, 0];
   for (const key of subject.keys) {
@@ -50,6 +50,6 @@ function confirmedTotal(subject: Subject, key: string): Note[] {
   const label = keyLabel(subject, key);
   if (!updates.some(({ kind }) => kind === 'checkout'))
     return [{ text: words.confirmed(label, sum), tone: 'plain' }];
-  const stock = openingValue(subject.fold.plan.workload, key) ?? 0;
+  const stock = openingValue(subject.simulation.plan.workload, key) ?? 0;
   return [{ text: words.sold(label, -sum, stock), tone: -sum > stock ? 'bad' : 'plain' }];
 }

@@ -10,8 +10,8 @@ const SCALE_MIN = 400;
 const NOTICEABLE = 100;
 
 export function latency(subject: Subject): Overlay {
-  const { fold, history, options } = subject;
-  const timeOf = ({ invoked, returned }: OperationRecord): number => (returned ?? fold.now) - invoked;
+  const { simulation, history, options } = subject;
+  const timeOf = ({ invoked, returned }: OperationRecord): number => (returned ?? simulation.now) - invoked;
   const timeout = options.view?.timeout;
   const scale = timeout ?? Math.max(SCALE_MIN, ...history.map(timeOf));
   return {
@@ -27,10 +27,10 @@ export function latency(subject: Subject): Overlay {
   };
 }
 
-function silenceMeter({ fold, options }: Subject): Meter | null {
+function silenceMeter({ simulation, options }: Subject): Meter | null {
   const silence = options.view?.silence;
-  if (silence === undefined || fold.now < silence.from) return null;
-  const time = fold.now - silence.from;
+  if (silence === undefined || simulation.now < silence.from) return null;
+  const time = simulation.now - silence.from;
   const share = Math.min(1, time / silence.limit);
   const text = sceneWords.latency.silent(time, silence.limit);
   return { kind: 'bar', share, target: null, text, tone: share < 1 ? 'warning' : 'bad' };

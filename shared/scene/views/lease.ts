@@ -12,27 +12,27 @@ const words = sceneWords.lease;
 type Lease = { readonly holder: NodeId; readonly token: number; readonly left: number };
 
 export function lease(subject: Subject): Overlay {
-  const { history, fold } = subject;
+  const { history, simulation } = subject;
   const lock = history.findLast(({ kind }) => kind === 'lock')?.key ?? '';
-  const believers = fold.world.nodes.filter(
+  const believers = simulation.world.nodes.filter(
     (node) =>
-      (fold.world.node(node).up || fold.world.node(node).hasClient) &&
+      (simulation.world.node(node).up || simulation.world.node(node).hasClient) &&
       grantOf(subject, node, lock, Infinity) !== undefined,
   );
   const hasRivals = believers.filter((node) => subject.isRunning(node)).length > 1;
   const summary: Note[] =
     hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
-  const hasService = fold.plan.system.id === 'lease';
+  const hasService = simulation.plan.system.id === 'lease';
   const belief = (node: NodeId): Note[] =>
     believers.includes(node) ? [{ text: words.belief, tone: 'plain', isDetail: hasService }] : [];
   const withRole = (role: string): NodeId | undefined =>
-    fold.world.nodes.find((node) => subject.view(node).role === role);
+    simulation.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];
   if (service === undefined || resource === undefined)
     return { summary, node: (node) => ({ notes: belief(node) }) };
 
   const current = leaseAt(subject, service, lock);
-  const isFenced = fold.plan.knobs['checkTokens'] === true;
+  const isFenced = simulation.plan.knobs['checkTokens'] === true;
   const tokenNotes = (token: number | undefined): Note[] =>
     isFenced && token !== undefined ? [{ text: words.token(token), tone: 'plain' }] : [];
   const client = (node: NodeId): NodeDetail => {
@@ -95,9 +95,9 @@ function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null 
   return holder === undefined || left <= 0 ? null : { holder, token: Number(token), left };
 }
 
-function leaseMeter({ fold }: Subject, own: Lease | null): Meter {
+function leaseMeter({ simulation }: Subject, own: Lease | null): Meter {
   if (own === null) return { kind: 'bar', share: 0, target: null, text: words.expired, tone: 'bad' };
-  const share = Math.min(1, own.left / Number(fold.plan.knobs['leaseMs']));
+  const share = Math.min(1, own.left / Number(simulation.plan.knobs['leaseMs']));
   return { kind: 'bar', share, target: null, text: words.left(own.left), tone: 'good' };
 }
 
@@ -112,7 +112,7 @@ function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): Node
 }
 
 /** A group of one node gives that node its name. */
-function ownGroup({ fold: { world } }: Subject, node: NodeId): string | undefined {
+function ownGroup({ simulation: { world } }: Subject, node: NodeId): string | undefined {
   return keysOf(world.groups).find((name) => name.length > 1 && lookUp(world.groups, name)?.join() === node);
 }
 
@@ -122,8 +122,8 @@ function clientName(subject: Subject, node: NodeId): string {
 
 /** The two servers in the middle, and the clients that take part on either side. */
 function arrange(subject: Subject, service: NodeId, resource: NodeId): Block[] {
-  const { history, options, fold } = subject;
-  const clients = fold.world.nodes.filter((node) => node !== service && node !== resource);
+  const { history, options, simulation } = subject;
+  const clients = simulation.world.nodes.filter((node) => node !== service && node !== resource);
   const involved = clients.filter(
     (node) =>
       clientName(subject, node) !== node ||

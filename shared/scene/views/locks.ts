@@ -13,7 +13,7 @@ const words = sceneWords.locks;
 export function locks(subject: Subject): Overlay {
   const isLocked = (node: NodeId, key: string): boolean =>
     lookUp(subject.view(node).data, key)?.version.startsWith('locked') === true;
-  const { nodes } = subject.fold.world;
+  const { nodes } = subject.simulation.world;
   const isInDoubt = nodes.some((node) => subject.view(node).role === 'in doubt');
   const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(node, key));
   const doubt: Note[] = isInDoubt ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [];
@@ -39,14 +39,14 @@ export function locks(subject: Subject): Overlay {
 
 /** The money in the accounts in view, provided that no transfer has involved any other. */
 function totalOf(subject: Subject): Note[] {
-  const { keys, history, fold } = subject;
+  const { keys, history, simulation } = subject;
   const transfers = history.filter(({ kind }) => kind === 'transfer');
   const isClosed = transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
   const isSettled = transfers.every(({ returned }) => returned !== null);
   if (transfers.length === 0 || !isClosed || !isSettled || !subject.isHistoryComplete) return [];
   let [sum, opening] = [0, 0];
   for (const key of keys) {
-    const start = openingValue(fold.plan.workload, key);
+    const start = openingValue(simulation.plan.workload, key);
     const balance = valuesHeld(subject, key)[0] ?? start;
     if (start === null || typeof balance !== 'number') return [];
     sum += balance;

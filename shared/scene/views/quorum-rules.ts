@@ -17,7 +17,7 @@ export type QuorumRule = {
 
 /** Null for a system that counts no replicas. */
 export function quorumRule(subject: Subject, key: string): QuorumRule | null {
-  const { header, plan } = subject.fold;
+  const { header, plan } = subject.simulation;
   const system = systemFor(plan.system, key);
   const { store, knobs } = storeOf(subject, key);
   const views = [...subject.views].map(([node, view]) => ({
@@ -70,7 +70,7 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
 }
 
 /** The store that has a key, with its settings. The main store's name is empty. */
-function storeOf({ fold: { header, plan } }: Subject, key: string): { store: string; knobs: Knobs } {
+function storeOf({ simulation: { header, plan } }: Subject, key: string): { store: string; knobs: Knobs } {
   const store = key.slice(0, Math.max(0, key.indexOf('/')));
   const given = lookUp(header.stores ?? {}, store)?.knobs;
   if (given === undefined) return { store: '', knobs: plan.knobs };

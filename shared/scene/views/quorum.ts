@@ -16,7 +16,7 @@ export function quorum(subject: Subject): Overlay {
     if (!rules.has(key)) rules.set(key, quorumRule(subject, key));
     return rules.get(key) ?? null;
   };
-  const hasStores = keysOf(subject.fold.header.stores ?? {}).length > 0;
+  const hasStores = keysOf(subject.simulation.header.stores ?? {}).length > 0;
   // With several stores no one rule holds for a whole side.
   const rule = hasStores ? null : ruleFor(subject.keys[0] ?? '');
   const totals = copies(subject);
@@ -35,14 +35,14 @@ export function quorum(subject: Subject): Overlay {
   const described: Note = { text: describeRule(subject, rule), tone: 'plain', isDetail: true };
   const summary = [...(totals.summary ?? []), described];
   if (!rule.isMajority || subject.isQuestion) return { ...base, summary };
-  const { world } = subject.fold;
+  const { world } = subject.simulation;
   if (world.wholeSince === null)
     return { ...base, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
   return { ...base, summary, meter: sideMeter(subject, rule, world.nodes) };
 }
 
 function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRule): string {
-  const { history, options, fold } = subject;
+  const { history, options, simulation } = subject;
   const planned = options.planned.flatMap((command) =>
     command.kind === 'operate' ? [command.operation] : [],
   );
@@ -50,7 +50,7 @@ function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRu
   const needed = (isRead: boolean): number | null => {
     const sent = [...history, ...planned].filter(({ kind }) => (kind === 'read') === isRead);
     if (sent.length === 0)
-      return isMajority || fold.plan.system.options.length === 0 ? need(isRead, {}) : null;
+      return isMajority || simulation.plan.system.options.length === 0 ? need(isRead, {}) : null;
     const [count = null, ...others] = new Set(sent.map((request) => need(isRead, request.options ?? {})));
     return others.length === 0 ? count : null;
   };
@@ -61,7 +61,7 @@ function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRu
 
 function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
   const candidates = isSloppy
-    ? subject.fold.world.nodes.filter((node) => subject.view(node).role !== 'spare')
+    ? subject.simulation.world.nodes.filter((node) => subject.view(node).role !== 'spare')
     : replicas;
   return Math.min(replicas.length, candidates.filter((node) => subject.reaches(from, node)).length);
 }
@@ -84,7 +84,7 @@ function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[])
   const of = rule.replicas.length;
   const need = quorumOf(of);
   const have = reachOf(subject, rule, from);
-  const { leader } = subject.fold.world;
+  const { leader } = subject.simulation.world;
   // In a partial partition a node can reach a majority and still not the leader that this majority follows.
   const isShutOut =
     have >= need &&

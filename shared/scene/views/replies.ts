@@ -26,7 +26,7 @@ export function replies(subject: Subject): Overlay {
 /** Where the network stops a request to the node that leads, or its reply. */
 function journeyOf(subject: Subject, operation: OperationRecord): Note[] {
   const { node } = operation;
-  const { world } = subject.fold;
+  const { world } = subject.simulation;
   const server = subject.view(node).leader;
   if (server === null || server === node || !subject.sawCurrentNetwork(operation)) return [];
   if (world.isCut(node, server, 'clients')) return [{ text: words.requestLost, tone: 'plain' }];
@@ -46,7 +46,7 @@ function tookEffect(subject: Subject, operation: OperationRecord): boolean {
     );
     return kind !== 'remove' && value !== null && isOnlySource && held.flat().includes(value);
   }
-  const opening = openingValue(subject.fold.plan.workload, key) ?? 0;
+  const opening = openingValue(subject.simulation.plan.workload, key) ?? 0;
   return held.includes(updates.reduce((sum, update) => sum + (amountOf(update, key) ?? 0), opening));
 }
 

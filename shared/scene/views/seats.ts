@@ -16,14 +16,14 @@ const ORDERS_PER_NODE = 4;
  * were sold twice, in each node's copy.
  */
 export function seats(subject: Subject): Overlay {
-  const { history, options, fold } = subject;
+  const { history, options, simulation } = subject;
   const chosen = options.view?.keys;
   const orders = history.filter(
     ({ kind, key, invoked }) =>
       kind === 'reserve' && invoked >= options.since && (chosen?.includes(key) ?? true),
   );
   const twice = soldTwice(history).filter((seat) => orders.some(({ key }) => key === seat));
-  const isResolving = twice.length > 0 && fold.world.wholeSince !== null;
+  const isResolving = twice.length > 0 && simulation.world.wholeSince !== null;
   const drawn = chosen ?? (isResolving ? twice.slice(-SEATS_MAX) : []);
   const noteOf = (order: OperationRecord): Note => {
     const { key } = order;
@@ -65,10 +65,10 @@ function doubleSales(twice: readonly string[]): Note {
 }
 
 /** What it cost to wait, and whether a silent node answered in the meantime. */
-function waiting({ fold, options }: Subject): Note[] {
+function waiting({ simulation, options }: Subject): Note[] {
   const silentAtFirst = new Map<string, number>();
   const helped = new Set<string>();
-  for (const move of (fold.world.moves ?? []).filter(({ at }) => at >= options.since).map(known)) {
+  for (const move of (simulation.world.moves ?? []).filter(({ at }) => at >= options.since).map(known)) {
     if (move.kind !== 'serve') continue;
     const { seat, customer, silent, waits } = move.facts;
     const order = JSON.stringify([move.node, seat, customer]);
@@ -81,7 +81,7 @@ function waiting({ fold, options }: Subject): Note[] {
 }
 
 function agreement(subject: Subject, twice: readonly string[]): Note[] {
-  const running = subject.fold.world.nodes.filter((node) => subject.isRunning(node));
+  const running = subject.simulation.world.nodes.filter((node) => subject.isRunning(node));
   const owners = (seat: string): Set<string> =>
     new Set(running.map((node) => textOf(holdingAt(subject, node, seat).values)));
   const disputed = twice.filter((seat) => owners(seat).size > 1);

@@ -22,7 +22,7 @@ export function siblings(subject: Subject): Overlay {
 /** Riak's sets, which have no object version, can tell a removed item from one that they never had. */
 function removalAt(subject: Subject, node: NodeId, key: string): Note | null {
   const held = lookUp(subject.view(node).data, key);
-  if (subject.fold.plan.system.id !== 'riak' || held?.version !== '') return null;
+  if (subject.simulation.plan.system.id !== 'riak' || held?.version !== '') return null;
   const removal = subject.history.findLast(
     (update) =>
       update.kind === 'remove' &&

@@ -33,7 +33,7 @@ export function versionTable(subject: Subject, key: string): VersionTable | null
   const versions = all.length > ROWS_MAX ? held : all;
   const named = [...new Set(versions.flatMap(({ clock }) => [...clock.keys()]))].sort();
   // A column for every node keeps the table the same from step to step.
-  const withNodes = [...new Set([...subject.fold.world.nodes, ...named])];
+  const withNodes = [...new Set([...subject.simulation.world.nodes, ...named])];
   const writers = withNodes.length <= COLUMNS_MAX ? withNodes : named;
   if (writers.length > COLUMNS_MAX) return null;
   return {

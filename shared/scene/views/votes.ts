@@ -11,9 +11,9 @@ type Ballot = { readonly term: number; readonly voter: NodeId; readonly candidat
 
 /** A Raft election by hand: whom each node voted for in its term, and each candidate's votes against the majority. */
 export function votes(subject: Subject): Overlay {
-  const { nodes } = subject.fold.world;
+  const { nodes } = subject.simulation.world;
   const ballots = ballotsOf(subject);
-  const moves = (subject.fold.world.moves ?? []).map(known);
+  const moves = (subject.simulation.world.moves ?? []).map(known);
   const need = Math.floor(nodes.length / 2) + 1;
   const hasData = subject.keys.some((key) =>
     [...subject.copies(key).values()].some(({ values }) => values.length > 0),
@@ -54,11 +54,11 @@ export function votes(subject: Subject): Overlay {
 }
 
 /** The votes that were granted, and each candidate's own. */
-function ballotsOf({ fold, views }: Subject): Ballot[] {
+function ballotsOf({ simulation, views }: Subject): Ballot[] {
   const ballots = new Map<string, Ballot>();
   const cast = (term: number, voter: NodeId, candidate: NodeId): void =>
     void ballots.set(`${term} ${voter} ${candidate}`, { term, voter, candidate });
-  for (const move of (fold.world.moves ?? []).map(known)) {
+  for (const move of (simulation.world.moves ?? []).map(known)) {
     if (move.kind !== 'vote') continue;
     const { term, candidate } = move.facts;
     cast(term, candidate, candidate);
@@ -71,7 +71,7 @@ function ballotsOf({ fold, views }: Subject): Ballot[] {
 }
 
 function leadersOf(subject: Subject): Note[] {
-  const leaders = subject.fold.world.nodes.filter(
+  const leaders = subject.simulation.world.nodes.filter(
     (node) => subject.isRunning(node) && subject.view(node).role === 'leader',
   );
   const term = Math.max(0, ...leaders.map((node) => subject.view(node).term ?? 0));

@@ -1,16 +1,16 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LiveFold } from '../../../client/src/live/live-fold.ts';
+import { LiveSimulation } from '../../../client/src/live/live-simulation.ts';
 import { carryOut, type Order, type Report } from '../../../client/src/features/analysis/orders.ts';
 import { bringEngine } from '../../../server/engines.ts';
 import { assess } from '../../../shared/analysis/situation.ts';
-import { engineOf, foldOf } from '../../../shared/engine/engines.ts';
+import { engineOf, createSimulation } from '../../../shared/engine/engines.ts';
 import { HeaderError } from '../../../shared/engine/header.ts';
 import { RELEASED } from '../../../shared/engine/released.ts';
 import { endOf } from '../../../shared/recording/recording.ts';
 import { Replay } from '../../../shared/recording/replay.ts';
 import { NO_CHANGE, whatIf } from '../../../shared/recording/what-if.ts';
 import { outcomeOf } from '../../../shared/simulate/outcome.ts';
-import { packFold } from '../../../shared/wire/whole.ts';
+import { packSimulation } from '../../../shared/wire/whole.ts';
 import { golden, GOLDEN } from '../../support/golden.ts';
 
 describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %i', (number) => {
@@ -28,8 +28,8 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   };
 
   test('the situation and the outcome', () => {
-    const { fold } = new Replay(recording);
-    expect(assess(fold).sides).toHaveLength(1);
+    const { simulation } = new Replay(recording);
+    expect(assess(simulation).sides).toHaveLength(1);
     const outcome = outcomeOf(new Replay(recording).play(end));
     expect(outcome.operations.length).toBeGreaterThan(5);
     expect(Object.keys(outcome.nodes)).toEqual(recording.header.nodes);
@@ -38,9 +38,9 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   test('what-if: without a change the same run; from the middle on, with another system, the same people', () => {
     const same = whatIf(recording, end, NO_CHANGE);
     expect(same.difference).toBeNull();
-    expect(same.fold.digest()).toBe(new Replay(recording).play(end).digest());
+    expect(same.simulation.digest()).toBe(new Replay(recording).play(end).digest());
     const other = whatIf(recording, end, { ...NO_CHANGE, from: end / 2, system: 'dynamo', knobs: {} });
-    expect(other.fold.plan.system.id).toBe('dynamo');
+    expect(other.simulation.plan.system.id).toBe('dynamo');
     expect(other.handedOver).not.toBeNull();
   });
 
@@ -56,26 +56,31 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   });
 
   test('a console that comes late, and a student’s node', () => {
-    const { fold } = new Replay(recording);
+    const { simulation } = new Replay(recording);
     const heard: Record<string, number> = {};
     const half = Math.floor(end / 2);
     const replay = new Replay(recording);
     replay.play(half);
-    const state = packFold(replay.fold);
-    const live = new LiveFold({ run: 'x', header: recording.header, state, entries: [], now: half });
-    expect(live.fold.digest()).toBe(replay.fold.digest());
-    const node = engineOf(recording.header).mirror(recording.header, replay.fold.world.seat('n1', heard));
-    replay.fold.world.onInput = (id, input) => {
+    const state = packSimulation(replay.simulation);
+    const live = new LiveSimulation({ run: 'x', header: recording.header, state, entries: [], now: half });
+    expect(live.simulation.digest()).toBe(replay.simulation.digest());
+    const node = engineOf(recording.header).mirror(
+      recording.header,
+      replay.simulation.world.seat('n1', heard),
+    );
+    replay.simulation.world.onInput = (id, input) => {
       if (id === 'n1') node.take(input);
     };
     replay.play(end);
-    expect(node.digest()).toBe(replay.fold.world.nodeDigest('n1'));
-    expect(node.view).toEqual(replay.fold.world.view('n1'));
-    expect(fold.now).toBe(0);
+    expect(node.digest()).toBe(replay.simulation.world.nodeDigest('n1'));
+    expect(node.view).toEqual(replay.simulation.world.view('n1'));
+    expect(simulation.now).toBe(0);
   });
 
   test('its errors are today’s', () => {
-    expect(() => foldOf({ ...recording.header, system: 'none' })).toThrow(HeaderError);
-    expect(() => foldOf({ ...recording.header, engine: 999 })).toThrow('this version has no engine 999');
+    expect(() => createSimulation({ ...recording.header, system: 'none' })).toThrow(HeaderError);
+    expect(() => createSimulation({ ...recording.header, engine: 999 })).toThrow(
+      'this version has no engine 999',
+    );
   });
 });

@@ -5,7 +5,7 @@ import { playedBy, RELEASED } from '../../../shared/engine/released.ts';
 import { endOf } from '../../../shared/recording/recording.ts';
 import { Replay } from '../../../shared/recording/replay.ts';
 import { verifyRecording } from '../../../shared/recording/verify.ts';
-import { DIGESTS, FOLDED_OTHERWISE, GOLDEN, golden } from '../../support/golden.ts';
+import { DIGESTS, REPLAYED_DIFFERENTLY, GOLDEN, golden } from '../../support/golden.ts';
 import { ENGINE_NUMBER } from '../../support/next-engine.ts';
 
 beforeAll(async () => {
@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 
 describe('what was recorded is played for ever, by the engine that its header names', () => {
-  test.each(GOLDEN.filter((file) => !FOLDED_OTHERWISE.has(file)))('%s', (file) => {
+  test.each(GOLDEN.filter((file) => !REPLAYED_DIFFERENTLY.has(file)))('%s', (file) => {
     const recording = golden(file);
     const engine = engineOf(recording.header);
     expect(currentEngine.number).toBe(ENGINE_NUMBER);
@@ -23,13 +23,16 @@ describe('what was recorded is played for ever, by the engine that its header na
     expect(new Replay(recording).play(endOf(recording)).world.digest()).toBe(DIGESTS[file]);
   });
 
-  test.each([...FOLDED_OTHERWISE.keys()])('%s, which is older, plays, and says where it differs', (file) => {
-    const recording = golden(file);
-    expect(recording.header.engine).toBeLessThan(RELEASED[0] ?? 0);
-    expect(verifyRecording(recording)).toMatchObject({
-      message: expect.stringContaining('digest') as string,
-    });
-  });
+  test.each([...REPLAYED_DIFFERENTLY.keys()])(
+    '%s, which is older, plays, and says where it differs',
+    (file) => {
+      const recording = golden(file);
+      expect(recording.header.engine).toBeLessThan(RELEASED[0] ?? 0);
+      expect(verifyRecording(recording)).toMatchObject({
+        message: expect.stringContaining('digest') as string,
+      });
+    },
+  );
 
   test('there is one of every system of every released engine', () => {
     expect([...GOLDEN]).toEqual(Object.keys(DIGESTS).sort());

@@ -72,7 +72,7 @@ export class Chronicle implements Source {
       const missing = this.#missing();
       if (missing === null) break;
       try {
-        isNew = this.#fold(missing, isTired) || isNew;
+        isNew = this.#replayChunk(missing, isTired) || isNew;
       } catch (error) {
         if (!(error instanceof ReplayError)) throw error;
         this.#failure = error.message;
@@ -87,13 +87,13 @@ export class Chronicle implements Source {
   }
 
   /** Goes on towards a chunk, keeping every chunk passed on the way. True when one became whole. */
-  #fold(missing: number, isTired: () => boolean): boolean {
+  #replayChunk(missing: number, isTired: () => boolean): boolean {
     const collector = this.#collectorFor(missing);
-    const index = Math.floor(this.#replay.fold.now / CHUNK_MS);
+    const index = Math.floor(this.#replay.simulation.now / CHUNK_MS);
     const until = Math.min(this.end, (index + 1) * CHUNK_MS);
-    do this.#replay.play(Math.min(until, this.#replay.fold.now + SLICE));
-    while (this.#replay.fold.now < until && !isTired());
-    if (this.#replay.fold.now < until) return false;
+    do this.#replay.play(Math.min(until, this.#replay.simulation.now + SLICE));
+    while (this.#replay.simulation.now < until && !isTired());
+    if (this.#replay.simulation.now < until) return false;
     this.#keep(index, collector.take());
     return true;
   }
@@ -101,17 +101,17 @@ export class Chronicle implements Source {
   /** A collector that stands at or before a chunk, and at no checkpoint too early. */
   #collectorFor(index: number): Collector {
     const target = index * CHUNK_MS;
-    const { now } = this.#replay.fold;
+    const { now } = this.#replay.simulation;
     const start = this.#startBefore(target);
     if (this.#collector !== null && now < target + CHUNK_MS && now >= start) return this.#collector;
     // The events of the very first instant are seen only by somebody who watches from before it.
     if (this.#collector !== null || start > 0) this.#leave(start);
-    return (this.#collector = new Collector(this.#replay.fold.world).attach());
+    return (this.#collector = new Collector(this.#replay.simulation.world).attach());
   }
 
   #leave(start: number): void {
-    this.#replay.fold.world.observe = null;
-    this.#replay.fold.world.onInput = null;
+    this.#replay.simulation.world.observe = null;
+    this.#replay.simulation.world.onInput = null;
     this.#replay.seek(start);
   }
 

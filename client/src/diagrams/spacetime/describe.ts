@@ -1,4 +1,4 @@
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';
@@ -11,11 +11,11 @@ import type { Happening } from './happenings.ts';
 
 /** Says in words what the diagram draws. */
 export class Teller {
-  readonly #plan: Fold['plan'];
+  readonly #plan: Simulation['plan'];
   readonly #nodes: readonly NodeId[];
   readonly #texts = new WeakMap<Body, string>();
 
-  constructor({ plan, header }: Pick<Fold, 'plan' | 'header'>) {
+  constructor({ plan, header }: Pick<Simulation, 'plan' | 'header'>) {
     this.#plan = plan;
     this.#nodes = header.nodes;
   }

@@ -1,4 +1,4 @@
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Bars } from './bars.ts';
 import { coneOf } from './causality.ts';
@@ -55,10 +55,10 @@ export class Diagram {
   readonly emphasis: Emphasis = $derived.by(() => this.#emphasise());
 
   /** `span`: how much is shown at first, virtual milliseconds. */
-  constructor(fold: Pick<Fold, 'plan' | 'header'>, source: Source, span = SPAN_FIRST) {
-    this.nodes = fold.header.nodes;
-    this.teller = new Teller(fold);
-    this.delay = fold.header.network.delay;
+  constructor(simulation: Pick<Simulation, 'plan' | 'header'>, source: Source, span = SPAN_FIRST) {
+    this.nodes = simulation.header.nodes;
+    this.teller = new Teller(simulation);
+    this.delay = simulation.header.network.delay;
     this.#source = source;
     this.#spanFirst = span;
     this.view = zoomed(this.reach, span / (this.reach.until - this.reach.from), source.begin, this.reach);

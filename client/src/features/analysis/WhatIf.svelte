@@ -1,7 +1,7 @@
 <script lang="ts">
   import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
   import type { Entry } from '../../../../shared/engine/command.ts';
-  import type { Fold } from '../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../shared/engine/door.ts';
   import { NO_CHANGE, type Change } from '../../../../shared/recording/what-if.ts';
   import { engineOf } from '../../../../shared/engine/engines.ts';
   import { FaultList } from '../../moments/faults.ts';
@@ -24,9 +24,9 @@
     readonly at: number;
     readonly moments: readonly Moment[];
     /** The run as it stood at a time; null where it cannot be folded so far. */
-    readonly foldAt: (at: number) => Fold | null;
+    readonly simulationAt: (at: number) => Simulation | null;
   };
-  let { judging, script, at, moments, foldAt }: Props = $props();
+  let { judging, script, at, moments, simulationAt }: Props = $props();
 
   const FAULTS: readonly Entry['command']['kind'][] = [
     ...(['cut', 'isolate', 'shape', 'sever', 'link', 'heal'] as const),
@@ -40,14 +40,14 @@
   const from = $derived(change.from);
   /** Entries whose faults stand where the other run begins. */
   const standing = $derived.by((): readonly Entry[] => {
-    const fold = from === 0 ? null : foldAt(from - 1);
-    if (fold === null) return [];
-    return new FaultList().read(fold, script.entries).flatMap(({ made }) => made ?? []);
+    const simulation = from === 0 ? null : simulationAt(from - 1);
+    if (simulation === null) return [];
+    return new FaultList().read(simulation, script.entries).flatMap(({ made }) => made ?? []);
   });
   /** Choices against the rule: leaving one out lets the rule decide. */
   const departures = $derived.by((): readonly Entry[] => {
     const choices = script.entries.filter(({ command }) => command.kind === 'decide');
-    const moves = choices.length === 0 ? [] : (foldAt(script.until)?.world.moves ?? []);
+    const moves = choices.length === 0 ? [] : (simulationAt(script.until)?.world.moves ?? []);
     return choices.filter((choice) => {
       const move = moveOf(choice, moves);
       return move !== undefined && move.option !== move.rule;

@@ -6,7 +6,7 @@ import { keysOf } from '../../../../shared/base/table.ts';
 import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
 import { judge, type JudgedRun, type RunJudgement } from '../../../../shared/analysis/judge.ts';
 import { heldBy, observe } from '../../../../shared/analysis/observation.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 
@@ -25,30 +25,30 @@ export type Judged = {
 };
 
 export function judgeScript(script: Script, promises: Promises, progress: (share: number) => void): Judged {
-  const { fold, observation } = observe(script, script.until, progress);
+  const { simulation, observation } = observe(script, script.until, progress);
   const { stretches } = observation;
-  const judgement = judge(runOf(fold, stretches), promises);
-  const isByHand = kindsByHand(fold.plan.knobs).length > 0;
+  const judgement = judge(runOf(simulation, stretches), promises);
+  const isByHand = kindsByHand(simulation.plan.knobs).length > 0;
   const traced = isByHand ? { findings: atOnce(traceDamage(script, script.until)) } : {};
-  return { judgement, operations: fold.world.operations, stretches, ...traced };
+  return { judgement, operations: simulation.world.operations, stretches, ...traced };
 }
 
 /** A finished run, ready to be judged. */
-export function runOf(fold: Fold, stretches: readonly Stretch[]): JudgedRun {
-  const { header, world } = fold;
-  const damage = atOnce(damageByHand(fold));
+export function runOf(simulation: Simulation, stretches: readonly Stretch[]): JudgedRun {
+  const { header, world } = simulation;
+  const damage = atOnce(damageByHand(simulation));
   return {
     header,
     operations: world.operations,
     stretches,
-    groups: groupsIn(fold),
-    held: heldBy(fold),
+    groups: groupsIn(simulation),
+    held: heldBy(simulation),
     damage,
   };
 }
 
 /** Groups as they are now, those without members left out. */
-export function groupsIn({ world: { groups } }: Fold): JudgedRun['groups'] {
+export function groupsIn({ world: { groups } }: Simulation): JudgedRun['groups'] {
   return keysOf(groups)
     .map((name) => ({ name, nodes: groups[name] ?? [] }))
     .filter(({ nodes }) => nodes.length > 0);

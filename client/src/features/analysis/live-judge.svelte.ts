@@ -3,7 +3,7 @@ import { atOnce } from '../../../../shared/base/pieces.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../../shared/checker/scorecard.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import { Judging, type Bench } from './judging.svelte.ts';
 import type { LiveNews } from './live-run.ts';
 import { groupsIn } from './judged-run.ts';
@@ -38,14 +38,14 @@ export class LiveJudge {
   }
 
   /** Takes note of how the cluster stands; not of what a page that catches up hurries through. */
-  look(fold: Fold, situation: Situation, isCatchingUp = false): void {
-    this.judging ??= new Judging(promisesOf(fold.class.promised), this.#open);
+  look(simulation: Simulation, situation: Situation, isCatchingUp = false): void {
+    this.judging ??= new Judging(promisesOf(simulation.class.promised), this.#open);
     if (isCatchingUp) this.#isBehind = true;
-    if (isCatchingUp || fold.now < this.#last) return;
-    if (this.#isBehind && fold.now - this.#last > MISSED_MS) this.#watchFrom(fold.now);
+    if (isCatchingUp || simulation.now < this.#last) return;
+    if (this.#isBehind && simulation.now - this.#last > MISSED_MS) this.#watchFrom(simulation.now);
     this.#isBehind = false;
-    this.#last = fold.now;
-    this.#observation.look(fold.now, situation);
+    this.#last = simulation.now;
+    this.#observation.look(simulation.now, situation);
   }
 
   #watchFrom(now: number): void {
@@ -56,10 +56,10 @@ export class LiveJudge {
   }
 
   /** Has what happened since the last time judged, or with `inFull` everything, by every model. */
-  judge(fold: Fold, inFull = false): void {
+  judge(simulation: Simulation, inFull = false): void {
     if (this.judging === null || this.judging.work !== null) return;
-    this.judging.promises = promisesOf(fold.class.promised);
-    this.judging.judgeLive(this.#told.news(fold, this.#stood()), inFull);
+    this.judging.promises = promisesOf(simulation.class.promised);
+    this.judging.judgeLive(this.#told.news(simulation, this.#stood()), inFull);
   }
 
   stop(): void {
@@ -90,8 +90,8 @@ class Told {
   /** Places of operations that had not ended when they were told. */
   #open: readonly number[] = [];
 
-  news(fold: Fold, { stretches, since: stoodSince }: Stood): LiveNews {
-    const { operations } = fold.world;
+  news(simulation: Simulation, { stretches, since: stoodSince }: Stood): LiveNews {
+    const { operations } = simulation.world;
     const isAnew = this.#isFirst || (operations[this.#operations - 1]?.id ?? null) !== this.#lastId;
     this.#isFirst = false;
     const since = isAnew ? 0 : this.#operations;
@@ -107,16 +107,16 @@ class Told {
     this.#stretches = stretches.length;
     this.#since = stoodSince;
     return {
-      header: fold.header,
+      header: simulation.header,
       isAnew,
       operations: places.flatMap((at) => {
         const operation = operations[at];
         return operation === undefined ? [] : [{ at, operation }];
       }),
       stretches: { from, of: stretches.slice(from) },
-      groups: groupsIn(fold),
-      held: fold.class.ended ? heldBy(fold) : null,
-      damage: fold.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageByHand(fold)) : [],
+      groups: groupsIn(simulation),
+      held: simulation.class.ended ? heldBy(simulation) : null,
+      damage: simulation.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageByHand(simulation)) : [],
     };
   }
 }

@@ -111,8 +111,8 @@ function recollect(text: string, progress: (share: number) => void): Recalled {
   const turns = new TurningPoints();
   const turned: Moment[] = [];
   const until = endOf(recording);
-  const { observation } = observe(recording, until, progress, (fold) => {
-    turned.push(...turns.look(fold));
+  const { observation } = observe(recording, until, progress, (simulation) => {
+    turned.push(...turns.look(simulation));
   });
   const { entries } = recording;
   return {

@@ -4,7 +4,7 @@ import { judge, type RunJudgement, type Verdict } from '../../../../shared/analy
 import { Observation, observe } from '../../../../shared/analysis/observation.ts';
 import { assess } from '../../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { Skipped } from '../../../../shared/recording/changed-run.ts';
 import type { Difference } from '../../../../shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
@@ -107,14 +107,14 @@ function play(
   promises: Promises,
   progress: (share: number) => void,
 ): Omit<OtherRun, 'bots'> {
-  const { recording, fold, operations, stretches, ...others } = watch(script, change, progress);
-  const judgement = judge({ ...runOf(fold, stretches), operations }, promises);
+  const { recording, simulation, operations, stretches, ...others } = watch(script, change, progress);
+  const judgement = judge({ ...runOf(simulation, stretches), operations }, promises);
   return {
     ...others,
     judgement: bots === null ? judgement : weigh(judgement, operations, fault),
     operations,
     stretches,
-    title: fold.plan.system.title,
+    title: simulation.plan.system.title,
     from: change.from,
     script:
       recording === null
@@ -126,7 +126,7 @@ function play(
 /** Plays a changed run, and notes how its cluster stood. */
 function watch(script: Script, change: Change, progress: (share: number) => void = () => undefined) {
   const observation = new Observation();
-  const look = (changed: Fold): void => observation.look(changed.now, assess(changed));
+  const look = (changed: Simulation): void => observation.look(changed.now, assess(changed));
   const other = whatIf(script, script.until, change, { progress, look });
   return { ...other, stretches: observation.stretches };
 }

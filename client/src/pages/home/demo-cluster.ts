@@ -1,6 +1,6 @@
 import type { Command } from '../../../../shared/engine/command.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
-import { foldOf } from '../../../../shared/engine/engines.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
+import { createSimulation } from '../../../../shared/engine/engines.ts';
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 
 export type DemoSide = 'A' | 'B';
@@ -35,7 +35,7 @@ const SETTLES_WITHIN = 4000;
 
 /** The start page's cluster: four nodes of the real last-write-wins system, in two groups. */
 export class DemoCluster {
-  readonly #fold: Fold;
+  readonly #simulation: Simulation;
   #planned: { readonly at: number; readonly side: DemoSide }[] = [];
   #busyUntil = 0;
   /** What the sides held when the link was last repaired; forgotten at the next action. */
@@ -44,20 +44,20 @@ export class DemoCluster {
   constructor() {
     const groups = { A: [...GROUPS.A], B: [...GROUPS.B] };
     const script = { seed: 1, system: 'last-write-wins', nodes: 4, groups, steps: [], until: 0 };
-    this.#fold = foldOf(compileScript(script).header);
+    this.#simulation = createSimulation(compileScript(script).header);
     this.#apply({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: KEY, value: 'red' } });
-    this.#fold.advance(SETTLES_WITHIN);
+    this.#simulation.advance(SETTLES_WITHIN);
     this.#apply({ kind: 'link', from: A, to: B, oneWay: false, delay: LINK_DELAY, jitter: 0 });
   }
 
   /** Whether time has to pass for the picture to catch up with the last action. */
   get isBusy(): boolean {
-    return this.#fold.now < this.#busyUntil;
+    return this.#simulation.now < this.#busyUntil;
   }
 
   /** After a cut, a client on each side writes, so that one press is enough to see a split brain. */
   toggleLink(): void {
-    const { now } = this.#fold;
+    const { now } = this.#simulation;
     if (this.#isCut()) {
       this.#apply({ kind: 'heal', between: null });
       this.#planned = [];
@@ -74,8 +74,8 @@ export class DemoCluster {
   }
 
   advance(milliseconds: number): void {
-    this.#fold.advance(this.#fold.now + milliseconds);
-    const due = this.#planned.filter(({ at }) => at <= this.#fold.now);
+    this.#simulation.advance(this.#simulation.now + milliseconds);
+    const due = this.#planned.filter(({ at }) => at <= this.#simulation.now);
     this.#planned = this.#planned.filter((write) => !due.includes(write));
     for (const { side } of due) this.write(side);
   }
@@ -100,7 +100,7 @@ export class DemoCluster {
   }
 
   #messages(): DemoView['messages'] {
-    const { now, world } = this.#fold;
+    const { now, world } = this.#simulation;
     const isInA = (node: string): boolean => GROUPS.A.some((id) => id === node);
     return world
       .flights()
@@ -113,8 +113,8 @@ export class DemoCluster {
   }
 
   #apply(command: Command): void {
-    const { seq, now } = this.#fold;
-    this.#fold.apply({ seq: seq + 1, at: now, command, ref: null });
+    const { seq, now } = this.#simulation;
+    this.#simulation.apply({ seq: seq + 1, at: now, command, ref: null });
     this.#busyUntil = now + SETTLES_WITHIN;
     this.#conflict = [];
   }
@@ -125,11 +125,11 @@ export class DemoCluster {
   }
 
   #valueAt(node: string): string {
-    return String(this.#fold.world.view(node).data[KEY]?.values[0] ?? '');
+    return String(this.#simulation.world.view(node).data[KEY]?.values[0] ?? '');
   }
 
   #isCut(): boolean {
-    return this.#fold.world.isCut('n1', 'n4');
+    return this.#simulation.world.isCut('n1', 'n4');
   }
 }
 

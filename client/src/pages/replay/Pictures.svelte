@@ -27,7 +27,9 @@
   {:else if stage === 'diagram' && run.history !== null}
     <Diagram {run} history={run.history} />
   {:else if view !== null && (run.knowledge === null || beside)}
-    <div class="picture"><LiveScene fold={run.fold} revision={run.situation} {view} {staging} /></div>
+    <div class="picture">
+      <LiveScene simulation={run.simulation} revision={run.situation} {view} {staging} />
+    </div>
   {:else if run.picture !== null && (run.knowledge === null || beside)}
     <div class="picture">
       <Cluster
@@ -36,7 +38,7 @@
         sides={run.situation?.sides ?? []}
         selected={run.seenBy}
         interactive
-        isCut={(from, to) => run.fold.world.isCut(from, to)}
+        isCut={(from, to) => run.simulation.world.isCut(from, to)}
         onselect={(node) => (run.seenBy = node)}
       />
     </div>

@@ -12,7 +12,7 @@
   let { run, history }: Props = $props();
 
   // A player is made anew for each run.
-  const diagram = untrack(() => new Diagram(run.fold, new Chronicle(run.recording, history)));
+  const diagram = untrack(() => new Diagram(run.simulation, new Chronicle(run.recording, history)));
   const firstGroups = untrack(() => groupsOf(run.recording.header.groups, diagram.nodes));
 
   $effect(() => {

@@ -73,7 +73,13 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <section aria-label={words.title} tabindex="0">
     {#if tab === 'what-if'}
-      <WhatIf {judging} {script} at={run.at} moments={run.moments} foldAt={(at) => run.foldAt(at)} />
+      <WhatIf
+        {judging}
+        {script}
+        at={run.at}
+        moments={run.moments}
+        simulationAt={(at) => run.simulationAt(at)}
+      />
       {#if judging.other !== null && judging.other.script !== null}
         {@const other = judging.other.script}
         <Button

@@ -1,4 +1,4 @@
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { OpenDecision } from '../../../../shared/sim/decision.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
@@ -25,7 +25,7 @@ const FRESH_MS = 1500;
 
 /** A node's knowledge of the cluster that `truth` shows, by the messages it heard. */
 export function knowledgeOf(
-  { world, header }: Pick<Fold, 'world' | 'header'>,
+  { world, header }: Pick<Simulation, 'world' | 'header'>,
   truth: Picture,
   node: NodeId,
   hearing: Hearing,

@@ -1,5 +1,5 @@
 import { assess, type Situation } from '../../../../shared/analysis/situation.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '../../../../shared/recording/replay.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
@@ -71,14 +71,14 @@ export class ReplayRun {
     this.seek(0);
   }
 
-  get fold(): Fold {
-    return this.#replay.fold;
+  get simulation(): Simulation {
+    return this.#replay.simulation;
   }
 
   /** The run as it stood at a time, without going there; null where it cannot be folded so far. */
-  foldAt(at: number): Fold | null {
+  simulationAt(at: number): Simulation | null {
     try {
-      return this.#replay.foldAt(this.#clamp(at));
+      return this.#replay.simulationAt(this.#clamp(at));
     } catch (error) {
       if (!(error instanceof ReplayError)) throw error;
       return null;
@@ -123,16 +123,16 @@ export class ReplayRun {
     this.#wanted = null;
     const target = this.#clamp(at);
     const start = this.#seenBy === null ? target : startOfRunUp(this.recording.checkpoints, target);
-    this.fold.world.observe = null;
+    this.simulation.world.observe = null;
     const cameThere = this.#attempt(() => {
       this.#replay.seek(start);
       this.#hearing.beginAt(start);
-      this.fold.world.observe = this.#observe;
+      this.simulation.world.observe = this.#observe;
       this.#replay.play(target);
     });
-    this.fold.world.observe = this.#observe;
-    this.inFlight.reset(this.fold.world, this.#pace);
-    this.#exact = cameThere ? target : this.fold.now;
+    this.simulation.world.observe = this.#observe;
+    this.inFlight.reset(this.simulation.world, this.#pace);
+    this.#exact = cameThere ? target : this.simulation.now;
     this.#publish();
   }
 
@@ -147,11 +147,15 @@ export class ReplayRun {
   /** Goes to the next instant at which anything happens. */
   stepEvent(): void {
     this.playing = false;
-    const { events } = this.fold.world.counts;
-    const { seq } = this.fold;
-    const limit = this.#clamp(this.fold.now + EVENT_WITHIN_MS);
-    while (this.fold.now < limit && this.fold.world.counts.events === events && this.fold.seq === seq) {
-      if (!this.#playTo(this.fold.now + 1)) break;
+    const { events } = this.simulation.world.counts;
+    const { seq } = this.simulation;
+    const limit = this.#clamp(this.simulation.now + EVENT_WITHIN_MS);
+    while (
+      this.simulation.now < limit &&
+      this.simulation.world.counts.events === events &&
+      this.simulation.seq === seq
+    ) {
+      if (!this.#playTo(this.simulation.now + 1)) break;
     }
     this.#publish();
   }
@@ -174,10 +178,12 @@ export class ReplayRun {
   #playOn(elapsed: number, isTired: () => boolean): void {
     const target = Math.min(this.end, this.#exact + elapsed * this.#pace);
     let goesOn = true;
-    while (goesOn && this.fold.now < Math.floor(target) && !isTired()) {
-      goesOn = this.#attempt(() => this.#replay.play(Math.min(Math.floor(target), this.fold.now + SLICE)));
+    while (goesOn && this.simulation.now < Math.floor(target) && !isTired()) {
+      goesOn = this.#attempt(() =>
+        this.#replay.play(Math.min(Math.floor(target), this.simulation.now + SLICE)),
+      );
     }
-    this.#exact = this.fold.now < Math.floor(target) ? this.fold.now : target;
+    this.#exact = this.simulation.now < Math.floor(target) ? this.simulation.now : target;
     this.inFlight.advance(this.#exact, this.#pace);
     if (goesOn && this.#exact < this.end) return;
     this.playing = false;
@@ -191,7 +197,7 @@ export class ReplayRun {
     this.history = [];
     this.#attempt(() => {
       // The ledger at the end has every leader of the run, and the last checkpoint has the ledger.
-      const { leaders, operations } = this.#replay.foldAt(this.end).world;
+      const { leaders, operations } = this.#replay.simulationAt(this.end).world;
       this.history = operations.map((operation) => ({ ...operation }));
       const learnt = [...leaders.map(momentOfLeader), ...momentOfRefusal(this.history)];
       this.moments = inOrder([...this.moments, ...learnt]);
@@ -201,15 +207,15 @@ export class ReplayRun {
   /** False when the recording does not go so far. */
   #playTo(target: number): boolean {
     const cameThere = this.#attempt(() => this.#replay.play(target));
-    this.#exact = cameThere ? target : this.fold.now;
+    this.#exact = cameThere ? target : this.simulation.now;
     this.inFlight.advance(this.#exact, this.#pace);
     return cameThere;
   }
 
   /** Folds on. A recording may come from anybody: where it cannot be folded further that is shown. */
-  #attempt(fold: () => void): boolean {
+  #attempt(replay: () => void): boolean {
     try {
-      fold();
+      replay();
       return true;
     } catch (error) {
       if (!(error instanceof ReplayError)) throw error;
@@ -233,19 +239,19 @@ export class ReplayRun {
   };
 
   #publish(): void {
-    const { fold } = this;
+    const { simulation } = this;
     this.at = this.#exact;
-    this.picture = pictureOf(fold, this.picture);
-    this.situation = assess(fold);
+    this.picture = pictureOf(simulation, this.picture);
+    this.situation = assess(simulation);
     this.disagreement ??= this.#replay.disagreement;
-    const { operations } = fold.world;
+    const { operations } = simulation.world;
     const known = `${operations.length} ${operations.filter(({ returned }) => returned !== null).length}`;
     if (known !== this.#operationsKnown) {
       this.#operationsKnown = known;
       this.operations = operations.map((operation) => ({ ...operation }));
     }
     this.knowledge =
-      this.#seenBy === null ? null : knowledgeOf(fold, this.picture, this.#seenBy, this.#hearing);
+      this.#seenBy === null ? null : knowledgeOf(simulation, this.picture, this.#seenBy, this.#hearing);
   }
 
   #clamp(at: number): number {

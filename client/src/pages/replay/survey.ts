@@ -21,7 +21,7 @@ export class Survey {
   constructor(recording: Recording) {
     this.#replay = new Replay(recording);
     this.#end = this.#replay.end;
-    this.#replay.fold.world.observe = (event) => {
+    this.#replay.simulation.world.observe = (event) => {
       if (event.kind !== 'mark' || this.#count >= FOUND_MAX) return;
       const moment = momentOfMark(event.at, event.node, event.mark);
       if (moment === null) return;
@@ -32,7 +32,7 @@ export class Survey {
 
   /** 0 to 1. */
   get progress(): number {
-    return this.#end === 0 ? 1 : this.#replay.fold.now / this.#end;
+    return this.#end === 0 ? 1 : this.#replay.simulation.now / this.#end;
   }
 
   get disagreement(): Disagreement | null {
@@ -42,9 +42,9 @@ export class Survey {
   /** Goes on until tired or done, and returns what was found meanwhile. */
   work(isTired: () => boolean): Moment[] {
     do {
-      this.#replay.play(Math.min(this.#end, this.#replay.fold.now + SLICE));
-      this.#found.push(...this.#turns.look(this.#replay.fold));
-    } while (this.#replay.fold.now < this.#end && !isTired());
+      this.#replay.play(Math.min(this.#end, this.#replay.simulation.now + SLICE));
+      this.#found.push(...this.#turns.look(this.#replay.simulation));
+    } while (this.#replay.simulation.now < this.#end && !isTired());
     const found = this.#found;
     this.#found = [];
     return found;

@@ -29,15 +29,15 @@
   /** Read anew with each judgement of the situation: the fold itself advances in place. */
   const seen = $derived.by(() => {
     const situation = watch?.moment?.situation ?? watch?.situation ?? null;
-    const fold = watch?.moment?.fold ?? watch?.fold ?? null;
-    if (situation === null || fold === null || picture === null) return null;
-    const told = withStranded(situation, fold);
+    const simulation = watch?.moment?.simulation ?? watch?.simulation ?? null;
+    if (situation === null || simulation === null || picture === null) return null;
+    const told = withStranded(situation, simulation);
     const { groups } = picture;
     return {
       sides: told.sides,
       standing: standingOf(told, groups),
       blocs: blocsOf(groups, told.sides).blocs,
-      holdings: holdingsOf(fold),
+      holdings: holdingsOf(simulation),
     };
   });
   const pause = $derived(watch === null ? null : pauseOf(watch));

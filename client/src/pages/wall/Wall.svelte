@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Fold } from '../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../shared/engine/door.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
   import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';
@@ -24,7 +24,7 @@
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
   type Props = {
     readonly watch: Watch;
-    readonly fold: Fold;
+    readonly simulation: Simulation;
     readonly code: string;
     readonly url: string;
     readonly address: string;
@@ -35,7 +35,7 @@
     /** Which of several clusters this is; null where there is but one. */
     readonly place: string | null;
   };
-  let { watch, fold, code, url, address, isNew, textMin, place }: Props = $props();
+  let { watch, simulation, code, url, address, isNew, textMin, place }: Props = $props();
 
   /** So many questions have room under what a bloc holds, by the number of blocs. */
   const REQUEST_LINES = [3, 4, 2, 1, 1];
@@ -44,17 +44,17 @@
   const picture = $derived(moment?.picture ?? watch.picture);
   const situation = $derived.by(() => {
     const found = moment?.situation ?? watch.situation;
-    return found === null ? null : withStranded(found, moment?.fold ?? fold);
+    return found === null ? null : withStranded(found, moment?.simulation ?? simulation);
   });
   const lesson = $derived.by(() => {
     void watch.now;
-    return fold.class;
+    return simulation.class;
   });
-  const system = $derived(fold.plan.system);
+  const system = $derived(simulation.plan.system);
   /** Read anew with each judgement of the situation: the fold itself advances in place. */
   const data = $derived.by(() => {
     void situation;
-    const shown = moment?.fold ?? fold;
+    const shown = moment?.simulation ?? simulation;
     return { holdings: holdingsOf(shown), lost: lostLately(shown), shown };
   });
   const standing = $derived(
@@ -88,7 +88,7 @@
     <div class="seen">
       <div class="picture">
         {#if view !== null}
-          <LiveScene fold={data.shown} revision={data} {view} names={watch.names} />
+          <LiveScene simulation={data.shown} revision={data} {view} names={watch.names} />
         {:else if picture !== null}
           <Cluster
             {picture}

@@ -61,7 +61,7 @@
   const newAddress = new NewAddress();
   $effect(() => newAddress.see(watch?.joinUrls[0] ?? null));
   /** Of the cluster that is shown alone: of many, nobody could follow all. */
-  const narrated = $derived(wall?.view === 'one' ? (watch?.fold ?? null) : null);
+  const narrated = $derived(wall?.view === 'one' ? (watch?.simulation ?? null) : null);
   const narrator = $derived(narrated === null ? null : new Narrator());
   $effect(() => {
     const { situation = null, picture = null, moment = null } = watch ?? {};
@@ -82,7 +82,7 @@
   const joined = $derived.by(() => {
     if (news !== null) return news.students;
     void watch?.picture;
-    return Object.values(watch?.fold?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
+    return Object.values(watch?.simulation?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
   });
   /** A question in free play. In a lesson the slide shows it. */
   const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
@@ -101,7 +101,7 @@
   /** Which of several clusters is shown alone. */
   const place = $derived.by(() => {
     const { clusters = [] } = news ?? {};
-    const number = clusters.findIndex(({ id }) => id === watch?.fold?.header.id) + 1;
+    const number = clusters.findIndex(({ id }) => id === watch?.simulation?.header.id) + 1;
     return clusters.length > 1 && number > 0 ? words.clusterOf(number, clusters.length) : null;
   });
   const origin = $derived(url === '' ? location.origin : new URL(url).origin);
@@ -144,7 +144,7 @@
         poll={wall.classroom.question}
       />
     </main>
-  {:else if wall !== null && watch !== null && watch.fold !== null}
+  {:else if wall !== null && watch !== null && watch.simulation !== null}
     {@const { view, classroom } = wall}
     {@const open = (cluster: string) => wall?.enlarge(cluster)}
     {#if view === 'results' && wall.results !== null}
@@ -184,7 +184,7 @@
     {:else}
       <Wall
         {watch}
-        fold={watch.fold}
+        simulation={watch.simulation}
         code={shown}
         {url}
         {address}
@@ -207,9 +207,9 @@
   {#if goal !== null && stopped === null}
     <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
   {/if}
-  {#if status !== null && stopped === null && status.kind !== 'online' && watch?.fold}
+  {#if status !== null && stopped === null && status.kind !== 'online' && watch?.simulation}
     <p class="strip" role="status">{words.offline}</p>
-  {:else if watch?.fold && !watch.instructorHere}
+  {:else if watch?.simulation && !watch.instructorHere}
     <p class="strip mild" role="status">{words.instructorAway}</p>
   {/if}
 </div>

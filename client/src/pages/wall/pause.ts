@@ -2,12 +2,16 @@ import type { Watch } from '../../live/watch.svelte.ts';
 import { wallWords as words } from './words.ts';
 
 /** Says whose decisions a cluster's time is paused for; null while it is not. */
-export function pauseOf({ fold, now, entries }: Pick<Watch, 'fold' | 'now' | 'entries'>): string | null {
+export function pauseOf({
+  simulation,
+  now,
+  entries,
+}: Pick<Watch, 'simulation' | 'now' | 'entries'>): string | null {
   // The fold advances in place, and a choice adds an entry without moving the time.
   void entries;
-  if (fold === null) return null;
-  const awaited = fold.world.nodes.flatMap((node) => {
-    const [open, seat] = [fold.world.decision?.(node), fold.class.seats[node]];
+  if (simulation === null) return null;
+  const awaited = simulation.world.nodes.flatMap((node) => {
+    const [open, seat] = [simulation.world.decision?.(node), simulation.class.seats[node]];
     return open?.chosen === null && seat?.by === 'student' && seat.is === 'here'
       ? [{ node, due: open.due }]
       : [];

@@ -24,7 +24,7 @@ export class Sight {
 
   /** The recording that is shown; null until it has come and there is a picture of it. */
   get shows(): string | null {
-    return this.watch.picture === null ? null : (this.watch.fold?.header.id ?? null);
+    return this.watch.picture === null ? null : (this.watch.simulation?.header.id ?? null);
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 import type { SideReport, Situation } from '../../../../shared/analysis/situation.ts';
-import type { Fold } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/door.ts';
 import { wallWords as words } from './words.ts';
 
 /** A side, or the part of one whose nodes do not hear its leader. */
@@ -12,7 +12,7 @@ export type ToldSituation = Omit<Situation, 'sides'> & { readonly sides: readonl
  */
 export function withStranded(
   situation: Situation,
-  { world, plan }: Pick<Fold, 'world' | 'plan'>,
+  { world, plan }: Pick<Simulation, 'world' | 'plan'>,
 ): ToldSituation {
   const { system } = plan;
   // Where keys have owners, a leader only says who owns which.

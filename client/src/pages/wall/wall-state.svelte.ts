@@ -56,7 +56,7 @@ export class Wall {
       return this.watch.moment === null ? 'slide' : 'one';
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
-    const shown = this.watch.fold?.header.id;
+    const shown = this.watch.simulation?.header.id;
     if (this.#actBegins || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
     if (news?.ended !== true && this.#begun === this.#turned && !isSolo) return 'join';
     if (this.#large !== null && this.#first.shows === this.#large) return 'one';
@@ -147,9 +147,9 @@ export class Wall {
       return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
     });
     if (isElsewhere === true || (news?.act ?? 1) > 1) return true;
-    const { fold } = this.watch;
-    if (fold === null) return false;
-    const { world, header } = fold;
+    const { simulation } = this.watch;
+    if (simulation === null) return false;
+    const { world, header } = simulation;
     return (
       world.operations.length > 0 ||
       world.faults.length > 0 ||

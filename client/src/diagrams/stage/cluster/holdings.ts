@@ -1,7 +1,7 @@
 import { copiesOf, openingValue } from '../../../../../shared/analysis/copies.ts';
 import { canonical } from '../../../../../shared/base/json.ts';
 import { keysOf } from '../../../../../shared/base/table.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
 import { systemFor } from '../../../../../shared/systems/system.ts';
@@ -25,7 +25,7 @@ export type Holdings = {
 };
 
 /** The run that holdings are read from. */
-type Run = Pick<Fold, 'header' | 'world' | 'plan'>;
+type Run = Pick<Simulation, 'header' | 'world' | 'plan'>;
 
 /** More are no longer read from afar. */
 const KEYS_MAX = 6;

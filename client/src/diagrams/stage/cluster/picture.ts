@@ -1,5 +1,5 @@
 import { keysOf, type Table } from '../../../../../shared/base/table.ts';
-import type { Fold, World } from '../../../../../shared/engine/door.ts';
+import type { Simulation, World } from '../../../../../shared/engine/door.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundlePicture } from './bundles.ts';
 import { groupsOf, type GroupPicture } from './groups.ts';
@@ -36,11 +36,11 @@ export type Picture = {
 };
 
 /** The run that a picture is drawn from: a fold, or something that looks like one. */
-export type Run = Pick<Fold, 'header' | 'world' | 'class'>;
+export type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
 
 /** The true picture of a fold. `before`: the picture of the same run drawn last, to share what is equal. */
-export function pictureOf(fold: Run, before: Picture | null = null): Picture {
-  const { world, header } = fold;
+export function pictureOf(simulation: Run, before: Picture | null = null): Picture {
+  const { world, header } = simulation;
   const key = `${header.id} ${faultsKey(world)} ${groupsKey(world.groups)}`;
   const isSame = before !== null && before.key === key;
   const groups = isSame ? before.groups : groupsOf(world.groups, header.nodes);
@@ -50,7 +50,7 @@ export function pictureOf(fold: Run, before: Picture | null = null): Picture {
     ? new Set(before.nodes.filter((node) => node.isolated).map((node) => node.id))
     : new Set(header.nodes.filter((node) => isIsolated(world, node)));
   const nodes = header.nodes.map((id, index) => {
-    const drawn = drawNode(fold, id, groupAt.get(id) ?? 0, isolated.has(id));
+    const drawn = drawNode(simulation, id, groupAt.get(id) ?? 0, isolated.has(id));
     const last = before?.nodes[index];
     return last !== undefined && isSameNode(last, drawn) ? last : drawn;
   });

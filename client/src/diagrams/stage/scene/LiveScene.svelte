@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Fold } from '../../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../../shared/engine/door.ts';
   import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
   import type { ViewChoice } from './view-choice.ts';
   import ScenePicture from './ScenePicture.svelte';
 
   /** The picture of a cluster outside a lesson, computed in the browser. */
   type Props = {
-    readonly fold: Fold;
+    readonly simulation: Simulation;
     /** A fold advances in place, so something else has to change whenever it is worth another look. */
     readonly revision: unknown;
     readonly view: ViewChoice;
@@ -14,16 +14,16 @@
     readonly staging?: Partial<SceneOptions> | null;
     readonly names?: Readonly<Record<string, string>>;
   };
-  const { fold, revision, view, staging = null, names = {} }: Props = $props();
+  const { simulation, revision, view, staging = null, names = {} }: Props = $props();
 
   /** How long a request stays in the picture. Virtual milliseconds. */
   const RECENT = 15_000;
 
   const scene = $derived.by(() => {
     void revision;
-    return sceneOf(fold, {
+    return sceneOf(simulation, {
       focus: [],
-      since: fold.now - RECENT,
+      since: simulation.now - RECENT,
       labels: names,
       requests: [],
       planned: [],

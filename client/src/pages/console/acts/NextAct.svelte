@@ -29,10 +29,10 @@
   bind:open={() => classroom.overlay === 'act', (open: boolean) => (classroom.overlay = open ? 'act' : null)}
 >
   <p>{words.text}</p>
-  {#if news !== null && desk.watch.fold !== null}
+  {#if news !== null && desk.watch.simulation !== null}
     <ClusterForm
       pairs
-      start={startOf(news, desk.watch.fold)}
+      start={startOf(news, desk.watch.simulation)}
       submit={[words.begin, words.beginning]}
       onsubmit={begin}
     >

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import type { Side } from '../../../../../shared/sim/command.ts';
 import type { Cut, Links } from '../../../../../shared/sim/faults.ts';
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
@@ -8,23 +8,23 @@ import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
  * The commands that do in every cluster of an act what this one does in the cluster of `fold`. A fault has its number in
  * one cluster alone: elsewhere the same links are healed, or get back the quality that links have.
  */
-export function forEveryCluster(command: InstructorCommand, fold: Fold): InstructorCommand[] {
+export function forEveryCluster(command: InstructorCommand, simulation: Simulation): InstructorCommand[] {
   if (command.kind !== 'undo') return [command];
-  const fault = fold.world.faults.find(({ id }) => id === command.fault);
+  const fault = simulation.world.faults.find(({ id }) => id === command.fault);
   if (fault === undefined) return [];
-  if (fault.kind !== 'link') return linksOf(fault, fold).map((between) => ({ kind: 'heal', between }));
-  const { delay, jitter } = fold.header.network;
+  if (fault.kind !== 'link') return linksOf(fault, simulation).map((between) => ({ kind: 'heal', between }));
+  const { delay, jitter } = simulation.header.network;
   const usual = { delay, jitter, loss: 0, duplication: 0 };
   return [{ kind: 'link', ...fault.links, ...usual }];
 }
 
 /** The links that a cut took down, as sides that every cluster has; null: all. */
-function linksOf(cut: Cut, fold: Fold): (Links | null)[] {
+function linksOf(cut: Cut, simulation: Simulation): (Links | null)[] {
   switch (cut.kind) {
     case 'cut':
       return [cut.links];
     case 'isolate':
-      return sidesOf(fold).map((to) => ({ from: { nodes: [cut.node] }, to, oneWay: false }));
+      return sidesOf(simulation).map((to) => ({ from: { nodes: [cut.node] }, to, oneWay: false }));
     // Shapes go through all groups.
     case 'shape':
     case 'sever':
@@ -33,7 +33,7 @@ function linksOf(cut: Cut, fold: Fold): (Links | null)[] {
 }
 
 /** All nodes. By groups, where they are in any: another cluster may have more nodes than this one, or fewer. */
-function sidesOf({ world }: Fold): Side[] {
+function sidesOf({ world }: Simulation): Side[] {
   const groups = keysOf(world.groups).filter((name) => (lookUp(world.groups, name)?.length ?? 0) > 0);
   const grouped = new Set(groups.flatMap((name) => lookUp(world.groups, name) ?? []));
   const others = world.nodes.filter((node) => !grouped.has(node));

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import { currentEngine } from '../../../../../shared/engine/engines.ts';
 import { hasMembership } from '../../../../../shared/systems/system.ts';
 import { CLUSTERS_MAX, type ClusterNews, type Overflow } from '../../../../../shared/wire/classroom.ts';
@@ -14,7 +14,7 @@ const GROUPS_MAX = 26;
 type News = ServerPayload<'classroom'>;
 
 /** What the form of the next act begins with: what is played now, with a node for everybody. `fold`: of any cluster. */
-export function startOf(news: News, { header, world }: Fold): Start {
+export function startOf(news: News, { header, world }: Simulation): Start {
   const [first = null, second = null] = kindsOf(news.clusters);
   const spares = header.spares?.length ?? 0;
   const membersOf = (cluster: ClusterNews | null): number => {

@@ -60,7 +60,7 @@ export function controlsOf(look: () => Desk, chooseGroups: () => void): Controls
       const desk = look();
       const groups = desk.groups.filter(({ nodes }) => nodes.length > 0);
       const [a, b] = groups;
-      const world = desk.watch.fold?.world;
+      const world = desk.watch.simulation?.world;
       if (a === undefined || b === undefined || world === undefined) return chooseGroups();
       if (groups.length > 2) desk.classroom.overlay = 'cut';
       // Cut apart already: another cut is made by choosing its nodes.
@@ -77,7 +77,7 @@ export function controlsOf(look: () => Desk, chooseGroups: () => void): Controls
 }
 
 async function healAll({ commands, faults, healed, watch }: Desk): Promise<void> {
-  const seq = watch.fold?.seq ?? 0;
+  const seq = watch.simulation?.seq ?? 0;
   if (await commands.give(CONTROL, { kind: 'heal', between: null })) healed.note(faults, seq);
 }
 

@@ -40,7 +40,7 @@
   /** True when any link of the choice is cut, so that there is something to heal. */
   const isCut = $derived.by(() => {
     void desk.faults;
-    const world = desk.watch.fold?.world;
+    const world = desk.watch.simulation?.world;
     return between.some(([a, b]) => {
       const from = groups.find((group) => group.name === a);
       const to = groups.find((group) => group.name === b);

@@ -23,12 +23,12 @@
 
   /** Those who vote now, as those who run have it. */
   const voters = $derived.by((): readonly NodeId[] => {
-    const { fold, situation } = desk.watch;
+    const { simulation, situation } = desk.watch;
     // The fold goes on in place; how the class stands is told anew whenever it did.
-    if (fold === null || situation === null) return [];
-    const running = desk.nodes.filter((node) => fold.world.node(node).up);
-    const views = running.map((node) => ({ node, view: fold.world.view(node) }));
-    return latestVoters(views, membersOf(fold.header));
+    if (simulation === null || situation === null) return [];
+    const running = desk.nodes.filter((node) => simulation.world.node(node).up);
+    const views = running.map((node) => ({ node, view: simulation.world.view(node) }));
+    return latestVoters(views, membersOf(simulation.header));
   });
   const node = $derived(
     chosen ?? desk.nodes.find((other) => !voters.includes(other)) ?? desk.nodes[0] ?? null,

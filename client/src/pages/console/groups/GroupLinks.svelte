@@ -12,7 +12,7 @@
   type Pair = { readonly a: string; readonly b: string; readonly state: PairState };
   const links = $derived.by((): Pair[] => {
     void desk.faults;
-    const world = desk.watch.fold?.world;
+    const world = desk.watch.simulation?.world;
     if (world === undefined) return [];
     const groups = desk.groups.filter((group) => group.nodes.length > 0);
     return pairs(groups).map(([a, b]) => ({ a: a.name, b: b.name, state: pairState(world, a, b) }));

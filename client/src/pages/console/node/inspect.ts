@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { DataView } from '../../../../../shared/sim/protocol.ts';
 
@@ -21,8 +21,8 @@ export type Inspection = {
 
 const OPERATIONS_MAX = 5;
 
-export function inspect(fold: Fold, node: NodeId): Inspection {
-  const { world } = fold;
+export function inspect(simulation: Simulation, node: NodeId): Inspection {
+  const { world } = simulation;
   const { up, paused, clockOffset } = world.node(node);
   const { role, term, leader, facts, data } = world.view(node);
   return {
@@ -37,17 +37,17 @@ export function inspect(fold: Fold, node: NodeId): Inspection {
       const held = lookUp(data, key);
       return held === undefined ? [] : [{ key, ...held }];
     }),
-    reach: fold.header.nodes.filter(
+    reach: simulation.header.nodes.filter(
       (other) =>
         other !== node && world.node(other).up && !world.isCut(node, other) && !world.isCut(other, node),
     ),
-    operations: latestAt(fold, node),
+    operations: latestAt(simulation, node),
   };
 }
 
-function latestAt(fold: Fold, node: NodeId): OperationRecord[] {
+function latestAt(simulation: Simulation, node: NodeId): OperationRecord[] {
   const found: OperationRecord[] = [];
-  const { operations } = fold.world;
+  const { operations } = simulation.world;
   for (let i = operations.length - 1; i >= 0 && found.length < OPERATIONS_MAX; i--) {
     const operation = operations[i];
     if (operation?.node === node) found.push({ ...operation });

@@ -1,6 +1,6 @@
 import type { SideReport } from '../../../../../shared/analysis/situation.ts';
 import { outcomeClassOf, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { sideName } from '../../../text/faults.ts';
 
@@ -12,7 +12,7 @@ export type Tally = Readonly<Record<OutcomeClass, number>>;
  * of operations ten times a second. Starts over when another fold is read.
  */
 export class History {
-  #fold: Fold | null = null;
+  #simulation: Simulation | null = null;
   #seen = 0;
   #last = new Map<NodeId, OperationRecord>();
 
@@ -21,10 +21,10 @@ export class History {
     return this.#last.get(node);
   }
 
-  read(fold: Fold): void {
-    const { operations } = fold.world;
-    if (fold !== this.#fold || operations.length < this.#seen) {
-      this.#fold = fold;
+  read(simulation: Simulation): void {
+    const { operations } = simulation.world;
+    if (simulation !== this.#simulation || operations.length < this.#seen) {
+      this.#simulation = simulation;
       this.#seen = 0;
       this.#last = new Map();
     }
@@ -36,18 +36,18 @@ export class History {
 }
 
 /** The latest operations of everybody, newest first, each copied so that a later outcome shows as a change. */
-export function latest(fold: Fold, count: number): OperationRecord[] {
-  return fold.world.operations
+export function latest(simulation: Simulation, count: number): OperationRecord[] {
+  return simulation.world.operations
     .slice(-count)
     .reverse()
     .map((operation) => ({ ...operation }));
 }
 
 /** How the operations of these nodes since a moment have ended. */
-export function tally(fold: Fold, nodes: readonly NodeId[], since: number): Tally {
+export function tally(simulation: Simulation, nodes: readonly NodeId[], since: number): Tally {
   const among = new Set(nodes);
   const counts = { ok: 0, fail: 0, info: 0, open: 0 };
-  const { operations } = fold.world;
+  const { operations } = simulation.world;
   for (let i = operations.length - 1; i >= 0; i--) {
     const operation = operations[i];
     // Operations are in the order of invocation: before this one all are older.
@@ -76,17 +76,17 @@ export class SideTallies {
     return this.#since;
   }
 
-  read(fold: Fold, sides: readonly SideReport[]): readonly SideTally[] {
+  read(simulation: Simulation, sides: readonly SideReport[]): readonly SideTally[] {
     const key = sides.map((side) => side.nodes.join(' ')).join(' | ');
     if (key !== this.#key) {
-      this.#since = this.#key === null ? 0 : fold.now;
+      this.#since = this.#key === null ? 0 : simulation.now;
       this.#key = key;
     }
     return sides.map((side) => ({
       key: side.nodes.join(' '),
       name: sideName(side),
       groups: side.groups,
-      tally: tally(fold, side.nodes, this.#since),
+      tally: tally(simulation, side.nodes, this.#since),
     }));
   }
 }

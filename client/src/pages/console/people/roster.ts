@@ -1,5 +1,5 @@
 import { outcomeOf, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Person } from '../../../../../shared/wire/watch.ts';
@@ -43,16 +43,16 @@ export type Told = {
 export class Roster {
   #before: readonly RosterRow[] = [];
 
-  read(fold: Fold, told: Told, history: History): readonly RosterRow[] {
+  read(simulation: Simulation, told: Told, history: History): readonly RosterRow[] {
     const people = new Map(told.people.map((person) => [person.node, person]));
     const groups = new Map<NodeId, string>();
-    for (const [name, members] of Object.entries(fold.world.groups)) {
+    for (const [name, members] of Object.entries(simulation.world.groups)) {
       for (const node of members) groups.set(node, name);
     }
-    const leader = fold.world.leader;
-    const rows = fold.header.nodes.map((node, index): RosterRow => {
+    const leader = simulation.world.leader;
+    const rows = simulation.header.nodes.map((node, index): RosterRow => {
       const person = people.get(node);
-      const { up, paused } = fold.world.node(node);
+      const { up, paused } = simulation.world.node(node);
       const last = history.last(node);
       const row: RosterRow = {
         node,

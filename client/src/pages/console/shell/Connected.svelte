@@ -34,7 +34,7 @@
   const desk = $derived(connected.desk);
   /** A slide needs no cluster, so it stays on screen while the next act's recording loads. */
   const isSlideView = $derived(connected.classroom.shownView !== 'controls');
-  const isReady = $derived(desk !== null && (isSlideView || desk.watch.fold !== null));
+  const isReady = $derived(desk !== null && (isSlideView || desk.watch.simulation !== null));
 
   $effect(() => {
     if (status.kind === 'online') key.accept(secret, location);

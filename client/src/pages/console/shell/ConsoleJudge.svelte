@@ -20,7 +20,7 @@
   const entries = $derived(recollection.entriesWith(desk.watch.entries));
 
   function judge(inFull: boolean): void {
-    if (desk.watch.fold !== null) desk.judge.judge(desk.watch.fold, inFull);
+    if (desk.watch.simulation !== null) desk.judge.judge(desk.watch.simulation, inFull);
   }
 
   function promise(promises: Promises): void {
@@ -61,8 +61,8 @@
       {/if}
       <Refused commands={desk.commands} control="promise" />
     {/snippet}
-    {#if judging.judged !== null && desk.watch.fold !== null}
-      {@const { header } = desk.watch.fold}
+    {#if judging.judged !== null && desk.watch.simulation !== null}
+      {@const { header } = desk.watch.simulation}
       <h3>{words.files}</h3>
       <Files
         script={{ header, entries, until: desk.watch.now }}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Fold } from '../../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../../shared/engine/door.ts';
   import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
   import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
   import { exactTime } from '../../../text/format.ts';
@@ -14,17 +14,17 @@
 
   /** The diagram of a class that goes on: it follows the class until somebody looks back, and as soon as asked again. */
   type Props = {
-    readonly fold: Fold;
+    readonly simulation: Simulation;
     readonly watch: Watch;
     readonly past: LivePast;
     readonly picture: Picture;
   };
-  let { fold, watch, past, picture }: Props = $props();
+  let { simulation, watch, past, picture }: Props = $props();
 
   /** The time in view at first, real milliseconds at the pace of the class. */
   const SPAN_MS = 5000;
-  const pace = untrack(() => (watch.fold?.class.pacePerMille ?? 1000) / 1000);
-  const diagram = untrack(() => new Diagram(fold, past, SPAN_MS * pace));
+  const pace = untrack(() => (watch.simulation?.class.pacePerMille ?? 1000) / 1000);
+  const diagram = untrack(() => new Diagram(simulation, past, SPAN_MS * pace));
   const calm = new MediaQuery('prefers-reduced-motion: reduce');
   let at = $state(untrack(() => watch.shown));
 

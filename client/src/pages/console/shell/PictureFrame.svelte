@@ -39,7 +39,7 @@
         sides={desk.watch.situation?.sides ?? []}
         selected={desk.selected}
         interactive={!isOver}
-        isCut={(from: NodeId, to: NodeId) => desk.watch.fold?.world.isCut(from, to) ?? false}
+        isCut={(from: NodeId, to: NodeId) => desk.watch.simulation?.world.isCut(from, to) ?? false}
         onselect={(node: NodeId | null) => desk.select(node)}
         onmove={move}
         onlink={link}

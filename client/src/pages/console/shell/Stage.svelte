@@ -17,7 +17,7 @@
     { value: 'diagram' as const, label: words.title },
     ...(past.length === 0 ? [] : [{ value: 'results' as const, label: actWords.results }]),
   ]);
-  const fold = $derived(desk.watch.fold);
+  const simulation = $derived(desk.watch.simulation);
 </script>
 
 <div class="stage">
@@ -27,13 +27,13 @@
       <PictureFrame {desk} />
     {:else if desk.classroom.panels.stage === 'results'}
       <div class="results"><Results acts={past} /></div>
-    {:else if fold === null || desk.picture === null}
+    {:else if simulation === null || desk.picture === null}
       <p>{consoleWords.notReady}</p>
     {:else}
-      {#key fold}
+      {#key simulation}
         <!-- Should the drawing fail, everything else must go on: the class is running. -->
         <svelte:boundary onerror={(error: unknown) => console.error(error)}>
-          <LiveDiagram {fold} watch={desk.watch} past={desk.past} picture={desk.picture} />
+          <LiveDiagram {simulation} watch={desk.watch} past={desk.past} picture={desk.picture} />
           {#snippet failed()}<p>{consoleWords.pictureFailed}</p>{/snippet}
         </svelte:boundary>
       {/key}

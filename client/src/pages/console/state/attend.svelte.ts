@@ -16,11 +16,11 @@ export function attend(desk: Desk): void {
   );
 
   $effect(() => {
-    const { situation, fold } = desk.watch;
-    if (situation === null || fold === null) return;
+    const { situation, simulation } = desk.watch;
+    if (situation === null || simulation === null) return;
     untrack(() => {
-      desk.judge.look(fold, situation, desk.watch.catchingUp);
-      desk.moments.look(fold, desk.watch.entries);
+      desk.judge.look(simulation, situation, desk.watch.catchingUp);
+      desk.moments.look(simulation, desk.watch.entries);
     });
   });
   $effect(() => {

@@ -74,22 +74,26 @@ export class Desk {
     at: Date.now(),
   }));
   readonly #readFaults = steady(() => {
-    const { fold, entries } = this.watch;
-    return fold === null ? [] : this.#faultList.read(fold, entries);
+    const { simulation, entries } = this.watch;
+    return simulation === null ? [] : this.#faultList.read(simulation, entries);
   });
-  readonly #readGroups = steady(() => (this.watch.fold === null ? [] : groupsOf(this.watch.fold.world)));
+  readonly #readGroups = steady(() =>
+    this.watch.simulation === null ? [] : groupsOf(this.watch.simulation.world),
+  );
   readonly #readOperations = steady(() =>
-    this.watch.fold === null ? [] : latest(this.watch.fold, LISTED_MAX),
+    this.watch.simulation === null ? [] : latest(this.watch.simulation, LISTED_MAX),
   );
   readonly #inspect = steady(() => {
-    const { fold } = this.watch;
-    return fold === null || this.selected === null ? null : inspect(fold, this.selected);
+    const { simulation } = this.watch;
+    return simulation === null || this.selected === null ? null : inspect(simulation, this.selected);
   });
   readonly #readTallies = steady(() => {
-    const { fold, situation } = this.watch;
-    return fold === null || situation === null ? [] : this.#sideTallies.read(fold, situation.sides);
+    const { simulation, situation } = this.watch;
+    return simulation === null || situation === null
+      ? []
+      : this.#sideTallies.read(simulation, situation.sides);
   });
-  readonly #readClass = steady(() => this.watch.fold?.class ?? null);
+  readonly #readClass = steady(() => this.watch.simulation?.class ?? null);
 
   #lastPicture: Picture | null = null;
   /** While the recording comes anew the last picture stays: a blank one would say that the cluster is gone. */
@@ -104,18 +108,18 @@ export class Desk {
   readonly class = $derived.by(() => this.#follow(this.#readClass));
   readonly roster: readonly RosterRow[] = $derived.by(() =>
     this.#follow(() => {
-      if (this.watch.fold === null) return [];
-      this.history.read(this.watch.fold);
-      return this.#roster.read(this.watch.fold, this.#told, this.history);
+      if (this.watch.simulation === null) return [];
+      this.history.read(this.watch.simulation);
+      return this.#roster.read(this.watch.simulation, this.#told, this.history);
     }),
   );
   readonly attendance = $derived(countHere(this.roster));
   readonly leader: NodeId | null = $derived.by(() =>
-    this.#follow(() => this.watch.fold?.world.leader ?? null),
+    this.#follow(() => this.watch.simulation?.world.leader ?? null),
   );
-  readonly system: System | null = $derived.by(() => this.watch.fold?.plan.system ?? null);
-  readonly workload: Workload | null = $derived.by(() => this.watch.fold?.plan.workload ?? null);
-  readonly nodes: readonly NodeId[] = $derived.by(() => this.watch.fold?.header.nodes ?? []);
+  readonly system: System | null = $derived.by(() => this.watch.simulation?.plan.system ?? null);
+  readonly workload: Workload | null = $derived.by(() => this.watch.simulation?.plan.workload ?? null);
+  readonly nodes: readonly NodeId[] = $derived.by(() => this.watch.simulation?.header.nodes ?? []);
   /** Where students join: the address that the wall shows as well. */
   readonly joinUrl: string | null = $derived.by(() => this.watch.joinUrls[0] ?? null);
 
@@ -141,7 +145,7 @@ export class Desk {
         return classroom.isEverywhere;
       },
       translate: (command) =>
-        this.watch.fold === null ? [command] : forEveryCluster(command, this.watch.fold),
+        this.watch.simulation === null ? [command] : forEveryCluster(command, this.watch.simulation),
     });
     this.#stops = [this.watch.follow(connection), this.watch.start()];
   }
@@ -164,9 +168,9 @@ export class Desk {
   /** Has it worked out what this page did not see of the class, where that is anything. */
   recollect(): void {
     const { since, recollection } = this.judge;
-    const { fold } = this.watch;
-    if (since !== null && recollection.recalled === null && fold !== null)
-      void recollection.recall(fold.header.id);
+    const { simulation } = this.watch;
+    if (since !== null && recollection.recalled === null && simulation !== null)
+      void recollection.recall(simulation.header.id);
   }
 
   /** Virtual time from which operations are counted by side. */

@@ -1,5 +1,5 @@
 import type { Entry } from '../../../../../shared/engine/command.ts';
-import type { Fold } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/door.ts';
 import {
   inOrder,
   momentOfLeader,
@@ -32,11 +32,11 @@ export class LiveMoments {
   }
 
   /** Looks at the class as it stands; `entries`: in order, all since some time. */
-  look(fold: Fold, entries: readonly Entry[]): void {
+  look(simulation: Simulation, entries: readonly Entry[]): void {
     const fresh = entries.filter(({ seq }) => seq > this.#seq);
     this.#seq = fresh.at(-1)?.seq ?? this.#seq;
-    this.#found.push(...momentsOf(fresh), ...this.#turns.look(fold));
-    const { leaders, operations } = fold.world;
+    this.#found.push(...momentsOf(fresh), ...this.#turns.look(simulation));
+    const { leaders, operations } = simulation.world;
     const refusal = momentOfRefusal(operations);
     const known = `${this.#found.length} ${leaders.length} ${refusal.length}`;
     if (known === this.#known) return;

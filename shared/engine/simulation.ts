@@ -15,13 +15,13 @@ import type { Header } from './header.ts';
 import { planOf, setupOf } from './setup.ts';
 
 /** A fold as plain data: what a checkpoint keeps. */
-export type FoldState = State & { readonly world: WorldState; readonly class: ClassState };
+export type SimulationState = State & { readonly world: WorldState; readonly class: ClassState };
 
 /**
  * A recording played up to some point: its commands applied to the cluster and the class in order. The
  * server, every screen, the replay and the tests all come to their state by this one way.
  */
-export class Fold {
+export class Simulation {
   readonly header: Header;
   readonly plan: Plan;
   readonly world: World;
@@ -39,7 +39,7 @@ export class Fold {
       this.#seq = 0;
       return;
     }
-    const { seq, world, class: people } = state as FoldState;
+    const { seq, world, class: people } = state as SimulationState;
     freezeShared(setup.protocol, world);
     this.world = World.load(setup, world);
     this.#class = clone(people);
@@ -114,12 +114,12 @@ export class Fold {
     }
   }
 
-  save(): FoldState {
+  save(): SimulationState {
     return { seq: this.#seq, world: this.world.save(), class: this.#class };
   }
 
   /** All of it, to be looked at before the fold goes on: its parts are the fold's own. */
-  get state(): FoldState {
+  get state(): SimulationState {
     return { seq: this.#seq, world: this.world.state, class: this.#class };
   }
 
@@ -130,12 +130,12 @@ export class Fold {
 }
 
 /** The digest of the fold that a state was saved from. */
-export function digestOf({ seq, world, class: lesson }: FoldState): string {
+export function digestOf({ seq, world, class: lesson }: SimulationState): string {
   return digest([seq, digest(world), lesson]);
 }
 
 /** The same in short pieces. The state must stay as it is until then. */
-export function* digestOfInPieces({ seq, world, class: lesson }: FoldState): Generator<void, string> {
+export function* digestOfInPieces({ seq, world, class: lesson }: SimulationState): Generator<void, string> {
   return digest([seq, yield* digestInPieces(world), lesson]);
 }
 

@@ -1,8 +1,8 @@
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Fold } from '../../../shared/engine/door.ts';
-import { foldOf } from '../../../shared/engine/engines.ts';
+import type { Simulation } from '../../../shared/engine/door.ts';
+import { createSimulation } from '../../../shared/engine/engines.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
-import { unpackFold } from '../../../shared/wire/whole.ts';
+import { unpackSimulation } from '../../../shared/wire/whole.ts';
 import { lagOf, type Following } from './follow.ts';
 
 /** A digest that the fold should have once it stands at `now` with everything up to entry `seq` applied. */
@@ -14,8 +14,8 @@ const SLICE = 20;
 const JUMP_MAX_MS = 1000;
 
 /** A fold of a recording that is still being written: entries and permission to go on come bit by bit. */
-export class LiveFold {
-  readonly fold: Fold;
+export class LiveSimulation {
+  readonly simulation: Simulation;
   /** All entries since the state that the fold began with. */
   readonly entries: Entry[] = [];
   /** The fold contradicted the server. */
@@ -27,7 +27,7 @@ export class LiveFold {
 
   /** Throws HeaderError when the recording names what this page does not know, and RangeError for a state that does not fit it. */
   constructor({ header, state, entries, now }: ServerPayload<'recording'>) {
-    this.fold = state === null ? foldOf(header) : unpackFold(header, state);
+    this.simulation = state === null ? createSimulation(header) : unpackSimulation(header, state);
     this.#ceiling = now;
     this.add(entries);
   }
@@ -40,7 +40,7 @@ export class LiveFold {
   /** Takes entries in order; those it has already are left out. False when one is missing. */
   add(entries: readonly Entry[]): boolean {
     for (const entry of entries) {
-      const next = (this.entries.at(-1)?.seq ?? this.fold.seq) + 1;
+      const next = (this.entries.at(-1)?.seq ?? this.simulation.seq) + 1;
       if (entry.seq < next) continue;
       if (entry.seq > next) return false;
       this.entries.push(entry);
@@ -52,8 +52,8 @@ export class LiveFold {
 
   allow(now: number, digest: string | null): void {
     this.#ceiling = Math.max(this.#ceiling, now);
-    const seq = this.entries.at(-1)?.seq ?? this.fold.seq;
-    if (digest !== null && now >= this.fold.now) this.#checks.push({ now, seq, digest });
+    const seq = this.entries.at(-1)?.seq ?? this.simulation.seq;
+    if (digest !== null && now >= this.simulation.now) this.#checks.push({ now, seq, digest });
   }
 
   /** The time of the latest command that should show at once; 0 when there is none. */
@@ -68,12 +68,12 @@ export class LiveFold {
 
   /** Folds up to a time, as far as it gets before `isTired`. False when it did not get there. */
   advance(target: number, isTired: () => boolean): boolean {
-    while (this.fold.now < target || this.#isDue(target)) {
+    while (this.simulation.now < target || this.#isDue(target)) {
       const check = this.#checks[0];
-      const stop = Math.min(target, this.fold.now + SLICE, check?.now ?? Infinity);
-      this.#foldTo(Math.max(stop, this.fold.now), check);
-      if (check !== undefined && this.fold.now >= check.now) this.#compare(check);
-      if (isTired()) return this.fold.now >= target;
+      const stop = Math.min(target, this.simulation.now + SLICE, check?.now ?? Infinity);
+      this.#replayTo(Math.max(stop, this.simulation.now), check);
+      if (check !== undefined && this.simulation.now >= check.now) this.#compare(check);
+      if (isTired()) return this.simulation.now >= target;
     }
     return true;
   }
@@ -86,21 +86,21 @@ export class LiveFold {
     return check !== undefined && check.now <= target;
   }
 
-  #foldTo(stop: number, check: Check | undefined): void {
+  #replayTo(stop: number, check: Check | undefined): void {
     for (;;) {
       const entry = this.entries[this.#applied];
       if (entry === undefined || entry.at > stop) break;
       // An entry after the digest at its very time is not part of it.
       if (check !== undefined && entry.seq > check.seq) break;
-      this.fold.apply(entry);
+      this.simulation.apply(entry);
       this.#applied++;
     }
-    if (stop > this.fold.now) this.fold.advance(stop);
+    if (stop > this.simulation.now) this.simulation.advance(stop);
   }
 
   #compare(check: Check): void {
     this.#checks.shift();
-    const isComparable = this.fold.now === check.now && this.fold.seq === check.seq;
-    if (isComparable && this.fold.digest() !== check.digest) this.disagrees = true;
+    const isComparable = this.simulation.now === check.now && this.simulation.seq === check.seq;
+    if (isComparable && this.simulation.digest() !== check.digest) this.disagrees = true;
   }
 }

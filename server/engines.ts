@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { Engine } from '../shared/engine/door.ts';
+import type { Engine } from '../shared/engine/api.ts';
 import { addEngine, missingEngine } from '../shared/engine/engines.ts';
 import type { Header } from '../shared/engine/header.ts';
 import { adopt, type Released } from '../shared/engine/released.ts';

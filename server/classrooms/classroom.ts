@@ -10,7 +10,7 @@ import { StudentSessions } from './actions/student-sessions.ts';
 import { Acts } from './acts/acts.ts';
 import { Attendance } from './acts/attendance.ts';
 import { CurrentAct } from './acts/current-act.ts';
-import { Entrance } from './acts/entrance.ts';
+import { JoinService } from './acts/join-service.ts';
 import type { SeatedCluster } from './acts/seated-cluster.ts';
 import { Tallies } from './acts/tallies.ts';
 import type { ClassroomDeps } from './classroom-deps.ts';
@@ -45,7 +45,7 @@ export class Classroom {
   readonly #onlookers = new Onlookers();
   readonly #background: Background;
   readonly #acts: Acts;
-  readonly #entrance: Entrance;
+  readonly #joinService: JoinService;
   readonly #attendance: Attendance;
   readonly #lessons: LessonControl;
   readonly #goals: Goals;
@@ -70,9 +70,9 @@ export class Classroom {
       onBegin: (next) => this.#onActStarted(next),
       onGrow: (added) => this.#onClusterAdded(added),
     });
-    const entrance = new Entrance(roster, history, acts, seated);
+    const joinService = new JoinService(roster, history, acts, seated);
     this.#acts = acts;
-    this.#entrance = entrance;
+    this.#joinService = joinService;
 
     this.#background = new Background(clock);
     const grader = new Grader(store, this.#background);
@@ -105,10 +105,10 @@ export class Classroom {
     this.screenSessions = screenSessions;
     lessons.start();
 
-    const attendance = new Attendance({ roster, acts, act, entrance, clock, log });
+    const attendance = new Attendance({ roster, acts, act, joinService, clock, log });
     this.#attendance = attendance;
     this.studentSessions = new StudentSessions({
-      ...{ act, history, entrance, attendance, screens },
+      ...{ act, history, joinService, attendance, screens },
       nodesMax: nodesMax.classroom,
     });
     this.studentActions = new StudentActions({ sessions: this.studentSessions, lessons, polls });
@@ -192,7 +192,7 @@ export class Classroom {
       tallies: this.#tallies,
       onWall: this.screenSessions.wallClusters,
       isPodiumShown: this.screenSessions.isPodiumShown,
-      waiting: () => this.#entrance.waiting,
+      waiting: () => this.#joinService.waiting,
       joinUrls: () => this.#joinUrls(),
       isInstructorHere: () => this.#onlookers.instructors > 0,
       owner: name === null ? null : { name, killable: this.#deps.killServer !== null },

@@ -2,7 +2,7 @@ import { Checkpointer, entryLine, headerLine, type Recording } from '../../share
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import { patch } from '../../shared/base/delta.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import type { Simulation, State } from '../../shared/engine/door.ts';
+import type { Simulation, State } from '../../shared/engine/api.ts';
 import { engineOf, createSimulation } from '../../shared/engine/engines.ts';
 import { HeaderError, type Header } from '../../shared/engine/header.ts';
 import { Replay } from '../../shared/recording/replay.ts';

@@ -1,7 +1,7 @@
 import type { Delta } from '../../shared/base/delta.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { Replay, ReplayError } from '../../shared/recording/replay.ts';
-import type { Simulation } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import { sleep, type Clock } from '../clock.ts';

@@ -1,6 +1,6 @@
 import type { Delta } from '../../shared/base/delta.ts';
 import type { Entry } from '../../shared/engine/command.ts';
-import type { Simulation } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Clock } from '../clock.ts';
 import type { Connection } from './seats/audience.ts';

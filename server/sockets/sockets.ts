@@ -8,7 +8,7 @@ import type { Log } from '../log.ts';
 import { isOwnPage, pageAddress } from './admission.ts';
 import { HELD_MS } from './arrivals.ts';
 import { SocketConnection } from './connection.ts';
-import { Doorway, type WaitingLine } from './doorway.ts';
+import { HandshakeQueue, type WaitingLine } from './handshake-queue.ts';
 import type { Admitted, Gateway, Transport } from './gateway.ts';
 import type { SocketGauge } from './gauge.ts';
 import { jsonParser } from './json-parser.ts';
@@ -66,7 +66,7 @@ export function socketTransport(listen: Listen, parts: SocketParts): Transport {
 
 function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
   const { config, clock } = parts;
-  const doorway = new Doorway((request) => addressOf(request, config.TRUSTED_PROXIES));
+  const handshakes = new HandshakeQueue((request) => addressOf(request, config.TRUSTED_PROXIES));
   const own = config.PUBLIC_URL === undefined ? [] : [new URL(config.PUBLIC_URL).origin];
   const allowed = [...own, ...config.ALLOWED_ORIGINS];
   const io = listen({
@@ -96,7 +96,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
   });
   limitFragments(io);
   io.engine.on('connection', (line: Line) => {
-    doorway.entered(line, line.request);
+    handshakes.entered(line, line.request);
     line.on('packetCreate', ({ data }) => parts.gauge.wrote(typeof data === 'string' ? data.length : 0));
   });
 
@@ -123,7 +123,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
   io.on('connection', (socket) => {
     const admission = admissions.get(socket);
     if (admission === undefined) return void socket.disconnect(true);
-    doorway.left(socket.conn);
+    handshakes.left(socket.conn);
     const session = gateway.attach(admission, {
       connect: (mayShow) => new SocketConnection(socket, clock, parts.gauge, mayShow),
       pageAddress: pageAddress(socket.request),

@@ -1,5 +1,5 @@
 import { lookUp } from '../base/table.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 
 export type Account = {

@@ -1,7 +1,7 @@
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
-import type { Simulation, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { kindsByHand } from '../systems/system.ts';

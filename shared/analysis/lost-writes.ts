@@ -1,6 +1,6 @@
 import { lostWrites } from '../checker/losses.ts';
 import { heldBy } from './observation.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { keptForOthers } from './copies.ts';
 import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations } from '../sim/operation.ts';

@@ -3,7 +3,7 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { ScoredSide, Stretch } from '../checker/scorecard.ts';
 import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import type { Header } from '../engine/header.ts';
 import { looksAt } from '../recording/looks.ts';
 import type { Recording } from '../recording/recording.ts';

@@ -1,6 +1,6 @@
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import type { Simulation, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';

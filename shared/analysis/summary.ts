@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import { lostWrites } from '../checker/losses.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';

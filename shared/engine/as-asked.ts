@@ -1,5 +1,5 @@
 import type { Command } from './command.ts';
-import type { Simulation } from './door.ts';
+import type { Simulation } from './api.ts';
 
 /** Another system has other options: an operation that it refuses with them is asked without. */
 export function asAsked(simulation: Pick<Simulation, 'refuse'>, command: Command): Command {

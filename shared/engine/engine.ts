@@ -1,6 +1,6 @@
 import { SYSTEMS } from '../systems/index.ts';
 import { WORKLOADS } from '../workloads/index.ts';
-import type { Engine } from './door.ts';
+import type { Engine } from './api.ts';
 import { digestOf, digestOfInPieces, Simulation, type SimulationState } from './simulation.ts';
 import { handOver } from './hand-over.ts';
 import { ENGINE_NUMBER } from './number.ts';

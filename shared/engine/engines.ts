@@ -1,4 +1,4 @@
-import type { Engine, Simulation, Plan, State } from './door.ts';
+import type { Engine, Simulation, Plan, State } from './api.ts';
 import { engine } from './engine.ts';
 import { HeaderError, type Header } from './header.ts';
 import { playedBy, RELEASED } from './released.ts';

@@ -1,7 +1,7 @@
 import type { OperationRecord, OperationRequest } from '../sim/operation.ts';
 import type { WorldState } from '../sim/state.ts';
 import { asAsked } from './as-asked.ts';
-import type { Simulation as AnySimulation, Replaced } from './door.ts';
+import type { Simulation as AnySimulation, Replaced } from './api.ts';
 import { Simulation, type SimulationState } from './simulation.ts';
 import type { Header } from './header.ts';
 

@@ -1,4 +1,4 @@
-import type { Engine } from './door.ts';
+import type { Engine } from './api.ts';
 import { RELEASED, type Released } from './released/index.ts';
 
 export { RELEASED, type Released };

@@ -7,7 +7,7 @@ import { unpackMirror, type SeatMirror } from '../sim/seat.ts';
 import { resolveKnobs, type Knobs, type RunnableSystem } from '../systems/system.ts';
 import { definitionOf } from '../workloads/definition.ts';
 import type { Workload } from '../workloads/workload.ts';
-import type { Choice, PackedSeat, Plan } from './door.ts';
+import type { Choice, PackedSeat, Plan } from './api.ts';
 
 /** The code that the nodes of one class run on. A phone has loaded that of its own class and no other. */
 export type Parts = {

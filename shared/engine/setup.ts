@@ -17,7 +17,7 @@ import { definitionOf } from '../workloads/definition.ts';
 import { driverFor } from '../workloads/driver.ts';
 import { findWorkload, WORKLOADS } from '../workloads/index.ts';
 import type { Workload } from '../workloads/workload.ts';
-import type { Choice, Plan } from './door.ts';
+import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
 import { planWith, type Parts } from './seated.ts';
 

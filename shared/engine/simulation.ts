@@ -10,7 +10,7 @@ import type { WorldState } from '../sim/state.ts';
 import { World } from '../sim/world.ts';
 import { refuseRequest } from '../workloads/request.ts';
 import { Command, type ClassCommand, type Entry } from './command.ts';
-import type { ClassState, Plan, SeatState, State } from './door.ts';
+import type { ClassState, Plan, SeatState, State } from './api.ts';
 import type { Header } from './header.ts';
 import { planOf, setupOf } from './setup.ts';
 

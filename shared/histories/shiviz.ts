@@ -1,4 +1,4 @@
-import type { Plan } from '../engine/door.ts';
+import type { Plan } from '../engine/api.ts';
 import { unreachable } from '../base/assert.ts';
 import { keysOf, type Table } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';

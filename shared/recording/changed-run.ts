@@ -1,5 +1,5 @@
 import type { TimelineEvent } from '../sim/timeline.ts';
-import type { Simulation, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/api.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { asAsked } from '../engine/as-asked.ts';
 

@@ -1,7 +1,7 @@
 import { unreachable } from '../base/assert.ts';
 import { canonical } from '../base/json.ts';
 import type { TimelineEvent } from '../sim/timeline.ts';
-import type { Plan } from '../engine/door.ts';
+import type { Plan } from '../engine/api.ts';
 
 /** The first instant at which two runs differ: what happened in each, in words; null where nothing did. */
 export type Difference = { readonly at: number; readonly was: string | null; readonly now: string | null };

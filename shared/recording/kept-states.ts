@@ -1,6 +1,6 @@
 import { patch } from '../base/delta.ts';
 import type { Checkpoint } from './codec.ts';
-import type { State } from '../engine/door.ts';
+import type { State } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Recording } from './recording.ts';
 

@@ -4,7 +4,7 @@ import { atOnce, cloneInPieces } from '../base/pieces.ts';
 import { provenDifference } from '../base/proven-difference.ts';
 import type { Checkpoint, Line } from './codec.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Simulation, State } from '../engine/door.ts';
+import type { Simulation, State } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 

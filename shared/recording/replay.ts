@@ -1,5 +1,5 @@
 import type { Entry } from '../engine/command.ts';
-import type { Simulation, State } from '../engine/door.ts';
+import type { Simulation, State } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Checkpoint } from './codec.ts';
 import { KeptStates, type KeptState } from './kept-states.ts';

@@ -2,7 +2,7 @@ import { hasMembership } from '../systems/system.ts';
 import { Run, type Skipped } from './changed-run.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { firstDifference, type Difference } from './first-difference.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { looksAt } from './looks.ts';

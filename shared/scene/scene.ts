@@ -1,4 +1,4 @@
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { condense } from './condense.ts';
 import type { Note, Scene, SceneOptions } from './model.ts';
 import { NetworkPicture } from './network.ts';

@@ -1,6 +1,6 @@
 import { copiesOf, type Copy } from '../analysis/copies.ts';
 import { lookUp } from '../base/table.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import type { Traffic } from '../sim/command.ts';
 import {
   dataOperations,

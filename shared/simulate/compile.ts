@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { below, draw, streamSeed } from '../base/random.ts';
 import { keysOf } from '../base/table.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Plan } from '../engine/door.ts';
+import type { Plan } from '../engine/api.ts';
 import { currentEngine, planOf } from '../engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../engine/header.ts';
 import { FORMAT_VERSION } from '../recording/codec.ts';

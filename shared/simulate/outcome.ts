@@ -4,7 +4,7 @@ import type { Leadership } from '../sim/ledger.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { DataView } from '../sim/protocol.ts';
 import type { LossCause } from '../sim/timeline.ts';
-import type { Simulation, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/api.ts';
 
 /** How a run went, as the command-line programs print it. docs/reference/formats.md describes it. */
 export type RunOutcome = {

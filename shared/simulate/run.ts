@@ -1,5 +1,5 @@
 import type { Entry } from '../engine/command.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import {
   CHECKPOINT_EVERY,

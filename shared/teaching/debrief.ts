@@ -1,7 +1,7 @@
 import { traceDamage, type Finding } from '../analysis/trace-damage.ts';
 import { keysOf } from '../base/table.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../scene/scene.ts';

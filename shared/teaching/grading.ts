@@ -4,7 +4,7 @@ import { atOnce, flatMapInPieces } from '../base/pieces.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
-import type { Simulation, World } from '../engine/door.ts';
+import type { Simulation, World } from '../engine/api.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { find, modelsWithin, needsJudgement, type Evidence, type Runs } from './facts.ts';
 import { examine, type Examination } from '../analysis/judge.ts';

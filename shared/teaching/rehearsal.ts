@@ -1,7 +1,7 @@
 import { Observation } from '../analysis/observation.ts';
 import { assess } from '../analysis/situation.ts';
 import { keysOf, type Table } from '../base/table.ts';
-import type { Simulation } from '../engine/door.ts';
+import type { Simulation } from '../engine/api.ts';
 import { currentEngine, createSimulation } from '../engine/engines.ts';
 import { looksAt } from '../recording/looks.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';

@@ -8,7 +8,7 @@ import type { FlatInputs } from './frame.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
-import type { PackedSeat } from '../engine/door.ts';
+import type { PackedSeat } from '../engine/api.ts';
 
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
 

@@ -1,5 +1,5 @@
 import { difference, patch, type Delta } from '../base/delta.ts';
-import type { Simulation, State } from '../engine/door.ts';
+import type { Simulation, State } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 

@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import Door from '../../client/src/pages/console/shell/Door.svelte';
+import AccessError from '../../client/src/pages/console/shell/AccessError.svelte';
 import { refusalText } from '../../client/src/text/refusals.ts';
 
 const closed = { recording: '2026-01-01-abcdefgh', obstacle: { kind: 'damaged', line: 7 } } as const;
 
 test('a class that cannot go on is not called ended: the console says why, and leads to its replay', () => {
-  render(Door, { why: 'ended', code: 'ABC-DEF', closed });
+  render(AccessError, { why: 'ended', code: 'ABC-DEF', closed });
   expect(screen.getByRole('heading').textContent).toBe('This class can’t be resumed');
   expect(screen.getByText(/damaged at line 7\. Restore 2026-01-01-abcdefgh\.jsonl/)).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Open the replay' }).getAttribute('href')).toContain(

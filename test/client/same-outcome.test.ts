@@ -18,7 +18,7 @@ import { requestLinesOf } from '../../client/src/pages/wall/request-lines.ts';
 import RequestLines from '../../client/src/pages/wall/RequestLines.svelte';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
 import { valuesOf, valuesText } from '../../shared/describe/values.ts';
-import type { Simulation } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
 import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
 import { adopt, RELEASED, type Released } from '../../shared/engine/released.ts';
 import { endOf } from '../../shared/recording/recording.ts';

@@ -1,4 +1,4 @@
-import type { Choice } from '../../shared/engine/door.ts';
+import type { Choice } from '../../shared/engine/api.ts';
 import { flatten } from '../../shared/wire/frame.ts';
 import type { ClientEventName, ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
 import { packMirror } from '../../shared/sim/seat.ts';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { buildEngine } from '../../scripts/support/engine/build.ts';
 import { readEngine } from '../../server/engines.ts';
-import type { Engine } from '../../shared/engine/door.ts';
+import type { Engine } from '../../shared/engine/api.ts';
 import { engine } from '../../shared/engine/engine.ts';
 import { RELEASED } from '../../shared/engine/released.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';

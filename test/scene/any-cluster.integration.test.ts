@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bringEngine } from '../../server/engines.ts';
-import type { Simulation } from '../../shared/engine/door.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';

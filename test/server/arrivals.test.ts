@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { LAST_WORD_MS } from '../../server/sockets/connection.ts';
-import { Doorway } from '../../server/sockets/doorway.ts';
+import { HandshakeQueue } from '../../server/sockets/handshake-queue.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -115,15 +115,15 @@ describe('a flood over ever new connections gains nothing', () => {
 });
 
 test('silent connections do not keep newcomers out: the oldest of them goes', () => {
-  const doorway = new Doorway(() => '192.0.2.1');
+  const handshakes = new HandshakeQueue(() => '192.0.2.1');
   const request = {} as IncomingMessage;
   const closed: number[] = [];
   const lines = Array.from({ length: 1600 }, (_, i) =>
     Object.assign(new EventEmitter(), { close: () => closed.push(i) }),
   );
-  for (const line of lines) doorway.entered(line, request);
-  expect(doorway.waiting).toBe(1500);
+  for (const line of lines) handshakes.entered(line, request);
+  expect(handshakes.waiting).toBe(1500);
   expect(closed).toEqual(Array.from({ length: 100 }, (_, i) => i));
   for (const line of lines) line.emit('close');
-  expect(doorway.waiting).toBe(0);
+  expect(handshakes.waiting).toBe(0);
 });

@@ -1,4 +1,4 @@
-import type { Simulation, Mirror } from '../../shared/engine/door.ts';
+import type { Simulation, Mirror } from '../../shared/engine/api.ts';
 import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
 import type { ServerPayload } from '../../shared/wire/events.ts';
 import { unpackSimulation } from '../../shared/wire/whole.ts';

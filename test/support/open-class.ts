@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { LiveSimulation } from '../../client/src/live/live-simulation.ts';
 import { readEngine } from '../../server/engines.ts';
-import type { Mirror } from '../../shared/engine/door.ts';
+import type { Mirror } from '../../shared/engine/api.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
 import type { ServerPayload } from '../../shared/wire/events.ts';

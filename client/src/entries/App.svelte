@@ -23,7 +23,7 @@
       case 'join': {
         const code = route.code;
         // One key for all codes: a code that is typed at the door must not empty the form beside it.
-        return show('join', { code }, (await import('../pages/student/join/Entrance.svelte')).default);
+        return show('join', { code }, (await import('../pages/student/join/JoinPage.svelte')).default);
       }
       case 'screen': {
         const code = route.code;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { router } from '../ui/router.svelte.ts';
-  import Entrance from '../pages/student/join/Entrance.svelte';
+  import JoinPage from '../pages/student/join/JoinPage.svelte';
   import LiveRegion from '../ui/LiveRegion.svelte';
 
   /** The student's page by itself. Every other address belongs to the other page, which the server has. */
@@ -9,6 +9,6 @@
   });
 </script>
 
-{#if router.route.name === 'join'}<Entrance code={router.route.code} />{/if}
+{#if router.route.name === 'join'}<JoinPage code={router.route.code} />{/if}
 
 <LiveRegion />

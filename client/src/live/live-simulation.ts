@@ -1,5 +1,5 @@
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import { createSimulation } from '../../../shared/engine/engines.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';

@@ -1,5 +1,5 @@
 import { assess, type Situation } from '../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';

@@ -1,6 +1,6 @@
 import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation, World } from '../../../shared/engine/door.ts';
+import type { Simulation, World } from '../../../shared/engine/api.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';
 import type { NodeInput } from '../../../shared/sim/node.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';

@@ -1,7 +1,7 @@
 import { unreachable } from '../../../shared/base/assert.ts';
 import { equal } from '../../../shared/base/json.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Flap, Traffic } from '../../../shared/sim/command.ts';
 import type { Fault, Links, Quality } from '../../../shared/sim/faults.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';

@@ -1,5 +1,5 @@
 import { assess, type SideReport, type Situation } from '../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import { sideName } from '../text/faults.ts';
 import { turningWords as words } from '../text/moments.ts';
 import type { Moment } from './key-moments.ts';

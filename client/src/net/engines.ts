@@ -1,4 +1,4 @@
-import type { Engine } from '../../../shared/engine/door.ts';
+import type { Engine } from '../../../shared/engine/api.ts';
 import { adopt, type Released } from '../../../shared/engine/released.ts';
 import { serverPath } from '../ui/server-path.ts';
 

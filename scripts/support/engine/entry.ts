@@ -1,4 +1,4 @@
-import type { Engine } from '../../../shared/engine/door.ts';
+import type { Engine } from '../../../shared/engine/api.ts';
 import { engine } from '../../../shared/engine/engine.ts';
 
 /** Where the file of a released engine begins: it leaves the engine where whoever loads the file finds it. */

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { engine } from '../../../shared/engine/engine.ts';
 import { buildEngine } from './build.ts';
-import { doorTypes } from './door-types.ts';
+import { apiTypes } from './api-types.ts';
 import { recordSystems } from './record-systems.ts';
 
 const root = path.join(import.meta.dirname, '../../..');
@@ -12,7 +12,7 @@ const root = path.join(import.meta.dirname, '../../..');
 export async function freezeEngine(): Promise<string> {
   const bundle = await buildEngine();
   writeFileSync(path.join(root, `client/public/engines/${engine.number}.js`), bundle, { flag: 'wx' });
-  writeFileSync(path.join(root, `shared/engine/released/${engine.number}.d.ts`), doorTypes());
+  writeFileSync(path.join(root, `shared/engine/released/${engine.number}.d.ts`), apiTypes());
   recordSystems(path.join(root, 'test/fixtures/golden'), engine);
   return createHash('sha256').update(bundle).digest('hex');
 }

@@ -1,5 +1,5 @@
 import { createSimulation } from '../../../shared/engine/engines.ts';
-import type { World } from '../../../shared/engine/door.ts';
+import type { World } from '../../../shared/engine/api.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
 import type { Script, Step } from '../../../shared/simulate/script.ts';

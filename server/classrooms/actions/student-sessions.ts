@@ -3,7 +3,7 @@ import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { Entrance, Joined } from '../acts/entrance.ts';
+import type { JoinService, Joined } from '../acts/join-service.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Screens } from '../views/screens.ts';
@@ -19,7 +19,7 @@ export type Seat = {
 export interface StudentSessionsDeps {
   readonly act: CurrentAct;
   readonly history: ActHistory;
-  readonly entrance: Entrance;
+  readonly joinService: JoinService;
   readonly attendance: Attendance;
   readonly screens: Screens;
   /** The server's limit for all clusters of an act together. */
@@ -43,9 +43,9 @@ export class StudentSessions {
 
   /** Seats a new student. Throws StoreError. */
   async join(connection: Connection, ref: string, name: string | null): Promise<Joined> {
-    const { act, entrance } = this.#deps;
+    const { act, joinService } = this.#deps;
     act.wake();
-    const joined = await entrance.join(connection, ref, name);
+    const joined = await joinService.join(connection, ref, name);
     const seat = joined.ok ? this.seatOf(joined.person, connection) : null;
     if (seat === null) return joined;
     this.publish(seat);

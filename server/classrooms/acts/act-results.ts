@@ -1,5 +1,5 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import { readInPieces } from '../../../shared/recording/read.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';

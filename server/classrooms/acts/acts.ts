@@ -1,6 +1,6 @@
 import { belongingOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import { hasStandingFault } from '../../../shared/teaching/grading.ts';

@@ -5,7 +5,7 @@ import { StoreError } from '../../stores/store.ts';
 import type { Roster } from '../state/roster.ts';
 import type { Acts } from './acts.ts';
 import type { CurrentAct } from './current-act.ts';
-import type { Entrance } from './entrance.ts';
+import type { JoinService } from './join-service.ts';
 
 const MINUTE_MS = 60_000;
 /** Longer than a phone sleeps during one lecture, and shorter than the time until the next. */
@@ -16,7 +16,7 @@ export interface AttendanceDeps {
   readonly roster: Roster;
   readonly acts: Acts;
   readonly act: CurrentAct;
-  readonly entrance: Entrance;
+  readonly joinService: JoinService;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -39,12 +39,12 @@ export class Attendance {
 
   /** A student is connecting. Returns false if they have no seat and cannot be given one right now. */
   async arrive(person: PersonId): Promise<boolean> {
-    const { act, entrance, clock } = this.#deps;
+    const { act, joinService, clock } = this.#deps;
     this.#arrived.add(person);
     // A check that is under way may be about to free this seat.
     if (this.#isOverdue(person)) await this.#checking;
     try {
-      return act.seatOf(person) !== null || (await entrance.readmit(person, Math.round(clock.wall())));
+      return act.seatOf(person) !== null || (await joinService.readmit(person, Math.round(clock.wall())));
     } catch (error) {
       if (error instanceof StoreError) return false;
       throw error;

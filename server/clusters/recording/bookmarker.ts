@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { State } from '../../../shared/engine/door.ts';
+import type { State } from '../../../shared/engine/api.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';

@@ -1,5 +1,5 @@
 import { stringifyInPieces } from '../../../shared/base/pieces.ts';
-import type { Simulation, State } from '../../../shared/engine/door.ts';
+import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import type { Checkpointer, Moment } from '../../../shared/recording/recording.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { TokenBucket } from '../../limits.ts';

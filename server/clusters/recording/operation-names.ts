@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import { operationId, type NodeId } from '../../../shared/sim/operation.ts';
 
 /** How many of the latest references can be asked for. */

@@ -1,5 +1,5 @@
 import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import { contentOf } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';

@@ -1,4 +1,4 @@
-import type { Simulation, PackedSeat } from '../../../shared/engine/door.ts';
+import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import type { Simulation } from '../../../shared/engine/door.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 
 /** Gives away the bots' nodes: the preferred ones first, then where the group has fewest students, then in the order of the nodes. */

@@ -2,7 +2,7 @@ import { impossible, unreachable } from '../../../../shared/base/assert.ts';
 import type { NodeInput } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Flight, TimelineEvent } from '../../../../shared/sim/timeline.ts';
-import type { World } from '../../../../shared/engine/door.ts';
+import type { World } from '../../../../shared/engine/api.ts';
 import { lookOf } from '../stage/cluster/message-look.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
 import { Lineage } from './lineage.ts';

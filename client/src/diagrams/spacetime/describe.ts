@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';

@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Bars } from './bars.ts';
 import { coneOf } from './causality.ts';

@@ -1,4 +1,4 @@
-import type { World } from '../../../../shared/engine/door.ts';
+import type { World } from '../../../../shared/engine/api.ts';
 import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
 import type { Span, SpanWhat } from './chunk.ts';

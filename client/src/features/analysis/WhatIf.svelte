@@ -1,7 +1,7 @@
 <script lang="ts">
   import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
   import type { Entry } from '../../../../shared/engine/command.ts';
-  import type { Simulation } from '../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../shared/engine/api.ts';
   import { NO_CHANGE, type Change } from '../../../../shared/recording/what-if.ts';
   import { engineOf } from '../../../../shared/engine/engines.ts';
   import { FaultList } from '../../moments/faults.ts';

@@ -6,7 +6,7 @@ import { keysOf } from '../../../../shared/base/table.ts';
 import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
 import { judge, type JudgedRun, type RunJudgement } from '../../../../shared/analysis/judge.ts';
 import { heldBy, observe } from '../../../../shared/analysis/observation.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 

@@ -3,7 +3,7 @@ import { atOnce } from '../../../../shared/base/pieces.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../../shared/checker/scorecard.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import { Judging, type Bench } from './judging.svelte.ts';
 import type { LiveNews } from './live-run.ts';
 import { groupsIn } from './judged-run.ts';

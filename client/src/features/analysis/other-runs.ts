@@ -4,7 +4,7 @@ import { judge, type RunJudgement, type Verdict } from '../../../../shared/analy
 import { Observation, observe } from '../../../../shared/analysis/observation.ts';
 import { assess } from '../../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Skipped } from '../../../../shared/recording/changed-run.ts';
 import type { Difference } from '../../../../shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';

@@ -2,7 +2,7 @@
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import { consoleWords } from './words.ts';
   import { InstructorKey } from '../../net/instructor-key.ts';
-  import Door from './shell/Door.svelte';
+  import AccessError from './shell/AccessError.svelte';
   import Connected from './shell/Connected.svelte';
 
   /** The instructor's door: whoever has the room's key comes to its console. */
@@ -25,9 +25,9 @@
 <svelte:window {onhashchange} />
 
 {#if code === null || key === null}
-  <Door why="no-room" code={typed} />
+  <AccessError why="no-room" code={typed} />
 {:else if secret === null}
-  <Door why="no-key" {code} onkey={(given: string) => (pasted = given)} />
+  <AccessError why="no-key" {code} onkey={(given: string) => (pasted = given)} />
 {:else}
   {#key secret}<Connected {code} {key} {secret} onkey={(given: string) => (pasted = given)} />{/key}
 {/if}

@@ -15,7 +15,7 @@ export const consoleWords = {
   pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
   opening: 'Opening the classroom…',
   unreachable: 'Can’t reach the server. Retrying…',
-  door: {
+  accessError: {
     noSecretTitle: 'This page is for the instructor',
     noSecret:
       'This browser doesn’t have the instructor key for this room. Open the private link you were given when you opened the classroom.',

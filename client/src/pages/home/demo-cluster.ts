@@ -1,5 +1,5 @@
 import type { Command } from '../../../../shared/engine/command.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import { createSimulation } from '../../../../shared/engine/engines.ts';
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 

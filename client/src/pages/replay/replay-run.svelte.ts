@@ -1,5 +1,5 @@
 import { assess, type Situation } from '../../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '../../../../shared/recording/replay.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';

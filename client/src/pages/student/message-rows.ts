@@ -1,5 +1,5 @@
 import { unreachable } from '../../../../shared/base/assert.ts';
-import type { Plan } from '../../../../shared/engine/door.ts';
+import type { Plan } from '../../../../shared/engine/api.ts';
 import type { MirrorEvent } from '../../../../shared/sim/timeline.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 

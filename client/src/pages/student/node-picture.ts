@@ -1,5 +1,5 @@
 import { lookUp } from '../../../../shared/base/table.ts';
-import type { Mirror } from '../../../../shared/engine/door.ts';
+import type { Mirror } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';

@@ -1,5 +1,5 @@
 import { membersOf } from '../../../../shared/sim/members.ts';
-import type { Choice, Mirror, PackedSeat } from '../../../../shared/engine/door.ts';
+import type { Choice, Mirror, PackedSeat } from '../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { playedBy } from '../../../../shared/engine/released.ts';
 import { SeatedNode } from '../../../../shared/engine/seated.ts';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../../shared/engine/door.ts';
+import type { Mirror } from '../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
 import { unflatten } from '../../../../shared/wire/frame.ts';

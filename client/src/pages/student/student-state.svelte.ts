@@ -38,7 +38,7 @@ export class StudentState {
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
   readonly #ref = newReference();
-  #atDoor = $state(false);
+  #isJoining = $state(false);
   #lostSeat = $state(false);
   #waiting = $state(false);
   #stopped = false;
@@ -51,7 +51,7 @@ export class StudentState {
     // The last view of a class that has ended stays there to be read.
     const stays = this.ended && this.seat.picture !== null;
     if (kind === 'gone' && !stays) return 'gone';
-    if (this.#atDoor) return 'door';
+    if (this.#isJoining) return 'door';
     if (kind === 'refused' && !stays) return 'gone';
     return this.seat.picture === null ? 'resuming' : 'seated';
   });
@@ -60,7 +60,7 @@ export class StudentState {
   constructor(code: string, token: SeatToken, open = openConnection) {
     this.code = code;
     this.#token = token;
-    this.#atDoor = token.value === null;
+    this.#isJoining = token.value === null;
     this.#tab = token.isShared ? new SeatTab(code) : null;
     this.#connection = open(code, STUDENT_EVENTS, async () => {
       if (token.value !== null && (await this.#tab?.takeIfFree()) === false) return null;
@@ -78,7 +78,7 @@ export class StudentState {
     this.lesson = new LessonActivity(this.#connection, this.seat);
     this.turns = new Turns(this.#connection);
     this.#connection.on('seat', () => {
-      this.#atDoor = false;
+      this.#isJoining = false;
       this.#hasSeat = true;
     });
     this.#connection.onStatus((status) => {
@@ -176,7 +176,7 @@ export class StudentState {
   /** The seat is no more: the next connection asks for a new one. */
   forget(): void {
     this.#token.value = null;
-    this.#atDoor = true;
+    this.#isJoining = true;
   }
 
   stop(): void {

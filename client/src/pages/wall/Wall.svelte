@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Simulation } from '../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../shared/engine/api.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
   import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';

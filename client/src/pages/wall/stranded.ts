@@ -1,5 +1,5 @@
 import type { SideReport, Situation } from '../../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import { wallWords as words } from './words.ts';
 
 /** A side, or the part of one whose nodes do not hear its leader. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { World } from '../../../../../shared/engine/door.ts';
+import type { World } from '../../../../../shared/engine/api.ts';
 import type { Header } from '../../../../../shared/engine/header.ts';
 import type { GroupPicture } from './groups.ts';
 

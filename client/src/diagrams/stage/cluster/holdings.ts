@@ -1,7 +1,7 @@
 import { copiesOf, openingValue } from '../../../../../shared/analysis/copies.ts';
 import { canonical } from '../../../../../shared/base/json.ts';
 import { keysOf } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
 import { systemFor } from '../../../../../shared/systems/system.ts';

@@ -1,6 +1,6 @@
 import type { Flight, LossCause, TimelineEvent } from '../../../../../shared/sim/timeline.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { World } from '../../../../../shared/engine/door.ts';
+import type { World } from '../../../../../shared/engine/api.ts';
 import { lookOf, type MessageLook } from './message-look.ts';
 
 /** A message as it is drawn on its way. Times are display milliseconds: they stop while the run stands. */

@@ -1,5 +1,5 @@
 import { keysOf, type Table } from '../../../../../shared/base/table.ts';
-import type { Simulation, World } from '../../../../../shared/engine/door.ts';
+import type { Simulation, World } from '../../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundlePicture } from './bundles.ts';
 import { groupsOf, type GroupPicture } from './groups.ts';

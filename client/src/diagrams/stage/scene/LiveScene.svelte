@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Simulation } from '../../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../../shared/engine/api.ts';
   import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
   import type { ViewChoice } from './view-choice.ts';
   import ScenePicture from './ScenePicture.svelte';

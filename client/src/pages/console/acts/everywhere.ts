@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { Side } from '../../../../../shared/sim/command.ts';
 import type { Cut, Links } from '../../../../../shared/sim/faults.ts';
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { currentEngine } from '../../../../../shared/engine/engines.ts';
 import { hasMembership } from '../../../../../shared/systems/system.ts';
 import { CLUSTERS_MAX, type ClusterNews, type Overflow } from '../../../../../shared/wire/classroom.ts';

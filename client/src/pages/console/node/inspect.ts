@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { DataView } from '../../../../../shared/sim/protocol.ts';
 

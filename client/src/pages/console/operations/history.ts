@@ -1,6 +1,6 @@
 import type { SideReport } from '../../../../../shared/analysis/situation.ts';
 import { outcomeClassOf, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { sideName } from '../../../text/faults.ts';
 

@@ -1,5 +1,5 @@
 import { outcomeOf, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Person } from '../../../../../shared/wire/watch.ts';

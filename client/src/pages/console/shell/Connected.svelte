@@ -5,7 +5,7 @@
   import { fetchQuestions } from '../../../net/questions.ts';
   import { connectConsole } from '../state/connect.svelte.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
-  import Door from './Door.svelte';
+  import AccessError from './AccessError.svelte';
   import Views from './Views.svelte';
   import Gone from './Gone.svelte';
   import PodiumBar from './PodiumBar.svelte';
@@ -59,9 +59,9 @@
   <SystemBanner {connection} />
   {#if status.kind === 'refused'}
     {#if status.reason === 'not-allowed'}
-      <Door why="wrong-key" {code} {onkey} />
+      <AccessError why="wrong-key" {code} {onkey} />
     {:else if status.reason === 'no-room' || status.reason === 'ended' || status.reason === 'reload'}
-      <Door why={status.reason} {code} closed={status.closed} replay={desk?.recording ?? null} />
+      <AccessError why={status.reason} {code} closed={status.closed} replay={desk?.recording ?? null} />
     {/if}
   {:else if !isReady && status.kind !== 'gone'}
     <p class="opening">

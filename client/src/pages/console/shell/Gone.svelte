@@ -21,7 +21,9 @@
   <Plug size={22} aria-hidden="true" />
   <p>{text}</p>
   {#if reason === 'ended' && recording !== null}
-    <Button size="s" href={pathOf({ name: 'replay', id: recording })}>{consoleWords.door.replay}</Button>
+    <Button size="s" href={pathOf({ name: 'replay', id: recording })}
+      >{consoleWords.accessError.replay}</Button
+    >
   {:else if reason === 'superseded' || reason === 'flooding'}
     <Button size="s" onclick={reconnect}>{words.reopen}</Button>
   {/if}

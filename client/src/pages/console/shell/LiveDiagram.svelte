@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Simulation } from '../../../../../shared/engine/door.ts';
+  import type { Simulation } from '../../../../../shared/engine/api.ts';
   import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
   import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
   import { exactTime } from '../../../text/format.ts';

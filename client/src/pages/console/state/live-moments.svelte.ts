@@ -1,5 +1,5 @@
 import type { Entry } from '../../../../../shared/engine/command.ts';
-import type { Simulation } from '../../../../../shared/engine/door.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import {
   inOrder,
   momentOfLeader,

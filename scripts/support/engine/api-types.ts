@@ -4,19 +4,19 @@ import ts from 'typescript';
 const root = path.join(import.meta.dirname, '../../..');
 
 /**
- * Everything that `shared/engine/door.ts` says, as one file of types without imports: what released engines promise
+ * Everything that `shared/engine/api.ts` says, as one file of types without imports: what released engines promise
  * stays written down when today's types grow.
  */
-export function doorTypes(): string {
-  const door = path.join(root, 'shared/engine/door.ts');
+export function apiTypes(): string {
+  const api = path.join(root, 'shared/engine/api.ts');
   const config = ts.readConfigFile(path.join(root, 'tsconfig.json'), (file) => ts.sys.readFile(file));
   const { options } = ts.parseJsonConfigFileContent(config.config, ts.sys, root);
-  const program = ts.createProgram([door], options);
-  const source = program.getSourceFile(door);
+  const program = ts.createProgram([api], options);
+  const source = program.getSourceFile(api);
   const engine = source?.statements.find(
     (statement) => isNamed(statement) && statement.name.text === 'Engine',
   );
-  if (engine === undefined) throw new Error(`${door}: has no Engine`);
+  if (engine === undefined) throw new Error(`${api}: has no Engine`);
   return new Writer(program.getTypeChecker()).write(engine as Named);
 }
 

@@ -38,7 +38,7 @@
   const codeError = $derived.by(() => {
     if (code !== null && room === null) return t.badCode;
     if (student === null) return null;
-    return doorError(student.connection.status, student.code);
+    return joinError(student.connection.status, student.code);
   });
 
   const isClosed = $derived.by(() => {
@@ -46,7 +46,7 @@
     return status?.kind === 'refused' && status.reason === 'ended';
   });
 
-  function doorError(status: ConnectionStatus, at: string): string | null {
+  function joinError(status: ConnectionStatus, at: string): string | null {
     if (status.kind === 'refused') {
       // Somebody with a seat has no wrong code.
       if (status.reason === 'no-room')

@@ -14,7 +14,7 @@ export type WaitingLine = object & {
  * Everybody who stands in the door. When it is full, whoever has stood there longest without a word goes, and not the
  * newcomer: a browser says who it is within a moment, and silent connections must not keep a school out.
  */
-export class Doorway {
+export class HandshakeQueue {
   readonly #addressOf: (request: IncomingMessage) => string;
   /** By address, in the order in which they came. */
   readonly #waiting = new Map<WaitingLine, string>();

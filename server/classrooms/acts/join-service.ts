@@ -19,7 +19,7 @@ const GONE = refusal('no-seat', 'the browser disconnected while joining');
 const TAKEN_AWAY = refusal('no-seat', 'the seat was released while joining');
 
 /** Where students come in and are given a seat: that of a bot, or what the instructor has chosen where there is none. */
-export class Entrance {
+export class JoinService {
   readonly #roster: Roster;
   readonly #history: ActHistory;
   readonly #acts: Acts;

@@ -25,7 +25,7 @@
   };
   let { why, code, onkey, closed, replay: known = null }: Props = $props();
 
-  const words = consoleWords.door;
+  const words = consoleWords.accessError;
   const room = $derived(parseRoomCode(code));
   const obstacle = $derived(closed?.obstacle ?? null);
   const replay = $derived(known ?? closed?.recording ?? null);

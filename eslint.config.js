@@ -117,7 +117,7 @@ export default defineConfig(
       'no-restricted-syntax': [
         'error',
         {
-          selector: 'SpreadElement > Identifier[name="ambient"]',
+          selector: 'SpreadElement > Identifier[name="env"]',
           message: 'Name its members: a spread makes every step of a replica up to three times as slow.',
         },
       ],

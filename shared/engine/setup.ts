@@ -19,7 +19,7 @@ import { findWorkload, WORKLOADS } from '../workloads/index.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
-import { planWith, type Parts } from './seated.ts';
+import { planWith, type NodeComponents } from './seated.ts';
 
 /** What a header stands for. Throws HeaderError, also for a member that only a later engine knows. */
 export function planOf(header: Header): Plan {
@@ -27,7 +27,7 @@ export function planOf(header: Header): Plan {
 }
 
 /** The code that the nodes of a class run. Throws HeaderError. */
-export function partsOf(choice: Choice): Parts {
+export function partsOf(choice: Choice): NodeComponents {
   const system = systemOf(choice);
   const workload = workloadOf(choice);
   return { system, workload, driver: driverFor(system, workload) };
@@ -44,7 +44,7 @@ export function setupOf(header: Header): Setup {
   };
 }
 
-function partsAndKnobs(header: Header): [Parts, Knobs] {
+function partsAndKnobs(header: Header): [NodeComponents, Knobs] {
   const parts = partsOf(header);
   const known = new Set(header.nodes);
   for (const [name, members] of groupsOf(header)) {

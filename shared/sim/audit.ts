@@ -1,7 +1,7 @@
 import { assert } from '../base/assert.ts';
 import { digest } from '../base/digest.ts';
 import type { NodeState } from './node.ts';
-import type { Ambient, Effects, Input, Protocol, Shape } from './protocol.ts';
+import type { StepEnvironment, Effects, Input, Protocol, Shape } from './protocol.ts';
 
 let every = 0;
 
@@ -19,11 +19,11 @@ export function step(
   protocol: Protocol,
   node: NodeState,
   input: Input<Shape>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): Effects<Shape> {
-  if (every === 0 || node.inputs % every !== 0) return protocol.step(node.replica, input, ambient);
+  if (every === 0 || node.inputs % every !== 0) return protocol.step(node.replica, input, env);
   const before = digest(protocol.durable(node.replica));
-  const effects = protocol.step(node.replica, input, ambient);
+  const effects = protocol.step(node.replica, input, env);
   const isSame = effects.saves || digest(protocol.durable(node.replica)) === before;
   assert(isSame, `${node.id}: the durable state changed without a save (${input.kind})`);
   return effects;

@@ -2,8 +2,8 @@ import { assert } from '../base/assert.ts';
 import { clone } from '../base/json.ts';
 import { step } from './audit.ts';
 import { DECISION_WINDOW, type Decision, type Move, type OpenDecision } from './decision.ts';
-import type { Deciding, NodeDefinition, NodeHost, NodeState, Queued } from './node.ts';
-import type { Ambient, Input, Output, Shape } from './protocol.ts';
+import type { PendingDecision, NodeDefinition, NodeHost, NodeState, Queued } from './node.ts';
+import type { StepEnvironment, Input, Output, Shape } from './protocol.ts';
 
 /** The replica timer that closes an open decision. No protocol has a timer of this name. */
 const DECISION_TIMER = '#decision';
@@ -45,7 +45,7 @@ export class ByHandStep {
     this.#at = at;
   }
 
-  take(input: Input<Shape>, { now, random }: Ambient): readonly Output<Shape>[] {
+  take(input: Input<Shape>, { now, random }: StepEnvironment): readonly Output<Shape>[] {
     const node = this.#node;
     const { deciding } = node;
     if (deciding === undefined) this.#queue = [{ input, random }];
@@ -55,7 +55,7 @@ export class ByHandStep {
     return this.#outputs;
   }
 
-  #close({ open, now, answers, queue }: Deciding): void {
+  #close({ open, now, answers, queue }: PendingDecision): void {
     delete this.#node.deciding;
     this.#queue = queue;
     this.#isOverloaded = queue.length > QUEUE_MAX;
@@ -82,8 +82,8 @@ export class ByHandStep {
     const { protocol } = this.#definition;
     const mayStop = !this.#isOverloaded && protocol.mayDecide?.(node.replica, first.input) === true;
     const trial = mayStop ? { ...node, replica: clone(node.replica) } : node;
-    const ambient = { now, random: first.random, choose };
-    const { outputs } = step(protocol, trial, first.input, ambient);
+    const env = { now, random: first.random, choose };
+    const { outputs } = step(protocol, trial, first.input, env);
     const [next] = unanswered;
     if (next !== undefined && mayStop) {
       const open = { ...next, id: idOf(next), due: this.#at + DECISION_WINDOW, chosen: null };

@@ -1,6 +1,6 @@
 import { assert, impossible, unreachable } from '../base/assert.ts';
 import { draw, streamSeed } from '../base/random.ts';
-import { Agenda, timerKey, type AgendaItem, type Delivery } from './agenda.ts';
+import { EventQueue, timerKey, type QueuedEvent, type Delivery } from './event-queue.ts';
 import type { NetworkCommand } from './faults.ts';
 import { Ledger } from './ledger.ts';
 import { Network } from './network.ts';
@@ -23,7 +23,7 @@ const INSTANT_EVENTS_PER_LINK = 20;
 export class Cluster {
   readonly setup: Setup;
   readonly network: Network;
-  readonly agenda: Agenda;
+  readonly eventQueue: EventQueue;
   readonly ledger = new Ledger();
   readonly transport: Transport;
   readonly slots: readonly Slot[];
@@ -45,9 +45,9 @@ export class Cluster {
     this.#index = new Map(setup.nodes.map((node, index) => [node, index]));
     this.#seeds = setup.nodes.map((node) => streamSeed(setup.seed, node));
     this.slots = setup.nodes.map((id, index) => ({ node: createNode(setup, id), index, backlog: [] }));
-    this.agenda = new Agenda(setup.nodes.length);
+    this.eventQueue = new EventQueue(setup.nodes.length);
     this.network = new Network(setup.nodes, setup.groups, setup.network, setup.protocol.channel, setup.seed);
-    this.transport = new Transport(setup, this.network, this.agenda, this.ledger);
+    this.transport = new Transport(setup, this.network, this.eventQueue, this.ledger);
     this.#host = this.#createHost();
   }
 
@@ -68,7 +68,7 @@ export class Cluster {
   }
 
   /** Lets one thing from the agenda happen. */
-  run(item: AgendaItem): void {
+  run(item: QueuedEvent): void {
     this.#countInstant(item.at);
     this.now = item.at;
     this.ledger.counts.events++;
@@ -135,7 +135,7 @@ export class Cluster {
       nodes: this.slots.map(({ node, backlog }) => ({ node, backlog })),
       network: this.network.save(this.now),
       streams: this.transport.save(),
-      agenda: this.agenda.save(),
+      agenda: this.eventQueue.save(),
       ledger: this.ledger.save(),
     };
   }
@@ -151,7 +151,7 @@ export class Cluster {
     });
     this.network.load(state.network);
     this.transport.load(state.streams);
-    this.agenda.load(state.agenda);
+    this.eventQueue.load(state.agenda);
     this.ledger.load(state.ledger);
   }
 
@@ -227,13 +227,13 @@ export class Cluster {
         if (!Number.isSafeInteger(after) || after < 0)
           impossible(`${node.id} sets timer ${timer} to ${after}`);
         this.#changedTimers?.add(timerKey(owner, timer));
-        this.agenda.setTimer(this.#acting, owner, timer, this.now + after);
+        this.eventQueue.setTimer(this.#acting, owner, timer, this.now + after);
       },
       cancelTimer: (_, owner, timer) => {
         this.#changedTimers?.add(timerKey(owner, timer));
-        this.agenda.cancelTimer(this.#acting, owner, timer);
+        this.eventQueue.cancelTimer(this.#acting, owner, timer);
       },
-      cancelAllTimers: (_, owner) => this.agenda.cancelAllTimers(this.#acting, owner),
+      cancelAllTimers: (_, owner) => this.eventQueue.cancelAllTimers(this.#acting, owner),
       mark: (node, mark) => {
         this.ledger.mark(node.id, mark, this.now);
         this.observe?.({ kind: 'mark', at: this.now, node: node.id, mark });

@@ -1,4 +1,4 @@
-import type { Ambient, Config } from './protocol.ts';
+import type { StepEnvironment, Config } from './protocol.ts';
 import type { NodeId, Operation, Outcome } from './operation.ts';
 
 /** The types of one driver; request and reply are its protocol's. */
@@ -35,7 +35,7 @@ export type DriverOutput<D extends DriverShape> =
  */
 export interface Driver<D extends DriverShape = DriverShape> {
   init(config: Config<D['knobs']>): D['state'];
-  step(state: D['state'], input: DriverInput<D>, ambient: Ambient): DriverOutput<D>[];
+  step(state: D['state'], input: DriverInput<D>, env: StepEnvironment): DriverOutput<D>[];
   /**
    * True for a client that goes on when the server of its own node is killed: it is told `disconnected` then, and again for
    * each request that nobody takes. Any other one ends with the server.

@@ -46,7 +46,7 @@ export type NodeState = {
   /** Those of them that were a person's choices; absent while there were none. */
   choices?: number;
   /** Present while the replica waits for a decision. */
-  deciding?: Deciding;
+  deciding?: PendingDecision;
   /** Messages sent; numbers them. */
   sent: number;
   /** Operations invoked; numbers them. */
@@ -63,7 +63,7 @@ export type NodeState = {
 export type Queued = { readonly input: Input<Shape>; readonly random: number };
 
 /** A replica that is stopped at a decision. */
-export type Deciding = {
+export type PendingDecision = {
   open: OpenDecision;
   /** The node's clock at the first attempt: a rerun must arrive at the same decisions. */
   readonly now: number;

@@ -109,7 +109,7 @@ export type MarkName =
   | 'decision';
 
 /** Supplied by the world with each input. */
-export interface Ambient {
+export interface StepEnvironment {
   /** The node's own clock, virtual milliseconds: true time plus the node's skew. */
   readonly now: number;
   /** A fresh uint32. More are derived from it with `draw(random, i)`. */
@@ -216,7 +216,7 @@ export interface Protocol<P extends Shape = Shape> {
   readonly electionTimer?: P['timer'];
   /** The state before `start`: fresh when `durable` is null, recovered otherwise. `durable` may be kept. */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
-  step(state: P['state'], input: Input<P>, ambient: Ambient): Effects<P>;
+  step(state: P['state'], input: Input<P>, env: StepEnvironment): Effects<P>;
   /** True if a step with this input may reach `choose`. Only such a step can be stopped, at the cost of copying the state. */
   mayDecide?(state: P['state'], input: Input<P>): boolean;
   /** The part of the state that is on disk, and left by a crash. A step that changes it says `saves`. */

@@ -1,4 +1,4 @@
-import type { AgendaState } from './agenda.ts';
+import type { EventQueueState } from './event-queue.ts';
 import type { LedgerState } from './ledger.ts';
 import type { NetworkState } from './network.ts';
 import type { NodeInput, NodeState } from './node.ts';
@@ -18,7 +18,7 @@ export type ClusterState = {
   readonly nodes: readonly { readonly node: NodeState; readonly backlog: readonly NodeInput[] }[];
   readonly network: NetworkState;
   readonly streams: StreamsState;
-  readonly agenda: AgendaState;
+  readonly agenda: EventQueueState;
   readonly ledger: LedgerState;
 };
 

@@ -1,4 +1,4 @@
-import type { Delivery } from './agenda.ts';
+import type { Delivery } from './event-queue.ts';
 
 /** The first pause of a stream that stood: Linux' least timeout of 0.2 s, and the way there and back. Milliseconds. */
 const FIRST_PAUSE_MS = 210;

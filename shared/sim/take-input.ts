@@ -9,7 +9,7 @@ import {
   type Body,
 } from './node.ts';
 import { operationId, type NodeId, type Operation, type OperationRequest } from './operation.ts';
-import { Turn } from './turn.ts';
+import { NodeStep } from './node-step.ts';
 
 /** Lets a node take one input. `at` is true virtual time, `random` the input's draw. */
 export function takeInput(
@@ -26,10 +26,10 @@ export function takeInput(
       start(definition, node, at, random, host);
       return;
     case 'arrival':
-      arrive(new Turn(definition, node, at, random, host), input.from, input.body);
+      arrive(new NodeStep(definition, node, at, random, host), input.from, input.body);
       return;
     case 'timer': {
-      const turn = new Turn(definition, node, at, random, host);
+      const turn = new NodeStep(definition, node, at, random, host);
       if (input.owner === 'replica') turn.replica({ kind: 'timer', timer: input.timer });
       else turn.driver({ kind: 'timer', timer: input.timer });
       turn.settle();
@@ -42,7 +42,7 @@ export function takeInput(
       recordChoice(node, input.option);
       return;
     case 'crash':
-      new Turn(definition, node, at, random, host).crash(input);
+      new NodeStep(definition, node, at, random, host).crash(input);
       return;
     case 'pause':
       node.paused = true;
@@ -82,7 +82,7 @@ function start(
   node.replica = definition.protocol.init(config, node.durable);
   if (!hasClient) node.driver = definition.driver.init(config);
   node.durable = null;
-  const turn = new Turn(definition, node, at, random, host);
+  const turn = new NodeStep(definition, node, at, random, host);
   turn.replica({ kind: 'start' });
   if (!hasClient) turn.driver({ kind: 'start' });
   turn.settle();
@@ -103,12 +103,12 @@ function operate(
     return;
   }
   node.pending.push(operation.id);
-  const turn = new Turn(definition, node, at, random, host);
+  const turn = new NodeStep(definition, node, at, random, host);
   turn.driver({ kind: 'operation', operation });
   turn.settle();
 }
 
-function arrive(turn: Turn, from: NodeId, body: Body): void {
+function arrive(turn: NodeStep, from: NodeId, body: Body): void {
   switch (body.kind) {
     case 'message':
       turn.replica({ kind: 'message', from, message: body.message });

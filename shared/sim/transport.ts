@@ -1,4 +1,4 @@
-import type { Agenda, Delivery, Retry } from './agenda.ts';
+import type { EventQueue, Delivery, Retry } from './event-queue.ts';
 import type { Traffic } from './command.ts';
 import { ConnectionRules } from './connection-rules.ts';
 import type { Ledger } from './ledger.ts';
@@ -15,17 +15,17 @@ import type { Flight, LossCause, TimelineEvent, Waiting } from './timeline.ts';
 export class Transport {
   readonly #setup: Setup;
   readonly #network: Network;
-  readonly #agenda: Agenda;
+  readonly #eventQueue: EventQueue;
   readonly #ledger: Ledger;
   readonly #streams: Streams;
   readonly #rules: ConnectionRules;
 
   observe: ((event: TimelineEvent) => void) | null = null;
 
-  constructor(setup: Setup, network: Network, agenda: Agenda, ledger: Ledger) {
+  constructor(setup: Setup, network: Network, eventQueue: EventQueue, ledger: Ledger) {
     this.#setup = setup;
     this.#network = network;
-    this.#agenda = agenda;
+    this.#eventQueue = eventQueue;
     this.#ledger = ledger;
     this.#streams = new Streams(setup.nodes.length, setup.protocol.streams?.waitingMax);
     this.#rules = new ConnectionRules(setup);
@@ -50,7 +50,7 @@ export class Transport {
     }
     // TCP sorts out what the network has doubled.
     const copies = fate.length > 1 && this.#rules.laneOf(body) !== null ? fate.slice(0, 1) : fate;
-    for (const at of copies) this.#agenda.deliver(this.#leave(from, to, number, body, now, at));
+    for (const at of copies) this.#eventQueue.deliver(this.#leave(from, to, number, body, now, at));
   }
 
   /** True if a message that is due comes through; false if the network has it, or has lost it. */
@@ -99,7 +99,7 @@ export class Transport {
         continue;
       }
       const sent = { ...delivery, at: this.#network.arrival(from, to, delivery.number, at) };
-      this.#agenda.deliver(sent);
+      this.#eventQueue.deliver(sent);
       if (this.observe !== null) this.observe({ kind: 'resent', at, flight: this.#flight(sent) });
     }
   }
@@ -167,7 +167,7 @@ export class Transport {
         waits: true as const,
       })),
     );
-    return [...this.#agenda.deliveries().map((delivery) => this.#flight(delivery)), ...waiting];
+    return [...this.#eventQueue.deliveries().map((delivery) => this.#flight(delivery)), ...waiting];
   }
 
   waiting(): Waiting[] {
@@ -229,7 +229,7 @@ export class Transport {
   }
 
   #schedule({ retryAt, from, to, lane }: Stalled): void {
-    this.#agenda.retry({ kind: 'retry', at: retryAt, from, to, lane });
+    this.#eventQueue.retry({ kind: 'retry', at: retryAt, from, to, lane });
   }
 
   #hold(stalled: Stalled, delivery: Delivery, now: number): void {

@@ -160,7 +160,11 @@ export class World {
   advance(until: number): void {
     const cluster = this.#cluster;
     assert(until >= cluster.now, `time would go back from ${cluster.now} to ${until}`);
-    for (let item = cluster.agenda.next(until); item !== undefined; item = cluster.agenda.next(until)) {
+    for (
+      let item = cluster.eventQueue.next(until);
+      item !== undefined;
+      item = cluster.eventQueue.next(until)
+    ) {
       cluster.run(item);
     }
     cluster.now = until;
@@ -168,7 +172,7 @@ export class World {
 
   /** Lets the next event happen, whenever it is due. False when nothing is left. */
   stepEvent(): boolean {
-    const item = this.#cluster.agenda.next(Number.MAX_SAFE_INTEGER);
+    const item = this.#cluster.eventQueue.next(Number.MAX_SAFE_INTEGER);
     if (item !== undefined) this.#cluster.run(item);
     return item !== undefined;
   }

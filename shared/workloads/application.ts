@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts';
 import { lookUp, type Table } from '../base/table.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../sim/driver.ts';
 import type { Operation, OperationKind, Outcome } from '../sim/operation.ts';
-import type { Ambient } from '../sim/protocol.ts';
+import type { StepEnvironment } from '../sim/protocol.ts';
 import { play, type Native, type Program } from './program.ts';
 
 /** Programs by the operation they carry out. */
@@ -25,8 +25,8 @@ export function withApplication(driver: Driver, programs: Programs, native: Nati
     describeRequest: (request) => driver.describeRequest(request),
     describeReply: (reply) => driver.describeReply(reply),
     init: (config): ApplicationState => ({ driver: driver.init(config), open: {} }),
-    step: (state, input, ambient) =>
-      new Application(driver, programs, native, state as ApplicationState, ambient).take(input),
+    step: (state, input, env) =>
+      new Application(driver, programs, native, state as ApplicationState, env).take(input),
   };
 }
 
@@ -36,15 +36,21 @@ class Application {
   readonly #programs: Programs;
   readonly #native: Native;
   readonly #state: ApplicationState;
-  readonly #ambient: Ambient;
+  readonly #environment: StepEnvironment;
   readonly #outputs: DriverOutput<DriverShape>[] = [];
 
-  constructor(driver: Driver, programs: Programs, native: Native, state: ApplicationState, ambient: Ambient) {
+  constructor(
+    driver: Driver,
+    programs: Programs,
+    native: Native,
+    state: ApplicationState,
+    env: StepEnvironment,
+  ) {
     this.#driver = driver;
     this.#programs = programs;
     this.#native = native;
     this.#state = state;
-    this.#ambient = ambient;
+    this.#environment = env;
   }
 
   take(input: DriverInput<DriverShape>): DriverOutput<DriverShape>[] {
@@ -57,7 +63,7 @@ class Application {
 
   /** Tells the driver, and hands the answers to what a program asked back to the program. */
   #tell(input: DriverInput<DriverShape>): void {
-    for (const output of this.#driver.step(this.#state.driver, input, this.#ambient)) {
+    for (const output of this.#driver.step(this.#state.driver, input, this.#environment)) {
       const asker = output.kind === 'finish' ? askerOf(output.id) : null;
       if (output.kind !== 'finish' || asker === null) {
         this.#outputs.push(output);

@@ -90,8 +90,8 @@ test('a leak is found: a draw out of one generator for all nodes', () => {
   const toy = toySetup({ nodes: 6, beatMs: 90, idleMs: 150 });
   const leaky = (): Setup => {
     let shared = 0;
-    const step: Setup['protocol']['step'] = (state, input, ambient) => {
-      const { saves, outputs } = toy.protocol.step(state, input, ambient);
+    const step: Setup['protocol']['step'] = (state, input, env) => {
+      const { saves, outputs } = toy.protocol.step(state, input, env);
       const late = outputs.map((output) => {
         return output.kind === 'set-timer' ? { ...output, after: output.after + (++shared % 3) } : output;
       });

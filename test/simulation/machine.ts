@@ -31,7 +31,7 @@ export class Machine {
   #now = 0;
   #dateAhead = 0;
   #order = 0;
-  readonly #agenda: Event[] = [];
+  readonly #eventQueue: Event[] = [];
   readonly #trace: Hash = createHash('md5');
   #undigested = '';
   readonly #notes: string[] = [];
@@ -67,7 +67,7 @@ export class Machine {
   }
 
   at(delay: number, task: () => void): void {
-    push(this.#agenda, { at: this.#now + delay, order: this.#order++, task });
+    push(this.#eventQueue, { at: this.#now + delay, order: this.#order++, task });
   }
 
   wait(ms: number): Promise<void> {
@@ -95,7 +95,7 @@ export class Machine {
   /** Lets things happen, one after the other, until `isOver`. Everything that one sets off is done before the next. */
   async run(isOver: () => boolean): Promise<void> {
     while (!isOver()) {
-      const next = pop(this.#agenda);
+      const next = pop(this.#eventQueue);
       if (next === undefined) return;
       this.#now = Math.max(this.#now, next.at);
       this.events++;

@@ -21,12 +21,12 @@ export function checkedProtocol(protocol: Protocol, counts: ContractCounts): Pro
       agree(copy(state), state, 'the state is not plain data');
       return state;
     },
-    step(state, input, ambient) {
+    step(state, input, env) {
       counts.steps++;
       const twin = copy(state);
       const before = digest(protocol.durable(state));
-      const { saves, outputs } = protocol.step(state, freeze(input), freeze(ambient));
-      const again = protocol.step(twin, copy(input), ambient);
+      const { saves, outputs } = protocol.step(state, freeze(input), freeze(env));
+      const again = protocol.step(twin, copy(input), env);
       agree(
         { saves, outputs },
         { saves: again.saves, outputs: again.outputs },
@@ -51,11 +51,11 @@ export function checkedProtocol(protocol: Protocol, counts: ContractCounts): Pro
 export function checkedDriver(driver: Driver, counts: ContractCounts): Driver {
   return {
     ...driver,
-    step(state, input, ambient) {
+    step(state, input, env) {
       counts.driverSteps++;
       const twin = copy(state);
-      const outputs = driver.step(state, freeze(input), freeze(ambient));
-      agree(outputs, driver.step(twin, copy(input), ambient), `the driver did other things (${input.kind})`);
+      const outputs = driver.step(state, freeze(input), freeze(env));
+      agree(outputs, driver.step(twin, copy(input), env), `the driver did other things (${input.kind})`);
       agree(state, twin, `the driver left another state (${input.kind})`);
       agree(copy(state), state, "the driver's state is not plain data");
       freeze(outputs);

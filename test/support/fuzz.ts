@@ -228,8 +228,8 @@ export function watch(world: World, invariants: Invariants): () => void {
 function countingMarks(protocol: Protocol, count: (mark: Mark) => void): Protocol {
   return {
     ...protocol,
-    step(state, input, ambient) {
-      const effects = protocol.step(state, input, ambient);
+    step(state, input, env) {
+      const effects = protocol.step(state, input, env);
       for (const output of effects.outputs) if (output.kind === 'mark') count(output.mark);
       return effects;
     },

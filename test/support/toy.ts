@@ -2,7 +2,14 @@ import { below } from '../../shared/base/random.ts';
 import type { ClusterCommand } from '../../shared/sim/command.ts';
 import type { Driver, DriverOutput, DriverShape } from '../../shared/sim/driver.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
-import type { Ambient, Input, Output, Protocol, Shape, StreamsOf } from '../../shared/sim/protocol.ts';
+import type {
+  StepEnvironment,
+  Input,
+  Output,
+  Protocol,
+  Shape,
+  StreamsOf,
+} from '../../shared/sim/protocol.ts';
 import type { Setup } from '../../shared/sim/setup.ts';
 
 /**
@@ -50,9 +57,9 @@ export function toyProtocol(
       hellos: 0,
       notes: [],
     }),
-    step(state, input, ambient) {
+    step(state, input, env) {
       const isPut = input.kind === 'request' && input.request.kind === 'put';
-      return { saves: isPut, outputs: outputsOf(state, input, ambient) };
+      return { saves: isPut, outputs: outputsOf(state, input, env) };
     },
     durable: ({ value }) => ({ value }),
     view: (state) => ({
@@ -76,7 +83,11 @@ function toyStreams(lanes: number): StreamsOf<ToyShape> {
   };
 }
 
-function outputsOf(state: ToyState, input: Input<ToyShape>, { now, random }: Ambient): Output<ToyShape>[] {
+function outputsOf(
+  state: ToyState,
+  input: Input<ToyShape>,
+  { now, random }: StepEnvironment,
+): Output<ToyShape>[] {
   const peers = state.nodes.filter((node) => node !== state.self);
   const tell = (type: 'hello' | 'value', count: number, text: string): Output<ToyShape>[] =>
     peers.map((to) => ({ kind: 'send', to, message: { type, count, text } }));

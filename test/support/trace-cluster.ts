@@ -193,14 +193,14 @@ export class TraceCluster {
     return node;
   }
 
-  #ambient(): { now: number; random: number } {
+  #environment(): { now: number; random: number } {
     return { now: this.#now, random: this.#random ?? draw(1, this.#draws++) };
   }
 
   #stepReplica(id: NodeId, input: Input<Shape>): void {
     const { protocol } = this.#subject;
     const { replica } = this.#node(id);
-    const { saves, outputs } = protocol.step(replica, input, this.#ambient());
+    const { saves, outputs } = protocol.step(replica, input, this.#environment());
     if (saves) {
       this.#disks.set(id, JSON.parse(JSON.stringify(protocol.durable(replica))));
       this.#detail(`${id} persists`);
@@ -209,7 +209,7 @@ export class TraceCluster {
   }
 
   #stepDriver(id: NodeId, input: DriverInput<DriverShape>): void {
-    const outputs = this.#subject.driver.step(this.#node(id).driver, input, this.#ambient());
+    const outputs = this.#subject.driver.step(this.#node(id).driver, input, this.#environment());
     for (const output of outputs) this.#carryOutDriver(id, output);
   }
 

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
-import { close } from '../common/turn.ts';
+import { close } from '../common/step-context.ts';
 import type { Message } from './messages.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 import type { CassandraKnobs, CassandraShape } from './types.ts';
 
 const GOSSIP = 0;
@@ -23,8 +23,8 @@ export const connections: StreamsOf<CassandraShape> = {
 };
 
 /** A node that is taken for dead is connected to anew, if there is anything to say to it (StorageService.java, onDead). */
-export function interrupt(turn: Turn, node: NodeId): void {
-  for (const connection of [GOSSIP, REQUESTS, STREAMING]) close(turn, node, connection);
+export function interrupt(ctx: StepContext, node: NodeId): void {
+  for (const connection of [GOSSIP, REQUESTS, STREAMING]) close(ctx, node, connection);
 }
 
 function lane({ kind }: Message): number {

@@ -2,8 +2,18 @@ import { lookUp } from '../../base/table.ts';
 import { shardName } from './columns.ts';
 import { blockFor, type Consistency } from './consistency.ts';
 import { rowOf } from './storage.ts';
-import { setTimer } from '../common/turn.ts';
-import { begin, endWork, isAlive, nextId, nextTimestamp, replicasOf, send, tell, type Turn } from './turn.ts';
+import { setTimer } from '../common/step-context.ts';
+import {
+  begin,
+  endWork,
+  isAlive,
+  nextId,
+  nextTimestamp,
+  replicasOf,
+  send,
+  tell,
+  type StepContext,
+} from './step-context.ts';
 import type { Request } from './requests.ts';
 import type { Asker, IncrementWork } from './work.ts';
 import { startWrite } from './write.ts';
@@ -13,44 +23,48 @@ import { startWrite } from './write.ts';
  * increments on two sides add up. An increment is led by one replica, which reads its shard, adds, and has the
  * new shard replicated. Nothing tells two increments apart: one that timed out and is asked again counts twice.
  */
-export function startIncrement(turn: Turn, asker: Asker, request: Request & { kind: 'increment' }): void {
-  const { state } = turn;
+export function startIncrement(
+  ctx: StepContext,
+  asker: Asker,
+  request: Request & { kind: 'increment' },
+): void {
+  const { state } = ctx;
   const { key, by, consistency } = request;
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const up = replicasOf(state, key).filter((node) => isAlive(state, node));
   const leader = up[0];
   if (leader === undefined || up.length < required) {
-    tell(turn, asker, { kind: 'unavailable', consistency, required, alive: up.length });
+    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive: up.length });
     return;
   }
   if (leader === state.self) {
-    leadIncrement(turn, asker, key, by, consistency);
+    leadIncrement(ctx, asker, key, by, consistency);
     return;
   }
-  const work: IncrementWork = begin(turn, {
+  const work: IncrementWork = begin(ctx, {
     kind: 'increment',
     id: nextId(state),
     asker,
     consistency,
     required,
   });
-  setTimer(turn, `wait-${work.id}`, state.knobs.counterTimeout);
-  send(turn, leader, { kind: 'increment', id: work.id, key, by, consistency });
+  setTimer(ctx, `wait-${work.id}`, state.knobs.counterTimeout);
+  send(ctx, leader, { kind: 'increment', id: work.id, key, by, consistency });
 }
 
 /** Adds to this replica's shard, which nobody else writes, and replicates it like any other cell. */
 export function leadIncrement(
-  turn: Turn,
+  ctx: StepContext,
   asker: Asker,
   key: string,
   by: number,
   consistency: Consistency,
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const name = shardName(state.durable.id);
   const shard = lookUp(rowOf(state, key), name);
-  const at = Math.max(nextTimestamp(turn), (shard?.at ?? 0) + 1);
-  startWrite(turn, asker, {
+  const at = Math.max(nextTimestamp(ctx), (shard?.at ?? 0) + 1);
+  startWrite(ctx, asker, {
     key,
     cells: { [name]: { at, value: Number(shard?.value ?? 0) + by, deleted: null } },
     type: 'COUNTER',
@@ -59,14 +73,14 @@ export function leadIncrement(
   });
 }
 
-export function onIncremented(turn: Turn, work: IncrementWork): void {
-  tell(turn, work.asker, { kind: 'written', timestamp: turn.state.timestamp });
-  endWork(turn, work);
+export function onIncremented(ctx: StepContext, work: IncrementWork): void {
+  tell(ctx, work.asker, { kind: 'written', timestamp: ctx.state.timestamp });
+  endWork(ctx, work);
 }
 
 /** The leader may have counted all the same. */
-export function onIncrementTimeout(turn: Turn, work: IncrementWork): void {
+export function onIncrementTimeout(ctx: StepContext, work: IncrementWork): void {
   const { consistency, required } = work;
-  tell(turn, work.asker, { kind: 'write-timeout', type: 'COUNTER', consistency, required, received: 0 });
-  endWork(turn, work);
+  tell(ctx, work.asker, { kind: 'write-timeout', type: 'COUNTER', consistency, required, received: 0 });
+  endWork(ctx, work);
 }

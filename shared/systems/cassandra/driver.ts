@@ -2,7 +2,7 @@ import { impossible, unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome, Result, Value } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import {
   errandAt,
   errandOf,
@@ -57,7 +57,7 @@ export const cassandraDriver: Driver<CassandraDriverShape> = {
 function step(
   state: CassandraDriverState,
   input: DriverInput<CassandraDriverShape>,
-  { now }: Ambient,
+  { now }: StepEnvironment,
 ): Output[] {
   switch (input.kind) {
     case 'operation': {

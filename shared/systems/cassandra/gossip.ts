@@ -11,8 +11,8 @@ import type { GossipMessage, News } from './messages.ts';
 import { onContact } from './movement.ts';
 import { restoreRanges } from './removal.ts';
 import { forgetSilentJoiners, isTakingPart, learnStatuses, peersOf, statusesOf } from './statuses.ts';
-import { mark, setTimer } from '../common/turn.ts';
-import { chance, isAlive, send, type Turn } from './turn.ts';
+import { mark, setTimer } from '../common/step-context.ts';
+import { chance, isAlive, send, type StepContext } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
 /**
@@ -21,59 +21,59 @@ import type { CassandraState } from './types.ts';
  * through others, so a peer is up as long as *somebody* can tell of it. It is thought down when φ of its
  * silence exceeds the threshold, and up again only when it answers an echo. Nobody votes.
  */
-export function onGossip(turn: Turn): void {
-  const { state } = turn;
+export function onGossip(ctx: StepContext): void {
+  const { state } = ctx;
   if (!isTakingPart(state) && state.movement?.stage !== 'farewell') return;
-  setTimer(turn, 'gossip', ROUND);
+  setTimer(ctx, 'gossip', ROUND);
   state.round++;
   const own = state.nodes.indexOf(state.self);
   state.heartbeats[own] = (state.heartbeats[own] ?? 0) + 1;
   const peers = peersOf(state);
   const down = keysOf(state.down).filter((node) => peers.includes(node));
   const up = peers.filter((node) => node !== state.self && !down.includes(node));
-  const asked = up.length > 0 ? pick(turn, up) : null;
-  if (asked !== null) sendSyn(turn, asked);
-  if (below(chance(turn), up.length + 1) < down.length) sendSyn(turn, pick(turn, down));
+  const asked = up.length > 0 ? pick(ctx, up) : null;
+  if (asked !== null) sendSyn(ctx, asked);
+  if (below(chance(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
   const seeds = seedsFor(state);
   const isCovered = asked !== null && seeds.includes(asked);
-  if (!isCovered && seeds.length > 0 && below(chance(turn), peers.length) < seeds.length) {
-    sendSyn(turn, pick(turn, seeds));
+  if (!isCovered && seeds.length > 0 && below(chance(ctx), peers.length) < seeds.length) {
+    sendSyn(ctx, pick(ctx, seeds));
   }
-  convictTheSilent(turn);
+  convictTheSilent(ctx);
 }
 
 /** A node that starts asks the seeds at once who there is. */
-export function gossipToSeeds(turn: Turn): void {
-  for (const seed of seedsFor(turn.state)) sendSyn(turn, seed);
+export function gossipToSeeds(ctx: StepContext): void {
+  for (const seed of seedsFor(ctx.state)) sendSyn(ctx, seed);
 }
 
-export function onGossipMessage(turn: Turn, from: NodeId, message: GossipMessage): void {
+export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipMessage): void {
   if (message.kind !== 'echo' && message.kind !== 'echo-ok' && message.statuses !== undefined) {
-    learnStatuses(turn, message.statuses);
-    stopIfRemoved(turn);
-    restoreRanges(turn);
+    learnStatuses(ctx, message.statuses);
+    stopIfRemoved(ctx);
+    restoreRanges(ctx);
   }
   switch (message.kind) {
     case 'syn':
-      onSyn(turn, from, message.heartbeats);
+      onSyn(ctx, from, message.heartbeats);
       return;
     case 'ack':
-      learn(turn, message.news);
-      send(turn, from, {
+      learn(ctx, message.news);
+      send(ctx, from, {
         kind: 'ack2',
-        news: newsOf(turn.state, message.wanted),
-        ...statusesOf(turn.state),
+        news: newsOf(ctx.state, message.wanted),
+        ...statusesOf(ctx.state),
       });
-      onContact(turn);
+      onContact(ctx);
       return;
     case 'ack2':
-      learn(turn, message.news);
+      learn(ctx, message.news);
       return;
     case 'echo':
-      send(turn, from, { kind: 'echo-ok' });
+      send(ctx, from, { kind: 'echo-ok' });
       return;
     case 'echo-ok':
-      welcome(turn, from);
+      welcome(ctx, from);
   }
 }
 
@@ -82,28 +82,28 @@ export const ROUND = 1000;
 /** The first nodes are everybody's seeds. */
 const SEEDS = 3;
 
-function sendSyn(turn: Turn, to: NodeId): void {
-  send(turn, to, { kind: 'syn', heartbeats: [...turn.state.heartbeats], ...statusesOf(turn.state) });
+function sendSyn(ctx: StepContext, to: NodeId): void {
+  send(ctx, to, { kind: 'syn', heartbeats: [...ctx.state.heartbeats], ...statusesOf(ctx.state) });
 }
 
 /** News that the other lacks go out at once, news that this node lacks are asked for. */
-function onSyn(turn: Turn, from: NodeId, heartbeats: readonly number[]): void {
+function onSyn(ctx: StepContext, from: NodeId, heartbeats: readonly number[]): void {
   const news: [number, number][] = [];
   const wanted: number[] = [];
-  turn.state.heartbeats.forEach((heartbeat, index) => {
+  ctx.state.heartbeats.forEach((heartbeat, index) => {
     const theirs = heartbeats[index] ?? 0;
     if (theirs < heartbeat) news.push([index, heartbeat]);
     else if (theirs > heartbeat) wanted.push(index);
   });
-  send(turn, from, { kind: 'ack', news, wanted, ...statusesOf(turn.state) });
+  send(ctx, from, { kind: 'ack', news, wanted, ...statusesOf(ctx.state) });
 }
 
 function newsOf({ heartbeats }: CassandraState, wanted: readonly number[]): News {
   return wanted.map((index) => [index, heartbeats[index] ?? 0] as const);
 }
 
-function learn(turn: Turn, news: News): void {
-  const { state, now } = turn;
+function learn(ctx: StepContext, news: News): void {
+  const { state, now } = ctx;
   for (const [index, heartbeat] of news) {
     const node = state.nodes[index];
     const known = state.heartbeats[index] ?? 0;
@@ -113,30 +113,30 @@ function learn(turn: Turn, news: News): void {
     if (isRestart && !isAlive(state, node)) firstArrival(state.arrivals, index, state.round);
     else arrive(state.arrivals, index, state.round);
     if (isRestart) state.down[node] ??= now;
-    if (!isAlive(state, node)) send(turn, node, { kind: 'echo' });
+    if (!isAlive(state, node)) send(ctx, node, { kind: 'echo' });
   }
 }
 
-function welcome(turn: Turn, node: NodeId): void {
-  const { state } = turn;
+function welcome(ctx: StepContext, node: NodeId): void {
+  const { state } = ctx;
   if (isAlive(state, node)) return;
   delete state.down[node];
   arrive(state.arrivals, state.nodes.indexOf(node), state.round);
-  mark(turn, 'trust', `${state.self}: ${node} is now UP`);
-  if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(turn);
+  mark(ctx, 'trust', `${state.self}: ${node} is now UP`);
+  if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(ctx);
 }
 
-function convictTheSilent(turn: Turn): void {
-  const { state, now } = turn;
+function convictTheSilent(ctx: StepContext): void {
+  const { state, now } = ctx;
   const peers = peersOf(state);
   state.nodes.forEach((node, index) => {
     if (node === state.self || !isAlive(state, node) || !peers.includes(node)) return;
     if (!isSuspicious(state.arrivals, index, state.round, state.knobs.phiConvictThreshold)) return;
     state.down[node] = now;
-    interrupt(turn, node);
-    mark(turn, 'suspect', `${state.self}: ${node} is now DOWN`);
+    interrupt(ctx, node);
+    mark(ctx, 'suspect', `${state.self}: ${node} is now DOWN`);
   });
-  forgetSilentJoiners(turn);
+  forgetSilentJoiners(ctx);
 }
 
 function seedsFor(state: CassandraState): NodeId[] {
@@ -145,8 +145,8 @@ function seedsFor(state: CassandraState): NodeId[] {
     .filter((node) => node !== state.self);
 }
 
-function pick(turn: Turn, nodes: readonly NodeId[]): NodeId {
-  const node = nodes[below(chance(turn), nodes.length)];
+function pick(ctx: StepContext, nodes: readonly NodeId[]): NodeId {
+  const node = nodes[below(chance(ctx), nodes.length)];
   assert(node !== undefined, 'there is somebody to gossip with');
   return node;
 }

@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { Cell, Cells } from '../../data/cells.ts';
-import { save } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { apply } from './storage.ts';
 import type { CassandraState } from './types.ts';
 import type { Ballot, PaxosState, Proposal } from './messages.ts';
@@ -12,27 +12,27 @@ export function paxosOf({ durable }: CassandraState, key: string): PaxosState {
 }
 
 /** Promises to take part in no lower ballot. The result tells whether it has: then `promised` is the ballot. */
-export function promise(turn: Turn, key: string, ballot: Ballot): PaxosState {
-  const paxos = paxosOf(turn.state, key);
+export function promise(ctx: StepContext, key: string, ballot: Ballot): PaxosState {
+  const paxos = paxosOf(ctx.state, key);
   if (!isAfter(ballot, paxos.promised)) return paxos;
-  return keep(turn, key, { ...paxos, promised: ballot });
+  return keep(ctx, key, { ...paxos, promised: ballot });
 }
 
 /** Accepts a proposal, unless a higher ballot has been promised. */
-export function accept(turn: Turn, key: string, proposal: Proposal): boolean {
-  const paxos = paxosOf(turn.state, key);
+export function accept(ctx: StepContext, key: string, proposal: Proposal): boolean {
+  const paxos = paxosOf(ctx.state, key);
   if (isAfter(paxos.promised, proposal.ballot)) return false;
-  keep(turn, key, { ...paxos, promised: proposal.ballot, accepted: proposal });
+  keep(ctx, key, { ...paxos, promised: proposal.ballot, accepted: proposal });
   return true;
 }
 
 /** A quorum has accepted the proposal: it becomes part of the row, with the ballot's timestamp. */
-export function commit(turn: Turn, key: string, proposal: Proposal): void {
-  const { promised, accepted, committed } = paxosOf(turn.state, key);
-  apply(turn, key, proposal.cells);
+export function commit(ctx: StepContext, key: string, proposal: Proposal): void {
+  const { promised, accepted, committed } = paxosOf(ctx.state, key);
+  apply(ctx, key, proposal.cells);
   if (committed !== null && !isAfter(proposal.ballot, committed.ballot)) return;
   const isDone = accepted !== null && !isAfter(accepted.ballot, proposal.ballot);
-  keep(turn, key, { promised, accepted: isDone ? null : accepted, committed: proposal });
+  keep(ctx, key, { promised, accepted: isDone ? null : accepted, committed: proposal });
 }
 
 export function isAfter(a: Ballot, b: Ballot): boolean {
@@ -64,8 +64,8 @@ export function restamped(cells: Cells, { at }: Ballot): Cells {
 
 export const NO_BALLOT: Ballot = { at: 0, node: '' };
 
-function keep(turn: Turn, key: string, paxos: PaxosState): PaxosState {
-  turn.state.durable.paxos[key] = paxos;
-  save(turn);
+function keep(ctx: StepContext, key: string, paxos: PaxosState): PaxosState {
+  ctx.state.durable.paxos[key] = paxos;
+  save(ctx);
   return paxos;
 }

@@ -2,8 +2,8 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { digestOf } from './storage.ts';
-import { mark } from '../common/turn.ts';
-import { send, type Turn } from './turn.ts';
+import { mark } from '../common/step-context.ts';
+import { send, type StepContext } from './step-context.ts';
 import type { ReadWork } from './work.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { ReadWork } from './work.ts';
  * some of the contacted replicas lack, they get it. So a later read at a quorum never sees an older one. Replicas
  * that were not asked learn nothing, and at level ONE nobody is compared with anybody.
  */
-export function startReadRepair(turn: Turn, work: ReadWork, result: Cells): void {
+export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells): void {
   const { key, rows } = work;
   const stale = keysOf(rows).filter((node) => digestOf(lookUp(rows, node) ?? {}) !== digestOf(result));
   if (stale.length === 0) return;
@@ -19,8 +19,8 @@ export function startReadRepair(turn: Turn, work: ReadWork, result: Cells): void
   work.result = result;
   work.repairing = stale;
   for (const node of stale) {
-    mark(turn, 'repair', `${turn.state.self} repairs ${key} at ${node}`);
-    send(turn, node, { kind: 'mutate', id: work.id, key, cells: result });
+    mark(ctx, 'repair', `${ctx.state.self} repairs ${key} at ${node}`);
+    send(ctx, node, { kind: 'mutate', id: work.id, key, cells: result });
   }
 }
 

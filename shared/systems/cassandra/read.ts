@@ -5,8 +5,8 @@ import { read } from './columns.ts';
 import { blockFor, type Consistency } from './consistency.ts';
 import { startReadRepair } from './read-repair.ts';
 import { digestOf } from './storage.ts';
-import { cancelTimer, setTimer } from '../common/turn.ts';
-import { begin, endWork, isAlive, nextId, replicasOf, send, tell, type Turn } from './turn.ts';
+import { cancelTimer, setTimer } from '../common/step-context.ts';
+import { begin, endWork, isAlive, nextId, replicasOf, send, tell, type StepContext } from './step-context.ts';
 import type { ReadWork, Asker } from './work.ts';
 
 /**
@@ -15,24 +15,24 @@ import type { ReadWork, Asker } from './work.ts';
  * answer; if not, all send their rows, and the newer cell of each wins.
  */
 export function startRead(
-  turn: Turn,
+  ctx: StepContext,
   asker: Asker,
   key: string,
   column: string | null,
   consistency: Consistency,
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   if (consistency === 'ANY') {
-    tell(turn, asker, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
+    tell(ctx, asker, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
     return;
   }
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const replicas = replicasOf(state, key).filter((node) => isAlive(state, node));
   if (replicas.length < required) {
-    tell(turn, asker, { kind: 'unavailable', consistency, required, alive: replicas.length });
+    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive: replicas.length });
     return;
   }
-  const work: ReadWork = begin(turn, {
+  const work: ReadWork = begin(ctx, {
     kind: 'read',
     id: nextId(state),
     asker,
@@ -48,80 +48,80 @@ export function startRead(
     result: {},
     repairing: [],
   });
-  setTimer(turn, `wait-${work.id}`, state.knobs.readTimeout);
+  setTimer(ctx, `wait-${work.id}`, state.knobs.readTimeout);
   const { speculativeRetry } = state.knobs;
-  if (speculativeRetry > 0 && replicas.length > required) setTimer(turn, `more-${work.id}`, speculativeRetry);
-  replicas.slice(0, required).forEach((node, index) => ask(turn, work, node, index > 0));
+  if (speculativeRetry > 0 && replicas.length > required) setTimer(ctx, `more-${work.id}`, speculativeRetry);
+  replicas.slice(0, required).forEach((node, index) => ask(ctx, work, node, index > 0));
 }
 
-export function onData(turn: Turn, from: NodeId, work: ReadWork, cells: Cells): void {
+export function onData(ctx: StepContext, from: NodeId, work: ReadWork, cells: Cells): void {
   work.rows[from] = cells;
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-export function onDigest(turn: Turn, from: NodeId, work: ReadWork, digest: number): void {
+export function onDigest(ctx: StepContext, from: NodeId, work: ReadWork, digest: number): void {
   if (work.stage !== 'digests') return;
   work.digests[from] = digest;
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
 /** The replicas asked are slow: one more may be quicker than the slowest of them. */
-export function onSpeculation(turn: Turn, work: ReadWork): void {
+export function onSpeculation(ctx: StepContext, work: ReadWork): void {
   const extra = work.replicas[work.contacted];
   if (work.stage !== 'digests' || extra === undefined) return;
   work.contacted++;
-  ask(turn, work, extra, false);
+  ask(ctx, work, extra, false);
 }
 
-export function onReadTimeout(turn: Turn, work: ReadWork): void {
+export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
   const { consistency, required, rows } = work;
   const received = work.stage === 'digests' ? answersTo(work).length : required;
   const hasData = keysOf(rows).length > 0;
-  tell(turn, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
-  end(turn, work);
+  tell(ctx, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
+  end(ctx, work);
 }
 
 /** Answers with a row that is as it should be. */
-export function answer(turn: Turn, work: ReadWork, cells: Cells): void {
+export function answer(ctx: StepContext, work: ReadWork, cells: Cells): void {
   const { asker, column } = work;
-  if (asker.kind === 'transaction') turn.ended.push({ id: asker.id, outcome: { kind: 'cells', cells } });
-  else tell(turn, asker, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
-  end(turn, work);
+  if (asker.kind === 'transaction') ctx.ended.push({ id: asker.id, outcome: { kind: 'cells', cells } });
+  else tell(ctx, asker, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
+  end(ctx, work);
 }
 
-function ask(turn: Turn, work: ReadWork, node: NodeId, digest: boolean): void {
-  send(turn, node, { kind: 'read', id: work.id, key: work.key, digest });
+function ask(ctx: StepContext, work: ReadWork, node: NodeId, digest: boolean): void {
+  send(ctx, node, { kind: 'read', id: work.id, key: work.key, digest });
 }
 
-function proceed(turn: Turn, work: ReadWork): void {
-  if (work.stage === 'digests') compareDigests(turn, work);
-  else if (work.stage === 'rows') resolveRows(turn, work);
+function proceed(ctx: StepContext, work: ReadWork): void {
+  if (work.stage === 'digests') compareDigests(ctx, work);
+  else if (work.stage === 'rows') resolveRows(ctx, work);
 }
 
-function compareDigests(turn: Turn, work: ReadWork): void {
+function compareDigests(ctx: StepContext, work: ReadWork): void {
   const from = answersTo(work);
   const [first] = keysOf(work.rows);
   if (from.length < work.required || first === undefined) return;
   const row = lookUp(work.rows, first) ?? {};
   const digests = from.map((node) => digestAt(work, node));
   if (digests.every((digest) => digest === digestOf(row))) {
-    answer(turn, work, row);
+    answer(ctx, work, row);
     return;
   }
   work.stage = 'rows';
-  for (const node of keysOf(work.digests)) ask(turn, work, node, false);
-  resolveRows(turn, work);
+  for (const node of keysOf(work.digests)) ask(ctx, work, node, false);
+  resolveRows(ctx, work);
 }
 
 /** All who answered first have sent their rows now. */
-function resolveRows(turn: Turn, work: ReadWork): void {
+function resolveRows(ctx: StepContext, work: ReadWork): void {
   if (answersTo(work).some((node) => lookUp(work.rows, node) === undefined)) return;
   const result = keysOf(work.rows).reduce<Cells>(
     (row, node) => mergeCells(row, lookUp(work.rows, node) ?? {}),
     {},
   );
-  if (turn.state.knobs.readRepair === 'BLOCKING') startReadRepair(turn, work, result);
-  if (work.repairing.length === 0) answer(turn, work, result);
+  if (ctx.state.knobs.readRepair === 'BLOCKING') startReadRepair(ctx, work, result);
+  if (work.repairing.length === 0) answer(ctx, work, result);
 }
 
 function answersTo(work: ReadWork): NodeId[] {
@@ -135,7 +135,7 @@ function digestAt(work: ReadWork, node: NodeId): number {
   return row === undefined ? (lookUp(work.digests, node) ?? 0) : digestOf(row);
 }
 
-function end(turn: Turn, work: ReadWork): void {
-  cancelTimer(turn, `more-${work.id}`);
-  endWork(turn, work);
+function end(ctx: StepContext, work: ReadWork): void {
+  cancelTimer(ctx, `more-${work.id}`);
+  endWork(ctx, work);
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { movesOf } from '../common/ring.ts';
 import { MOVEMENT_ERRORS, REMOVAL_ERRORS } from './movement-errors.ts';
 import { isServing, stayingOf, statusOf } from './statuses.ts';
-import { isAlive } from './turn.ts';
+import { isAlive } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
 /** Why a node cannot be started as a new one; null: it can. */

@@ -7,8 +7,8 @@ import { refuseRemoval } from './refusals.ts';
 import { declare, peersOf, stayingOf, statusOf } from './statuses.ts';
 import { askForRows, streamsToRestore } from './streams.ts';
 import { answerTool, endForTool, lookAgain, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
-import { mark } from '../common/turn.ts';
-import { isAlive, ringOf, send, type Turn } from './turn.ts';
+import { mark } from '../common/step-context.ts';
+import { isAlive, ringOf, send, type StepContext } from './step-context.ts';
 import type { Removal, Restoration, Tool } from './membership.ts';
 import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
@@ -18,23 +18,23 @@ import type { Reply } from './requests.ts';
  * to have them fetches them from another owner that is up, one for each range. Rows that the other owner has missed are
  * missing there, too, until the next repair.
  */
-export function startRemoval(turn: Turn, tool: Tool, node: NodeId): void {
-  const { state, now } = turn;
+export function startRemoval(ctx: StepContext, tool: Tool, node: NodeId): void {
+  const { state, now } = ctx;
   const refusal = refuseRemoval(state, node);
   if (refusal !== null) {
-    answerTool(turn, tool, { kind: 'move-failed', class: 'fail', error: refusal });
+    answerTool(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
     return;
   }
   const generation = generationHeard(state, node);
   state.removal = { node, tool, generation, stage: 'announce', until: now + RING_DELAY, waiting: [] };
-  mark(turn, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
-  lookAgain(turn, 'removal');
-  answerTool(turn, tool, { kind: 'moving' });
+  mark(ctx, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
+  lookAgain(ctx, 'removal');
+  answerTool(ctx, tool, { kind: 'moving' });
 }
 
 /** This node hears that others are removed: it fetches what it is to have of theirs. */
-export function restoreRanges(turn: Turn): void {
-  const { state, now } = turn;
+export function restoreRanges(ctx: StepContext): void {
+  const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
     const entry = lookUp(state.durable.statuses ?? {}, node);
     if (entry?.status !== 'REMOVING' || entry.by === undefined) continue;
@@ -44,62 +44,62 @@ export function restoreRanges(turn: Turn): void {
     if (begun?.version === version && begun.by === by) continue;
     const restoration = { by, version, until: now + STREAM_TIMEOUT, streams: streamsToRestore(state, node) };
     (state.restorations ??= {})[node] = restoration;
-    proceed(turn, node, restoration);
-    lookAgain(turn, 'removal');
+    proceed(ctx, node, restoration);
+    lookAgain(ctx, 'removal');
   }
 }
 
-export function onRemovalTimer(turn: Turn): void {
-  const { state } = turn;
+export function onRemovalTimer(ctx: StepContext): void {
+  const { state } = ctx;
   for (const node of keysOf(state.restorations ?? {})) {
     const restoration = lookUp(state.restorations ?? {}, node);
-    if (restoration !== undefined) goOn(turn, node, restoration);
+    if (restoration !== undefined) goOn(ctx, node, restoration);
   }
-  if (state.removal !== undefined) goOnRemoving(turn, state.removal);
-  if (state.removal !== undefined || keysOf(state.restorations ?? {}).length > 0) lookAgain(turn, 'removal');
+  if (state.removal !== undefined) goOnRemoving(ctx, state.removal);
+  if (state.removal !== undefined || keysOf(state.restorations ?? {}).length > 0) lookAgain(ctx, 'removal');
 }
 
 /** Rows have come that were asked for. */
-export function onRowsOfRemoved(turn: Turn, from: NodeId, id: string): void {
-  const { restorations = {} } = turn.state;
+export function onRowsOfRemoved(ctx: StepContext, from: NodeId, id: string): void {
+  const { restorations = {} } = ctx.state;
   for (const node of keysOf(restorations)) {
     const restoration = lookUp(restorations, node);
     if (restoration?.streams.id !== id) continue;
     leaveOut(restoration, (source) => source === from);
-    proceed(turn, node, restoration);
+    proceed(ctx, node, restoration);
   }
 }
 
 /** A new owner has what it is to have of the node that this one removes. */
-export function onRestored(turn: Turn, from: NodeId, node: NodeId): void {
-  const { removal } = turn.state;
+export function onRestored(ctx: StepContext, from: NodeId, node: NodeId): void {
+  const { removal } = ctx.state;
   if (removal?.node !== node || removal.stage !== 'stream') return;
   removal.waiting = removal.waiting.filter((taker) => taker !== from);
-  if (removal.waiting.length === 0) complete(turn, removal);
+  if (removal.waiting.length === 0) complete(ctx, removal);
 }
 
 /** It is over, one way or the other. */
-export function endRemoval(turn: Turn, { tool }: Removal, reply: Reply): void {
-  delete turn.state.removal;
-  endForTool(turn, tool, reply);
+export function endRemoval(ctx: StepContext, { tool }: Removal, reply: Reply): void {
+  delete ctx.state.removal;
+  endForTool(ctx, tool, reply);
 }
 
 /** It is asked again for what has not come; from who is down or has left nothing comes. Then that is all there is. */
-function goOn(turn: Turn, node: NodeId, restoration: Restoration): void {
-  const { state } = turn;
+function goOn(ctx: StepContext, node: NodeId, restoration: Restoration): void {
+  const { state } = ctx;
   if (statusOf(state, node) !== 'REMOVING') {
     delete state.restorations?.[node];
     return;
   }
-  const isOver = turn.now >= restoration.until;
+  const isOver = ctx.now >= restoration.until;
   const peers = peersOf(state);
   leaveOut(restoration, (source) => isOver || !isAlive(state, source) || !peers.includes(source));
-  proceed(turn, node, restoration);
+  proceed(ctx, node, restoration);
 }
 
-function proceed(turn: Turn, node: NodeId, { by, streams }: Restoration): void {
-  if (streams.waiting.length > 0) askForRows(turn, streams);
-  else send(turn, by, { kind: 'restored', node });
+function proceed(ctx: StepContext, node: NodeId, { by, streams }: Restoration): void {
+  if (streams.waiting.length > 0) askForRows(ctx, streams);
+  else send(ctx, by, { kind: 'restored', node });
 }
 
 function leaveOut(restoration: Restoration, isOut: (source: NodeId) => boolean): void {
@@ -107,37 +107,37 @@ function leaveOut(restoration: Restoration, isOut: (source: NodeId) => boolean):
   restoration.streams = { ...streams, waiting: streams.waiting.filter((source) => !isOut(source)) };
 }
 
-function goOnRemoving(turn: Turn, removal: Removal): void {
-  const { state, now } = turn;
+function goOnRemoving(ctx: StepContext, removal: Removal): void {
+  const { state, now } = ctx;
   const { node } = removal;
   if (removal.stage === 'announce') {
-    if (now >= removal.until) announce(turn, removal);
+    if (now >= removal.until) announce(ctx, removal);
     return;
   }
   if (statusOf(state, node) !== 'REMOVING') {
     const isGone = statusOf(state, node) === 'LEFT';
-    endRemoval(turn, removal, isGone ? { kind: 'moved' } : failure(REMOVAL_ERRORS.changed(node), 'info'));
+    endRemoval(ctx, removal, isGone ? { kind: 'moved' } : failure(REMOVAL_ERRORS.changed(node), 'info'));
     return;
   }
   const members = stayingOf(state);
   removal.waiting = removal.waiting.filter((taker) => members.includes(taker));
-  if (removal.waiting.length === 0) complete(turn, removal);
+  if (removal.waiting.length === 0) complete(ctx, removal);
 }
 
 /** It has not started again: all are told, and those that are up and are to have its rows fetch them. */
-function announce(turn: Turn, removal: Removal): void {
-  const { state } = turn;
+function announce(ctx: StepContext, removal: Removal): void {
+  const { state } = ctx;
   const { node } = removal;
   // A node that has been removed meanwhile, by another's word, is not known any more: not even its generation.
   if (statusOf(state, node) === 'LEFT' || generationHeard(state, node) !== removal.generation) {
-    endRemoval(turn, removal, failure(REMOVAL_ERRORS.changed(node), 'fail'));
+    endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(node), 'fail'));
     return;
   }
-  declare(turn, node, 'REMOVING');
-  mark(turn, 'role', `${state.self}: ${node} is REMOVING: new owners fetch its rows`);
+  declare(ctx, node, 'REMOVING');
+  mark(ctx, 'role', `${state.self}: ${node} is REMOVING: new owners fetch its rows`);
   removal.stage = 'stream';
   removal.waiting = takersOf(state, node);
-  restoreRanges(turn);
+  restoreRanges(ctx);
 }
 
 /** The nodes that are to have what a dead node has. A single copy is gone with it, and nobody is waited for. */
@@ -151,10 +151,10 @@ function takersOf(state: CassandraState, node: NodeId): readonly NodeId[] {
   return [...new Set(takers)].sort().filter((taker) => isAlive(state, taker));
 }
 
-function complete(turn: Turn, removal: Removal): void {
-  declare(turn, removal.node, 'LEFT');
-  mark(turn, 'role', `${turn.state.self}: ${removal.node} is removed from the ring`);
-  endRemoval(turn, removal, { kind: 'moved' });
+function complete(ctx: StepContext, removal: Removal): void {
+  declare(ctx, removal.node, 'LEFT');
+  mark(ctx, 'role', `${ctx.state.self}: ${removal.node} is removed from the ring`);
+  endRemoval(ctx, removal, { kind: 'moved' });
 }
 
 function failure(error: string, outcome: 'fail' | 'info'): Reply {

@@ -6,8 +6,18 @@ import { positionOf, rangesOf } from '../common/ring.ts';
 import { NO_REPLIES } from './errors.ts';
 import type { Entries, RepairMessage } from './messages.ts';
 import { applyLate, rowOf } from './storage.ts';
-import { mark, setTimer } from '../common/turn.ts';
-import { begin, endWork, isAlive, nextId, replicasOf, ringOf, send, tell, type Turn } from './turn.ts';
+import { mark, setTimer } from '../common/step-context.ts';
+import {
+  begin,
+  endWork,
+  isAlive,
+  nextId,
+  replicasOf,
+  ringOf,
+  send,
+  tell,
+  type StepContext,
+} from './step-context.ts';
 import type { CassandraState } from './types.ts';
 import type { Asker, RepairWork } from './work.ts';
 
@@ -16,15 +26,15 @@ import type { Asker, RepairWork } from './work.ts';
  * run it. Every neighbour that shares keys sends a Merkle tree of them; rows in the leaves that differ are fetched,
  * merged and sent back. Two round trips, and a neighbour that is down stops it before it begins.
  */
-export function startRepair(turn: Turn, asker: Asker): void {
-  const { state } = turn;
+export function startRepair(ctx: StepContext, asker: Asker): void {
+  const { state } = ctx;
   const neighbours = neighboursOf(state);
   const dead = neighbours.find((node) => !isAlive(state, node));
   if (dead !== undefined) {
-    tell(turn, asker, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
+    tell(ctx, asker, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
     return;
   }
-  const work: RepairWork = begin(turn, {
+  const work: RepairWork = begin(ctx, {
     kind: 'repair',
     id: nextId(state),
     asker,
@@ -33,93 +43,92 @@ export function startRepair(turn: Turn, asker: Asker): void {
     differing: {},
     waiting: neighbours,
   });
-  setTimer(turn, `wait-${work.id}`, REPAIR_TIMEOUT);
-  for (const node of neighbours) send(turn, node, { kind: 'validate', id: work.id });
-  proceed(turn, work);
+  setTimer(ctx, `wait-${work.id}`, REPAIR_TIMEOUT);
+  for (const node of neighbours) send(ctx, node, { kind: 'validate', id: work.id });
+  proceed(ctx, work);
 }
 
 /** The answer to a neighbour's repair. */
 export function onRepairRequest(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   message: RepairMessage & { kind: 'validate' | 'fetch' | 'push' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const { id } = message;
   switch (message.kind) {
     case 'validate':
-      send(turn, from, { kind: 'tree', id, leaves: leavesWith(state, from) });
+      send(ctx, from, { kind: 'tree', id, leaves: leavesWith(state, from) });
       return;
     case 'fetch':
-      send(turn, from, { kind: 'stream', id, entries: entriesIn(state, from, message.buckets) });
+      send(ctx, from, { kind: 'stream', id, entries: entriesIn(state, from, message.buckets) });
       return;
     case 'push':
-      take(turn, from, message.entries);
-      send(turn, from, { kind: 'pushed', id });
+      take(ctx, from, message.entries);
+      send(ctx, from, { kind: 'pushed', id });
   }
 }
 
 export function onRepairAnswer(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   work: RepairWork,
   message: RepairMessage & { kind: 'tree' | 'stream' | 'pushed' },
 ): void {
   if (message.kind === 'tree') {
-    const own = leavesWith(turn.state, from);
+    const own = leavesWith(ctx.state, from);
     const differing = own.flatMap((hash, bucket) => (hash === message.leaves[bucket] ? [] : [bucket]));
     if (differing.length > 0) work.differing[from] = differing;
-  } else if (message.kind === 'stream') take(turn, from, message.entries);
+  } else if (message.kind === 'stream') take(ctx, from, message.entries);
   work.waiting = work.waiting.filter((node) => node !== from);
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-export function onRepairTimeout(turn: Turn, work: RepairWork): void {
-  tell(turn, work.asker, { kind: 'repair-failed', class: 'info', error: NO_REPLIES });
-  endWork(turn, work);
+export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
+  tell(ctx, work.asker, { kind: 'repair-failed', class: 'info', error: NO_REPLIES });
+  endWork(ctx, work);
 }
 
 /** Milliseconds a repair of a class's few keys may take at most. */
 const REPAIR_TIMEOUT = 10_000;
 
 /** All neighbours have done the stage: on to the next, with those that differ. */
-function proceed(turn: Turn, work: RepairWork): void {
+function proceed(ctx: StepContext, work: RepairWork): void {
   while (work.waiting.length === 0) {
     if (work.stage === 'pushes') {
-      tell(turn, work.asker, { kind: 'repaired' });
-      endWork(turn, work);
+      tell(ctx, work.asker, { kind: 'repaired' });
+      endWork(ctx, work);
       return;
     }
-    if (work.stage === 'trees') fetch(turn, work);
-    else push(turn, work);
+    if (work.stage === 'trees') fetch(ctx, work);
+    else push(ctx, work);
   }
 }
 
-function fetch(turn: Turn, work: RepairWork): void {
+function fetch(ctx: StepContext, work: RepairWork): void {
   work.stage = 'streams';
   work.waiting = keysOf(work.differing);
   for (const node of work.waiting) {
-    send(turn, node, { kind: 'fetch', id: work.id, buckets: lookUp(work.differing, node) ?? [] });
+    send(ctx, node, { kind: 'fetch', id: work.id, buckets: lookUp(work.differing, node) ?? [] });
   }
 }
 
 /** News from one neighbour may be news to all: also to those that had agreed with this node. */
-function push(turn: Turn, work: RepairWork): void {
-  const { state } = turn;
+function push(ctx: StepContext, work: RepairWork): void {
+  const { state } = ctx;
   work.stage = 'pushes';
   const buckets = keysOf(work.differing).flatMap((node) => lookUp(work.differing, node) ?? []);
   for (const node of work.neighbours) {
     const entries = entriesIn(state, node, buckets);
     if (entries.length === 0) continue;
     work.waiting.push(node);
-    send(turn, node, { kind: 'push', id: work.id, entries });
+    send(ctx, node, { kind: 'push', id: work.id, entries });
   }
 }
 
-function take(turn: Turn, from: NodeId, entries: Entries): void {
+function take(ctx: StepContext, from: NodeId, entries: Entries): void {
   for (const [key, cells] of entries) {
-    if (applyLate(turn, key, cells, from))
-      mark(turn, 'repair', `${turn.state.self} learns ${key} from ${from}`);
+    if (applyLate(ctx, key, cells, from)) mark(ctx, 'repair', `${ctx.state.self} learns ${key} from ${from}`);
   }
 }
 

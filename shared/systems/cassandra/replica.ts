@@ -3,7 +3,7 @@ import { below } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import { steadyArrivals } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { onToolRequest } from './administration.ts';
 import { onMessage, settle } from './dispatch.ts';
 import { connections } from './connections.ts';
@@ -21,8 +21,8 @@ import { onRepairTimeout, startRepair } from './repair.ts';
 import { awaitCompaction, compact } from './storage.ts';
 import { onTransactionTimer, startTransaction } from './transaction.ts';
 import { drawRing, isServing, isTakingPart } from './statuses.ts';
-import { setTimer, take, type Handlers } from '../common/turn.ts';
-import { tell, type Turn } from './turn.ts';
+import { setTimer, take, type Handlers } from '../common/step-context.ts';
+import { tell, type StepContext } from './step-context.ts';
 import type { ToolRequest } from './membership.ts';
 import type { CassandraKnobs, CassandraShape, CassandraState, Durable, Timer } from './types.ts';
 import { view } from './view.ts';
@@ -83,7 +83,7 @@ function emptyDisk({ self, incarnation }: Config<CassandraKnobs>): Durable {
   return { id, rows: {}, paxos: {}, hints: {}, hinted: 0 };
 }
 
-const handlers: Handlers<CassandraShape, Turn> = {
+const handlers: Handlers<CassandraShape, StepContext> = {
   start: onStart,
   message: onMessage,
   timer: onTimer,
@@ -93,11 +93,11 @@ const handlers: Handlers<CassandraShape, Turn> = {
 function step(
   state: CassandraState,
   input: Input<CassandraShape>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): Effects<CassandraShape> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
@@ -105,100 +105,100 @@ function step(
     ended: [],
     draws: 0,
   };
-  take(turn, input, handlers);
-  settle(turn);
-  return turn;
+  take(ctx, input, handlers);
+  settle(ctx);
+  return ctx;
 }
 
-function onStart(turn: Turn): void {
-  const { state, now } = turn;
-  recoverMovement(turn);
+function onStart(ctx: StepContext): void {
+  const { state, now } = ctx;
+  recoverMovement(ctx);
   if (!isTakingPart(state)) {
     // Others may not have heard that it has left.
-    if (lookUp(state.durable.statuses ?? {}, state.self) !== undefined) gossipToSeeds(turn);
+    if (lookUp(state.durable.statuses ?? {}, state.self) !== undefined) gossipToSeeds(ctx);
     return;
   }
-  restoreRanges(turn);
-  setTimer(turn, 'gossip', 1 + below(turn.random, ROUND));
+  restoreRanges(ctx);
+  setTimer(ctx, 'gossip', 1 + below(ctx.random, ROUND));
   if (state.incarnation > 1) {
     for (const node of state.nodes) if (node !== state.self) state.down[node] = now;
-    gossipToSeeds(turn);
+    gossipToSeeds(ctx);
   }
-  keepDispatching(turn);
-  awaitCompaction(turn);
+  keepDispatching(ctx);
+  awaitCompaction(ctx);
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: Request): void {
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   const asker = { kind: 'driver', id } as const;
-  if ('again' in request) onToolRequest(turn, { node: from, id }, request);
-  else if (isServing(turn.state)) onStatement(turn, asker, request);
-  else tell(turn, asker, { kind: 'not-serving' });
+  if ('again' in request) onToolRequest(ctx, { node: from, id }, request);
+  else if (isServing(ctx.state)) onStatement(ctx, asker, request);
+  else tell(ctx, asker, { kind: 'not-serving' });
 }
 
-function onStatement(turn: Turn, asker: Asker, request: Exclude<Request, ToolRequest>): void {
+function onStatement(ctx: StepContext, asker: Asker, request: Exclude<Request, ToolRequest>): void {
   switch (request.kind) {
     case 'read': {
       const { key, column, consistency } = request;
       if (isSerial(consistency)) {
-        startTransaction(turn, asker, { key, write: null, column, serial: consistency, commit: 'QUORUM' });
-      } else startRead(turn, asker, key, column, consistency);
+        startTransaction(ctx, asker, { key, write: null, column, serial: consistency, commit: 'QUORUM' });
+      } else startRead(ctx, asker, key, column, consistency);
       return;
     }
     case 'write': {
       const { key, change, condition } = request;
-      if (condition === null) startPlainWrite(turn, asker, request);
+      if (condition === null) startPlainWrite(ctx, asker, request);
       else {
         const column = condition.kind === 'equals' ? condition.column : null;
         const { serial, consistency: commit } = request;
-        startTransaction(turn, asker, { key, write: { change, condition }, column, serial, commit });
+        startTransaction(ctx, asker, { key, write: { change, condition }, column, serial, commit });
       }
       return;
     }
     case 'increment':
-      startIncrement(turn, asker, request);
+      startIncrement(ctx, asker, request);
       return;
     case 'repair':
-      startRepair(turn, asker);
+      startRepair(ctx, asker);
       return;
     default:
       unreachable(request);
   }
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
-  if (timer === 'gossip') onGossip(turn);
-  else if (timer === 'hints') onHintsTimer(turn);
-  else if (timer === 'compaction') compact(turn);
-  else if (timer === 'movement') onMovementTimer(turn);
-  else if (timer === 'removal') onRemovalTimer(turn);
-  else if (timer === 'last-resort') onLastResortTimer(turn);
-  else if (timer.startsWith('more-')) onMore(turn, timer.slice('more-'.length));
-  else onWait(turn, timer.slice('wait-'.length));
+function onTimer(ctx: StepContext, timer: Timer): void {
+  if (timer === 'gossip') onGossip(ctx);
+  else if (timer === 'hints') onHintsTimer(ctx);
+  else if (timer === 'compaction') compact(ctx);
+  else if (timer === 'movement') onMovementTimer(ctx);
+  else if (timer === 'removal') onRemovalTimer(ctx);
+  else if (timer === 'last-resort') onLastResortTimer(ctx);
+  else if (timer.startsWith('more-')) onMore(ctx, timer.slice('more-'.length));
+  else onWait(ctx, timer.slice('wait-'.length));
 }
 
-function onMore(turn: Turn, id: string): void {
-  const work = lookUp(turn.state.work, id);
-  if (work?.kind === 'read') onSpeculation(turn, work);
+function onMore(ctx: StepContext, id: string): void {
+  const work = lookUp(ctx.state.work, id);
+  if (work?.kind === 'read') onSpeculation(ctx, work);
 }
 
-function onWait(turn: Turn, id: NodeId): void {
-  const work = lookUp(turn.state.work, id);
+function onWait(ctx: StepContext, id: NodeId): void {
+  const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
   switch (work.kind) {
     case 'write':
-      onWriteTimeout(turn, work);
+      onWriteTimeout(ctx, work);
       return;
     case 'increment':
-      onIncrementTimeout(turn, work);
+      onIncrementTimeout(ctx, work);
       return;
     case 'read':
-      onReadTimeout(turn, work);
+      onReadTimeout(ctx, work);
       return;
     case 'transaction':
-      onTransactionTimer(turn, work);
+      onTransactionTimer(ctx, work);
       return;
     case 'repair':
-      onRepairTimeout(turn, work);
+      onRepairTimeout(ctx, work);
       return;
     default:
       unreachable(work);

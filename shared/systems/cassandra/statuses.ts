@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { firstArrival } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save } from '../common/turn.ts';
+import { save } from '../common/step-context.ts';
 import type { Statuses } from './messages.ts';
-import { ringOf, type Turn } from './turn.ts';
+import { ringOf, type StepContext } from './step-context.ts';
 import type { Status, StatusEntry } from './membership.ts';
 import type { CassandraState } from './types.ts';
 
@@ -43,27 +43,27 @@ export function statusesOf({ durable }: CassandraState): { readonly statuses?: S
 }
 
 /** This node's own status changes: a later one of it than any that others know. */
-export function enter(turn: Turn, status: Status): void {
-  const { self } = turn.state;
-  set(turn, self, { status, version: nextVersion(turn, self) });
+export function enter(ctx: StepContext, status: Status): void {
+  const { self } = ctx.state;
+  set(ctx, self, { status, version: nextVersion(ctx, self) });
 }
 
 /** The status of a dead node changes: this one speaks for it, as if that had done so itself. */
-export function declare(turn: Turn, node: NodeId, status: 'REMOVING' | 'LEFT'): void {
-  set(turn, node, { status, version: nextVersion(turn, node), by: turn.state.self });
+export function declare(ctx: StepContext, node: NodeId, status: 'REMOVING' | 'LEFT'): void {
+  set(ctx, node, { status, version: nextVersion(ctx, node), by: ctx.state.self });
 }
 
 /** The later status of each node counts. */
-export function learnStatuses(turn: Turn, statuses: Statuses): void {
-  const { state } = turn;
+export function learnStatuses(ctx: StepContext, statuses: Statuses): void {
+  const { state } = ctx;
   for (const node of keysOf(statuses)) {
     const told = lookUp(statuses, node);
     const known = lookUp(state.durable.statuses ?? {}, node);
     if (told === undefined) continue;
-    if (node === state.self && known !== undefined && isForgotten(told, known)) enter(turn, known.status);
+    if (node === state.self && known !== undefined && isForgotten(told, known)) enter(ctx, known.status);
     if (!isLater(told, known)) continue;
     const isNew = !peersOf(state).includes(node);
-    set(turn, node, told);
+    set(ctx, node, told);
     if (!isNew || node === state.self) continue;
     delete state.down[node];
     firstArrival(state.arrivals, state.nodes.indexOf(node), state.round);
@@ -71,13 +71,13 @@ export function learnStatuses(turn: Turn, statuses: Statuses): void {
 }
 
 /** A node that began to join and has been silent for half a minute is forgotten (a "fat client" that timed out). */
-export function forgetSilentJoiners(turn: Turn): void {
-  const { state, now } = turn;
+export function forgetSilentJoiners(ctx: StepContext): void {
+  const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
     const known = lookUp(state.durable.statuses ?? {}, node);
     const since = lookUp(state.down, node) ?? now;
     if (known?.status === 'JOINING' && now - since > JOINER_TIMEOUT) {
-      set(turn, node, { ...known, status: 'LEFT' });
+      set(ctx, node, { ...known, status: 'LEFT' });
     }
   }
 }
@@ -115,17 +115,17 @@ function isForgotten(told: StatusEntry, own: StatusEntry): boolean {
   return told.version === own.version && told.status !== own.status;
 }
 
-function nextVersion({ state }: Turn, node: NodeId): number {
+function nextVersion({ state }: StepContext, node: NodeId): number {
   return (lookUp(state.durable.statuses ?? {}, node)?.version ?? 0) + 1;
 }
 
-function set(turn: Turn, node: NodeId, entry: StatusEntry): void {
-  const { state } = turn;
+function set(ctx: StepContext, node: NodeId, entry: StatusEntry): void {
+  const { state } = ctx;
   (state.durable.statuses ??= {})[node] = entry;
   if (entry.status === 'LEFT') {
     delete state.durable.hints[node];
     delete state.down[node];
   }
   drawRing(state);
-  save(turn);
+  save(ctx);
 }

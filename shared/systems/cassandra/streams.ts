@@ -4,8 +4,8 @@ import { type Move, movesOf, placement } from '../common/ring.ts';
 import type { Entries, MovementMessage } from './messages.ts';
 import { inOrder, stayingOf } from './statuses.ts';
 import { applyLate, rowOf } from './storage.ts';
-import { mark, save } from '../common/turn.ts';
-import { isAlive, nextId, ringOf, send, type Turn } from './turn.ts';
+import { mark, save } from '../common/step-context.ts';
+import { isAlive, nextId, ringOf, send, type StepContext } from './step-context.ts';
 import type { Streams } from './membership.ts';
 import type { CassandraState } from './types.ts';
 
@@ -49,32 +49,37 @@ export function streamsToRestore(state: CassandraState, dead: NodeId): Streams {
 }
 
 /** To everybody who has not sent anything; also again, since a node may have been started anew meanwhile. */
-export function askForRows(turn: Turn, { id, waiting, before, after }: Streams): void {
-  for (const node of waiting) send(turn, node, { kind: 'stream-ask', id, before, after });
+export function askForRows(ctx: StepContext, { id, waiting, before, after }: Streams): void {
+  for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }
 
 /** The answer; or, `asked` false, what a node that leaves gives by itself. */
-export function giveRows(turn: Turn, to: NodeId, streams: Omit<Streams, 'waiting'>, asked: boolean): void {
-  const { state } = turn;
+export function giveRows(
+  ctx: StepContext,
+  to: NodeId,
+  streams: Omit<Streams, 'waiting'>,
+  asked: boolean,
+): void {
+  const { state } = ctx;
   const entries = entriesFor(state, to, streams);
-  send(turn, to, { kind: 'stream-rows', id: streams.id, asked, entries, paxos: paxosOf(state, entries) });
+  send(ctx, to, { kind: 'stream-rows', id: streams.id, asked, entries, paxos: paxosOf(state, entries) });
 }
 
 /** Takes rows that are this node's from now on. */
 export function takeRows(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   { entries, paxos }: MovementMessage & { readonly kind: 'stream-rows' },
 ): void {
-  const { durable, self } = turn.state;
+  const { durable, self } = ctx.state;
   for (const [key, cells] of entries) {
-    if (applyLate(turn, key, cells, from)) mark(turn, 'handoff', `${self} gets ${key} from ${from}`);
+    if (applyLate(ctx, key, cells, from)) mark(ctx, 'handoff', `${self} gets ${key} from ${from}`);
   }
   for (const key of keysOf(paxos)) {
     const theirs = paxos[key];
     if (theirs === undefined || durable.paxos[key] !== undefined) continue;
     durable.paxos[key] = theirs;
-    save(turn);
+    save(ctx);
   }
 }
 

@@ -1,5 +1,5 @@
-import { setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Tool } from './membership.ts';
 import type { Reply } from './requests.ts';
 
@@ -9,16 +9,16 @@ export const RING_DELAY = 30_000;
 export const STREAM_TIMEOUT = 300_000;
 
 /** Looks again in a second. */
-export function lookAgain(turn: Turn, timer: 'movement' | 'removal' | 'last-resort'): void {
-  setTimer(turn, timer, 1000);
+export function lookAgain(ctx: StepContext, timer: 'movement' | 'removal' | 'last-resort'): void {
+  setTimer(ctx, timer, 1000);
 }
 
-export function answerTool(turn: Turn, { node, id }: Tool, reply: Reply): void {
-  turn.outputs.push({ kind: 'reply', to: node, id, reply });
+export function answerTool(ctx: StepContext, { node, id }: Tool, reply: Reply): void {
+  ctx.outputs.push({ kind: 'reply', to: node, id, reply });
 }
 
 /** Answers for the last time, and remembers it for who asks once more because that was lost. */
-export function endForTool(turn: Turn, tool: Tool, reply: Reply): void {
-  turn.state.moved = { ...tool, reply };
-  answerTool(turn, tool, reply);
+export function endForTool(ctx: StepContext, tool: Tool, reply: Reply): void {
+  ctx.state.moved = { ...tool, reply };
+  answerTool(ctx, tool, reply);
 }

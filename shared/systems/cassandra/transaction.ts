@@ -6,7 +6,7 @@ import { cellsOf, holds, read } from './columns.ts';
 import { type Consistency, quorumOf } from './consistency.ts';
 import { isAfter, isSame, newestOf, NO_BALLOT, restamped } from './paxos.ts';
 import { startRead } from './read.ts';
-import { setTimer } from '../common/turn.ts';
+import { setTimer } from '../common/step-context.ts';
 import {
   begin,
   chance,
@@ -19,8 +19,8 @@ import {
   replicasOf,
   send,
   tell,
-  type Turn,
-} from './turn.ts';
+  type StepContext,
+} from './step-context.ts';
 import type { Change, Condition, Reply } from './requests.ts';
 import type { Asker, TransactionWork } from './work.ts';
 import { startCommit } from './write.ts';
@@ -33,7 +33,7 @@ import type { Ballot, PaxosState } from './messages.ts';
  * higher ballot waits up to a tenth of a second and begins again, until the contention timeout.
  */
 export function startTransaction(
-  turn: Turn,
+  ctx: StepContext,
   asker: Asker,
   statement: {
     key: string;
@@ -43,18 +43,18 @@ export function startTransaction(
     commit: Consistency;
   },
 ): void {
-  const { state, now } = turn;
+  const { state, now } = ctx;
   const pending = pendingOf(state, statement.key);
   if (pending.length > 1) {
     const error = `Cannot perform LWT operation as there is more than one (${pending.length}) pending range movement`;
-    tell(turn, asker, { kind: 'invalid', error });
+    tell(ctx, asker, { kind: 'invalid', error });
     return;
   }
   const participants = [...replicasOf(state, statement.key), ...pending];
   const replicas = participants.filter((node) => isAlive(state, node));
   const required = quorumOf(participants.length);
   if (replicas.length < required) {
-    tell(turn, asker, {
+    tell(ctx, asker, {
       kind: 'unavailable',
       consistency: statement.serial,
       required,
@@ -62,7 +62,7 @@ export function startTransaction(
     });
     return;
   }
-  const work: TransactionWork = begin(turn, {
+  const work: TransactionWork = begin(ctx, {
     kind: 'transaction',
     id: nextId(state),
     asker,
@@ -79,23 +79,23 @@ export function startTransaction(
     applies: false,
     answers: {},
   });
-  prepare(turn, work);
+  prepare(ctx, work);
 }
 
-export function onPromise(turn: Turn, from: NodeId, work: TransactionWork, paxos: PaxosState): void {
+export function onPromise(ctx: StepContext, from: NodeId, work: TransactionWork, paxos: PaxosState): void {
   if (work.stage !== 'prepare') return;
   if (isAfter(paxos.promised, work.ballot)) {
     work.highest = Math.max(work.highest, paxos.promised.at);
-    contend(turn, work);
+    contend(ctx, work);
     return;
   }
   if (!isSame(paxos.promised, work.ballot)) return;
   work.answers[from] = { yes: true, accepted: paxos.accepted, committed: paxos.committed };
-  if (keysOf(work.answers).length === quorumFor(turn, work)) onPromises(turn, work);
+  if (keysOf(work.answers).length === quorumFor(ctx, work)) onPromises(ctx, work);
 }
 
 export function onProposed(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   work: TransactionWork,
   answer: { ballot: Ballot; accepted: boolean },
@@ -105,57 +105,57 @@ export function onProposed(
   const answered = keysOf(work.answers);
   const accepts = answered.filter((node) => lookUp(work.answers, node)?.yes === true).length;
   const open = work.replicas.length - answered.length;
-  if (accepts >= quorumFor(turn, work)) {
-    onAccepted(turn, work);
-  } else if (isHarmless(work) ? accepts + open < quorumFor(turn, work) : open === 0) {
-    if (accepts === 0 || isHarmless(work)) contend(turn, work);
-    else fail(turn, work, { kind: 'cas-unknown', accepted: accepts });
+  if (accepts >= quorumFor(ctx, work)) {
+    onAccepted(ctx, work);
+  } else if (isHarmless(work) ? accepts + open < quorumFor(ctx, work) : open === 0) {
+    if (accepts === 0 || isHarmless(work)) contend(ctx, work);
+    else fail(ctx, work, { kind: 'cas-unknown', accepted: accepts });
   }
 }
 
 /** Something that the transaction waited for has ended: its read, or the commit of another's proposal. */
-export function onPartEnded(turn: Turn, work: TransactionWork, outcome: Outcome): void {
-  if (outcome.kind === 'cells') onRow(turn, work, outcome.cells);
-  else if (outcome.kind === 'written') prepare(turn, work);
-  else if (outcome.kind === 'write-timeout') fail(turn, work, { ...outcome, type: 'CAS' });
-  else fail(turn, work, outcome);
+export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: Outcome): void {
+  if (outcome.kind === 'cells') onRow(ctx, work, outcome.cells);
+  else if (outcome.kind === 'written') prepare(ctx, work);
+  else if (outcome.kind === 'write-timeout') fail(ctx, work, { ...outcome, type: 'CAS' });
+  else fail(ctx, work, outcome);
 }
 
-export function onTransactionTimer(turn: Turn, work: TransactionWork): void {
+export function onTransactionTimer(ctx: StepContext, work: TransactionWork): void {
   if (work.stage === 'pause') {
-    prepare(turn, work);
+    prepare(ctx, work);
     return;
   }
   // A proposal that may not be half accepted waits for all replicas, and its timeout says so.
   const required =
-    work.stage === 'propose' && !isHarmless(work) ? work.replicas.length : quorumFor(turn, work);
-  failOnTime(turn, work, required, keysOf(work.answers).length);
+    work.stage === 'propose' && !isHarmless(work) ? work.replicas.length : quorumFor(ctx, work);
+  failOnTime(ctx, work, required, keysOf(work.answers).length);
 }
 
 /** How long two proposers that have met wait at most, milliseconds. */
 const CONTENTION = 100;
 
-function prepare(turn: Turn, work: TransactionWork): void {
-  if (turn.now >= work.deadline) {
-    failOnTime(turn, work, quorumFor(turn, work), 0);
+function prepare(ctx: StepContext, work: TransactionWork): void {
+  if (ctx.now >= work.deadline) {
+    failOnTime(ctx, work, quorumFor(ctx, work), 0);
     return;
   }
-  const at = Math.max(nextTimestamp(turn), work.highest + 1);
-  turn.state.timestamp = at;
-  work.ballot = { at, node: turn.state.self };
-  enter(turn, work, 'prepare');
+  const at = Math.max(nextTimestamp(ctx), work.highest + 1);
+  ctx.state.timestamp = at;
+  work.ballot = { at, node: ctx.state.self };
+  enter(ctx, work, 'prepare');
   const { id, key, ballot } = work;
-  for (const node of work.replicas) send(turn, node, { kind: 'prepare', id, key, ballot });
+  for (const node of work.replicas) send(ctx, node, { kind: 'prepare', id, key, ballot });
 }
 
 /** A quorum has promised. A proposal that any of them has accepted and nobody committed comes first. */
-function onPromises(turn: Turn, work: TransactionWork): void {
+function onPromises(ctx: StepContext, work: TransactionWork): void {
   const answers = keysOf(work.answers).map((node) => ({ node, ...lookUp(work.answers, node) }));
   const accepted = newestOf(answers.map((answer) => answer.accepted ?? null));
   const committed = newestOf(answers.map((answer) => answer.committed ?? null));
   const isOpen = accepted !== null && isAfter(accepted.ballot, committed?.ballot ?? NO_BALLOT);
   if (isOpen && keysOf(accepted.cells).length > 0) {
-    propose(turn, work, restamped(accepted.cells, work.ballot), true);
+    propose(ctx, work, restamped(accepted.cells, work.ballot), true);
     return;
   }
   const behind = answers.filter(
@@ -163,72 +163,72 @@ function onPromises(turn: Turn, work: TransactionWork): void {
   );
   if (committed !== null && behind.length > 0) {
     for (const { node } of behind) {
-      send(turn, node, { kind: 'commit', id: null, key: work.key, proposal: committed });
+      send(ctx, node, { kind: 'commit', id: null, key: work.key, proposal: committed });
     }
-    prepare(turn, work);
+    prepare(ctx, work);
     return;
   }
   work.stage = 'read';
-  startRead(turn, { kind: 'transaction', id: work.id }, work.key, work.column, 'QUORUM');
+  startRead(ctx, { kind: 'transaction', id: work.id }, work.key, work.column, 'QUORUM');
 }
 
-function onRow(turn: Turn, work: TransactionWork, cells: Cells): void {
+function onRow(ctx: StepContext, work: TransactionWork, cells: Cells): void {
   const { write, ballot } = work;
   work.found = cells;
   work.applies = write !== null && holds(cells, write.condition);
   const proposed =
-    write !== null && work.applies ? cellsOf(write.change, ballot.at, turn.now, turn.state.self) : {};
-  propose(turn, work, proposed, false);
+    write !== null && work.applies ? cellsOf(write.change, ballot.at, ctx.now, ctx.state.self) : {};
+  propose(ctx, work, proposed, false);
 }
 
-function propose(turn: Turn, work: TransactionWork, cells: Cells, finishing: boolean): void {
+function propose(ctx: StepContext, work: TransactionWork, cells: Cells, finishing: boolean): void {
   const { id, key, ballot } = work;
   work.proposal = { ballot, cells };
   work.finishing = finishing;
-  enter(turn, work, 'propose');
-  for (const node of work.replicas) send(turn, node, { kind: 'propose', id, key, proposal: work.proposal });
+  enter(ctx, work, 'propose');
+  for (const node of work.replicas) send(ctx, node, { kind: 'propose', id, key, proposal: work.proposal });
 }
 
 /** A quorum has accepted: it is decided, and becomes visible when replicas hear of the commit. */
-function onAccepted(turn: Turn, work: TransactionWork): void {
+function onAccepted(ctx: StepContext, work: TransactionWork): void {
   const { asker, found, proposal } = work;
   if (work.finishing && proposal !== null) {
     work.stage = 'commit';
     const success: Reply = { kind: 'written', timestamp: work.ballot.at };
-    startCommit(turn, { kind: 'transaction', id: work.id }, work, proposal, success);
+    startCommit(ctx, { kind: 'transaction', id: work.id }, work, proposal, success);
     return;
   }
-  endWork(turn, work);
+  endWork(ctx, work);
   const value = read(found, work.column);
   if (work.applies && proposal !== null) {
-    startCommit(turn, asker, work, proposal, { kind: 'conditional', applied: true, value });
+    startCommit(ctx, asker, work, proposal, { kind: 'conditional', applied: true, value });
   } else if (work.write === null) {
-    tell(turn, asker, { kind: 'row', value, timestamp: newestTimestamp(found) });
-  } else tell(turn, asker, { kind: 'conditional', applied: false, value });
+    tell(ctx, asker, { kind: 'row', value, timestamp: newestTimestamp(found) });
+  } else tell(ctx, asker, { kind: 'conditional', applied: false, value });
 }
 
 /** Somebody else has a higher ballot: give them time to finish. */
-function contend(turn: Turn, work: TransactionWork): void {
+function contend(ctx: StepContext, work: TransactionWork): void {
   work.stage = 'pause';
-  setTimer(turn, `wait-${work.id}`, 1 + below(chance(turn), CONTENTION));
+  setTimer(ctx, `wait-${work.id}`, 1 + below(chance(ctx), CONTENTION));
 }
 
-function enter(turn: Turn, work: TransactionWork, stage: 'prepare' | 'propose'): void {
+function enter(ctx: StepContext, work: TransactionWork, stage: 'prepare' | 'propose'): void {
   work.stage = stage;
   work.answers = {};
-  setTimer(turn, `wait-${work.id}`, turn.state.knobs.writeTimeout);
+  setTimer(ctx, `wait-${work.id}`, ctx.state.knobs.writeTimeout);
 }
 
-function failOnTime(turn: Turn, work: TransactionWork, required: number, received: number): void {
+function failOnTime(ctx: StepContext, work: TransactionWork, required: number, received: number): void {
   const consistency = work.serial;
   if (work.write === null)
-    fail(turn, work, { kind: 'read-timeout', consistency, required, received, hasData: false });
-  else fail(turn, work, { kind: 'write-timeout', type: 'CAS', consistency, required, received });
+    fail(ctx, work, { kind: 'read-timeout', consistency, required, received, hasData: false });
+  else fail(ctx, work, { kind: 'write-timeout', type: 'CAS', consistency, required, received });
 }
 
-function fail(turn: Turn, work: TransactionWork, reply: Reply): void {
-  tell(turn, work.asker, reply);
-  endWork(turn, work);
+function fail(ctx: StepContext, work: TransactionWork, reply: Reply): void {
+  tell(ctx, work.asker, reply);
+  endWork(ctx, work);
 }
 
 /** True if it does no harm that some replicas have accepted the proposal: another's, or one that changes nothing. */
@@ -237,6 +237,6 @@ function isHarmless({ finishing, proposal }: TransactionWork): boolean {
 }
 
 /** A majority of the replicas, and of who is to become one besides. */
-function quorumFor({ state }: Turn, { participants }: TransactionWork): number {
+function quorumFor({ state }: StepContext, { participants }: TransactionWork): number {
   return quorumOf(participants ?? state.knobs.replicationFactor);
 }

@@ -5,7 +5,7 @@ import { namedColumns, read } from './columns.ts';
 import { describeTime, describeValue } from './describe.ts';
 import { isServing, statusOf } from './statuses.ts';
 import { rowOf } from './storage.ts';
-import { pendingOf, replicasOf, ringOf } from './turn.ts';
+import { pendingOf, replicasOf, ringOf } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
 /** A node as it looks from outside: its rows as data, hints, suspects and tombstones as facts. */

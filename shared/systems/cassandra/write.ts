@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { blockFor, type Consistency, isSerial } from './consistency.ts';
 import { cellsOf } from './columns.ts';
 import { keepHint } from './hints.ts';
-import { setTimer } from '../common/turn.ts';
+import { setTimer } from '../common/step-context.ts';
 import {
   begin,
   endWork,
@@ -14,24 +14,24 @@ import {
   replicasOf,
   send,
   tell,
-  type Turn,
-} from './turn.ts';
+  type StepContext,
+} from './step-context.ts';
 import type { CassandraState } from './types.ts';
 import type { Asker, WriteWork } from './work.ts';
 import type { Proposal } from './messages.ts';
 import type { Reply, Request, WriteType } from './requests.ts';
 
 /** A plain write: the coordinator gives it its timestamp, unless the statement does. */
-export function startPlainWrite(turn: Turn, asker: Asker, request: Request & { kind: 'write' }): void {
+export function startPlainWrite(ctx: StepContext, asker: Asker, request: Request & { kind: 'write' }): void {
   const { key, change, consistency } = request;
   if (isSerial(consistency)) {
-    tell(turn, asker, { kind: 'invalid', error: 'You must use conditional updates for serializable writes' });
+    tell(ctx, asker, { kind: 'invalid', error: 'You must use conditional updates for serializable writes' });
     return;
   }
-  const timestamp = request.timestamp ?? nextTimestamp(turn);
-  startWrite(turn, asker, {
+  const timestamp = request.timestamp ?? nextTimestamp(ctx);
+  startWrite(ctx, asker, {
     key,
-    cells: cellsOf(change, timestamp, turn.now, turn.state.self),
+    cells: cellsOf(change, timestamp, ctx.now, ctx.state.self),
     type: 'SIMPLE',
     consistency,
     success: { kind: 'written', timestamp },
@@ -43,27 +43,27 @@ export function startPlainWrite(turn: Turn, asker: Asker, request: Request & { k
  * and success once as many have answered as the level asks for. If too few are up it refuses before it sends
  * anything. A write that times out is not taken back: where it has arrived it stays.
  */
-export function startWrite(turn: Turn, asker: Asker, write: Write): void {
-  const { state } = turn;
+export function startWrite(ctx: StepContext, asker: Asker, write: Write): void {
+  const { state } = ctx;
   const { key, consistency } = write;
   const required = requiredFor(state, key, consistency);
   const alive = targetsOf(state, key).filter((node) => isAlive(state, node)).length;
   if (alive < required && consistency !== 'ANY') {
-    tell(turn, asker, { kind: 'unavailable', consistency, required, alive });
+    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive });
     return;
   }
-  sendWrite(turn, asker, { ...write, proposal: null });
+  sendWrite(ctx, asker, { ...write, proposal: null });
 }
 
 /** Has a decided proposal of a lightweight transaction written: too late to refuse, whoever is up. */
 export function startCommit(
-  turn: Turn,
+  ctx: StepContext,
   asker: Asker,
   { key, commit }: { key: string; commit: Consistency },
   proposal: Proposal,
   success: Reply,
 ): void {
-  sendWrite(turn, asker, {
+  sendWrite(ctx, asker, {
     key,
     cells: proposal.cells,
     proposal,
@@ -75,14 +75,14 @@ export function startCommit(
 
 type Write = { key: string; cells: Cells; type: WriteType; consistency: Consistency; success: Reply };
 
-function sendWrite(turn: Turn, asker: Asker, write: Write & { proposal: Proposal | null }): void {
-  const { state } = turn;
+function sendWrite(ctx: StepContext, asker: Asker, write: Write & { proposal: Proposal | null }): void {
+  const { state } = ctx;
   const { key, cells, consistency, proposal } = write;
   const replicas = targetsOf(state, key);
   const up = replicas.filter((node) => isAlive(state, node));
   const id = nextId(state);
   const required = requiredFor(state, key, consistency);
-  const work: WriteWork = begin(turn, {
+  const work: WriteWork = begin(ctx, {
     kind: 'write',
     id,
     asker,
@@ -93,36 +93,36 @@ function sendWrite(turn: Turn, asker: Asker, write: Write & { proposal: Proposal
     told: false,
   });
   setTimer(
-    turn,
+    ctx,
     `wait-${id}`,
     write.type === 'COUNTER' ? state.knobs.counterTimeout : state.knobs.writeTimeout,
   );
   for (const node of up) {
     send(
-      turn,
+      ctx,
       node,
       proposal === null ? { kind: 'mutate', id, key, cells } : { kind: 'commit', id, key, proposal },
     );
   }
   for (const node of replicas) {
-    if (!up.includes(node) && keepHint(turn, node, key, cells) && consistency === 'ANY') work.received++;
+    if (!up.includes(node) && keepHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
   }
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-export function onMutated(turn: Turn, from: NodeId, work: WriteWork): void {
+export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void {
   if (!work.waiting.includes(from)) return;
   work.waiting = work.waiting.filter((node) => node !== from);
   work.received++;
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
 /** Time is up: whoever has not answered gets a hint, even if the write was a success. */
-export function onWriteTimeout(turn: Turn, work: WriteWork): void {
+export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
   const { asker, type, consistency, required, received } = work;
-  for (const node of work.waiting) keepHint(turn, node, work.key, work.cells);
-  if (!work.told) tell(turn, asker, { kind: 'write-timeout', type, consistency, required, received });
-  endWork(turn, work);
+  for (const node of work.waiting) keepHint(ctx, node, work.key, work.cells);
+  if (!work.told) tell(ctx, asker, { kind: 'write-timeout', type, consistency, required, received });
+  endWork(ctx, work);
 }
 
 /** The nodes that a write goes to: the replicas, and those that are to become one. */
@@ -136,10 +136,10 @@ function requiredFor(state: CassandraState, key: string, consistency: Consistenc
   return consistency === 'ANY' ? required : required + pendingOf(state, key).length;
 }
 
-function proceed(turn: Turn, work: WriteWork): void {
+function proceed(ctx: StepContext, work: WriteWork): void {
   if (!work.told && work.received >= work.required) {
     work.told = true;
-    tell(turn, work.asker, work.success);
+    tell(ctx, work.asker, work.success);
   }
-  if (work.waiting.length === 0 && work.told) endWork(turn, work);
+  if (work.waiting.length === 0 && work.told) endWork(ctx, work);
 }

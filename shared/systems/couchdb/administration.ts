@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, save } from '../common/turn.ts';
+import { cancelTimer, close, mark, reply, save } from '../common/step-context.ts';
 import { DISTRIBUTION } from './connections.ts';
 import { CONFLICT, INTERRUPTED, MISSING, REFUSED } from './errors.ts';
 import { hasForeign, isSending, lacksSomething } from './foreign.ts';
@@ -10,32 +10,32 @@ import { rearrangeJobs, startJobs } from './jobs.ts';
 import { startLiveness } from './liveness.ts';
 import { foundedCluster, isRunning, keepersOf, leftOf, membersOf, targetsOf } from './membership.ts';
 import { clusterOf, editMap, editNode } from './system-databases.ts';
-import type { AdminRequest, Asker, Reply, Status, Turn } from './types.ts';
+import type { AdminRequest, Asker, Reply, Status, StepContext } from './types.ts';
 
 /** The answer to an administrator; at a machine where CouchDB does not run only a start is possible. */
-export function onAdminRequest(turn: Turn, { node, id }: Asker, request: AdminRequest): void {
-  const isDeaf = !isRunning(turn.state) && request.kind !== 'start' && request.kind !== 'stop';
-  reply(turn, node, id, isDeaf ? { kind: 'error', class: 'fail', error: REFUSED } : answer(turn, request));
+export function onAdminRequest(ctx: StepContext, { node, id }: Asker, request: AdminRequest): void {
+  const isDeaf = !isRunning(ctx.state) && request.kind !== 'start' && request.kind !== 'stop';
+  reply(ctx, node, id, isDeaf ? { kind: 'error', class: 'fail', error: REFUSED } : answer(ctx, request));
 }
 
-function answer(turn: Turn, request: AdminRequest): Reply {
+function answer(ctx: StepContext, request: AdminRequest): Reply {
   switch (request.kind) {
     case 'status':
-      return { kind: 'status', status: statusOf(turn) };
+      return { kind: 'status', status: statusOf(ctx) };
     case 'edit-node':
-      if (editNode(turn, request.node, request.joins)) return edited(request.joins ? 201 : 200);
+      if (editNode(ctx, request.node, request.joins)) return edited(request.joins ? 201 : 200);
       return { kind: 'error', class: 'fail', error: request.joins ? CONFLICT : MISSING };
     case 'edit-map':
-      if (editMap(turn, request.over, request.map)) return edited(201);
+      if (editMap(ctx, request.over, request.map)) return edited(201);
       return { kind: 'error', class: 'fail', error: CONFLICT };
     case 'maintenance':
-      return setMaintenance(turn, request.on);
+      return setMaintenance(ctx, request.on);
     case 'edit-targets':
-      return editTargets(turn, request.add, request.remove);
+      return editTargets(ctx, request.add, request.remove);
     case 'start':
-      return start(turn);
+      return start(ctx);
     case 'stop':
-      return stop(turn, request.force);
+      return stop(ctx, request.force);
     default:
       return unreachable(request);
   }
@@ -45,7 +45,7 @@ function edited(status: 200 | 201): Reply {
   return { kind: 'edited', status };
 }
 
-function statusOf({ state }: Turn): Status {
+function statusOf({ state }: StepContext): Status {
   const { nodes, knobs } = state;
   const isCluster = knobs.mode === 'cluster';
   const winner = isCluster ? winnerOf((state.durable.cluster ?? foundedCluster(state)).map) : null;
@@ -64,28 +64,28 @@ function statusOf({ state }: Turn): Status {
 }
 
 /** `_node/_local/_config/couchdb/maintenance_mode`. */
-function setMaintenance(turn: Turn, on: boolean): Reply {
-  const cluster = clusterOf(turn);
+function setMaintenance(ctx: StepContext, on: boolean): Reply {
+  const cluster = clusterOf(ctx);
   if (cluster.maintenance !== on) {
     cluster.maintenance = on;
-    save(turn);
-    mark(turn, 'members', `${turn.state.self} is ${on ? 'in maintenance mode' : 'out of maintenance mode'}`);
+    save(ctx);
+    mark(ctx, 'members', `${ctx.state.self} is ${on ? 'in maintenance mode' : 'out of maintenance mode'}`);
   }
   return edited(200);
 }
 
-function editTargets(turn: Turn, add: readonly NodeId[], remove: readonly NodeId[]): Reply {
-  const { state } = turn;
+function editTargets(ctx: StepContext, add: readonly NodeId[], remove: readonly NodeId[]): Reply {
+  const { state } = ctx;
   const before = targetsOf(state);
   const wanted = new Set([...before, ...add].filter((node) => node !== state.self && !remove.includes(node)));
   state.durable.targets = state.nodes.filter((node) => wanted.has(node));
-  save(turn);
-  rearrangeJobs(turn, null);
+  save(ctx);
+  rearrangeJobs(ctx, null);
   return edited(201);
 }
 
-function start(turn: Turn): Reply {
-  const { state } = turn;
+function start(ctx: StepContext): Reply {
+  const { state } = ctx;
   const { durable, self } = state;
   if (isRunning(state)) return edited(200);
   durable.stopped = false;
@@ -94,16 +94,16 @@ function start(turn: Turn): Reply {
     const document = edit([], null, true, false)?.document ?? [];
     durable.cluster ??= { nodes: { [self]: document }, map: [], maintenance: false };
   }
-  save(turn);
-  mark(turn, 'members', `${self} starts CouchDB`);
-  startLiveness(turn);
-  startJobs(turn);
+  save(ctx);
+  mark(ctx, 'members', `${self} starts CouchDB`);
+  startLiveness(ctx);
+  startJobs(ctx);
   return edited(200);
 }
 
 /** Stopped in haste it keeps its files; otherwise a peer keeps its own, and a node of a cluster has none left. */
-function stop(turn: Turn, force: boolean): Reply {
-  const { state } = turn;
+function stop(ctx: StepContext, force: boolean): Reply {
+  const { state } = ctx;
   const { durable, self, knobs } = state;
   if (!isRunning(state)) return edited(200);
   const targets = targetsOf(state);
@@ -112,41 +112,41 @@ function stop(turn: Turn, force: boolean): Reply {
   const isBusy = isAlone || hasForeign(state) || targets.some((target) => lacksSomething(state, target));
   const isKeeper = knobs.mode === 'cluster' && keepersOf(state).includes(self);
   if (!force && (isBusy || isKeeper)) return { kind: 'error', class: 'info', error: CONFLICT };
-  mark(turn, 'members', `${self} stops CouchDB`);
-  if (knobs.mode === 'cluster') for (const node of othersOf(turn)) close(turn, node, DISTRIBUTION);
-  endWork(turn);
-  for (const target of keysOf(state.jobs)) cancelTimer(turn, `job-${target}`);
+  mark(ctx, 'members', `${self} stops CouchDB`);
+  if (knobs.mode === 'cluster') for (const node of othersOf(ctx)) close(ctx, node, DISTRIBUTION);
+  endWork(ctx);
+  for (const target of keysOf(state.jobs)) cancelTimer(ctx, `job-${target}`);
   for (const table of [state.jobs, state.silent, state.lost, state.calls ?? {}, state.telling ?? {}])
     empty(table);
   state.syncing = false;
   state.checkpointing = false;
   durable.stopped = true;
   if (knobs.mode === 'peers') durable.targets = [];
-  else if (!force) forgetEverything(turn);
-  save(turn);
+  else if (!force) forgetEverything(ctx);
+  save(ctx);
   return edited(200);
 }
 
 /** Everybody with whom this node has had a connection. */
-function othersOf({ state }: Turn): readonly NodeId[] {
+function othersOf({ state }: StepContext): readonly NodeId[] {
   const known = new Set([...membersOf(state), ...targetsOf(state), ...leftOf(state)]);
   return state.nodes.filter((node) => node !== state.self && known.has(node));
 }
 
 /** Clients that wait for an answer from here find the connection closed. */
-function endWork(turn: Turn): void {
-  const { work } = turn.state;
+function endWork(ctx: StepContext): void {
+  const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const open = lookUp(work, id);
     if (open === undefined) continue;
     const kind = open.kind === 'open' ? 'fail' : 'info';
-    reply(turn, open.asker.node, open.asker.id, { kind: 'error', class: kind, error: INTERRUPTED });
-    cancelTimer(turn, `wait-${open.id}`);
+    reply(ctx, open.asker.node, open.asker.id, { kind: 'error', class: kind, error: INTERRUPTED });
+    cancelTimer(ctx, `wait-${open.id}`);
     delete work[id];
   }
 }
 
-function forgetEverything({ state: { durable } }: Turn): void {
+function forgetEverything({ state: { durable } }: StepContext): void {
   for (const table of [durable.documents, durable.sent, durable.received]) empty(table);
   durable.sequence = 0;
   delete durable.cluster;

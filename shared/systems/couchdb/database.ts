@@ -1,10 +1,10 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { conflictsOf, edit as editTree, graft, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save } from '../common/turn.ts';
+import { mark, save } from '../common/step-context.ts';
 import { shorten } from './describe.ts';
 import { belongsAt } from './membership.ts';
-import type { CouchState, Document, DocumentLeaf, Edit, Turn } from './types.ts';
+import type { CouchState, Document, DocumentLeaf, Edit, StepContext } from './types.ts';
 
 const NOTHING: Document = [];
 
@@ -13,19 +13,19 @@ export function documentAt({ durable }: CouchState, key: string): Document {
 }
 
 /** An edit of a client. Null: the revision that it names is no leaf here. */
-export function update(turn: Turn, { key, parent, value, deleted }: Edit): DocumentLeaf | null {
-  const edited = editTree(documentAt(turn.state, key), parent, value, deleted);
+export function update(ctx: StepContext, { key, parent, value, deleted }: Edit): DocumentLeaf | null {
+  const edited = editTree(documentAt(ctx.state, key), parent, value, deleted);
   if (edited === null) return null;
-  store(turn, key, edited.document);
+  store(ctx, key, edited.document);
   return edited.leaf;
 }
 
 /** Leaves that others had accepted. True: there was something new in them. */
-export function take(turn: Turn, key: string, leaves: readonly DocumentLeaf[]): boolean {
-  const before = documentAt(turn.state, key);
+export function take(ctx: StepContext, key: string, leaves: readonly DocumentLeaf[]): boolean {
+  const before = documentAt(ctx.state, key);
   const after = leaves.reduce(graft, before);
   if (after === before) return false;
-  store(turn, key, after);
+  store(ctx, key, after);
   return true;
 }
 
@@ -45,20 +45,20 @@ export function changesSince(
     .sort((a, b) => a.sequence - b.sequence);
 }
 
-function store(turn: Turn, key: string, revisions: Document): void {
-  const { self, durable } = turn.state;
-  const before = conflictsOf(documentAt(turn.state, key)).length;
+function store(ctx: StepContext, key: string, revisions: Document): void {
+  const { self, durable } = ctx.state;
+  const before = conflictsOf(documentAt(ctx.state, key)).length;
   durable.documents[key] = { sequence: ++durable.sequence, revisions };
-  save(turn);
+  save(ctx);
   const conflicts = conflictsOf(revisions);
   const winner = winnerOf(revisions);
   if (winner === null || conflicts.length === before) return;
   if (conflicts.length > before) {
     const losers = conflicts.map((leaf) => shorten(revisionOf(leaf))).join(', ');
     mark(
-      turn,
+      ctx,
       'conflict',
       `${self}: ${key} is in conflict, ${shorten(revisionOf(winner))} wins over ${losers}`,
     );
-  } else if (conflicts.length === 0) mark(turn, 'merge', `${self}: ${key} is in conflict no more`);
+  } else if (conflicts.length === 0) mark(ctx, 'merge', `${self}: ${key} is in conflict no more`);
 }

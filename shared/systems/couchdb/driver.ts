@@ -12,7 +12,7 @@ import {
   type Stored,
   type Value,
 } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import { type AdministratorState, onChangeReply, onChangeTimer, startChange } from './administrator.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import { BAD_REVISION, CONFLICT, DELETED, INTERRUPTED, MISSING, NOT_A_LIST, REFUSED } from './errors.ts';
@@ -57,7 +57,11 @@ export const couchDriver: Driver<CouchDriverShape> = {
   describeReply,
 };
 
-function step(state: CouchDriverState, input: DriverInput<CouchDriverShape>, { now }: Ambient): Output[] {
+function step(
+  state: CouchDriverState,
+  input: DriverInput<CouchDriverShape>,
+  { now }: StepEnvironment,
+): Output[] {
   switch (input.kind) {
     case 'operation':
       if (isMembershipChange(input.operation.kind)) return startChange(state, input.operation, now);

@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save } from '../common/turn.ts';
+import { mark, save } from '../common/step-context.ts';
 import { changesSince } from './database.ts';
 import { belongsAt, copiesAt, mapRevisionOf } from './membership.ts';
-import type { CouchState, Turn } from './types.ts';
+import type { CouchState, StepContext } from './types.ts';
 
 /** True if documents are here whose shard is kept by others now. */
 export function hasForeign(state: CouchState): boolean {
@@ -29,8 +29,8 @@ export function lacksSomething(state: CouchState, target: NodeId): boolean {
  * The last step of moving a shard, `rm` of its file: once those that keep it now have all of it and know that they do.
  * Until then what is in it goes on to them, so nothing that was acknowledged here is lost.
  */
-export function removeForeign(turn: Turn): void {
-  const { state } = turn;
+export function removeForeign(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.durable.cluster === undefined) return;
   const removed = foreignKeys(state).filter((key) => {
     const copies = copiesAt(state, key);
@@ -38,8 +38,8 @@ export function removeForeign(turn: Turn): void {
   });
   if (removed.length === 0) return;
   for (const key of removed) delete state.durable.documents[key];
-  save(turn);
-  mark(turn, 'handoff', `${state.self} removes what others keep now: ${removed.join(', ')}`);
+  save(ctx);
+  mark(ctx, 'handoff', `${state.self} removes what others keep now: ${removed.join(', ')}`);
 }
 
 function foreignKeys(state: CouchState): string[] {

@@ -1,10 +1,10 @@
 import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, send, setTimer } from '../common/turn.ts';
+import { close, mark, send, setTimer } from '../common/step-context.ts';
 import { DISTRIBUTION, REPLICATION, SETUP_TIME } from './connections.ts';
 import { keepersOf, membersOf } from './membership.ts';
-import type { CouchState, Message, Turn } from './types.ts';
+import type { CouchState, Message, StepContext } from './types.ts';
 
 /** A quarter of `net_ticktime`, 60 s: after four of these without a word a connection is closed. */
 const TICK = 15_000;
@@ -21,11 +21,11 @@ const CALLS_MAX = 2000;
  * nothing came for four of them is closed. Until then requests go on to wait. Followed are only connections that matter
  * here, those of nodes that keep shards.
  */
-export function startLiveness(turn: Turn): void {
-  const { state } = turn;
+export function startLiveness(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.knobs.mode === 'peers') return;
-  setTimer(turn, 'tick', 1 + below(turn.random, TICK));
-  setTimer(turn, 'reconnect', 1 + below(turn.random >>> 8, RECONNECT));
+  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK));
+  setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT));
 }
 
 export function isConnected(state: CouchState, node: NodeId): boolean {
@@ -33,9 +33,9 @@ export function isConnected(state: CouchState, node: NodeId): boolean {
 }
 
 /** Sends a sign of life to everybody, and returns those who gave none for too long. */
-export function onTick(turn: Turn): NodeId[] {
-  const { state } = turn;
-  setTimer(turn, 'tick', TICK);
+export function onTick(ctx: StepContext): NodeId[] {
+  const { state } = ctx;
+  setTimer(ctx, 'tick', TICK);
   const given: NodeId[] = [];
   for (const peer of peersOf(state)) {
     if (!isConnected(state, peer)) continue;
@@ -44,53 +44,53 @@ export function onTick(turn: Turn): NodeId[] {
     if (silent > SILENT_TICKS) {
       given.push(peer);
       // Shards are brought up to date on the same connection: what waits there is lost with it.
-      for (const lane of [DISTRIBUTION, REPLICATION]) close(turn, peer, lane);
-    } else send(turn, peer, { kind: 'tick' });
+      for (const lane of [DISTRIBUTION, REPLICATION]) close(ctx, peer, lane);
+    } else send(ctx, peer, { kind: 'tick' });
   }
   return given;
 }
 
-export function onReconnect(turn: Turn): void {
-  setTimer(turn, 'reconnect', RECONNECT + below(turn.random, RECONNECT_JITTER));
-  for (const peer of keysOf(turn.state.lost)) send(turn, peer, { kind: 'hello' });
+export function onReconnect(ctx: StepContext): void {
+  setTimer(ctx, 'reconnect', RECONNECT + below(ctx.random, RECONNECT_JITTER));
+  for (const peer of keysOf(ctx.state.lost)) send(ctx, peer, { kind: 'hello' });
 }
 
 /**
  * A message to a node that is lost waits, and each that waits is worth an attempt to connect (rexi_buffer.erl): so after a
  * heal nodes that were asked for something find each other at once.
  */
-export function callLost(turn: Turn, nodes: readonly NodeId[]): void {
-  const { state } = turn;
+export function callLost(ctx: StepContext, nodes: readonly NodeId[]): void {
+  const { state } = ctx;
   const lost = nodes.filter((node) => !isConnected(state, node));
   if (lost.length === 0) return;
   const calls = (state.calls ??= {});
-  if (keysOf(calls).length === 0) setTimer(turn, 'call', ATTEMPT);
+  if (keysOf(calls).length === 0) setTimer(ctx, 'call', ATTEMPT);
   for (const node of lost) {
     const waiting = lookUp(calls, node) ?? 0;
     calls[node] = Math.min(waiting + 1, CALLS_MAX);
-    if (waiting === 0) send(turn, node, { kind: 'hello' });
+    if (waiting === 0) send(ctx, node, { kind: 'hello' });
   }
 }
 
 /** An attempt has taken its time: whoever is still lost is called again, for the next message that waits. */
-export function onCallTimer(turn: Turn): void {
-  const { calls = {} } = turn.state;
+export function onCallTimer(ctx: StepContext): void {
+  const { calls = {} } = ctx.state;
   for (const node of keysOf(calls)) {
     const waiting = (lookUp(calls, node) ?? 0) - 1;
-    if (waiting <= 0 || isConnected(turn.state, node)) delete calls[node];
+    if (waiting <= 0 || isConnected(ctx.state, node)) delete calls[node];
     else {
       calls[node] = waiting;
-      send(turn, node, { kind: 'hello' });
+      send(ctx, node, { kind: 'hello' });
     }
   }
-  if (keysOf(calls).length > 0) setTimer(turn, 'call', ATTEMPT);
+  if (keysOf(calls).length > 0) setTimer(ctx, 'call', ATTEMPT);
 }
 
-export function disconnect(turn: Turn, peer: NodeId): void {
-  const { state } = turn;
+export function disconnect(ctx: StepContext, peer: NodeId): void {
+  const { state } = ctx;
   state.lost[peer] = true;
   delete state.silent[peer];
-  mark(turn, 'suspect', `${state.self} has lost the connection to ${peer}`);
+  mark(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
 }
 
 /** The news that a message brings of the connection that it came by. `again`: the peer had lost it, and has it back. */
@@ -101,38 +101,38 @@ export type Heard = 'word' | 'connected' | 'again' | 'nothing';
  * one who is connected may have said so just before it was, too: only when it answers that it is connected now, had it
  * lost the connection. Taking every hello for a loss, two that greet each other at once would do so for ever.
  */
-export function hear(turn: Turn, peer: NodeId, message: Message): Heard {
-  const { state } = turn;
+export function hear(ctx: StepContext, peer: NodeId, message: Message): Heard {
+  const { state } = ctx;
   switch (message.kind) {
     case 'hello':
-      send(turn, peer, { kind: 'hello-ok' });
+      send(ctx, peer, { kind: 'hello-ok' });
       return 'nothing';
     case 'hello-ok':
       if (isConnected(state, peer)) return 'nothing';
-      send(turn, peer, { kind: 'connected' });
-      return connect(turn, peer);
+      send(ctx, peer, { kind: 'connected' });
+      return connect(ctx, peer);
     case 'connected':
-      return isConnected(state, peer) ? 'again' : connect(turn, peer);
+      return isConnected(state, peer) ? 'again' : connect(ctx, peer);
     default:
       if (isConnected(state, peer)) {
         delete state.silent[peer];
         return 'word';
       }
-      send(turn, peer, { kind: 'hello' });
+      send(ctx, peer, { kind: 'hello' });
       return 'nothing';
   }
 }
 
 /** From here on the peer is there. */
-export function connect(turn: Turn, peer: NodeId): 'connected' {
-  const { state } = turn;
+export function connect(ctx: StepContext, peer: NodeId): 'connected' {
+  const { state } = ctx;
   delete state.lost[peer];
-  mark(turn, 'trust', `${state.self} is connected to ${peer} again`);
+  mark(ctx, 'trust', `${state.self} is connected to ${peer} again`);
   return 'connected';
 }
 
 /** A node that has left, and keeps nothing any more, needs no connection. */
-export function forgetStrangers({ state }: Turn): void {
+export function forgetStrangers({ state }: StepContext): void {
   if (state.durable.cluster === undefined) return;
   const peers = peersOf(state);
   for (const peer of keysOf(state.lost)) if (!peers.includes(peer)) delete state.lost[peer];

@@ -2,8 +2,8 @@ import { unreachable } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { reply, save, setTimer, take, type Handlers } from '../common/turn.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import { reply, save, setTimer, take, type Handlers } from '../common/step-context.ts';
 import { onAdminRequest } from './administration.ts';
 import { DISTRIBUTION, streams } from './connections.ts';
 import { documentAt, update } from './database.ts';
@@ -37,7 +37,7 @@ import type {
   Message,
   Request,
   Timer,
-  Turn,
+  StepContext,
 } from './types.ts';
 import { view } from './view.ts';
 
@@ -92,53 +92,53 @@ function documentOf({ documents }: Durable, key: string) {
   return lookUp(documents, key)?.revisions ?? [];
 }
 
-const handlers: Handlers<CouchShape, Turn> = {
+const handlers: Handlers<CouchShape, StepContext> = {
   start,
   message: onMessage,
   timer: onTimer,
-  request: (turn, from, id, request) => onRequest(turn, { node: from, id }, request),
-  disconnected: (turn, from) => {
-    if (isRunning(turn.state)) lose(turn, from);
+  request: (ctx, from, id, request) => onRequest(ctx, { node: from, id }, request),
+  disconnected: (ctx, from) => {
+    if (isRunning(ctx.state)) lose(ctx, from);
   },
   // In reality each replicator has a connection of its own: what one closes is nothing to that of the other end.
-  closed: (turn, from, lane) => {
-    if (isRunning(turn.state) && lane === DISTRIBUTION) lose(turn, from);
+  closed: (ctx, from, lane) => {
+    if (isRunning(ctx.state) && lane === DISTRIBUTION) lose(ctx, from);
   },
 };
 
-function step(state: CouchState, input: Input<CouchShape>, ambient: Ambient): Effects<CouchShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+function step(state: CouchState, input: Input<CouchShape>, env: StepEnvironment): Effects<CouchShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function start(turn: Turn): void {
-  save(turn);
-  if (!isRunning(turn.state)) return;
-  startLiveness(turn);
-  resumeJobs(turn);
-  tellNext(turn);
+function start(ctx: StepContext): void {
+  save(ctx);
+  if (!isRunning(ctx.state)) return;
+  startLiveness(ctx);
+  resumeJobs(ctx);
+  tellNext(ctx);
 }
 
-function onRequest(turn: Turn, asker: Asker, request: Request): void {
-  const { state } = turn;
+function onRequest(ctx: StepContext, asker: Asker, request: Request): void {
+  const { state } = ctx;
   const isCluster = state.knobs.mode === 'cluster';
   const isData = request.kind === 'get' || request.kind === 'put' || request.kind === 'replicate';
-  if (!isData) return onAdminRequest(turn, asker, request);
+  if (!isData) return onAdminRequest(ctx, asker, request);
   if (!isRunning(state)) {
-    return reply(turn, asker.node, asker.id, { kind: 'error', class: 'fail', error: REFUSED });
+    return reply(ctx, asker.node, asker.id, { kind: 'error', class: 'fail', error: REFUSED });
   }
   switch (request.kind) {
     case 'get':
-      if (isCluster) startOpen(turn, asker, request);
-      else reply(turn, asker.node, asker.id, { kind: 'document', revisions: documentAt(state, request.key) });
+      if (isCluster) startOpen(ctx, asker, request);
+      else reply(ctx, asker.node, asker.id, { kind: 'document', revisions: documentAt(state, request.key) });
       return;
     case 'put':
-      if (isCluster) startUpdate(turn, asker, request.edit, request.w);
-      else putHere(turn, asker, request.edit);
+      if (isCluster) startUpdate(ctx, asker, request.edit, request.w);
+      else putHere(ctx, asker, request.edit);
       return;
     case 'replicate':
-      replicate(turn, asker);
+      replicate(ctx, asker);
       return;
     default:
       unreachable(request);
@@ -146,78 +146,78 @@ function onRequest(turn: Turn, asker: Asker, request: Request): void {
 }
 
 /** A server of its own knows what it knows: only its own newer revisions are a conflict. */
-function putHere(turn: Turn, asker: Asker, edit: Edit): void {
-  const leaf = update(turn, edit);
+function putHere(ctx: StepContext, asker: Asker, edit: Edit): void {
+  const leaf = update(ctx, edit);
   if (leaf === null) {
-    reply(turn, asker.node, asker.id, { kind: 'error', class: 'fail', error: CONFLICT });
+    reply(ctx, asker.node, asker.id, { kind: 'error', class: 'fail', error: CONFLICT });
     return;
   }
-  reply(turn, asker.node, asker.id, { kind: 'stored', status: leaf.deleted ? 200 : 201, leaf });
-  wakeJobs(turn);
+  reply(ctx, asker.node, asker.id, { kind: 'stored', status: leaf.deleted ? 200 : 201, leaf });
+  wakeJobs(ctx);
 }
 
 /** `_replicate` to everybody that this peer replicates to; in a cluster `_sync_shards`, which does not wait. */
-function replicate(turn: Turn, asker: Asker): void {
-  const { state } = turn;
+function replicate(ctx: StepContext, asker: Asker): void {
+  const { state } = ctx;
   const waiting = keysOf(state.jobs);
   if (state.knobs.mode === 'cluster') {
-    reply(turn, asker.node, asker.id, { kind: 'replicated', status: 202 });
-    runJobs(turn, waiting);
+    reply(ctx, asker.node, asker.id, { kind: 'replicated', status: 202 });
+    runJobs(ctx, waiting);
     return;
   }
   const id = ++state.numbers;
   state.work[String(id)] = { kind: 'replicate', id, asker, key: '', waiting };
-  setTimer(turn, `wait-${id}`, pauseBeforeAll(turn.random, waiting.length));
+  setTimer(ctx, `wait-${id}`, pauseBeforeAll(ctx.random, waiting.length));
 }
 
-function runJobs(turn: Turn, targets: readonly NodeId[]): void {
+function runJobs(ctx: StepContext, targets: readonly NodeId[]): void {
   for (const target of targets) {
-    const job = lookUp(turn.state.jobs, target);
-    if (job !== undefined) runJob(turn, job);
+    const job = lookUp(ctx.state.jobs, target);
+    if (job !== undefined) runJob(ctx, job);
   }
 }
 
 /** The pause of a replication is over, or the time of a request. */
-function onWaited(turn: Turn, id: string): void {
-  const work = lookUp(turn.state.work, id);
-  if (work?.kind !== 'replicate') return onRequestTimeout(turn, id);
-  if (work.waiting.length > 0) return runJobs(turn, work.waiting);
-  delete turn.state.work[id];
-  reply(turn, work.asker.node, work.asker.id, { kind: 'replicated', status: 200 });
+function onWaited(ctx: StepContext, id: string): void {
+  const work = lookUp(ctx.state.work, id);
+  if (work?.kind !== 'replicate') return onRequestTimeout(ctx, id);
+  if (work.waiting.length > 0) return runJobs(ctx, work.waiting);
+  delete ctx.state.work[id];
+  reply(ctx, work.asker.node, work.asker.id, { kind: 'replicated', status: 200 });
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  if (!isRunning(turn.state)) return;
-  const heard = turn.state.knobs.mode === 'peers' ? 'word' : hear(turn, from, message);
-  if (heard === 'again') lose(turn, from);
-  if (heard === 'again') connect(turn, from);
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  if (!isRunning(ctx.state)) return;
+  const heard = ctx.state.knobs.mode === 'peers' ? 'word' : hear(ctx, from, message);
+  if (heard === 'again') lose(ctx, from);
+  if (heard === 'again') connect(ctx, from);
   if (heard === 'connected' || heard === 'again') {
-    onTargetBack(turn, from);
-    tellNextSoon(turn);
+    onTargetBack(ctx, from);
+    tellNextSoon(ctx);
   }
-  if (heard === 'word') dispatch(turn, from, message);
+  if (heard === 'word') dispatch(ctx, from, message);
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
-  if (!isRunning(turn.state)) return;
-  if (timer === 'tick') for (const peer of onTick(turn)) lose(turn, peer);
-  else if (timer === 'reconnect') onReconnect(turn);
-  else if (timer === 'call') onCallTimer(turn);
-  else if (timer === 'system') onSystemTimer(turn);
-  else if (timer === 'sync') onSyncTimer(turn);
-  else if (timer === 'checkpoint') onCheckpointTimer(turn);
-  else if (timer.startsWith('wait-')) onWaited(turn, timer.slice('wait-'.length));
-  else if (timer.startsWith('job-')) onJobTimer(turn, timer.slice('job-'.length));
+function onTimer(ctx: StepContext, timer: Timer): void {
+  if (!isRunning(ctx.state)) return;
+  if (timer === 'tick') for (const peer of onTick(ctx)) lose(ctx, peer);
+  else if (timer === 'reconnect') onReconnect(ctx);
+  else if (timer === 'call') onCallTimer(ctx);
+  else if (timer === 'system') onSystemTimer(ctx);
+  else if (timer === 'sync') onSyncTimer(ctx);
+  else if (timer === 'checkpoint') onCheckpointTimer(ctx);
+  else if (timer.startsWith('wait-')) onWaited(ctx, timer.slice('wait-'.length));
+  else if (timer.startsWith('job-')) onJobTimer(ctx, timer.slice('job-'.length));
 }
 
-function lose(turn: Turn, peer: NodeId): void {
-  const { state } = turn;
+function lose(ctx: StepContext, peer: NodeId): void {
+  const { state } = ctx;
   if (state.knobs.mode === 'cluster') {
     if (!isConnected(state, peer)) return;
-    disconnect(turn, peer);
-    onNodeLost(turn, peer);
-    onListenerLost(turn, peer);
-    forgetStrangers(turn);
+    disconnect(ctx, peer);
+    onNodeLost(ctx, peer);
+    onListenerLost(ctx, peer);
+    forgetStrangers(ctx);
   }
-  onTargetLost(turn, peer);
+  onTargetLost(ctx, peer);
 }

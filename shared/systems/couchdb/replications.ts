@@ -1,30 +1,30 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { reply } from '../common/turn.ts';
+import { reply } from '../common/step-context.ts';
 import { TARGET_SILENT } from './errors.ts';
-import type { Turn } from './types.ts';
+import type { StepContext } from './types.ts';
 
 /** A target has everything: whoever asked for that waits for one less. */
-export function onCaughtUp(turn: Turn, target: NodeId): void {
-  const { work } = turn.state;
+export function onCaughtUp(ctx: StepContext, target: NodeId): void {
+  const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const replication = lookUp(work, id);
     if (replication?.kind !== 'replicate') continue;
     replication.waiting = replication.waiting.filter((node) => node !== target);
     if (replication.waiting.length > 0) continue;
     delete work[id];
-    reply(turn, replication.asker.node, replication.asker.id, { kind: 'replicated', status: 200 });
+    reply(ctx, replication.asker.node, replication.asker.id, { kind: 'replicated', status: 200 });
   }
 }
 
 /** A target cannot be reached. Documents that have arrived stay there. */
-export function failReplication(turn: Turn, target: NodeId, error = TARGET_SILENT(target)): void {
-  const { work } = turn.state;
+export function failReplication(ctx: StepContext, target: NodeId, error = TARGET_SILENT(target)): void {
+  const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const replication = lookUp(work, id);
     if (replication?.kind !== 'replicate' || !replication.waiting.includes(target)) continue;
     delete work[id];
     const { node, id: request } = replication.asker;
-    reply(turn, node, request, { kind: 'error', class: 'info', error });
+    reply(ctx, node, request, { kind: 'error', class: 'info', error });
   }
 }

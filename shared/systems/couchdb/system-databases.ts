@@ -1,71 +1,75 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send, setTimer } from '../common/turn.ts';
+import { mark, save, send, setTimer } from '../common/step-context.ts';
 import { rearrangeJobs } from './jobs.ts';
 import { forgetStrangers, isConnected } from './liveness.ts';
 import { foundedCluster, mapOf, mapRevisionOf, membersOf } from './membership.ts';
 import type { ShardMap } from './shard-map.ts';
-import type { Cluster, CouchState, Message, Turn } from './types.ts';
+import type { Cluster, CouchState, Message, StepContext } from './types.ts';
 
 /** mem3_sync.erl: a push that has failed is made again after this. */
 const RETRY = 5000;
 
 /** Puts a node's document in `_nodes` or deletes it. False: it is there already, or not there. */
-export function editNode(turn: Turn, node: NodeId, joins: boolean): boolean {
-  const { nodes } = clusterOf(turn);
+export function editNode(ctx: StepContext, node: NodeId, joins: boolean): boolean {
+  const { nodes } = clusterOf(ctx);
   const before = lookUp(nodes, node) ?? [];
   const winner = winnerOf(before);
   if ((winner?.deleted === false) === joins) return false;
   const edited = edit(before, joins || winner === null ? null : revisionOf(winner), true, !joins);
   if (edited === null) return false;
-  changeCluster(turn, { ...nodes, [node]: edited.document }, clusterOf(turn).map);
+  changeCluster(ctx, { ...nodes, [node]: edited.document }, clusterOf(ctx).map);
   return true;
 }
 
 /** Puts the shard map over the revision that somebody has read. False: it is another one by now. */
-export function editMap(turn: Turn, over: string, map: ShardMap): boolean {
-  const { nodes, map: before } = clusterOf(turn);
+export function editMap(ctx: StepContext, over: string, map: ShardMap): boolean {
+  const { nodes, map: before } = clusterOf(ctx);
   const winner = winnerOf(before);
   const edited = winner !== null && revisionOf(winner) === over ? edit(before, over, map, false) : null;
   if (edited === null) return false;
-  changeCluster(turn, nodes, edited.document);
+  changeCluster(ctx, nodes, edited.document);
   return true;
 }
 
 /** Another node's `_nodes` and `_dbs`: they become one with those here, like any database that is replicated. */
-export function onSystem(turn: Turn, from: NodeId, message: Message & { readonly kind: 'system' }): void {
-  const { nodes, map } = clusterOf(turn);
+export function onSystem(
+  ctx: StepContext,
+  from: NodeId,
+  message: Message & { readonly kind: 'system' },
+): void {
+  const { nodes, map } = clusterOf(ctx);
   const united: Table<Revisions<true>> = { ...nodes };
   for (const node of keysOf(message.nodes)) {
     united[node] = merge(lookUp(united, node) ?? [], lookUp(message.nodes, node) ?? []);
   }
-  changeCluster(turn, united, merge(map, message.map));
-  send(turn, from, { kind: 'system-taken', id: message.id });
+  changeCluster(ctx, united, merge(map, message.map));
+  send(ctx, from, { kind: 'system-taken', id: message.id });
 }
 
-export function onSystemTaken({ state }: Turn, from: NodeId, id: number): void {
+export function onSystemTaken({ state }: StepContext, from: NodeId, id: number): void {
   if (state.telling?.[from] === id) delete state.telling[from];
 }
 
 /** Tells again whoever has not answered. */
-export function onSystemTimer(turn: Turn): void {
-  const silent = keysOf(turn.state.telling ?? {});
-  turn.state.telling = {};
-  for (const node of silent) tell(turn, node);
+export function onSystemTimer(ctx: StepContext): void {
+  const silent = keysOf(ctx.state.telling ?? {});
+  ctx.state.telling = {};
+  for (const node of silent) tell(ctx, node);
 }
 
 /** The next in the row of the nodes that are there is told, and tells the next. */
-export function tellNext(turn: Turn): void {
-  const next = nextOf(turn.state);
-  if (next !== null) tell(turn, next);
+export function tellNext(ctx: StepContext): void {
+  const next = nextOf(ctx.state);
+  if (next !== null) tell(ctx, next);
 }
 
 /** The same in a while: a node is there again, and the connection to it is to stand first. */
-export function tellNextSoon(turn: Turn): void {
-  const { state } = turn;
+export function tellNextSoon(ctx: StepContext): void {
+  const { state } = ctx;
   const next = nextOf(state);
-  if (next !== null && lookUp(state.telling ?? {}, next) === undefined) awaitAnswer(turn, next, 0);
+  if (next !== null && lookUp(state.telling ?? {}, next) === undefined) awaitAnswer(ctx, next, 0);
 }
 
 function nextOf(state: CouchState): NodeId | null {
@@ -76,69 +80,69 @@ function nextOf(state: CouchState): NodeId | null {
 }
 
 /** A node that is gone is not told any more, and the one that comes after it is. */
-export function onListenerLost(turn: Turn, node: NodeId): void {
-  const { telling } = turn.state;
+export function onListenerLost(ctx: StepContext, node: NodeId): void {
+  const { telling } = ctx.state;
   if (telling === undefined || lookUp(telling, node) === undefined) return;
   delete telling[node];
-  tellNext(turn);
+  tellNext(ctx);
 }
 
 /** The node's knowledge of its cluster, written down where that was not necessary until now. */
-export function clusterOf(turn: Turn): Cluster {
-  const { state } = turn;
+export function clusterOf(ctx: StepContext): Cluster {
+  const { state } = ctx;
   if (state.durable.cluster === undefined) {
     state.durable.cluster = foundedCluster(state);
-    save(turn);
+    save(ctx);
   }
   return state.durable.cluster;
 }
 
 /** All members are told who is one, and only the next where the shards are (mem3_sync_event_listener.erl). */
-function changeCluster(turn: Turn, nodes: Cluster['nodes'], map: Cluster['map']): void {
-  const { state } = turn;
-  const cluster = clusterOf(turn);
+function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['map']): void {
+  const { state } = ctx;
+  const cluster = clusterOf(ctx);
   const before = { members: membersOf(state), map: mapOf(state), revision: mapRevisionOf(state) };
   const isOther = keysOf(nodes).some((node) => lookUp(cluster.nodes, node) !== lookUp(nodes, node));
   const isMoved = map !== cluster.map;
   if (!isOther && !isMoved) return;
   state.durable.cluster = { ...cluster, nodes, map };
-  save(turn);
-  markMembers(turn, before.members);
-  forgetStrangers(turn);
+  save(ctx);
+  markMembers(ctx, before.members);
+  forgetStrangers(ctx);
   if (mapRevisionOf(state) !== before.revision) {
     const ranges = mapOf(state)
       ?.map((copies) => copies.join(' '))
       .join(' | ');
-    mark(turn, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
-    rearrangeJobs(turn, before.map);
+    mark(ctx, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
+    rearrangeJobs(ctx, before.map);
   }
-  if (isOther) for (const node of membersOf(state)) tell(turn, node);
-  else tellNext(turn);
+  if (isOther) for (const node of membersOf(state)) tell(ctx, node);
+  else tellNext(ctx);
 }
 
-function markMembers(turn: Turn, before: readonly NodeId[]): void {
-  const { state } = turn;
+function markMembers(ctx: StepContext, before: readonly NodeId[]): void {
+  const { state } = ctx;
   const after = membersOf(state);
   for (const node of after.filter((member) => !before.includes(member))) {
-    mark(turn, 'members', `${state.self}: ${node} is a node of the cluster`);
-    if (!isConnected(state, node)) send(turn, node, { kind: 'hello' });
+    mark(ctx, 'members', `${state.self}: ${node} is a node of the cluster`);
+    if (!isConnected(state, node)) send(ctx, node, { kind: 'hello' });
   }
   for (const node of before.filter((member) => !after.includes(member))) {
-    mark(turn, 'members', `${state.self}: ${node} is no node of the cluster any more`);
+    mark(ctx, 'members', `${state.self}: ${node} is no node of the cluster any more`);
   }
 }
 
-function tell(turn: Turn, node: NodeId): void {
-  const { state } = turn;
-  const { nodes, map } = clusterOf(turn);
+function tell(ctx: StepContext, node: NodeId): void {
+  const { state } = ctx;
+  const { nodes, map } = clusterOf(ctx);
   if (node === state.self || !membersOf(state).includes(node) || !isConnected(state, node)) return;
   const id = ++state.numbers;
-  awaitAnswer(turn, node, id);
-  send(turn, node, { kind: 'system', id, nodes, map });
+  awaitAnswer(ctx, node, id);
+  send(ctx, node, { kind: 'system', id, nodes, map });
 }
 
-function awaitAnswer(turn: Turn, node: NodeId, id: number): void {
-  const telling = (turn.state.telling ??= {});
-  if (keysOf(telling).length === 0) setTimer(turn, 'system', RETRY);
+function awaitAnswer(ctx: StepContext, node: NodeId, id: number): void {
+  const telling = (ctx.state.telling ??= {});
+  if (keysOf(telling).length === 0) setTimer(ctx, 'system', RETRY);
   telling[node] = id;
 }

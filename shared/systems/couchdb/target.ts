@@ -1,28 +1,28 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { knows, revisionOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save, send } from '../common/turn.ts';
+import { save, send } from '../common/step-context.ts';
 import { documentAt, take } from './database.ts';
 import { wakeJobs } from './jobs.ts';
 import { mapRevisionOf } from './membership.ts';
-import type { CouchState, DocumentLeaf, Message, Turn } from './types.ts';
+import type { CouchState, DocumentLeaf, Message, StepContext } from './types.ts';
 
 type Question = Extract<Message, { readonly kind: 'open-job' | 'compare' | 'documents' | 'checkpoint' }>;
 
 /** This node is the target of another's replication. */
-export function onJobQuestion(turn: Turn, source: NodeId, message: Question): void {
-  const { state } = turn;
+export function onJobQuestion(ctx: StepContext, source: NodeId, message: Question): void {
+  const { state } = ctx;
   const { received } = state.durable;
   switch (message.kind) {
     case 'open-job': {
       const sequence = lookUp(received, source) ?? 0;
       const map = mapRevisionOf(state);
       const opened = { kind: 'job-opened', request: message.request, sequence } as const;
-      send(turn, source, map === undefined ? opened : { ...opened, map });
+      send(ctx, source, map === undefined ? opened : { ...opened, map });
       return;
     }
     case 'compare':
-      send(turn, source, {
+      send(ctx, source, {
         kind: 'missing',
         request: message.request,
         leaves: missingHere(state, message.leaves),
@@ -31,15 +31,15 @@ export function onJobQuestion(turn: Turn, source: NodeId, message: Question): vo
     case 'documents': {
       let news = false;
       for (const key of keysOf(message.leaves)) {
-        if (take(turn, key, lookUp(message.leaves, key) ?? [])) news = true;
+        if (take(ctx, key, lookUp(message.leaves, key) ?? [])) news = true;
       }
-      send(turn, source, { kind: 'taken', request: message.request });
-      if (news) wakeJobs(turn);
+      send(ctx, source, { kind: 'taken', request: message.request });
+      if (news) wakeJobs(ctx);
       return;
     }
     case 'checkpoint':
       received[source] = message.sequence;
-      save(turn);
+      save(ctx);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Table } from '../../base/table.ts';
 import type { Leaf, Revisions } from '../../data/revision-tree.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Shape } from '../../sim/protocol.ts';
-import type { TurnOf } from '../common/turn.ts';
+import type { StepContextOf } from '../common/step-context.ts';
 import type { ShardMap } from './shard-map.ts';
 
 export interface CouchShape extends Shape {
@@ -15,7 +15,7 @@ export interface CouchShape extends Shape {
   readonly reply: Reply;
 }
 
-export type Turn = TurnOf<CouchShape>;
+export type StepContext = StepContextOf<CouchShape>;
 
 export type CouchKnobs = CouchRules & {
   /**

@@ -17,8 +17,8 @@ import { expectAnswer, isDown } from './detector.ts';
 import { ownersOf } from './places.ts';
 import { positionOf } from '../common/ring.ts';
 import { keep } from './storage.ts';
-import { mark, send, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { mark, send, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Copies, QuorumState } from './types.ts';
 
 /**
@@ -27,44 +27,44 @@ import type { Copies, QuorumState } from './types.ts';
  * tree over the keys that both own, which covers the same keys. Nobody remembers anything between messages:
  * each compares what it is shown with its tree of that moment, so a lost message costs no more than a round.
  */
-export function onAntiEntropy(turn: Turn): void {
-  const { state } = turn;
-  setTimer(turn, 'anti-entropy', ANTI_ENTROPY);
+export function onAntiEntropy(ctx: StepContext): void {
+  const { state } = ctx;
+  setTimer(ctx, 'anti-entropy', ANTI_ENTROPY);
   const peers = coOwners(state);
-  const peer = peers[below(turn.random, Math.max(1, peers.length))];
+  const peer = peers[below(ctx.random, Math.max(1, peers.length))];
   if (peer === undefined) return;
-  send(turn, peer, { kind: 'tree', level: 0, hashes: rootOf(treeWith(state, peer)) });
-  expectAnswer(turn, peer);
+  send(ctx, peer, { kind: 'tree', level: 0, hashes: rootOf(treeWith(state, peer)) });
+  expectAnswer(ctx, peer);
 }
 
 /** The other side shows a level of its tree: show the children of what differs, or at the leaves the keys. */
-export function onTree(turn: Turn, from: NodeId, level: number, hashes: MerkleHashes): void {
-  const tree = treeWith(turn.state, from);
+export function onTree(ctx: StepContext, from: NodeId, level: number, hashes: MerkleHashes): void {
+  const tree = treeWith(ctx.state, from);
   const nodes = differing(tree, level, hashes);
   // A root is always answered: the silence of a peer that agrees would look like that of one that is down.
   if (nodes.length === 0 && level > 0) return;
   if (level < LEAF_LEVEL) {
-    send(turn, from, { kind: 'tree', level: level + 1, hashes: childrenOf(tree, level, nodes) });
+    send(ctx, from, { kind: 'tree', level: level + 1, hashes: childrenOf(tree, level, nodes) });
     return;
   }
-  const entries = entriesIn(turn.state, from, nodes);
-  send(turn, from, { kind: 'leaves', buckets: nodes, entries, answer: false });
+  const entries = entriesIn(ctx.state, from, nodes);
+  send(ctx, from, { kind: 'leaves', buckets: nodes, entries, answer: false });
 }
 
 /** The other side's keys in the buckets that differ: merge them, and give it the result in return. */
 export function onLeaves(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   buckets: readonly number[],
   entries: readonly (readonly [key: string, versions: Copies])[],
   answer: boolean,
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   for (const [key, versions] of entries) {
-    if (keep(turn, key, versions, null)) mark(turn, 'repair', `${state.self} learns ${key} from ${from}`);
+    if (keep(ctx, key, versions, null)) mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
   if (answer) return;
-  send(turn, from, { kind: 'leaves', buckets, entries: entriesIn(state, from, buckets), answer: true });
+  send(ctx, from, { kind: 'leaves', buckets, entries: entriesIn(state, from, buckets), answer: true });
 }
 
 /** Healthy nodes that own a key which this node owns and has. */

@@ -1,8 +1,8 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { TICK } from './constants.ts';
-import { setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { QuorumState } from './types.ts';
 
 /**
@@ -14,11 +14,11 @@ export function isDown(state: QuorumState, peer: NodeId): boolean {
   return lookUp(state.down, peer) !== undefined;
 }
 
-export function suspect(turn: Turn, peer: NodeId): void {
-  const { state } = turn;
+export function suspect(ctx: StepContext, peer: NodeId): void {
+  const { state } = ctx;
   if (isDown(state, peer)) return;
-  state.down[peer] = turn.now;
-  keepTicking(turn);
+  state.down[peer] = ctx.now;
+  keepTicking(ctx);
 }
 
 /** A peer has answered. True when it had been thought down. */
@@ -30,13 +30,13 @@ export function clear(state: QuorumState, peer: NodeId): boolean {
 }
 
 /** Notes that an answer is due from a peer: without one it is thought down at the tick after next. */
-export function expectAnswer(turn: Turn, peer: NodeId): void {
-  turn.state.unanswered[peer] ??= 0;
-  keepTicking(turn);
+export function expectAnswer(ctx: StepContext, peer: NodeId): void {
+  ctx.state.unanswered[peer] ??= 0;
+  keepTicking(ctx);
 }
 
-export function keepTicking(turn: Turn): void {
-  if (turn.state.ticking) return;
-  turn.state.ticking = true;
-  setTimer(turn, 'tick', TICK);
+export function keepTicking(ctx: StepContext): void {
+  if (ctx.state.ticking) return;
+  ctx.state.ticking = true;
+  setTimer(ctx, 'tick', TICK);
 }

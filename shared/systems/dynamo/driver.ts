@@ -8,7 +8,7 @@ import type { NodeId, Operation, Outcome, Stored, Value } from '../../sim/operat
 import { distinctValues, unionOf, withItem, withoutItem } from '../common/cart.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { describeReply, describeRequest } from './describe.ts';
-import { REFUSED } from './turn.ts';
+import { REFUSED } from './step-context.ts';
 import type { Copies, QuorumKnobs, Reply, Request } from './types.ts';
 
 export interface DynamoDriverShape extends DriverShape {

@@ -5,8 +5,8 @@ import { PEER_WAIT, ROUNDS_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
 import { answers, isWaiting, ownersOf, placesOf, refill } from './places.ts';
 import { held, keep, resolve } from './storage.ts';
-import { mark, send, setTimer } from '../common/turn.ts';
-import { endWork, nextId, tell, type Turn } from './turn.ts';
+import { mark, send, setTimer } from '../common/step-context.ts';
+import { endWork, nextId, tell, type StepContext } from './step-context.ts';
 import type { Asker, Copies, GetWork, Place } from './types.ts';
 
 /**
@@ -14,12 +14,12 @@ import type { Asker, Copies, GetWork, Place } from './types.ts';
  * that none of the others supersedes, then waits a little for the rest and repairs who was behind (§5). Any
  * node coordinates reads: only writes need one of the first N, for the version that it makes (§6.4).
  */
-export function startGet(turn: Turn, asker: Asker, key: string): void {
-  const { state } = turn;
+export function startGet(ctx: StepContext, asker: Asker, key: string): void {
+  const { state } = ctx;
   const places = placesOf(state, key);
   if (places.length < state.knobs.r) {
     const error = `quorum not reached: R=${state.knobs.r}, healthy=${places.length}`;
-    tell(turn, asker, { kind: 'refused', class: 'fail', error });
+    tell(ctx, asker, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: GetWork = {
@@ -33,72 +33,72 @@ export function startGet(turn: Turn, asker: Asker, key: string): void {
     told: false,
   };
   state.work[work.id] = work;
-  ask(turn, work, places);
-  proceed(turn, work);
+  ask(ctx, work, places);
+  proceed(ctx, work);
 }
 
-export function onGot(turn: Turn, from: NodeId, work: GetWork, versions: Copies): void {
+export function onGot(ctx: StepContext, from: NodeId, work: GetWork, versions: Copies): void {
   const place = work.places.find(({ node }) => node === from);
   if (place === undefined || place.state === 'answered') return;
   place.state = 'answered';
   work.found[from] = versions;
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-export function onGetWait(turn: Turn, work: GetWork): void {
+export function onGetWait(ctx: StepContext, work: GetWork): void {
   for (const place of work.places) {
     if (place.state !== 'waiting') continue;
     place.state = 'silent';
-    suspect(turn, place.node);
+    suspect(ctx, place.node);
   }
   if (!work.told && work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    ask(turn, work, refill(turn.state, work.key, work.places));
+    ask(ctx, work, refill(ctx.state, work.key, work.places));
   }
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-function ask(turn: Turn, work: GetWork, places: readonly Place[]): void {
-  const { state } = turn;
+function ask(ctx: StepContext, work: GetWork, places: readonly Place[]): void {
+  const { state } = ctx;
   for (const place of places) {
     if (place.node === state.self) {
       work.found[state.self] = held(state, work.key);
       place.state = 'answered';
-    } else send(turn, place.node, { kind: 'get', id: work.id, key: work.key });
+    } else send(ctx, place.node, { kind: 'get', id: work.id, key: work.key });
   }
-  if (isWaiting(places)) setTimer(turn, `wait-${work.id}`, PEER_WAIT);
+  if (isWaiting(places)) setTimer(ctx, `wait-${work.id}`, PEER_WAIT);
 }
 
-function proceed(turn: Turn, work: GetWork): void {
-  const { knobs } = turn.state;
+function proceed(ctx: StepContext, work: GetWork): void {
+  const { knobs } = ctx.state;
   const replies = answers(work.places);
   if (!work.told && replies >= knobs.r) {
     work.told = true;
     const all = allFound(work);
     // The context covers what the resolver hides, too: the next write ends the conflict.
-    tell(turn, work.asker, { kind: 'found', versions: resolve(knobs, all), context: contextOf(all) });
+    tell(ctx, work.asker, { kind: 'found', versions: resolve(knobs, all), context: contextOf(all) });
   }
   if (isWaiting(work.places)) return;
-  if (work.told) repair(turn, work);
+  if (work.told) repair(ctx, work);
   else {
     const error = `quorum not reached: R=${knobs.r}, replies=${replies}`;
-    tell(turn, work.asker, { kind: 'refused', class: 'fail', error });
+    tell(ctx, work.asker, { kind: 'refused', class: 'fail', error });
   }
-  endWork(turn, work);
+  endWork(ctx, work);
 }
 
 /** Read repair: owners that answered with less than all there is get the rest. */
-function repair(turn: Turn, work: GetWork): void {
-  const { self } = turn.state;
+function repair(ctx: StepContext, work: GetWork): void {
+  const { self } = ctx.state;
   const { key, found } = work;
   const all = allFound(work);
   const label = labelOf(all);
-  for (const owner of ownersOf(turn.state, key)) {
+  for (const owner of ownersOf(ctx.state, key)) {
     const known = lookUp(found, owner);
     if (known === undefined || labelOf(known) === label) continue;
-    mark(turn, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
-    if (owner === self) keep(turn, key, all, null);
-    else send(turn, owner, { kind: 'repair', key, versions: all });
+    mark(ctx, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
+    if (owner === self) keep(ctx, key, all, null);
+    else send(ctx, owner, { kind: 'repair', key, versions: all });
   }
 }
 

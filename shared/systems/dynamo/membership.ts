@@ -4,8 +4,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { GOSSIP } from './constants.ts';
 import { placement } from '../common/ring.ts';
 import { keep } from './storage.ts';
-import { mark, save, send, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { mark, save, send, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Change, Changes, Copies, QuorumState, Reply } from './types.ts';
 
 /** The paper has no error texts; these are ours. */
@@ -29,8 +29,8 @@ export function isMember(state: QuorumState): boolean {
  * outage is no departure, so nobody is made a member or removed by itself. The node writes the change and its time
  * down, and that is all: gossip tells the others, and rows move when their holders hear of it.
  */
-export function changeMembers(turn: Turn, node: NodeId, joins: boolean): Reply {
-  const { state } = turn;
+export function changeMembers(ctx: StepContext, node: NodeId, joins: boolean): Reply {
+  const { state } = ctx;
   const ring = ringOf(state);
   const { n } = state.knobs;
   const refused = (error: string): Reply => ({ kind: 'refused', class: 'fail', error });
@@ -38,39 +38,39 @@ export function changeMembers(turn: Turn, node: NodeId, joins: boolean): Reply {
     return refused(joins ? MEMBERSHIP_ERRORS.member(node) : MEMBERSHIP_ERRORS.stranger(node));
   }
   if (!joins && ring.length <= n) return refused(MEMBERSHIP_ERRORS.tooFew(n));
-  const at = Math.max(turn.now, (lookUp(state.durable.changes ?? {}, node)?.at ?? -1) + 1);
-  learnChanges(turn, { [node]: { joined: joins, at } });
+  const at = Math.max(ctx.now, (lookUp(state.durable.changes ?? {}, node)?.at ?? -1) + 1);
+  learnChanges(ctx, { [node]: { joined: joins, at } });
   return { kind: 'changed' };
 }
 
 /** Once a second two nodes chosen by chance reconcile the changes that they know of. */
-export function onGossip(turn: Turn): void {
-  const { state } = turn;
+export function onGossip(ctx: StepContext): void {
+  const { state } = ctx;
   const { changes } = state.durable;
   state.gossiping = false;
   if (changes === undefined) return;
-  giveAway(turn);
+  giveAway(ctx);
   const peers = state.nodes.filter(
     (node) => node !== state.self && (ringOf(state).includes(node) || node in changes),
   );
-  const peer = peers[below(turn.random, Math.max(1, peers.length))];
-  if (peer !== undefined) send(turn, peer, { kind: 'changes', changes: { ...changes }, answer: false });
-  keepGossiping(turn);
+  const peer = peers[below(ctx.random, Math.max(1, peers.length))];
+  if (peer !== undefined) send(ctx, peer, { kind: 'changes', changes: { ...changes }, answer: false });
+  keepGossiping(ctx);
 }
 
-export function onChanges(turn: Turn, from: NodeId, changes: Changes, isAnswer: boolean): void {
-  learnChanges(turn, changes);
-  const known = turn.state.durable.changes;
+export function onChanges(ctx: StepContext, from: NodeId, changes: Changes, isAnswer: boolean): void {
+  learnChanges(ctx, changes);
+  const known = ctx.state.durable.changes;
   if (!isAnswer && known !== undefined) {
-    send(turn, from, { kind: 'changes', changes: { ...known }, answer: true });
+    send(ctx, from, { kind: 'changes', changes: { ...known }, answer: true });
   }
 }
 
-export function keepGossiping(turn: Turn): void {
-  const { state } = turn;
+export function keepGossiping(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.gossiping === true || state.durable.changes === undefined) return;
   state.gossiping = true;
-  setTimer(turn, 'gossip', GOSSIP);
+  setTimer(ctx, 'gossip', GOSSIP);
 }
 
 /** Works out the ring from what has changed since the beginning: of each node the latest change counts. */
@@ -81,8 +81,8 @@ export function drawRing(state: QuorumState): void {
   state.ring = nodes.filter(isOn);
 }
 
-function learnChanges(turn: Turn, changes: Changes): void {
-  const { state } = turn;
+function learnChanges(ctx: StepContext, changes: Changes): void {
+  const { state } = ctx;
   const news = keysOf(changes).filter((node) => {
     return isNews(lookUp(changes, node), lookUp(state.durable.changes ?? {}, node));
   });
@@ -92,14 +92,14 @@ function learnChanges(turn: Turn, changes: Changes): void {
     const change = lookUp(changes, node);
     if (change === undefined) continue;
     (state.durable.changes ??= {})[node] = change;
-    mark(turn, 'role', `${state.self} hears that ${node} ${change.joined ? 'joins' : 'leaves'}`);
+    mark(ctx, 'role', `${state.self} hears that ${node} ${change.joined ? 'joins' : 'leaves'}`);
     if (!change.joined) delete state.down[node];
   }
   state.before = before;
   drawRing(state);
-  save(turn);
-  giveAway(turn);
-  keepGossiping(turn);
+  save(ctx);
+  giveAway(ctx);
+  keepGossiping(ctx);
 }
 
 /** The later change counts; of two that were made at the same time the departure, so that all decide alike. */
@@ -113,32 +113,32 @@ function isNews(told: Change | undefined, known: Change | undefined): boolean {
  * Keys that this node has and does not own any more go to whoever owns them now (§4.9): each is kept like a hint until
  * that node has confirmed it, so nothing is transferred twice and nothing is forgotten too early.
  */
-function giveAway(turn: Turn): void {
-  const { state } = turn;
+function giveAway(ctx: StepContext): void {
+  const { state } = ctx;
   const { data, hints } = state.durable;
   const ring = ringOf(state);
   for (const key of keysOf(data)) {
     if (ownersIn(state, ring, key).includes(state.self)) continue;
     const versions = lookUp(data, key) ?? [];
     delete data[key];
-    give(turn, key, versions);
+    give(ctx, key, versions);
   }
   for (const owner of keysOf(hints).filter((node) => !ring.includes(node))) {
     const shelf = lookUp(hints, owner) ?? {};
     delete hints[owner];
-    for (const key of keysOf(shelf)) give(turn, key, lookUp(shelf, key) ?? []);
+    for (const key of keysOf(shelf)) give(ctx, key, lookUp(shelf, key) ?? []);
   }
 }
 
-function give(turn: Turn, key: string, versions: Copies): void {
-  const { state } = turn;
+function give(ctx: StepContext, key: string, versions: Copies): void {
+  const { state } = ctx;
   const owners = ownersIn(state, ringOf(state), key);
   const former = state.before === undefined ? [] : ownersIn(state, state.before, key);
   const fresh = owners.filter((node) => !former.includes(node));
   for (const node of fresh.length > 0 ? fresh : owners) {
-    keep(turn, key, versions, node === state.self ? null : node);
+    keep(ctx, key, versions, node === state.self ? null : node);
   }
-  save(turn);
+  save(ctx);
 }
 
 function ownersIn({ knobs }: QuorumState, ring: readonly NodeId[], key: string): NodeId[] {

@@ -6,8 +6,8 @@ import { LATE_WAIT, PEER_WAIT, ROUNDS_MAX, VECTOR_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
 import { copiesMade, isWaiting, placesOf, refill } from './places.ts';
 import { dropHint, keep } from './storage.ts';
-import { save, send, setTimer } from '../common/turn.ts';
-import { endWork, nextId, tell, type Turn } from './turn.ts';
+import { save, send, setTimer } from '../common/step-context.ts';
+import { endWork, nextId, tell, type StepContext } from './step-context.ts';
 import type { Asker, Copy, Place, PutRequest, PutWork } from './types.ts';
 
 /**
@@ -15,13 +15,13 @@ import type { Asker, Copy, Place, PutRequest, PutWork } from './types.ts';
  * and reports success once W of them have it. Nothing is ever taken back: a write that misses W stays wherever
  * it has arrived and may turn up later.
  */
-export function startPut(turn: Turn, asker: Asker, put: PutRequest): void {
-  const { state } = turn;
+export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void {
+  const { state } = ctx;
   const places = placesOf(state, put.key);
   if (places.length < state.knobs.w) {
     // Refused before anything is kept or sent: certainly not done.
     const error = `quorum not reached: W=${state.knobs.w}, healthy=${places.length}`;
-    tell(turn, asker, { kind: 'refused', class: 'fail', error });
+    tell(ctx, asker, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: PutWork = {
@@ -29,45 +29,45 @@ export function startPut(turn: Turn, asker: Asker, put: PutRequest): void {
     id: nextId(state),
     asker,
     key: put.key,
-    version: createVersion(turn, put),
+    version: createVersion(ctx, put),
     places,
     rounds: 1,
     told: false,
   };
   state.work[work.id] = work;
-  ask(turn, work, places);
-  proceed(turn, work);
+  ask(ctx, work, places);
+  proceed(ctx, work);
 }
 
-export function onPutOk(turn: Turn, from: NodeId, work: PutWork): void {
+export function onPutOk(ctx: StepContext, from: NodeId, work: PutWork): void {
   const place = work.places.find(({ node }) => node === from);
   if (place === undefined || place.state === 'answered') return;
-  if (place.state === 'silent' && place.owner === from) cancelHints(turn, work, from);
+  if (place.state === 'silent' && place.owner === from) cancelHints(ctx, work, from);
   place.state = 'answered';
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
 /** A node that is silent is thought down; the next healthy nodes get a chance. */
-export function onPutWait(turn: Turn, work: PutWork): void {
+export function onPutWait(ctx: StepContext, work: PutWork): void {
   if (!isWaiting(work.places)) {
-    endWork(turn, work);
+    endWork(ctx, work);
     return;
   }
   for (const place of work.places) {
     if (place.state !== 'waiting') continue;
     place.state = 'silent';
-    suspect(turn, place.node);
+    suspect(ctx, place.node);
   }
   if (work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    ask(turn, work, refill(turn.state, work.key, work.places));
+    ask(ctx, work, refill(ctx.state, work.key, work.places));
   }
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
 /** A copy asked of this replica, by itself or by another that coordinates. */
-export function onPut(turn: Turn, key: string, version: Copy, standInFor: NodeId | null): void {
-  keep(turn, key, [version], standInFor);
+export function onPut(ctx: StepContext, key: string, version: Copy, standInFor: NodeId | null): void {
+  keep(ctx, key, [version], standInFor);
 }
 
 /**
@@ -75,11 +75,11 @@ export function onPut(turn: Turn, key: string, version: Copy, standInFor: NodeId
  * before anybody hears of the version; counted from memory it would start again after a crash, and the same dot
  * would name two values, of which copies keep whichever they met first.
  */
-function createVersion(turn: Turn, put: PutRequest): Copy {
-  const { writer, counters } = turn.state.durable;
+function createVersion(ctx: StepContext, put: PutRequest): Copy {
+  const { writer, counters } = ctx.state.durable;
   const counter = (lookUp(counters, put.key) ?? 0) + 1;
   counters[put.key] = counter;
-  save(turn);
+  save(ctx);
   // The new dot is one entry of the vector, so the past may have one less.
   const own = lookUp(put.context, writer);
   const others = { ...put.context };
@@ -91,55 +91,55 @@ function createVersion(turn: Turn, put: PutRequest): Copy {
     past,
     value: put.value,
     deleted: put.deleted,
-    at: turn.now,
+    at: ctx.now,
   };
 }
 
 /** This node's own copy comes first, so that one write to disk goes before all messages. */
-function ask(turn: Turn, work: PutWork, places: readonly Place[]): void {
-  const { self } = turn.state;
+function ask(ctx: StepContext, work: PutWork, places: readonly Place[]): void {
+  const { self } = ctx.state;
   const { id, key, version } = work;
   for (const place of places) {
     if (place.node !== self) continue;
-    onPut(turn, key, version, standInFor(place));
+    onPut(ctx, key, version, standInFor(place));
     place.state = 'answered';
   }
   for (const place of places) {
     if (place.node === self) continue;
-    send(turn, place.node, { kind: 'put', id, key, version, standInFor: standInFor(place) });
+    send(ctx, place.node, { kind: 'put', id, key, version, standInFor: standInFor(place) });
   }
-  if (isWaiting(places)) setTimer(turn, `wait-${id}`, PEER_WAIT);
+  if (isWaiting(places)) setTimer(ctx, `wait-${id}`, PEER_WAIT);
 }
 
 function standInFor({ owner, node }: Place): NodeId | null {
   return node === owner ? null : owner;
 }
 
-function proceed(turn: Turn, work: PutWork): void {
-  const { w } = turn.state.knobs;
+function proceed(ctx: StepContext, work: PutWork): void {
+  const { w } = ctx.state.knobs;
   const acks = copiesMade(work.places);
   const { dot, past, at } = work.version;
   if (!work.told && acks >= w) {
     work.told = true;
-    tell(turn, work.asker, { kind: 'stored', context: withDot(past, dot, at) });
+    tell(ctx, work.asker, { kind: 'stored', context: withDot(past, dot, at) });
   }
   if (isWaiting(work.places)) return;
   if (!work.told) {
     const error = `quorum not reached: W=${w}, acks=${acks}`;
     work.told = true;
-    tell(turn, work.asker, { kind: 'refused', class: 'info', error });
+    tell(ctx, work.asker, { kind: 'refused', class: 'info', error });
   }
-  if (work.places.some(({ state }) => state === 'silent')) setTimer(turn, `wait-${work.id}`, LATE_WAIT);
-  else endWork(turn, work);
+  if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_WAIT);
+  else endWork(ctx, work);
 }
 
 /** An owner thought down has the write after all: those who keep it for that owner need not. */
-function cancelHints(turn: Turn, work: PutWork, owner: NodeId): void {
+function cancelHints(ctx: StepContext, work: PutWork, owner: NodeId): void {
   const { key, places, version } = work;
   const label = labelOf([version]);
   for (const place of places) {
     if (place.owner !== owner || place.node === owner) continue;
-    if (place.node === turn.state.self) dropHint(turn, owner, key, label);
-    else send(turn, place.node, { kind: 'drop-hint', owner, key, label });
+    if (place.node === ctx.state.self) dropHint(ctx, owner, key, label);
+    else send(ctx, place.node, { kind: 'drop-hint', owner, key, label });
   }
 }

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { onAntiEntropy, onLeaves, onTree } from './anti-entropy.ts';
 import { ANTI_ENTROPY } from './constants.ts';
 import { describeMessage, describeState } from './describe.ts';
@@ -13,8 +13,8 @@ import { handOff, hasCares, onHandOff, onHandOffOk, onTick } from './hints.ts';
 import { changeMembers, drawRing, isMember, keepGossiping, onChanges, onGossip } from './membership.ts';
 import { onPut, onPutOk, onPutWait } from './put.ts';
 import { dropHint, held, keep } from './storage.ts';
-import { send, setTimer, take, type Handlers } from '../common/turn.ts';
-import { REFUSED, tell, type Turn } from './turn.ts';
+import { send, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { REFUSED, tell, type StepContext } from './step-context.ts';
 import type { Durable, Message, QuorumKnobs, QuorumShape, QuorumState, Request, Timer } from './types.ts';
 import { view } from './view.ts';
 
@@ -76,107 +76,107 @@ function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'changes' || kind === 'tree');
 }
 
-const handlers: Handlers<QuorumShape, Turn> = {
+const handlers: Handlers<QuorumShape, StepContext> = {
   start: onStart,
   message: hear,
   timer: onTimer,
   request: onRequest,
 };
 
-function step(state: QuorumState, input: Input<QuorumShape>, ambient: Ambient): Effects<QuorumShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+function step(state: QuorumState, input: Input<QuorumShape>, env: StepEnvironment): Effects<QuorumShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function onStart(turn: Turn): void {
-  setTimer(turn, 'anti-entropy', 1 + below(turn.random, ANTI_ENTROPY));
-  if (hasCares(turn.state)) keepTicking(turn);
-  keepGossiping(turn);
+function onStart(ctx: StepContext): void {
+  setTimer(ctx, 'anti-entropy', 1 + below(ctx.random, ANTI_ENTROPY));
+  if (hasCares(ctx.state)) keepTicking(ctx);
+  keepGossiping(ctx);
 }
 
-function hear(turn: Turn, from: NodeId, message: Message): void {
-  if (isAnswer(message) && clear(turn.state, from)) handOff(turn, from);
-  onMessage(turn, from, message);
+function hear(ctx: StepContext, from: NodeId, message: Message): void {
+  if (isAnswer(message) && clear(ctx.state, from)) handOff(ctx, from);
+  onMessage(ctx, from, message);
 }
 
-function onRequest(turn: Turn, node: NodeId, id: number, request: Request): void {
+function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
   const asker = { kind: 'driver', node, id, doubtful: false } as const;
-  if (!isMember(turn.state)) tell(turn, asker, { kind: 'refused', class: 'fail', error: REFUSED });
-  else if (request.kind === 'change') tell(turn, asker, changeMembers(turn, request.node, request.joins));
-  else if (request.kind === 'get') startGet(turn, asker, request.key);
-  else routePut(turn, asker, request);
+  if (!isMember(ctx.state)) tell(ctx, asker, { kind: 'refused', class: 'fail', error: REFUSED });
+  else if (request.kind === 'change') tell(ctx, asker, changeMembers(ctx, request.node, request.joins));
+  else if (request.kind === 'get') startGet(ctx, asker, request.key);
+  else routePut(ctx, asker, request);
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
-  if (timer === 'tick') onTick(turn);
-  else if (timer === 'anti-entropy') onAntiEntropy(turn);
-  else if (timer === 'gossip') onGossip(turn);
-  else onWait(turn, timer.slice('wait-'.length));
+function onTimer(ctx: StepContext, timer: Timer): void {
+  if (timer === 'tick') onTick(ctx);
+  else if (timer === 'anti-entropy') onAntiEntropy(ctx);
+  else if (timer === 'gossip') onGossip(ctx);
+  else onWait(ctx, timer.slice('wait-'.length));
 }
 
-function onWait(turn: Turn, id: string): void {
-  const work = lookUp(turn.state.work, id);
+function onWait(ctx: StepContext, id: string): void {
+  const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
   switch (work.kind) {
     case 'put':
-      onPutWait(turn, work);
+      onPutWait(ctx, work);
       return;
     case 'get':
-      onGetWait(turn, work);
+      onGetWait(ctx, work);
       return;
     case 'forward':
-      onForwardWait(turn, work);
+      onForwardWait(ctx, work);
       return;
     default:
       unreachable(work);
   }
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  const { state } = turn;
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  const { state } = ctx;
   switch (message.kind) {
     case 'put':
-      onPut(turn, message.key, message.version, message.standInFor);
-      send(turn, from, { kind: 'put-ok', id: message.id, key: message.key });
+      onPut(ctx, message.key, message.version, message.standInFor);
+      send(ctx, from, { kind: 'put-ok', id: message.id, key: message.key });
       return;
     case 'get':
-      send(turn, from, { kind: 'got', id: message.id, key: message.key, versions: held(state, message.key) });
+      send(ctx, from, { kind: 'got', id: message.id, key: message.key, versions: held(state, message.key) });
       return;
     case 'forward':
-      onForward(turn, from, message.id, message.put);
+      onForward(ctx, from, message.id, message.put);
       return;
     case 'put-ok':
     case 'got':
     case 'taken':
     case 'outcome':
-      onAnswer(turn, from, message);
+      onAnswer(ctx, from, message);
       return;
     case 'repair':
-      keep(turn, message.key, message.versions, null);
+      keep(ctx, message.key, message.versions, null);
       return;
     case 'hand-off':
-      onHandOff(turn, from, message.key, message.versions);
+      onHandOff(ctx, from, message.key, message.versions);
       return;
     case 'hand-off-ok':
-      onHandOffOk(turn, from, message.key, message.label);
+      onHandOffOk(ctx, from, message.key, message.label);
       return;
     case 'drop-hint':
-      dropHint(turn, message.owner, message.key, message.label);
+      dropHint(ctx, message.owner, message.key, message.label);
       return;
     case 'changes':
-      onChanges(turn, from, message.changes, message.answer);
+      onChanges(ctx, from, message.changes, message.answer);
       return;
     case 'ping':
-      send(turn, from, { kind: 'pong' });
+      send(ctx, from, { kind: 'pong' });
       return;
     case 'pong':
       return;
     case 'tree':
-      onTree(turn, from, message.level, message.hashes);
+      onTree(ctx, from, message.level, message.hashes);
       return;
     case 'leaves':
-      onLeaves(turn, from, message.buckets, message.entries, message.answer);
+      onLeaves(ctx, from, message.buckets, message.entries, message.answer);
       return;
     default:
       unreachable(message);
@@ -186,12 +186,12 @@ function onMessage(turn: Turn, from: NodeId, message: Message): void {
 type Answer = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' }>;
 
 /** Answers to work that has ended, or that was begun before a crash, find nothing. */
-function onAnswer(turn: Turn, from: NodeId, answer: Answer): void {
-  const work = lookUp(turn.state.work, answer.id);
-  if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(turn, from, work);
-  if (answer.kind === 'got' && work?.kind === 'get') onGot(turn, from, work, answer.versions);
-  if (answer.kind === 'taken' && work?.kind === 'forward') onTaken(turn, from, work);
-  if (answer.kind === 'outcome' && work?.kind === 'forward') onOutcome(turn, from, work, answer.reply);
+function onAnswer(ctx: StepContext, from: NodeId, answer: Answer): void {
+  const work = lookUp(ctx.state.work, answer.id);
+  if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(ctx, from, work);
+  if (answer.kind === 'got' && work?.kind === 'get') onGot(ctx, from, work, answer.versions);
+  if (answer.kind === 'taken' && work?.kind === 'forward') onTaken(ctx, from, work);
+  if (answer.kind === 'outcome' && work?.kind === 'forward') onOutcome(ctx, from, work, answer.reply);
 }
 
 /** True if a message shows that the sender hears this node: it is said only in return. */

@@ -3,28 +3,28 @@ import { newestOf } from '../../data/last-write-wins.ts';
 import { describeVersions, labelOf, mergeVersions } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { keepTicking } from './detector.ts';
-import { mark, save } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { mark, save } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Copies, QuorumRules, QuorumState } from './types.ts';
 
 /**
  * Keeps copies of a key: as an owner, or for an owner that is down. True when something was new. Nothing is
  * overwritten: what arrives is merged with what is there, so order and repetition do not matter.
  */
-export function keep(turn: Turn, key: string, versions: Copies, standInFor: NodeId | null): boolean {
-  const { state } = turn;
+export function keep(ctx: StepContext, key: string, versions: Copies, standInFor: NodeId | null): boolean {
+  const { state } = ctx;
   const { data, hints } = state.durable;
   const shelf = standInFor === null ? data : (hints[standInFor] ??= {});
   const before = lookUp(shelf, key) ?? [];
   const after = mergeVersions(before, versions);
   if (after === before) return false;
   shelf[key] = after;
-  save(turn);
+  save(ctx);
   if (standInFor !== null) {
-    mark(turn, 'hint', `${state.self} keeps ${key} for ${standInFor}`);
-    keepTicking(turn);
+    mark(ctx, 'hint', `${state.self} keeps ${key} for ${standInFor}`);
+    keepTicking(ctx);
   }
-  markMeeting(turn, key, before, after);
+  markMeeting(ctx, key, before, after);
   return true;
 }
 
@@ -40,14 +40,14 @@ export function held(state: QuorumState, key: string): Copies {
 }
 
 /** Throws a hint away, if it is still what the label says: the owner has it. */
-export function dropHint(turn: Turn, owner: NodeId, key: string, label: string): boolean {
-  const { hints } = turn.state.durable;
+export function dropHint(ctx: StepContext, owner: NodeId, key: string, label: string): boolean {
+  const { hints } = ctx.state.durable;
   const shelf = lookUp(hints, owner);
   const kept = shelf === undefined ? undefined : lookUp(shelf, key);
   if (shelf === undefined || kept === undefined || labelOf(kept) !== label) return false;
   delete shelf[key];
   if (keysOf(shelf).length === 0) delete hints[owner];
-  save(turn);
+  save(ctx);
   return true;
 }
 
@@ -56,17 +56,17 @@ export function resolve(knobs: QuorumRules, versions: Copies): Copies {
   return knobs.resolver === 'last-write-wins' ? newestOf(versions) : versions;
 }
 
-function markMeeting(turn: Turn, key: string, before: Copies, after: Copies): void {
-  const { self, knobs } = turn.state;
+function markMeeting(ctx: StepContext, key: string, before: Copies, after: Copies): void {
+  const { self, knobs } = ctx.state;
   if (after.length > 1 && after.length > before.length) {
     const outcome =
       knobs.resolver === 'siblings' ? 'both are kept' : 'the later clock wins, the other is lost';
     mark(
-      turn,
+      ctx,
       'conflict',
       `${self} has concurrent versions of ${key} (${describeVersions(after)}): ${outcome}`,
     );
   } else if (before.length > 1 && after.length === 1) {
-    mark(turn, 'merge', `${self} has one version of ${key} again (${describeVersions(after)})`);
+    mark(ctx, 'merge', `${self} has one version of ${key} again (${describeVersions(after)})`);
   }
 }

@@ -1,9 +1,9 @@
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send } from '../common/turn.ts';
+import { mark, save, send } from '../common/step-context.ts';
 import { membersOf } from './placement.ts';
-import type { DurableGroup, DynamoDbState, Group, Item, Message, Turn } from './types.ts';
+import type { DurableGroup, DynamoDbState, Group, Item, Message, StepContext } from './types.ts';
 
 /** A replica of a partition as it is when its node starts. */
 export function createGroup(id: string, members: readonly NodeId[]): Group {
@@ -45,35 +45,34 @@ export function faithfulTicks({ knobs }: DynamoDbState): number {
 }
 
 /** So that replicas do not ask to lead at the same time. */
-export function drawPatience(turn: Turn, group: Group): void {
-  const own = draw(turn.random, group.members.indexOf(turn.state.self));
-  group.patience = faithfulTicks(turn.state) + below(own, faithfulTicks(turn.state));
+export function drawPatience(ctx: StepContext, group: Group): void {
+  const own = draw(ctx.random, group.members.indexOf(ctx.state.self));
+  group.patience = faithfulTicks(ctx.state) + below(own, faithfulTicks(ctx.state));
   group.silent = 0;
 }
 
 /** Sends a message, to this node itself within the step. */
-export function post(turn: Turn, to: NodeId, message: Message): void {
-  if (to === turn.state.self) turn.inbox.push(message);
-  else send(turn, to, message);
+export function post(ctx: StepContext, to: NodeId, message: Message): void {
+  if (to === ctx.state.self) ctx.inbox.push(message);
+  else send(ctx, to, message);
 }
 
-export function tellOthers(turn: Turn, group: Group, message: Message): void {
-  for (const member of group.members) if (member !== turn.state.self) send(turn, member, message);
+export function tellOthers(ctx: StepContext, group: Group, message: Message): void {
+  for (const member of group.members) if (member !== ctx.state.self) send(ctx, member, message);
 }
 
 /** Adopts a higher ballot. A leader under a lower one leads no more. */
-export function adopt(turn: Turn, group: Group, ballot: number): void {
-  const disk = diskOf(turn.state, group);
+export function adopt(ctx: StepContext, group: Group, ballot: number): void {
+  const disk = diskOf(ctx.state, group);
   if (ballot <= disk.ballot) return;
-  stepDown(turn, group, 'another leads now');
+  stepDown(ctx, group, 'another leads now');
   disk.ballot = ballot;
-  save(turn);
+  save(ctx);
 }
 
 /** Items that were proposed and are not on a majority stay where they are: nobody can say whether they will count. */
-export function stepDown(turn: Turn, group: Group, reason: string): void {
-  if (group.role === 'leader')
-    mark(turn, 'expire', `${turn.state.self} leads ${group.id} no more: ${reason}`);
+export function stepDown(ctx: StepContext, group: Group, reason: string): void {
+  if (group.role === 'leader') mark(ctx, 'expire', `${ctx.state.self} leads ${group.id} no more: ${reason}`);
   group.role = 'follower';
   group.agreed = [];
   group.pending = [];
@@ -81,7 +80,7 @@ export function stepDown(turn: Turn, group: Group, reason: string): void {
   group.confirmed = 0;
   clear(group.missing);
   clear(group.unshipped);
-  drawPatience(turn, group);
+  drawPatience(ctx, group);
 }
 
 /** Up to which sequence of its ballot everything is on a majority. */
@@ -90,26 +89,26 @@ export function throughOf(group: Group): number {
 }
 
 /** Keeps items, the later ones under each key; under an equal or lower ballot than promised nothing else comes. */
-export function keep(turn: Turn, group: Group, items: Table<Item>): void {
-  const { items: kept } = diskOf(turn.state, group);
+export function keep(ctx: StepContext, group: Group, items: Table<Item>): void {
+  const { items: kept } = diskOf(ctx.state, group);
   for (const key of keysOf(items)) {
     const item = lookUp(items, key);
     const before = lookUp(kept, key);
     if (item === undefined || (before !== undefined && !isLater(item, before.accepted))) continue;
     kept[key] = { accepted: item, committed: before?.committed ?? null };
-    save(turn);
+    save(ctx);
   }
 }
 
 /** Everything of this ballot up to there is on a majority: reads may see it. */
-export function learn(turn: Turn, group: Group, ballot: number, through: number): void {
-  const { items } = diskOf(turn.state, group);
+export function learn(ctx: StepContext, group: Group, ballot: number, through: number): void {
+  const { items } = diskOf(ctx.state, group);
   for (const key of keysOf(items)) {
     const { accepted, committed } = items[key] ?? {};
     if (accepted === undefined || accepted.ballot !== ballot || accepted.sequence > through) continue;
     if (committed != null && !isLater(accepted, committed)) continue;
     items[key] = { accepted, committed: accepted };
-    save(turn);
+    save(ctx);
   }
 }
 

@@ -2,8 +2,8 @@ import { unreachable } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { save, setTimer, take, type Handlers } from '../common/turn.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import { save, setTimer, take, type Handlers } from '../common/step-context.ts';
 import { streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { onGoAhead, onMayI, onPrepare, onPromise, tickFollower } from './election.ts';
@@ -21,7 +21,7 @@ import type {
   Group,
   Message,
   Timer,
-  Turn,
+  StepContext,
 } from './types.ts';
 import { view } from './view.ts';
 
@@ -66,7 +66,7 @@ function init(config: Config<DynamoDbKnobs>, durable: Durable | null): DynamoDbS
   return state;
 }
 
-const handlers: Handlers<DynamoDbShape, Turn> = {
+const handlers: Handlers<DynamoDbShape, StepContext> = {
   start: onStart,
   message: onMessage,
   timer: onTimer,
@@ -74,114 +74,118 @@ const handlers: Handlers<DynamoDbShape, Turn> = {
   disconnected: onNodeDied,
 };
 
-function step(state: DynamoDbState, input: Input<DynamoDbShape>, ambient: Ambient): Effects<DynamoDbShape> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+function step(
+  state: DynamoDbState,
+  input: Input<DynamoDbShape>,
+  env: StepEnvironment,
+): Effects<DynamoDbShape> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
     inbox: [],
     committed: [],
   };
-  take(turn, input, handlers);
-  settle(turn);
-  return turn;
+  take(ctx, input, handlers);
+  settle(ctx);
+  return ctx;
 }
 
 /** Carries out what the turn itself has brought about: commits, and messages of this node to itself. */
-function settle(turn: Turn): void {
-  while (turn.committed.length > 0 || turn.inbox.length > 0) {
-    const committed = turn.committed.shift();
-    if (committed !== undefined) onCommitted(turn, committed);
-    const message = turn.inbox.shift();
-    if (message !== undefined) onMessage(turn, turn.state.self, message);
+function settle(ctx: StepContext): void {
+  while (ctx.committed.length > 0 || ctx.inbox.length > 0) {
+    const committed = ctx.committed.shift();
+    if (committed !== undefined) onCommitted(ctx, committed);
+    const message = ctx.inbox.shift();
+    if (message !== undefined) onMessage(ctx, ctx.state.self, message);
   }
 }
 
-function onStart(turn: Turn): void {
-  const { state } = turn;
-  save(turn);
+function onStart(ctx: StepContext): void {
+  const { state } = ctx;
+  save(ctx);
   const groups = keysOf(state.groups);
   for (const id of groups) {
     const group = lookUp(state.groups, id);
     if (group === undefined) continue;
-    drawPatience(turn, group);
+    drawPatience(ctx, group);
     state.durable.groups[id] ??= { ballot: 0, items: {} };
-    if (group.role === 'leader') heartbeat(turn, group);
+    if (group.role === 'leader') heartbeat(ctx, group);
   }
-  if (groups.length > 0) setTimer(turn, 'tick', 1 + below(turn.random, state.knobs.heartbeatMs));
+  if (groups.length > 0) setTimer(ctx, 'tick', 1 + below(ctx.random, state.knobs.heartbeatMs));
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
-  if (timer === 'tick') onTick(turn);
-  else if (timer.startsWith('route-')) onRouteTimer(turn, Number(timer.slice('route-'.length)));
+function onTimer(ctx: StepContext, timer: Timer): void {
+  if (timer === 'tick') onTick(ctx);
+  else if (timer.startsWith('route-')) onRouteTimer(ctx, Number(timer.slice('route-'.length)));
 }
 
-function onTick(turn: Turn): void {
-  const { state } = turn;
-  setTimer(turn, 'tick', state.knobs.heartbeatMs);
+function onTick(ctx: StepContext): void {
+  const { state } = ctx;
+  setTimer(ctx, 'tick', state.knobs.heartbeatMs);
   for (const id of keysOf(state.groups)) {
     const group = lookUp(state.groups, id);
     if (group?.role === 'leader') {
-      tickLeader(turn, group);
-      shipAgain(turn, group);
-    } else if (group !== undefined) tickFollower(turn, group);
+      tickLeader(ctx, group);
+      shipAgain(ctx, group);
+    } else if (group !== undefined) tickFollower(ctx, group);
   }
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'ask':
-      onAsk(turn, from, message);
+      onAsk(ctx, from, message);
       return;
     case 'answer':
-      onAnswer(turn, from, message.id, message.group, message.reply);
+      onAnswer(ctx, from, message.id, message.group, message.reply);
       return;
     case 'not-leader':
-      onNotLeader(turn, from, message);
+      onNotLeader(ctx, from, message);
       return;
     default: {
-      const group = groupAt(turn.state, message.group);
-      if (group !== undefined) onGroupMessage(turn, from, group, message);
+      const group = groupAt(ctx.state, message.group);
+      if (group !== undefined) onGroupMessage(ctx, from, group, message);
     }
   }
 }
 
 type GroupMessage = Exclude<Message, { readonly kind: 'ask' | 'answer' | 'not-leader' }>;
 
-function onGroupMessage(turn: Turn, from: NodeId, group: Group, message: GroupMessage): void {
+function onGroupMessage(ctx: StepContext, from: NodeId, group: Group, message: GroupMessage): void {
   switch (message.kind) {
     case 'may-i':
-      onMayI(turn, from, group);
+      onMayI(ctx, from, group);
       return;
     case 'go-ahead':
-      onGoAhead(turn, from, group);
+      onGoAhead(ctx, from, group);
       return;
     case 'prepare':
-      onPrepare(turn, from, group, message.ballot);
+      onPrepare(ctx, from, group, message.ballot);
       return;
     case 'promise':
-      onPromise(turn, from, group, message.ballot, message.items);
+      onPromise(ctx, from, group, message.ballot, message.items);
       return;
     case 'outdated':
-      adopt(turn, group, message.ballot);
+      adopt(ctx, group, message.ballot);
       return;
     case 'heartbeat':
     case 'accept':
-      onLeader(turn, from, group, message);
+      onLeader(ctx, from, group, message);
       return;
     case 'heartbeat-ok':
-      onHeartbeatOk(turn, from, group, message.ballot, message.tick);
+      onHeartbeatOk(ctx, from, group, message.ballot, message.tick);
       return;
     case 'accepted':
-      onAccepted(turn, from, group, message.ballot, message.sequences);
+      onAccepted(ctx, from, group, message.ballot, message.sequences);
       return;
     case 'replicate':
-      onReplicate(turn, from, group, message.key, message.item);
+      onReplicate(ctx, from, group, message.key, message.item);
       return;
     case 'replicated':
-      onReplicated(turn, from, group, message);
+      onReplicated(ctx, from, group, message);
       return;
     default:
       unreachable(message);

@@ -1,7 +1,7 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId, Stored, Value } from '../../sim/operation.ts';
 import type { Shape } from '../../sim/protocol.ts';
-import type { TurnOf } from '../common/turn.ts';
+import type { StepContextOf } from '../common/step-context.ts';
 
 export interface DynamoDbShape extends Shape {
   readonly knobs: DynamoDbKnobs;
@@ -13,7 +13,7 @@ export interface DynamoDbShape extends Shape {
   readonly reply: Reply;
 }
 
-export type Turn = TurnOf<DynamoDbShape> & {
+export type StepContext = StepContextOf<DynamoDbShape> & {
   /** Messages of this node to itself, and those that have come onto a majority: both are taken up within the step. */
   readonly inbox: Message[];
   readonly committed: Committed[];

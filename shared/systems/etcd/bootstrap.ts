@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { save, send, setTimer } from '../common/turn.ts';
+import { save, send, setTimer } from '../common/step-context.ts';
 import { Panic } from './panic.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 
 /** How long a member waits for its peers to say that they know it (ServerConfig.BootstrapTimeoutEffective), ms. */
 const BOOTSTRAP_TIMEOUT = 1000;
@@ -10,25 +10,25 @@ const BOOTSTRAP_TIMEOUT = 1000;
  * A founding member that starts on an empty disk first asks its peers whether it has run before, and exits if it has
  * (etcdserver, isMemberBootstrapped). It takes no part in Raft until then.
  */
-export function beginBootstrap(turn: Turn): void {
-  for (const other of turn.state.others) send(turn, other, { kind: 'bootstrap-check' });
-  setTimer(turn, 'bootstrap', BOOTSTRAP_TIMEOUT);
+export function beginBootstrap(ctx: StepContext): void {
+  for (const other of ctx.state.others) send(ctx, other, { kind: 'bootstrap-check' });
+  setTimer(ctx, 'bootstrap', BOOTSTRAP_TIMEOUT);
 }
 
 /** A machine that was removed and added again is a new member, and may start empty. */
-export function onBootstrapCheck(turn: Turn, from: NodeId): void {
-  const { log, commit } = turn.state;
+export function onBootstrapCheck(ctx: StepContext, from: NodeId): void {
+  const { log, commit } = ctx.state;
   const wasRemoved = log.some(
     ({ proposal }) => proposal?.command.kind === 'member-remove' && proposal.command.node === from,
   );
-  if (commit > 0 && !wasRemoved) send(turn, from, { kind: 'bootstrapped' });
+  if (commit > 0 && !wasRemoved) send(ctx, from, { kind: 'bootstrapped' });
 }
 
-export function onBootstrapped({ state }: Turn): void {
+export function onBootstrapped({ state }: StepContext): void {
   if (state.isBootstrapping === true) throw new Panic(`member ${state.self} has already been bootstrapped`);
 }
 
-export function endBootstrap(turn: Turn): void {
-  delete turn.state.isBootstrapping;
-  save(turn);
+export function endBootstrap(ctx: StepContext): void {
+  delete ctx.state.isBootstrapping;
+  save(ctx);
 }

@@ -2,7 +2,7 @@ import { assert, unreachable } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput } from '../../sim/driver.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
-import type { Ambient, Config } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import { ask, END_OF_FILE, finish, onDisconnected, onError } from './driver-attempts.ts';
 import type { EtcdDriver, EtcdDriverKnobs, EtcdDriverState, OpenOperation } from './driver-types.ts';
 import {
@@ -45,7 +45,11 @@ export const etcdDriver: Driver<EtcdDriver> = {
   describeReply,
 };
 
-function step(state: EtcdDriverState, input: DriverInput<EtcdDriver>, { now, random }: Ambient): Output[] {
+function step(
+  state: EtcdDriverState,
+  input: DriverInput<EtcdDriver>,
+  { now, random }: StepEnvironment,
+): Output[] {
   switch (input.kind) {
     case 'operation':
       return begin(state, input.operation, now);

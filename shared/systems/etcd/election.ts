@@ -4,8 +4,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { isUpToDate, lastIndex, termAt } from './log.ts';
 import { updatePeers } from './peer.ts';
 import { broadcastAppend } from './replication.ts';
-import { choose, save, send } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { choose, save, send } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { RaftState, Role } from './types.ts';
 import { countVoters, isMember, isVoter } from './voters.ts';
 import type { TermMessage } from './messages.ts';
@@ -14,27 +14,27 @@ type VoteMessage = Extract<TermMessage, { kind: 'pre-vote' | 'vote' }>;
 type VoteReply = Extract<TermMessage, { kind: 'pre-vote-reply' | 'vote-reply' }>;
 
 /** A tick without leadership: when the randomized timeout has passed, this node stands for election. */
-export function tickElection(turn: Turn): void {
-  const { state } = turn;
-  if (++state.elapsed >= state.timeout) timeOutElection(turn);
+export function tickElection(ctx: StepContext): void {
+  const { state } = ctx;
+  if (++state.elapsed >= state.timeout) timeOutElection(ctx);
 }
 
-export function timeOutElection(turn: Turn): void {
-  const { state } = turn;
+export function timeOutElection(ctx: StepContext): void {
+  const { state } = ctx;
   if (!isVoter(state, state.self) || !isMember(state)) return;
   state.elapsed = 0;
-  if (state.role === 'candidate' && claims(turn, 'timeout')) becomeLeader(turn);
-  else campaign(turn, state.preVote ? 'pre-candidate' : 'candidate');
+  if (state.role === 'candidate' && claims(ctx, 'timeout')) becomeLeader(ctx);
+  else campaign(ctx, state.preVote ? 'pre-candidate' : 'candidate');
 }
 
 /**
  * The leader hands over to this node. Nobody has to be asked first whether it could win: it has not been cut off
  * (raft.go, campaignTransfer).
  */
-export function onTimeoutNow(turn: Turn): void {
-  const { state } = turn;
+export function onTimeoutNow(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.role !== 'follower' || !isVoter(state, state.self) || !isMember(state)) return;
-  campaign(turn, 'candidate', true);
+  campaign(ctx, 'candidate', true);
 }
 
 /** True if this node has heard from a leader so recently that it must not help to unseat it (Ongaro 2014 §4.2.3). */
@@ -42,51 +42,51 @@ export function isInLease(state: RaftState): boolean {
   return state.checkQuorum && state.leader !== null && state.elapsed < state.electionTicks;
 }
 
-export function becomeFollower(turn: Turn, term: number, leader: NodeId | null, because: string): void {
-  const { state } = turn;
+export function becomeFollower(ctx: StepContext, term: number, leader: NodeId | null, because: string): void {
+  const { state } = ctx;
   const before = state.role;
-  reset(turn, term);
+  reset(ctx, term);
   state.role = 'follower';
   state.leader = leader;
   const change = before === 'leader' ? 'no longer leads' : 'follows';
-  if (before !== 'follower') mark(turn, 'role', `${state.self} ${change}: ${because}`);
+  if (before !== 'follower') mark(ctx, 'role', `${state.self} ${change}: ${because}`);
 }
 
 /** Answers a request for a vote or a pre-vote of a term that is not behind ours. */
-export function onVoteRequest(turn: Turn, from: NodeId, message: VoteMessage): void {
-  const { state } = turn;
+export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessage): void {
+  const { state } = ctx;
   const isPreVote = message.kind === 'pre-vote';
   const isFree =
     state.vote === from ||
     (state.vote === null && state.leader === null) ||
     (isPreVote && message.term > state.term);
   const isAllowed = isFree && isUpToDate(state, message.lastIndex, message.lastTerm);
-  const granted = isPreVote ? isAllowed : grants(turn, from, message, isAllowed);
+  const granted = isPreVote ? isAllowed : grants(ctx, from, message, isAllowed);
   if (granted && !isPreVote) {
     state.elapsed = 0;
     if (state.vote !== from) {
       state.vote = from;
-      save(turn);
+      save(ctx);
     }
   }
   const kind = isPreVote ? 'pre-vote-reply' : 'vote-reply';
   // A grant repeats the term asked for: in a pre-vote it is ahead of both nodes' terms, and an answer with
   // the voter's own older term would be ignored.
-  send(turn, from, { kind, term: granted ? message.term : state.term, granted });
+  send(ctx, from, { kind, term: granted ? message.term : state.term, granted });
 }
 
 /** Counts an answer to the campaign under way. */
-export function onVoteReply(turn: Turn, from: NodeId, message: VoteReply): void {
-  const { state } = turn;
+export function onVoteReply(ctx: StepContext, from: NodeId, message: VoteReply): void {
+  const { state } = ctx;
   const asked = state.role === 'pre-candidate' ? 'pre-vote-reply' : 'vote-reply';
   if (message.kind !== asked || (state.role !== 'pre-candidate' && state.role !== 'candidate')) return;
   state.votes[from] ??= message.granted;
-  tally(turn);
+  tally(ctx);
 }
 
-function grants(turn: Turn, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
-  const option = choose(turn, isAllowed ? 'grant' : 'deny', () => {
-    const { state } = turn;
+function grants(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
+  const option = choose(ctx, isAllowed ? 'grant' : 'deny', () => {
+    const { state } = ctx;
     const { term } = message;
     const mine = { index: lastIndex(state), term: termAt(state, lastIndex(state)) };
     const theirs = { index: message.lastIndex, term: message.lastTerm };
@@ -97,9 +97,9 @@ function grants(turn: Turn, candidate: NodeId, message: VoteMessage, isAllowed: 
 }
 
 /** By the rule a candidate leads as soon as it has a majority, and never when its election times out. */
-function claims(turn: Turn, occasion: 'majority' | 'timeout'): boolean {
-  const option = choose(turn, occasion === 'majority' ? 'lead' : 'decline', () => {
-    const { state } = turn;
+function claims(ctx: StepContext, occasion: 'majority' | 'timeout'): boolean {
+  const option = choose(ctx, occasion === 'majority' ? 'lead' : 'decline', () => {
+    const { state } = ctx;
     const voters = state.nodes.filter((node) => isVoter(state, node));
     const voted = (vote: boolean | undefined): NodeId[] =>
       voters.filter((node) => state.votes[node] === vote);
@@ -111,26 +111,26 @@ function claims(turn: Turn, occasion: 'majority' | 'timeout'): boolean {
 }
 
 /** A pre-candidate raises no term and records no vote: it only asks. */
-function campaign(turn: Turn, role: 'pre-candidate' | 'candidate', isTransfer = false): void {
-  const { state } = turn;
+function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTransfer = false): void {
+  const { state } = ctx;
   const isPreVote = role === 'pre-candidate';
   const isNews = !isPreVote || state.role !== role;
   if (isPreVote) {
     state.votes = {};
     state.leader = null;
   } else {
-    reset(turn, state.term + 1);
+    reset(ctx, state.term + 1);
     state.vote = state.self;
-    save(turn);
+    save(ctx);
   }
   state.role = role;
   const term = isPreVote ? state.term + 1 : state.term;
   const purpose = isPreVote
     ? `asks whether it could win term ${term}`
     : `stands for election in term ${term}`;
-  if (isNews) mark(turn, 'role', `${state.self} ${purpose}`);
+  if (isNews) mark(ctx, 'role', `${state.self} ${purpose}`);
   state.votes[state.self] = true;
-  if (tally(turn)) return;
+  if (tally(ctx)) return;
   const last = lastIndex(state);
   const message: VoteMessage = {
     kind: isPreVote ? 'pre-vote' : 'vote',
@@ -139,12 +139,12 @@ function campaign(turn: Turn, role: 'pre-candidate' | 'candidate', isTransfer = 
     lastTerm: termAt(state, last),
     ...(isTransfer ? { transfer: true } : {}),
   };
-  for (const other of state.others) if (isVoter(state, other)) send(turn, other, message);
+  for (const other of state.others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
 /** Ends the campaign when a majority has answered alike. */
-function tally(turn: Turn): boolean {
-  const { state } = turn;
+function tally(ctx: StepContext): boolean {
+  const { state } = ctx;
   let granted = 0;
   let refused = 0;
   for (const node of state.nodes) {
@@ -153,14 +153,14 @@ function tally(turn: Turn): boolean {
     else if (vote === false) refused++;
   }
   if (granted >= state.quorum) {
-    if (state.role === 'pre-candidate') campaign(turn, 'candidate');
+    if (state.role === 'pre-candidate') campaign(ctx, 'candidate');
     // The only voter has nobody's votes to weigh.
-    else if (state.quorum === 1 || claims(turn, 'majority')) becomeLeader(turn);
+    else if (state.quorum === 1 || claims(ctx, 'majority')) becomeLeader(ctx);
     return true;
   }
   // Lost only when no majority of grants is possible any more.
   if (refused > countVoters(state) - state.quorum)
-    becomeFollower(turn, state.term, null, 'a majority is against it');
+    becomeFollower(ctx, state.term, null, 'a majority is against it');
   return false;
 }
 
@@ -168,32 +168,32 @@ function tally(turn: Turn): boolean {
  * The new leader begins its term with an empty entry: only once that is committed does it know which of its
  * older entries are, and only then may it answer reads (Ongaro 2014 §6.4). Without one both wait for a change.
  */
-function becomeLeader(turn: Turn): void {
-  const { state } = turn;
+function becomeLeader(ctx: StepContext): void {
+  const { state } = ctx;
   const voters = state.nodes.filter((node) => state.votes[node] === true);
-  reset(turn, state.term);
+  reset(ctx, state.term);
   state.role = 'leader' satisfies Role;
   state.leader = state.self;
   // From here on silence means something: nobody speaks to a follower but its leader.
-  updatePeers(state, (peer) => (peer.heardAt = turn.now));
+  updatePeers(state, (peer) => (peer.heardAt = ctx.now));
   if (!state.skipsNoOp) {
     state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal: null }));
-    save(turn);
+    save(ctx);
   }
-  mark(turn, 'leader', `${state.self} leads term ${state.term}, elected by ${voters.join(', ')}`);
-  broadcastAppend(turn);
+  mark(ctx, 'leader', `${state.self} leads term ${state.term}, elected by ${voters.join(', ')}`);
+  broadcastAppend(ctx);
 }
 
-function reset(turn: Turn, term: number): void {
-  const { state } = turn;
+function reset(ctx: StepContext, term: number): void {
+  const { state } = ctx;
   if (state.term !== term) {
     state.term = term;
     state.vote = null;
-    save(turn);
+    save(ctx);
   }
   state.leader = null;
   state.elapsed = 0;
-  state.timeout = state.electionTicks + below(turn.random, state.electionTicks);
+  state.timeout = state.electionTicks + below(ctx.random, state.electionTicks);
   state.votes = {};
   state.readQueue = [];
   state.earlyReads = [];

@@ -1,8 +1,8 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { propose } from './propose.ts';
-import { reply, send } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { reply, send } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { requestTimeout } from './timeout.ts';
 import type { RaftState } from './types.ts';
 import type { RaftMessage } from './messages.ts';
@@ -12,8 +12,8 @@ import type { RaftMessage } from './messages.ts';
  * gives every lease its whole time again, and an election's on top, since it does not know what its predecessor had
  * promised. Called with every tick.
  */
-export function expireLeases(turn: Turn): void {
-  const { state, now } = turn;
+export function expireLeases(ctx: StepContext): void {
+  const { state, now } = ctx;
   const { leases } = state.store;
   if (leases === undefined) return;
   const expiry = (state.leaseExpiry ??= {});
@@ -24,18 +24,18 @@ export function expireLeases(turn: Turn): void {
     if (now < end) continue;
     // If that comes to nothing it is proposed once more (etcdserver/server.go, ExpiredLeasesRetryInterval).
     expiry[lease] = now + requestTimeout(state);
-    mark(turn, 'expire', `lease ${lease} has run out by the clock of ${state.self}`);
+    mark(ctx, 'expire', `lease ${lease} has run out by the clock of ${state.self}`);
     const id = `${state.self}/${state.incarnation}/${++state.proposals}`;
-    propose(turn, state.self, { id, command: { kind: 'lease-revoke', lease } });
+    propose(ctx, state.self, { id, command: { kind: 'lease-revoke', lease } });
   }
 }
 
 /** A lease is granted; its leader begins to count. */
-export function beginLease(turn: Turn, lease: string, ttl: number): void {
-  const { state, now } = turn;
+export function beginLease(ctx: StepContext, lease: string, ttl: number): void {
+  const { state, now } = ctx;
   if (state.role !== 'leader') return;
   (state.leaseExpiry ??= {})[lease] = now + ttl;
-  mark(turn, 'lease', `lease ${lease} is granted for ${ttl} ms by the clock of ${state.self}`);
+  mark(ctx, 'lease', `lease ${lease} is granted for ${ttl} ms by the clock of ${state.self}`);
 }
 
 /** Another leads: what this node has counted means nothing any more. */
@@ -44,26 +44,30 @@ export function forgetExpiry(state: RaftState): void {
 }
 
 /** A client keeps its lease alive. That goes to the leader and not through the log; without a leader nobody answers. */
-export function onKeepAlive(turn: Turn, to: NodeId, request: number, lease: string): void {
-  const { state } = turn;
+export function onKeepAlive(ctx: StepContext, to: NodeId, request: number, lease: string): void {
+  const { state } = ctx;
   if (state.role === 'leader')
-    reply(turn, to, request, { kind: 'kept-alive', lease, found: renew(turn, lease) });
-  else if (state.leader !== null) send(turn, state.leader, { kind: 'renew', lease, to, request });
+    reply(ctx, to, request, { kind: 'kept-alive', lease, found: renew(ctx, lease) });
+  else if (state.leader !== null) send(ctx, state.leader, { kind: 'renew', lease, to, request });
 }
 
 /** A member passes on what its client asked. */
-export function onRenew(turn: Turn, from: NodeId, message: Extract<RaftMessage, { kind: 'renew' }>): void {
-  if (turn.state.role !== 'leader') return;
+export function onRenew(
+  ctx: StepContext,
+  from: NodeId,
+  message: Extract<RaftMessage, { kind: 'renew' }>,
+): void {
+  if (ctx.state.role !== 'leader') return;
   const { lease, to, request } = message;
-  send(turn, from, { kind: 'renewed', lease, to, request, found: renew(turn, lease) });
+  send(ctx, from, { kind: 'renewed', lease, to, request, found: renew(ctx, lease) });
 }
 
-export function onRenewed(turn: Turn, message: Extract<RaftMessage, { kind: 'renewed' }>): void {
+export function onRenewed(ctx: StepContext, message: Extract<RaftMessage, { kind: 'renewed' }>): void {
   const { lease, to, request, found } = message;
-  reply(turn, to, request, { kind: 'kept-alive', lease, found });
+  reply(ctx, to, request, { kind: 'kept-alive', lease, found });
 }
 
-function renew({ state, now }: Turn, lease: string): boolean {
+function renew({ state, now }: StepContext, lease: string): boolean {
   const found = state.store.leases === undefined ? undefined : lookUp(state.store.leases, lease);
   if (found === undefined) return false;
   (state.leaseExpiry ??= {})[lease] = now + found.ttl;

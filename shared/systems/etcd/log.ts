@@ -1,6 +1,6 @@
 import { panic } from './panic.ts';
-import { save } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { describeProposal } from './words.ts';
 import type { RaftState } from './types.ts';
 import type { Entry } from './messages.ts';
@@ -33,27 +33,27 @@ export function lastPossibleMatch(state: RaftState, index: number, term: number)
  * never committed and goes (Ongaro 2014 §3.5). Entries that are already there stay: a late append must not
  * cut off what a newer one has brought.
  */
-export function takeEntries(turn: Turn, entries: readonly Entry[]): void {
-  const { state } = turn;
+export function takeEntries(ctx: StepContext, entries: readonly Entry[]): void {
+  const { state } = ctx;
   const first = entries.findIndex((entry) => termAt(state, entry.index) !== entry.term);
   if (first < 0) return;
   const from = entries[first]?.index ?? 0;
   if (from <= state.commit) panic(`entry ${from} conflict with committed entry [committed(${state.commit})]`);
   const dropped = state.log.splice(from - 1);
-  if (dropped.length > 0) mark(turn, 'truncate', describeTruncation(state, dropped));
+  if (dropped.length > 0) mark(ctx, 'truncate', describeTruncation(state, dropped));
   for (let i = first; i < entries.length; i++) state.log.push(entries[i] as Entry);
-  save(turn);
+  save(ctx);
 }
 
-export function commitTo(turn: Turn, index: number): void {
-  const { state } = turn;
+export function commitTo(ctx: StepContext, index: number): void {
+  const { state } = ctx;
   if (index <= state.commit) return;
   if (index > lastIndex(state)) {
     const range = `tocommit(${index}) is out of range [lastIndex(${lastIndex(state)})]`;
     panic(`${range}. Was the raft log corrupted, truncated, or lost?`);
   }
   state.commit = index;
-  save(turn);
+  save(ctx);
 }
 
 function describeTruncation(state: RaftState, dropped: readonly Entry[]): string {

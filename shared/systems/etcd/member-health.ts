@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 import { peerOf } from './peer.ts';
 import { isConnectedSince } from './timeout.ts';
 import type { RaftState } from './types.ts';
@@ -20,13 +20,13 @@ const NOT_IN_SYNC = 'etcdserver: can only promote a learner member which is in s
  * same holds before the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
  */
 export function judgeChange(
-  turn: Turn,
+  ctx: StepContext,
   change: MemberChange,
 ): 'take' | 'ignore' | { readonly error: string } {
   if (change.kind === 'member-publish') return 'take';
-  const error = refuseChange(turn, change);
+  const error = refuseChange(ctx, change);
   if (error !== null) return { error };
-  return isOneUnderWay(turn.state) || !hasCommittedInTerm(turn.state) ? 'ignore' : 'take';
+  return isOneUnderWay(ctx.state) || !hasCommittedInTerm(ctx.state) ? 'ignore' : 'take';
 }
 
 /**
@@ -34,8 +34,8 @@ export function judgeChange(
  * --strict-reconfig-check. Every etcd knows its own connections; here only a leader hears everybody all the time, so it is the leader who looks, or
  * a member that has none.
  */
-export function refuseChange(turn: Turn, change: MemberChange): string | null {
-  const { state } = turn;
+export function refuseChange(ctx: StepContext, change: MemberChange): string | null {
+  const { state } = ctx;
   if (change.kind === 'member-promote' && !isInSync(state, change.node)) return NOT_IN_SYNC;
   // raft itself panics at a configuration without voters.
   if (change.kind === 'member-remove' && votersOf(state).every((voter) => voter === change.node))
@@ -45,10 +45,10 @@ export function refuseChange(turn: Turn, change: MemberChange): string | null {
     case 'member-add': {
       const voters = votersOf(state);
       if (!change.learner && !isReadyToAdd(state, voters)) return NOT_STARTED;
-      return countConnected(turn, voters) < voters.length ? UNHEALTHY : null;
+      return countConnected(ctx, voters) < voters.length ? UNHEALTHY : null;
     }
     case 'member-remove':
-      return refuseRemoval(turn, change.node);
+      return refuseRemoval(ctx, change.node);
     case 'member-promote': {
       const voters = votersOf(state);
       return countStarted(state, voters) + 1 < majorityOf(voters.length + 1) ? NOT_STARTED : null;
@@ -58,15 +58,15 @@ export function refuseChange(turn: Turn, change: MemberChange): string | null {
   }
 }
 
-function refuseRemoval(turn: Turn, node: NodeId): string | null {
-  const { state } = turn;
+function refuseRemoval(ctx: StepContext, node: NodeId): string | null {
+  const { state } = ctx;
   if (!isVoter(state, node)) return null;
   const voters = votersOf(state);
   const others = voters.filter((voter) => voter !== node);
   if (countStarted(state, others) < majorityOf(others.length)) return NOT_STARTED;
   // A member that is down is no part of what holds the quorum now.
-  if (node !== state.self && !isConnectedSince(turn, node, turn.now)) return null;
-  const left = countConnected(turn, voters) - 1;
+  if (node !== state.self && !isConnectedSince(ctx, node, ctx.now)) return null;
+  const left = countConnected(ctx, voters) - 1;
   return left < 1 + Math.floor((voters.length - 1) / 2) ? UNHEALTHY : null;
 }
 
@@ -80,9 +80,9 @@ function countStarted({ membership }: RaftState, voters: readonly NodeId[]): num
   return voters.filter((voter) => membership?.unstarted.includes(voter) !== true).length;
 }
 
-function countConnected(turn: Turn, voters: readonly NodeId[]): number {
-  const since = turn.now - HEALTH_MS;
-  return voters.filter((voter) => voter === turn.state.self || isConnectedSince(turn, voter, since)).length;
+function countConnected(ctx: StepContext, voters: readonly NodeId[]): number {
+  const since = ctx.now - HEALTH_MS;
+  return voters.filter((voter) => voter === ctx.state.self || isConnectedSince(ctx, voter, since)).length;
 }
 
 /**

@@ -5,8 +5,8 @@ import { createMembership } from './member-change.ts';
 import { nextProposalId, propose, takePending } from './propose.ts';
 import { failReads } from './reads.ts';
 import { broadcastAppend, commitByCounting } from './replication.ts';
-import { reply, send, setTimer } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { reply, send, setTimer } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { requestTimeout } from './timeout.ts';
 import type { MemberChange, RaftMessage } from './messages.ts';
 import { isMember } from './voters.ts';
@@ -31,57 +31,57 @@ const FROM_MEMBERS: readonly RaftMessage['kind'][] = [
 ];
 
 /** A change was applied: what follows from it for this node. */
-export function afterChange(turn: Turn, { kind, node }: MemberChange): void {
-  const { state } = turn;
+export function afterChange(ctx: StepContext, { kind, node }: MemberChange): void {
+  const { state } = ctx;
   if (state.role === 'leader' && kind !== 'member-publish') {
     const majority = `a majority of ${state.nodes.length - (state.learners?.length ?? 0)} is ${state.quorum}`;
-    mark(turn, 'members', `the members are ${state.nodes.join(', ')}; ${majority}`);
+    mark(ctx, 'members', `the members are ${state.nodes.join(', ')}; ${majority}`);
     // A smaller majority may have what the larger one had not.
-    if (node !== state.self && commitByCounting(turn)) broadcastAppend(turn);
+    if (node !== state.self && commitByCounting(ctx)) broadcastAppend(ctx);
   }
   if (node !== state.self) return;
-  if (kind === 'member-remove' && state.role === 'leader') setTimer(turn, 'stop', LAST_WORDS);
-  else if (kind === 'member-remove') stop(turn);
-  if (kind === 'member-add') publish(turn);
+  if (kind === 'member-remove' && state.role === 'leader') setTimer(ctx, 'stop', LAST_WORDS);
+  else if (kind === 'member-remove') stop(ctx);
+  if (kind === 'member-add') publish(ctx);
 }
 
 /** A leader that has removed itself has told the others long enough, unless it was added again meanwhile. */
-export function stopRemoved(turn: Turn): void {
-  if (!isMember(turn.state)) stop(turn);
+export function stopRemoved(ctx: StepContext): void {
+  if (!isMember(ctx.state)) stop(ctx);
 }
 
 /** A new member tells that it runs, again and again until that is in the log. */
-export function publish(turn: Turn): void {
-  const { state } = turn;
+export function publish(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.membership?.unstarted.includes(state.self) !== true) return;
-  setTimer(turn, 'publish', requestTimeout(state));
+  setTimer(ctx, 'publish', requestTimeout(state));
   const command = { kind: 'member-publish', node: state.self } as const;
-  propose(turn, state.self, { id: nextProposalId(state), command });
+  propose(ctx, state.self, { id: nextProposalId(state), command });
 }
 
 /**
  * True if a message comes from a node that was removed: it is not considered, and the node is told (rafthttp). A
  * removed node answers whoever counts on it: it may have been added again, and not know yet.
  */
-export function isGone(turn: Turn, from: NodeId, { kind }: RaftMessage): boolean {
-  const { membership } = turn.state;
+export function isGone(ctx: StepContext, from: NodeId, { kind }: RaftMessage): boolean {
+  const { membership } = ctx.state;
   const index = membership === undefined ? undefined : lookUp(membership.removed, from);
   if (index === undefined || !FROM_MEMBERS.includes(kind)) return false;
-  send(turn, from, { kind: 'gone', index });
+  send(ctx, from, { kind: 'gone', index });
   return true;
 }
 
 /** Somebody has applied this node's removal. If it was added again since, that is old news, and it says so. */
-export function onGone(turn: Turn, from: NodeId, index: number): void {
-  const { state } = turn;
+export function onGone(ctx: StepContext, from: NodeId, index: number): void {
+  const { state } = ctx;
   const membership = (state.membership ??= createMembership());
   if (lookUp(membership.removed, state.self) !== undefined) return;
   if (index <= membership.index) {
-    send(turn, from, { kind: 'back', index: membership.index });
+    send(ctx, from, { kind: 'back', index: membership.index });
     return;
   }
   membership.removed[state.self] = index;
-  stop(turn);
+  stop(ctx);
 }
 
 /**
@@ -89,24 +89,24 @@ export function onGone(turn: Turn, from: NodeId, index: number): void {
  * the log with the news comes from the leader, and the leader may be that node. (In etcd a member that is added again
  * has another member id, and only the old one is shut out.)
  */
-export function onBack({ state }: Turn, from: NodeId, index: number): void {
+export function onBack({ state }: StepContext, from: NodeId, index: number): void {
   const { membership } = state;
   const removal = membership === undefined ? undefined : lookUp(membership.removed, from);
   if (membership !== undefined && removal !== undefined && removal < index) delete membership.removed[from];
 }
 
 /** The process ends. The disk of the machine stays as it is; whoever waits here is told. */
-function stop(turn: Turn): void {
-  const { state } = turn;
+function stop(ctx: StepContext): void {
+  const { state } = ctx;
   const stopped = { kind: 'error', code: 'unavailable', error: 'etcdserver: server stopped' } as const;
-  becomeFollower(turn, state.term, null, 'it was removed');
-  mark(turn, 'members', `${state.self}: ${REMOVED}`);
+  becomeFollower(ctx, state.term, null, 'it was removed');
+  mark(ctx, 'members', `${state.self}: ${REMOVED}`);
   for (const id of keysOf(state.pending)) {
     const request = takePending(state, id);
-    if (request !== null) reply(turn, request.to, request.request, stopped);
+    if (request !== null) reply(ctx, request.to, request.request, stopped);
   }
-  for (const { to, request } of state.watchers ?? []) reply(turn, to, request, stopped);
+  for (const { to, request } of state.watchers ?? []) reply(ctx, to, request, stopped);
   state.waiting = [];
   delete state.watchers;
-  failReads(turn, stopped.error);
+  failReads(ctx, stopped.error);
 }

@@ -3,8 +3,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
 import { judgeChange } from './member-health.ts';
 import { appendProposal } from './replication.ts';
-import { reply, send } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { reply, send } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { PendingRequest, RaftState } from './types.ts';
 import type { Proposal } from './messages.ts';
 
@@ -18,18 +18,21 @@ const DROPPED = 'rpc error: code = Unknown desc = raft proposal dropped';
  * A leader takes a proposal, a follower forwards it, and without a leader it waits before Raft's door. `from`: the
  * member that it comes from.
  */
-export function propose(turn: Turn, from: NodeId, proposal: Proposal): void {
-  const { state } = turn;
-  if (state.role === 'leader') lead(turn, from, proposal);
+export function propose(ctx: StepContext, from: NodeId, proposal: Proposal): void {
+  const { state } = ctx;
+  if (state.role === 'leader') lead(ctx, from, proposal);
   else if (state.leader === null) state.waiting.push(proposal);
-  else send(turn, state.leader, { kind: 'propose', proposal, serial: serial(state) });
+  else send(ctx, state.leader, { kind: 'propose', proposal, serial: serial(state) });
 }
 
 /** The leader does not take a change of members: its member tells the client. */
-export function onRefused(turn: Turn, { id, error }: { readonly id: string; readonly error: string }): void {
-  const request = takePending(turn.state, id);
+export function onRefused(
+  ctx: StepContext,
+  { id, error }: { readonly id: string; readonly error: string },
+): void {
+  const request = takePending(ctx.state, id);
   if (request === null) return;
-  reply(turn, request.to, request.request, { kind: 'error', code: 'failed-precondition', error });
+  reply(ctx, request.to, request.request, { kind: 'error', code: 'failed-precondition', error });
 }
 
 /** The client that waits for a proposal of this member, which is thereby answered. */
@@ -47,18 +50,18 @@ export function proposalId({ self, incarnation }: RaftState, count: number): str
   return `${self}/${incarnation}/${count}`;
 }
 
-function lead(turn: Turn, from: NodeId, proposal: Proposal): void {
+function lead(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { id, command } = proposal;
-  const verdict = isMemberChange(command) ? judgeChange(turn, command) : 'take';
+  const verdict = isMemberChange(command) ? judgeChange(ctx, command) : 'take';
   if (verdict === 'ignore') return;
   if (verdict === 'take') {
-    if (turn.state.transferee === undefined) appendProposal(turn, proposal);
-    else if (from === turn.state.self && !isMemberChange(command)) onRefused(turn, { id, error: DROPPED });
+    if (ctx.state.transferee === undefined) appendProposal(ctx, proposal);
+    else if (from === ctx.state.self && !isMemberChange(command)) onRefused(ctx, { id, error: DROPPED });
     return;
   }
   const refused = { kind: 'refused', id, error: verdict.error } as const;
-  if (from === turn.state.self) onRefused(turn, refused);
-  else send(turn, from, refused);
+  if (from === ctx.state.self) onRefused(ctx, refused);
+  else send(ctx, from, refused);
 }
 
 /** Rises over restarts, so that a new process is not taken for an echo of the old. */

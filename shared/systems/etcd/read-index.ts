@@ -2,8 +2,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
 import { termAt } from './log.ts';
 import { peerOf } from './peer.ts';
-import { send } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { send } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Peer, RaftState, ReadRequest } from './types.ts';
 import { isVoter } from './voters.ts';
 
@@ -11,16 +11,16 @@ import { isVoter } from './voters.ts';
  * The leader's part of a linearizable read (Ongaro 2014 §6.4): remember the commit index, make sure by a round
  * of heartbeats that nobody else has become leader meanwhile, and give the index to the member that asked.
  */
-export function onReadIndex(turn: Turn, member: NodeId, id: number): void {
-  const context = enqueue(turn, member, id);
-  if (context > 0) broadcastHeartbeat(turn, context);
+export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void {
+  const context = enqueue(ctx, member, id);
+  if (context > 0) broadcastHeartbeat(ctx, context);
 }
 
 /** Returns the context of the round that must now be sent to everybody, or 0. */
-function enqueue(turn: Turn, member: NodeId, id: number): number {
-  const { state } = turn;
+function enqueue(ctx: StepContext, member: NodeId, id: number): number {
+  const { state } = ctx;
   if (state.quorum === 1) {
-    confirm(turn, { member, id, index: state.commit, context: 0 });
+    confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
   }
   // Before a commit of its own term a leader may not know the newest committed entry.
@@ -30,7 +30,7 @@ function enqueue(turn: Turn, member: NodeId, id: number): number {
   }
   // Voters elect nobody else while they hear this leader, or have heard it lately (raft.go, ReadOnlyLeaseBased).
   if (state.leaseReads) {
-    confirm(turn, { member, id, index: state.commit, context: 0 });
+    confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
   }
   state.readQueue.push({ member, id, index: state.commit, context: ++state.readContext });
@@ -43,8 +43,8 @@ export function latestReadContext(state: RaftState): number {
 }
 
 /** A follower has answered a heartbeat of that round, or a later one: for earlier reads that proves as much. */
-export function onReadAck(turn: Turn, peer: Peer, context: number): void {
-  const { state } = turn;
+export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
+  const { state } = ctx;
   peer.readAck = Math.max(peer.readAck, context);
   if (state.readQueue.length === 0) return;
   let acks = 1;
@@ -54,27 +54,27 @@ export function onReadAck(turn: Turn, peer: Peer, context: number): void {
   if (acks < state.quorum) return;
   const done = state.readQueue.filter((read) => read.context <= context);
   state.readQueue = state.readQueue.filter((read) => read.context > context);
-  for (const read of done) confirm(turn, read);
+  for (const read of done) confirm(ctx, read);
 }
 
 /** The first commit of the term has come: reads that waited for it begin their round. */
-export function releaseEarlyReads(turn: Turn): void {
-  const { state } = turn;
+export function releaseEarlyReads(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.earlyReads.length === 0 || !hasCommittedInTerm(state)) return;
   const reads = state.earlyReads;
   state.earlyReads = [];
   let context = 0;
-  for (const read of reads) context = enqueue(turn, read.member, read.id);
-  if (context > 0) broadcastHeartbeat(turn, context);
+  for (const read of reads) context = enqueue(ctx, read.member, read.id);
+  if (context > 0) broadcastHeartbeat(ctx, context);
 }
 
 export function hasCommittedInTerm(state: RaftState): boolean {
   return termAt(state, state.commit) === state.term;
 }
 
-function confirm(turn: Turn, read: ReadRequest): void {
-  const { state } = turn;
+function confirm(ctx: StepContext, read: ReadRequest): void {
+  const { state } = ctx;
   const { id, index } = read;
   if (read.member === state.self) state.confirmed.push({ id, index });
-  else send(turn, read.member, { kind: 'read-index-reply', term: state.term, id, index });
+  else send(ctx, read.member, { kind: 'read-index-reply', term: state.term, id, index });
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { onReadIndex } from './read-index.ts';
-import { cancelTimer, reply, send, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, reply, send, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { range } from './store.ts';
 import { requestTimeout } from './timeout.ts';
 import type { ReadRound, ReadWaiter } from './types.ts';
@@ -14,94 +14,94 @@ const RETRY_MS = 500;
  * The member's part of linearizable reads, after etcd's linearizableReadLoop: one round at a time asks the
  * leader for a read index; reads that come meanwhile share the next round.
  */
-export function startRead(turn: Turn, waiter: ReadWaiter): void {
-  turn.state.nextReads.push(waiter);
-  if (turn.state.readRound === null) startRound(turn);
+export function startRead(ctx: StepContext, waiter: ReadWaiter): void {
+  ctx.state.nextReads.push(waiter);
+  if (ctx.state.readRound === null) startRound(ctx);
 }
 
 /** Asks again: the request, its answer or the leader may have been lost. */
-export function retryRead(turn: Turn): void {
-  const { state } = turn;
+export function retryRead(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.readRound === null || state.readRound.index !== null) return;
-  state.readRound.lastId = requestReadIndex(turn);
-  setTimer(turn, 'read-retry', RETRY_MS);
+  state.readRound.lastId = requestReadIndex(ctx);
+  setTimer(ctx, 'read-retry', RETRY_MS);
 }
 
-export function timeOutReads(turn: Turn): void {
-  failRound(turn, 'etcdserver: request timed out');
+export function timeOutReads(ctx: StepContext): void {
+  failRound(ctx, 'etcdserver: request timed out');
 }
 
 /** Reads under way at a change of leader fail at once; the client library retries them. */
-export function failReadsOfOldLeader(turn: Turn): void {
-  if (turn.state.readRound?.index === null) failRound(turn, 'etcdserver: leader changed');
+export function failReadsOfOldLeader(ctx: StepContext): void {
+  if (ctx.state.readRound?.index === null) failRound(ctx, 'etcdserver: leader changed');
 }
 
 /** Takes the leader's answers, and answers the round when this member's store has caught up with its index. */
-export function advanceReads(turn: Turn): void {
-  const { state } = turn;
+export function advanceReads(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.confirmed.length > 0) {
     const confirmed = state.confirmed;
     state.confirmed = [];
-    for (const { id, index } of confirmed) confirmRound(turn, id, index);
+    for (const { id, index } of confirmed) confirmRound(ctx, id, index);
   }
   for (let round = state.readRound; round !== null; round = state.readRound) {
     if (round.index === null || state.applied < round.index) return;
-    endRound(turn, round, (waiter) => range(state.store, waiter.key));
+    endRound(ctx, round, (waiter) => range(state.store, waiter.key));
   }
 }
 
-function startRound(turn: Turn): void {
-  const { state } = turn;
-  const firstId = requestReadIndex(turn);
+function startRound(ctx: StepContext): void {
+  const { state } = ctx;
+  const firstId = requestReadIndex(ctx);
   state.readRound = { waiters: state.nextReads, firstId, lastId: firstId, index: null };
   state.nextReads = [];
-  setTimer(turn, 'read-retry', RETRY_MS);
-  setTimer(turn, 'read-timeout', requestTimeout(state));
+  setTimer(ctx, 'read-retry', RETRY_MS);
+  setTimer(ctx, 'read-timeout', requestTimeout(state));
 }
 
 /** Without a leader the request goes nowhere, and the next retry asks again. */
-function requestReadIndex(turn: Turn): number {
-  const { state } = turn;
+function requestReadIndex(ctx: StepContext): number {
+  const { state } = ctx;
   const id = ++state.readIds;
-  if (state.role === 'leader') onReadIndex(turn, state.self, id);
-  else if (state.leader !== null) send(turn, state.leader, { kind: 'read-index', member: state.self, id });
+  if (state.role === 'leader') onReadIndex(ctx, state.self, id);
+  else if (state.leader !== null) send(ctx, state.leader, { kind: 'read-index', member: state.self, id });
   return id;
 }
 
-function confirmRound(turn: Turn, id: number, index: number): void {
-  const round = turn.state.readRound;
+function confirmRound(ctx: StepContext, id: number, index: number): void {
+  const round = ctx.state.readRound;
   if (round === null || round.index !== null || id < round.firstId || id > round.lastId) return;
   round.index = index;
-  cancelTimer(turn, 'read-retry');
-  cancelTimer(turn, 'read-timeout');
+  cancelTimer(ctx, 'read-retry');
+  cancelTimer(ctx, 'read-timeout');
 }
 
 /** Nobody here will answer any read any more. */
-export function failReads(turn: Turn, error: string): void {
-  const { nextReads } = turn.state;
-  turn.state.nextReads = [];
-  failRound(turn, error);
+export function failReads(ctx: StepContext, error: string): void {
+  const { nextReads } = ctx.state;
+  ctx.state.nextReads = [];
+  failRound(ctx, error);
   for (const { to, request } of nextReads)
-    reply(turn, to, request, { kind: 'error', code: 'unavailable', error });
+    reply(ctx, to, request, { kind: 'error', code: 'unavailable', error });
 }
 
-function failRound(turn: Turn, error: string): void {
-  const round = turn.state.readRound;
+function failRound(ctx: StepContext, error: string): void {
+  const round = ctx.state.readRound;
   if (round === null) return;
-  cancelTimer(turn, 'read-retry');
-  cancelTimer(turn, 'read-timeout');
-  endRound(turn, round, () => ({ kind: 'error', code: 'unavailable', error }));
+  cancelTimer(ctx, 'read-retry');
+  cancelTimer(ctx, 'read-timeout');
+  endRound(ctx, round, () => ({ kind: 'error', code: 'unavailable', error }));
 }
 
-function endRound(turn: Turn, round: ReadRound, answer: (waiter: ReadWaiter) => Reply): void {
-  turn.state.readRound = null;
-  for (const waiter of round.waiters) reply(turn, waiter.to, waiter.request, answer(waiter));
-  if (turn.state.nextReads.length > 0) startRound(turn);
+function endRound(ctx: StepContext, round: ReadRound, answer: (waiter: ReadWaiter) => Reply): void {
+  ctx.state.readRound = null;
+  for (const waiter of round.waiters) reply(ctx, waiter.to, waiter.request, answer(waiter));
+  if (ctx.state.nextReads.length > 0) startRound(ctx);
 }
 
 /** Hands a member's forwarded request on, or takes it if this node leads. */
-export function onForwardedRead(turn: Turn, member: NodeId, id: number): void {
-  const { state } = turn;
-  if (state.role === 'leader') onReadIndex(turn, member, id);
-  else if (state.leader !== null) send(turn, state.leader, { kind: 'read-index', member, id });
+export function onForwardedRead(ctx: StepContext, member: NodeId, id: number): void {
+  const { state } = ctx;
+  if (state.role === 'leader') onReadIndex(ctx, member, id);
+  else if (state.leader !== null) send(ctx, state.leader, { kind: 'read-index', member, id });
 }

@@ -1,6 +1,6 @@
 import { freeze } from '../../base/json.ts';
 import { below } from '../../base/random.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { beginBootstrap, endBootstrap } from './bootstrap.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { becomeFollower, tickElection, timeOutElection } from './election.ts';
@@ -14,8 +14,8 @@ import { createMembership } from './member-change.ts';
 import { publish, stopRemoved } from './members.ts';
 import { createPeer, loseConnection, ownPeer, peerOf, updatePeers } from './peer.ts';
 import { advanceServer, onRequest, onRequestTimeout, replay } from './server.ts';
-import { giveUp, setTimer, take, type Handlers } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { giveUp, setTimer, take, type Handlers } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { createStore } from './store.ts';
 import { giveUpTransfer, tellMoved } from './transfer.ts';
 import { countVoters, isVoter } from './voters.ts';
@@ -128,13 +128,13 @@ function freezeEntries(log: readonly Entry[]): void {
   for (let i = log.length - 1; i >= 0 && !Object.isFrozen(log[i]); i--) freeze(log[i]);
 }
 
-const handlers: Handlers<Raft, Turn> = {
+const handlers: Handlers<Raft, StepContext> = {
   start: onStart,
   message: onMessage,
   timer: onTimer,
   request: onRequest,
-  disconnected: (turn, from) => loseConnection(turn.state, from),
-  closed: (turn, from) => loseConnection(turn.state, from),
+  disconnected: (ctx, from) => loseConnection(ctx.state, from),
+  closed: (ctx, from) => loseConnection(ctx.state, from),
 };
 
 function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): boolean {
@@ -143,78 +143,78 @@ function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): b
   return input.kind === 'message' && (input.message.kind === 'vote' || input.message.kind === 'vote-reply');
 }
 
-function step(state: RaftState, input: Input<Raft>, { now, random, choose }: Ambient): Effects<Raft> {
-  const turn: Turn = { now, random, choose, state, outputs: [], saves: false };
+function step(state: RaftState, input: Input<Raft>, { now, random, choose }: StepEnvironment): Effects<Raft> {
+  const ctx: StepContext = { now, random, choose, state, outputs: [], saves: false };
   try {
-    take(turn, input, handlers);
-    advanceServer(turn);
+    take(ctx, input, handlers);
+    advanceServer(ctx);
   } catch (error) {
-    if (error instanceof Panic) return giveUp(turn, error.message);
+    if (error instanceof Panic) return giveUp(ctx, error.message);
     throw error;
   }
-  return turn;
+  return ctx;
 }
 
-function onStart(turn: Turn): void {
-  const { state } = turn;
-  state.timeout = state.electionTicks + below(turn.random, state.electionTicks);
-  updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = turn.now));
+function onStart(ctx: StepContext): void {
+  const { state } = ctx;
+  state.timeout = state.electionTicks + below(ctx.random, state.electionTicks);
+  updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = ctx.now));
   // Processes are not started in step with each other, so neither are their clocks' ticks.
-  setTimer(turn, 'tick', 1 + below(turn.random >>> 8, state.heartbeatMs));
-  if (state.isBootstrapping === true) beginBootstrap(turn);
-  if (state.membership !== undefined) publish(turn);
+  setTimer(ctx, 'tick', 1 + below(ctx.random >>> 8, state.heartbeatMs));
+  if (state.isBootstrapping === true) beginBootstrap(ctx);
+  if (state.membership !== undefined) publish(ctx);
 }
 
-function onTimer(turn: Turn, timer: RaftTimer): void {
+function onTimer(ctx: StepContext, timer: RaftTimer): void {
   switch (timer) {
     case 'tick':
-      tick(turn);
+      tick(ctx);
       return;
     case 'election':
-      if (turn.state.role !== 'leader' && turn.state.isBootstrapping !== true) timeOutElection(turn);
+      if (ctx.state.role !== 'leader' && ctx.state.isBootstrapping !== true) timeOutElection(ctx);
       return;
     case 'bootstrap':
-      endBootstrap(turn);
+      endBootstrap(ctx);
       return;
     case 'read-retry':
-      retryRead(turn);
+      retryRead(ctx);
       return;
     case 'read-timeout':
-      timeOutReads(turn);
+      timeOutReads(ctx);
       return;
     case 'publish':
-      publish(turn);
+      publish(ctx);
       return;
     case 'stop':
-      stopRemoved(turn);
+      stopRemoved(ctx);
       return;
     default:
-      if (/^request-\d+$/.test(timer)) onRequestTimeout(turn, Number(timer.slice('request-'.length)));
+      if (/^request-\d+$/.test(timer)) onRequestTimeout(ctx, Number(timer.slice('request-'.length)));
   }
 }
 
-function tick(turn: Turn): void {
-  const { state } = turn;
-  setTimer(turn, 'tick', state.heartbeatMs);
+function tick(ctx: StepContext): void {
+  const { state } = ctx;
+  setTimer(ctx, 'tick', state.heartbeatMs);
   if (state.isBootstrapping === true) return;
-  tellMoved(turn);
-  if (state.role !== 'leader') tickElection(turn);
+  tellMoved(ctx);
+  if (state.role !== 'leader') tickElection(ctx);
   else {
     if (++state.elapsed >= state.electionTicks) {
       state.elapsed = 0;
-      if (state.checkQuorum) checkQuorum(turn);
-      giveUpTransfer(turn);
+      if (state.checkQuorum) checkQuorum(ctx);
+      giveUpTransfer(ctx);
     }
     // It may just have stepped down.
     if (state.role !== 'leader') return;
-    broadcastHeartbeat(turn, latestReadContext(state));
-    expireLeases(turn);
+    broadcastHeartbeat(ctx, latestReadContext(state));
+    expireLeases(ctx);
   }
 }
 
 /** A leader that has not heard a majority for a whole election timeout may have been replaced: it steps down. */
-function checkQuorum(turn: Turn): void {
-  const { state } = turn;
+function checkQuorum(ctx: StepContext): void {
+  const { state } = ctx;
   let active = 1;
   for (const other of state.others) {
     if (peerOf(state, other)?.active !== true) continue;
@@ -223,5 +223,5 @@ function checkQuorum(turn: Turn): void {
     if (peer !== undefined) peer.active = false;
   }
   if (active >= state.quorum) return;
-  becomeFollower(turn, state.term, null, `it has heard only ${active} of ${countVoters(state)} nodes`);
+  becomeFollower(ctx, state.term, null, `it has heard only ${active} of ${countVoters(state)} nodes`);
 }

@@ -4,8 +4,8 @@ import { commitTo, lastIndex, lastPossibleMatch, takeEntries, termAt } from './l
 import { onReadAck, releaseEarlyReads } from './read-index.ts';
 import { panic } from './panic.ts';
 import { ownPeer, peerOf } from './peer.ts';
-import { save, send } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { save, send } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { Peer, RaftState } from './types.ts';
 import { isVoter, isMember } from './voters.ts';
 import { describeProposal } from './words.ts';
@@ -18,49 +18,49 @@ const ENTRIES_IN_FLIGHT = 4096;
 const NO_ENTRIES: readonly Entry[] = [];
 
 /** The leader takes a proposal into its log. */
-export function appendProposal(turn: Turn, proposal: Proposal): void {
-  const { state } = turn;
+export function appendProposal(ctx: StepContext, proposal: Proposal): void {
+  const { state } = ctx;
   state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal }));
-  save(turn);
-  broadcastAppend(turn);
+  save(ctx);
+  broadcastAppend(ctx);
 }
 
-export function broadcastAppend(turn: Turn): void {
-  const { state } = turn;
+export function broadcastAppend(ctx: StepContext): void {
+  const { state } = ctx;
   // A leader alone is a majority.
-  if (state.quorum === 1) commitByCounting(turn);
+  if (state.quorum === 1) commitByCounting(ctx);
   for (const other of state.others) {
     const peer = ownPeer(state, other);
-    if (peer !== undefined) sendAppend(turn, other, peer, true);
+    if (peer !== undefined) sendAppend(ctx, other, peer, true);
   }
 }
 
 /** A follower's part: take over the leader's entries if the logs meet before them, else say where they may. */
-export function onAppend(turn: Turn, from: NodeId, message: AppendMessage): void {
-  const { state } = turn;
+export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage): void {
+  const { state } = ctx;
   const { prevIndex, prevTerm, entries } = message;
   if (prevIndex < state.commit) {
     // An old append: everything up to the commit index agrees anyway.
-    send(turn, from, { kind: 'append-reply', term: state.term, index: state.commit });
+    send(ctx, from, { kind: 'append-reply', term: state.term, index: state.commit });
     return;
   }
   if (termAt(state, prevIndex) !== prevTerm) {
     // After a wrong move by hand, committed logs can differ. Rejections and retries would then multiply without end.
-    if (turn.choose !== undefined && prevIndex === state.commit) {
+    if (ctx.choose !== undefined && prevIndex === state.commit) {
       panic(`entry ${prevIndex} conflict with committed entry [committed(${state.commit})]`);
     }
     const hint = lastPossibleMatch(state, prevIndex, prevTerm);
     const hintTerm = termAt(state, hint);
-    send(turn, from, { kind: 'append-reject', term: state.term, index: prevIndex, hint, hintTerm });
+    send(ctx, from, { kind: 'append-reject', term: state.term, index: prevIndex, hint, hintTerm });
     return;
   }
-  takeEntries(turn, entries);
+  takeEntries(ctx, entries);
   const index = prevIndex + entries.length;
-  commitTo(turn, Math.min(message.commit, index));
-  send(turn, from, { kind: 'append-reply', term: state.term, index });
+  commitTo(ctx, Math.min(message.commit, index));
+  send(ctx, from, { kind: 'append-reply', term: state.term, index });
 }
 
-export function onAppendReply(turn: Turn, from: NodeId, peer: Peer, index: number): void {
+export function onAppendReply(ctx: StepContext, from: NodeId, peer: Peer, index: number): void {
   peer.active = true;
   const isNews = index > peer.match || (index === peer.match && peer.mode === 'probe');
   if (!isNews) return;
@@ -68,25 +68,25 @@ export function onAppendReply(turn: Turn, from: NodeId, peer: Peer, index: numbe
   peer.next = peer.mode === 'probe' ? index + 1 : Math.max(peer.next, index + 1);
   peer.mode = 'replicate';
   peer.paused = false;
-  if (index > turn.state.commit && mayCompleteMajority(turn.state) && commitByCounting(turn)) {
-    releaseEarlyReads(turn);
-    broadcastAppend(turn);
+  if (index > ctx.state.commit && mayCompleteMajority(ctx.state) && commitByCounting(ctx)) {
+    releaseEarlyReads(ctx);
+    broadcastAppend(ctx);
   }
-  while (sendAppend(turn, from, peer, false));
-  if (from === turn.state.transferee) hurryTransferee(turn, from);
+  while (sendAppend(ctx, from, peer, false));
+  if (from === ctx.state.transferee) hurryTransferee(ctx, from);
 }
 
 /** The node that is to lead next stands for election as soon as it has the whole log, and not before: it would lose. */
-export function hurryTransferee(turn: Turn, transferee: NodeId): boolean {
-  const { log, term } = turn.state;
-  if (peerOf(turn.state, transferee)?.match !== log.length) return false;
-  send(turn, transferee, { kind: 'timeout-now', term });
+export function hurryTransferee(ctx: StepContext, transferee: NodeId): boolean {
+  const { log, term } = ctx.state;
+  if (peerOf(ctx.state, transferee)?.match !== log.length) return false;
+  send(ctx, transferee, { kind: 'timeout-now', term });
   return true;
 }
 
 /** Goes back to where the logs may meet: at most one probe for each term in the leader's log. */
 export function onAppendReject(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   peer: Peer,
   message: Extract<TermMessage, { kind: 'append-reject' }>,
@@ -99,32 +99,32 @@ export function onAppendReject(
   } else {
     // An answer to an earlier probe says nothing new.
     if (peer.next - 1 !== message.index) return;
-    const hint = lastPossibleMatch(turn.state, message.hint, message.hintTerm);
+    const hint = lastPossibleMatch(ctx.state, message.hint, message.hintTerm);
     peer.next = Math.max(Math.min(message.index, hint + 1), peer.match + 1);
   }
   peer.paused = false;
-  sendAppend(turn, from, peer, true);
+  sendAppend(ctx, from, peer, true);
 }
 
 /** Every heartbeat's answer is a chance to send again what was lost. */
-export function onHeartbeatReply(turn: Turn, from: NodeId, peer: Peer, context: number): void {
+export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, context: number): void {
   peer.active = true;
   peer.paused = false;
-  if (peer.match < turn.state.log.length || peer.mode === 'probe') sendAppend(turn, from, peer, true);
-  if (context > 0) onReadAck(turn, peer, context);
+  if (peer.match < ctx.state.log.length || peer.mode === 'probe') sendAppend(ctx, from, peer, true);
+  if (context > 0) onReadAck(ctx, peer, context);
 }
 
 /** Sends what a follower lacks next. False when there is nothing to send or it must wait. */
-export function sendAppend(turn: Turn, to: NodeId, peer: Peer, evenIfEmpty: boolean): boolean {
+export function sendAppend(ctx: StepContext, to: NodeId, peer: Peer, evenIfEmpty: boolean): boolean {
   if (peer.paused) return false;
-  const { state } = turn;
+  const { state } = ctx;
   const isFull = peer.mode === 'replicate' && peer.next - peer.match > ENTRIES_IN_FLIGHT;
   const prevIndex = peer.next - 1;
   const hasMore = prevIndex < state.log.length && !isFull;
   if (!hasMore && !evenIfEmpty) return false;
   const entries = hasMore ? state.log.slice(prevIndex, prevIndex + ENTRIES_PER_APPEND) : NO_ENTRIES;
   const prevTerm = termAt(state, prevIndex);
-  send(turn, to, { kind: 'append', term: state.term, prevIndex, prevTerm, entries, commit: state.commit });
+  send(ctx, to, { kind: 'append', term: state.term, prevIndex, prevTerm, entries, commit: state.commit });
   if (peer.mode === 'replicate') {
     peer.next += entries.length;
     peer.paused = isFull;
@@ -136,15 +136,15 @@ export function sendAppend(turn: Turn, to: NodeId, peer: Peer, evenIfEmpty: bool
  * Commits what a majority has. Only an entry of the leader's own term may be counted; older ones are committed
  * with it. Otherwise a later leader could still overwrite what had been counted (Ongaro 2014 §3.6.2, Figure 3.7).
  */
-export function commitByCounting(turn: Turn): boolean {
-  const { state } = turn;
+export function commitByCounting(ctx: StepContext): boolean {
+  const { state } = ctx;
   // A leader that has removed itself counts no more: it only tells what was committed before.
   if (!isMember(state) || !isNewsToMajority(state)) return false;
   const index = majorityMatch(state);
   if (index <= state.commit || termAt(state, index) !== state.term) return false;
   const from = state.commit + 1;
-  commitTo(turn, index);
-  mark(turn, 'commit', describeCommit(state, from, index));
+  commitTo(ctx, index);
+  mark(ctx, 'commit', describeCommit(state, from, index));
   return true;
 }
 

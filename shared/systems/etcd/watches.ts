@@ -2,8 +2,8 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isFirst } from './lease-store.ts';
 import { isMemberChange } from './member-change.ts';
-import { reply } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { applyCommand, createStore } from './store.ts';
 import type { RaftState, Watcher } from './types.ts';
 import type { WatchEvent } from './messages.ts';
@@ -12,43 +12,49 @@ import type { WatchEvent } from './messages.ts';
  * A watch looks at the store of the member that was asked: it misses nothing and sees all in order, but how late
  * depends on how far that member is behind. `start`: the revision to begin with, null for what comes next.
  */
-export function watchKey(turn: Turn, to: NodeId, request: number, key: string, start: number | null): void {
-  const { state } = turn;
+export function watchKey(
+  ctx: StepContext,
+  to: NodeId,
+  request: number,
+  key: string,
+  start: number | null,
+): void {
+  const { state } = ctx;
   const from = start ?? state.store.revision + 1;
-  if (start === null) reply(turn, to, request, { kind: 'watching', from });
-  add(turn, { kind: 'key', to, request, key, from });
+  if (start === null) reply(ctx, to, request, { kind: 'watching', from });
+  add(ctx, { kind: 'key', to, request, key, from });
 }
 
-export function watchLock(turn: Turn, to: NodeId, request: number, lock: string, lease: string): void {
-  add(turn, { kind: 'lock', to, request, lock, lease });
+export function watchLock(ctx: StepContext, to: NodeId, request: number, lock: string, lease: string): void {
+  add(ctx, { kind: 'lock', to, request, lock, lease });
 }
 
 /** Entries were applied: tells those who waited for what they did. */
-export function advanceWatches(turn: Turn): void {
-  const { state } = turn;
+export function advanceWatches(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.watchers === undefined) return;
-  const waiting = state.watchers.filter((watcher) => !tell(turn, watcher));
+  const waiting = state.watchers.filter((watcher) => !tell(ctx, watcher));
   if (waiting.length === 0) delete state.watchers;
   else state.watchers = waiting;
 }
 
-function add(turn: Turn, watcher: Watcher): void {
-  if (!tell(turn, watcher)) (turn.state.watchers ??= []).push(watcher);
+function add(ctx: StepContext, watcher: Watcher): void {
+  if (!tell(ctx, watcher)) (ctx.state.watchers ??= []).push(watcher);
 }
 
-function tell(turn: Turn, watcher: Watcher): boolean {
-  const { state } = turn;
+function tell(ctx: StepContext, watcher: Watcher): boolean {
+  const { state } = ctx;
   const { to, request } = watcher;
   if (watcher.kind === 'lock') {
     if (!isFirst(state.store, watcher.lock, watcher.lease)) return false;
-    reply(turn, to, request, { kind: 'first' });
+    reply(ctx, to, request, { kind: 'first' });
     return true;
   }
   // Nothing at all has happened since: no need to look.
   if (state.store.revision < watcher.from) return false;
   const events = eventsOf(state, watcher.key, watcher.from);
   if (events.length === 0) return false;
-  reply(turn, to, request, { kind: 'watched', events });
+  reply(ctx, to, request, { kind: 'watched', events });
   return true;
 }
 

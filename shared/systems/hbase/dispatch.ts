@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { setTimer, type Handlers } from '../common/turn.ts';
+import { setTimer, type Handlers } from '../common/step-context.ts';
 import { onClientTimer, onServerFrame, onServerGone, type ClientEvent } from '../zookeeper/handle.ts';
 import { onBalancerTimer, onRegionClosed, onReport, onUnload } from './balancer.ts';
 import { logLaneOf } from './connections.ts';
@@ -25,48 +25,48 @@ import {
   register,
 } from './region-server.ts';
 import { onLogRemoved, onUnregistered, startServer, stopServer } from './server-process.ts';
-import type { HBase, HBaseMessage, HBaseRequest, Purpose, Turn } from './types.ts';
+import type { HBase, HBaseMessage, HBaseRequest, Purpose, StepContext } from './types.ts';
 
 /** Each input goes to the process that it is for: ZooKeeper's server, the data node, the region server, the master. */
-export const handlers: Handlers<HBase, Turn> = {
-  start(turn) {
-    stepEnsemble(turn, { kind: 'start' });
-    connect(turn);
+export const handlers: Handlers<HBase, StepContext> = {
+  start(ctx) {
+    stepEnsemble(ctx, { kind: 'start' });
+    connect(ctx);
   },
   message: onMessage,
   timer: onTimer,
   request: onRequest,
-  disconnected(turn, from, only) {
-    stepEnsemble(turn, { kind: 'disconnected', from, ...(only === undefined ? {} : { only }) });
+  disconnected(ctx, from, only) {
+    stepEnsemble(ctx, { kind: 'disconnected', from, ...(only === undefined ? {} : { only }) });
     onEvents(
-      turn,
-      withClient(turn, (client) => onServerGone(client, from)),
+      ctx,
+      withClient(ctx, (client) => onServerGone(client, from)),
     );
-    onNodeGone(turn, from);
+    onNodeGone(ctx, from);
   },
-  closed(turn, from, lane) {
-    const logs = logLaneOf(turn.ensemble);
-    if (lane === logs) onNodeGone(turn, from);
-    else if (lane < logs - 1) stepEnsemble(turn, { kind: 'closed', from, lane });
+  closed(ctx, from, lane) {
+    const logs = logLaneOf(ctx.ensemble);
+    if (lane === logs) onNodeGone(ctx, from);
+    else if (lane < logs - 1) stepEnsemble(ctx, { kind: 'closed', from, lane });
   },
 };
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: HBaseRequest): void {
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: HBaseRequest): void {
   switch (request.kind) {
     case 'coordination':
-      stepEnsemble(turn, { kind: 'request', from, id, request: request.frame });
+      stepEnsemble(ctx, { kind: 'request', from, id, request: request.frame });
       return;
     case 'call':
-      onCall(turn, from, id, request);
+      onCall(ctx, from, id, request);
       return;
     case 'start-server':
-      startServer(turn, from, id);
+      startServer(ctx, from, id);
       return;
     case 'stop-server':
-      stopServer(turn, from, id);
+      stopServer(ctx, from, id);
       return;
     case 'unload-server':
-      onUnload(turn, from, id, request.node);
+      onUnload(ctx, from, id, request.node);
       return;
     default:
       unreachable(request);
@@ -74,129 +74,129 @@ function onRequest(turn: Turn, from: NodeId, id: number, request: HBaseRequest):
 }
 
 /** A message of another node, or of this one to itself. */
-export function onMessage(turn: Turn, from: NodeId, message: HBaseMessage): void {
+export function onMessage(ctx: StepContext, from: NodeId, message: HBaseMessage): void {
   switch (message.kind) {
     case 'ensemble':
-      stepEnsemble(turn, { kind: 'message', from, message: message.message });
+      stepEnsemble(ctx, { kind: 'message', from, message: message.message });
       return;
     case 'ask-ensemble':
-      stepEnsemble(turn, { kind: 'request', from, id: -message.id, request: message.frame });
+      stepEnsemble(ctx, { kind: 'request', from, id: -message.id, request: message.frame });
       return;
     case 'ensemble-answers': {
       const { id, frame } = message;
-      if (frame.kind !== 'closed' && !isIdle(turn.state)) listen(turn);
+      if (frame.kind !== 'closed' && !isIdle(ctx.state)) listen(ctx);
       onEvents(
-        turn,
-        withClient(turn, (client) => onServerFrame(client, from, id, frame)),
+        ctx,
+        withClient(ctx, (client) => onServerFrame(client, from, id, frame)),
       );
       return;
     }
     case 'log-open':
     case 'log-append':
     case 'log-recover':
-      onLogRequest(turn, from, message);
+      onLogRequest(ctx, from, message);
       return;
     case 'log-ack':
-      onAck(turn, from, message);
+      onAck(ctx, from, message);
       return;
     case 'log-refused':
-      onRefused(turn, from, message);
+      onRefused(ctx, from, message);
       return;
     case 'log-recovered':
-      onRecovered(turn, from, message);
+      onRecovered(ctx, from, message);
       return;
     case 'open-region':
-      onOpenRegion(turn, message);
+      onOpenRegion(ctx, message);
       return;
     case 'region-opened':
-      onRegionOpened(turn, message);
+      onRegionOpened(ctx, message);
       return;
     case 'report':
-      onReport(turn, message);
+      onReport(ctx, message);
       return;
     case 'close-region':
-      onCloseRegion(turn, message);
+      onCloseRegion(ctx, message);
       return;
     case 'region-closed':
-      onRegionClosed(turn, message);
+      onRegionClosed(ctx, message);
       return;
     case 'region-announced':
-      onRegionAnnounced(turn, message);
+      onRegionAnnounced(ctx, message);
       return;
     case 'region-moved':
-      onRegionMoved(turn, message);
+      onRegionMoved(ctx, message);
       return;
     case 'replicate':
-      onReplicate(turn, message);
+      onReplicate(ctx, message);
       return;
     default:
       unreachable(message);
   }
 }
 
-function onTimer(turn: Turn, timer: string): void {
+function onTimer(ctx: StepContext, timer: string): void {
   if (timer.startsWith('ensemble:')) {
-    stepEnsemble(turn, { kind: 'timer', timer: timer.slice('ensemble:'.length) });
+    stepEnsemble(ctx, { kind: 'timer', timer: timer.slice('ensemble:'.length) });
     return;
   }
   switch (timer) {
     case 'zk-connect':
     case 'zk-ping':
     case 'zk-silence':
-      if (isIdle(turn.state)) return;
+      if (isIdle(ctx.state)) return;
       onEvents(
-        turn,
-        withClient(turn, (client) => onClientTimer(client, timer)),
+        ctx,
+        withClient(ctx, (client) => onClientTimer(client, timer)),
       );
       return;
     case 'self-abort':
       // A process that was frozen finds everything due at once: it takes what has come in before it gives up.
-      setTimer(turn, 'give-up', 0);
+      setTimer(ctx, 'give-up', 0);
       return;
     case 'give-up':
       // The session may be over without this server knowing.
-      abort(turn, 'ZooKeeper is not to be reached');
+      abort(ctx, 'ZooKeeper is not to be reached');
       return;
     case 'wal-timeout':
-      onPipelineSilent(turn);
+      onPipelineSilent(ctx);
       return;
     case 'report':
-      report(turn);
+      report(ctx);
       return;
     case 'master':
-      onMasterTimer(turn);
+      onMasterTimer(ctx);
       return;
     case 'balancer':
-      onBalancerTimer(turn);
+      onBalancerTimer(ctx);
       return;
   }
 }
 
-function onEvents(turn: Turn, events: readonly ClientEvent[]): void {
-  for (const event of events) onEvent(turn, event);
+function onEvents(ctx: StepContext, events: readonly ClientEvent[]): void {
+  for (const event of events) onEvent(ctx, event);
 }
 
-function onEvent(turn: Turn, event: ClientEvent): void {
-  const { state } = turn;
+function onEvent(ctx: StepContext, event: ClientEvent): void {
+  const { state } = ctx;
   switch (event.kind) {
     case 'answer': {
       const purpose = lookUp(state.asked, `${event.xid}`);
       delete state.asked[`${event.xid}`];
-      if (purpose !== undefined) onAnswer(turn, purpose, event.answer);
+      if (purpose !== undefined) onAnswer(ctx, purpose, event.answer);
       return;
     }
     case 'lost':
       delete state.asked[`${event.xid}`];
       return;
     case 'changed':
-      onMasterWatch(turn, event.path);
+      onMasterWatch(ctx, event.path);
       return;
     case 'connected':
-      register(turn);
-      stand(turn);
+      register(ctx);
+      stand(ctx);
       return;
     case 'expired':
-      abort(turn, 'its session has expired');
+      abort(ctx, 'its session has expired');
       return;
     default:
       unreachable(event);
@@ -204,32 +204,32 @@ function onEvent(turn: Turn, event: ClientEvent): void {
 }
 
 function onAnswer(
-  turn: Turn,
+  ctx: StepContext,
   purpose: Purpose,
   answer: Extract<ClientEvent, { kind: 'answer' }>['answer'],
 ): void {
   switch (purpose.kind) {
     case 'register':
-      onRegistered(turn);
+      onRegistered(ctx);
       return;
     case 'create-log':
-      onLogCreated(turn);
+      onLogCreated(ctx);
       return;
     case 'change-pipeline':
-      onPipelineAnswer(turn, answer.kind === 'znode' ? (answer.znode?.version ?? null) : null);
+      onPipelineAnswer(ctx, answer.kind === 'znode' ? (answer.znode?.version ?? null) : null);
       return;
     case 'remove-log':
-      onLogRemoved(turn);
+      onLogRemoved(ctx);
       return;
     case 'unregister':
-      onUnregistered(turn);
+      onUnregistered(ctx);
       return;
     default:
-      onMasterAnswer(turn, purpose, answer);
+      onMasterAnswer(ctx, purpose, answer);
   }
 }
 
-function onReplicate({ state }: Turn, { region, cells }: HBaseMessage & { kind: 'replicate' }): void {
+function onReplicate({ state }: StepContext, { region, cells }: HBaseMessage & { kind: 'replicate' }): void {
   if (state.server.phase === 'stopped') return;
   const copy = lookUp(state.secondaries, region) ?? {};
   state.secondaries[region] = copy;

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Driver, DriverInput } from '../../sim/driver.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import {
   createClient,
   createClientStep,
@@ -58,7 +58,11 @@ function init({ self, nodes, members: initial, knobs }: Config<HBaseDriverKnobs>
   };
 }
 
-function step(state: HBaseDriverState, input: DriverInput<HBaseDriver>, { random }: Ambient): Output[] {
+function step(
+  state: HBaseDriverState,
+  input: DriverInput<HBaseDriver>,
+  { random }: StepEnvironment,
+): Output[] {
   const step: Step = { state, client: createClientStep(state.client, random), outputs: [] };
   take(step, input);
   for (const event of step.client.events) onEvent(step, event);

@@ -1,14 +1,14 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Answer } from '../zookeeper/api.ts';
-import { mark, setTimer } from '../common/turn.ts';
+import { mark, setTimer } from '../common/step-context.ts';
 import { askZooKeeper } from './ensemble.ts';
 import { plan } from './assignment.ts';
 import { retryMoves, tellMoved } from './balancer.ts';
 import type { Master, Opening } from './master-types.ts';
 import { onLogClosed, onLogRead, retryRecoveries } from './recovery.ts';
 import { nodeOf, REGIONS } from './regions.ts';
-import { tell } from './turn.ts';
-import type { HBaseMessage, Purpose, Turn } from './types.ts';
+import { tell } from './step-context.ts';
+import type { HBaseMessage, Purpose, StepContext } from './types.ts';
 
 /** hbase.master.wait.on.regionservers.timeout; and how soon what was not answered is told again. */
 const WAIT_FOR_SERVERS = 4500;
@@ -27,11 +27,11 @@ export function createMaster(): Master {
 }
 
 /** The session is there: whoever creates the znode first is the active master. */
-export function stand(turn: Turn): void {
-  const { self, master } = turn.state;
+export function stand(ctx: StepContext): void {
+  const { self, master } = ctx.state;
   if (master === null) return;
   if (master.active) {
-    look(turn, master);
+    look(ctx, master);
     return;
   }
   const request = {
@@ -41,51 +41,51 @@ export function stand(turn: Turn): void {
     ephemeral: true,
     sequential: false,
   } as const;
-  askZooKeeper(turn, request, { kind: 'stand' });
+  askZooKeeper(ctx, request, { kind: 'stand' });
 }
 
 /** A watch has fired. */
-export function onMasterWatch(turn: Turn, path: string): void {
-  const { master } = turn.state;
+export function onMasterWatch(ctx: StepContext, path: string): void {
+  const { master } = ctx.state;
   if (master === null) return;
-  if (path === 'master' && !master.active) stand(turn);
-  else if (path === 'servers' && master.active) look(turn, master);
+  if (path === 'master' && !master.active) stand(ctx);
+  else if (path === 'servers' && master.active) look(ctx, master);
 }
 
-export function onMasterAnswer(turn: Turn, purpose: Purpose, answer: Answer): void {
-  const { master } = turn.state;
+export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answer): void {
+  const { master } = ctx.state;
   if (master === null) return;
   switch (purpose.kind) {
     case 'stand':
-      if (answer.kind === 'znode') begin(turn);
-      else askZooKeeper(turn, { kind: 'exists', path: 'master', watch: true }, { kind: 'watch-master' });
+      if (answer.kind === 'znode') begin(ctx);
+      else askZooKeeper(ctx, { kind: 'exists', path: 'master', watch: true }, { kind: 'watch-master' });
       return;
     case 'watch-master':
       if (answer.kind !== 'znode') return;
-      if (answer.znode === null) stand(turn);
+      if (answer.znode === null) stand(ctx);
       // It was created, and the connection broke before the answer came.
-      else if (answer.znode.owner === turn.state.client.session) begin(turn);
+      else if (answer.znode.owner === ctx.state.client.session) begin(ctx);
       return;
     case 'list-logs':
       master.logs = namesOf(answer);
-      askZooKeeper(turn, { kind: 'children', path: 'servers', watch: true }, { kind: 'list-servers' });
+      askZooKeeper(ctx, { kind: 'children', path: 'servers', watch: true }, { kind: 'list-servers' });
       return;
     case 'list-servers':
       master.servers = namesOf(answer);
-      for (const region of REGIONS) readRegion(turn, region);
+      for (const region of REGIONS) readRegion(ctx, region);
       return;
     case 'read-region':
       master.regions[purpose.region] = assignmentOf(answer);
-      plan(turn, master);
+      plan(ctx, master);
       return;
     case 'publish':
-      onPublished(turn, master, purpose.region, answer);
+      onPublished(ctx, master, purpose.region, answer);
       return;
     case 'read-log':
-      onLogRead(turn, master, purpose.server, answer);
+      onLogRead(ctx, master, purpose.server, answer);
       return;
     case 'close-log':
-      onLogClosed(turn, master, purpose.server, answer);
+      onLogClosed(ctx, master, purpose.server, answer);
       return;
     default:
       return;
@@ -93,96 +93,96 @@ export function onMasterAnswer(turn: Turn, purpose: Purpose, answer: Answer): vo
 }
 
 /** Servers had time to report, or something is to be told again. */
-export function onMasterTimer(turn: Turn): void {
-  const { master } = turn.state;
+export function onMasterTimer(ctx: StepContext): void {
+  const { master } = ctx.state;
   if (master?.active !== true) return;
   master.ready = true;
-  setTimer(turn, 'master', REPEAT_AFTER);
-  retryRecoveries(turn, master);
+  setTimer(ctx, 'master', REPEAT_AFTER);
+  retryRecoveries(ctx, master);
   for (const region of keysOf(master.openings)) {
     const opening = master.openings[region];
     if (opening === undefined) continue;
-    if (opening.opened) publish(turn, region, opening);
-    else tellToOpen(turn, master, region);
+    if (opening.opened) publish(ctx, region, opening);
+    else tellToOpen(ctx, master, region);
   }
-  retryMoves(turn, master);
-  plan(turn, master);
+  retryMoves(ctx, master);
+  plan(ctx, master);
 }
 
 /** A region server has a region open: that is made known, unless somebody else was faster. */
-export function onRegionOpened(turn: Turn, message: HBaseMessage & { kind: 'region-opened' }): void {
-  const { master } = turn.state;
+export function onRegionOpened(ctx: StepContext, message: HBaseMessage & { kind: 'region-opened' }): void {
+  const { master } = ctx.state;
   if (master?.active !== true) return;
   const opening = lookUp(master.openings, message.region);
-  if (opening === undefined && message.again) announce(turn, master, message.region, message.server);
+  if (opening === undefined && message.again) announce(ctx, master, message.region, message.server);
   if (opening?.target !== message.server || opening.opened) return;
   opening.opened = true;
   if (message.again) opening.again = true;
-  publish(turn, message.region, opening);
+  publish(ctx, message.region, opening);
 }
 
-function begin(turn: Turn): void {
-  const { state } = turn;
+function begin(ctx: StepContext): void {
+  const { state } = ctx;
   state.master = { ...createMaster(), active: true };
-  mark(turn, 'leader', `${state.self} is the active master`);
-  setTimer(turn, 'master', WAIT_FOR_SERVERS);
-  look(turn, state.master);
+  mark(ctx, 'leader', `${state.self} is the active master`);
+  setTimer(ctx, 'master', WAIT_FOR_SERVERS);
+  look(ctx, state.master);
 }
 
 /** Logs before servers: a server shows itself before its log, so a log without its server is that of a dead one. */
-function look(turn: Turn, master: Master): void {
+function look(ctx: StepContext, master: Master): void {
   master.servers = null;
   master.logs = null;
-  askZooKeeper(turn, { kind: 'children', path: 'logs', watch: false }, { kind: 'list-logs' });
+  askZooKeeper(ctx, { kind: 'children', path: 'logs', watch: false }, { kind: 'list-logs' });
 }
 
-function readRegion(turn: Turn, region: string): void {
+function readRegion(ctx: StepContext, region: string): void {
   const path = `regions/${region}`;
-  askZooKeeper(turn, { kind: 'get', path, watch: false }, { kind: 'read-region', region });
+  askZooKeeper(ctx, { kind: 'get', path, watch: false }, { kind: 'read-region', region });
 }
 
-function publish(turn: Turn, region: string, { target, from, version }: Opening): void {
+function publish(ctx: StepContext, region: string, { target, from, version }: Opening): void {
   const path = `regions/${region}`;
   const purpose: Purpose = { kind: 'publish', region };
-  if (from !== null) askZooKeeper(turn, { kind: 'set', path, value: target, version }, purpose);
+  if (from !== null) askZooKeeper(ctx, { kind: 'set', path, value: target, version }, purpose);
   else {
     const request = { kind: 'create', path, value: target, ephemeral: false, sequential: false } as const;
-    askZooKeeper(turn, request, purpose);
+    askZooKeeper(ctx, request, purpose);
   }
 }
 
-function onPublished(turn: Turn, master: Master, region: string, answer: Answer): void {
+function onPublished(ctx: StepContext, master: Master, region: string, answer: Answer): void {
   const opening = lookUp(master.openings, region);
   delete master.openings[region];
   if (answer.kind !== 'znode') {
-    readRegion(turn, region);
+    readRegion(ctx, region);
     return;
   }
   if (opening !== undefined && opening.from !== null) {
-    mark(turn, 'failover', `region ${region} moves from ${opening.from} to ${opening.target}`);
+    mark(ctx, 'failover', `region ${region} moves from ${opening.from} to ${opening.target}`);
   }
   master.regions[region] = assignmentOf(answer);
   // Also one that had to go back where it was, because the server that was to have it is gone.
   delete master.moves?.[region];
-  if (opening?.again) announce(turn, master, region, opening.target);
+  if (opening?.again) announce(ctx, master, region, opening.target);
   const former = opening?.from ?? null;
   const isElsewhere = former !== null && former !== opening?.target;
-  if (isElsewhere && master.servers?.includes(former) === true) tellMoved(turn, region, former);
-  plan(turn, master);
+  if (isElsewhere && master.servers?.includes(former) === true) tellMoved(ctx, region, former);
+  plan(ctx, master);
 }
 
 /** Tells a server which has a region again that everybody may know, if that is so. */
-function announce(turn: Turn, master: Master, region: string, server: string): void {
+function announce(ctx: StepContext, master: Master, region: string, server: string): void {
   if (lookUp(master.regions, region)?.server !== server) return;
-  tell(turn, nodeOf(server), { kind: 'region-announced', region, server });
+  tell(ctx, nodeOf(server), { kind: 'region-announced', region, server });
 }
 
 /** Tells a region server to open a region. */
-function tellToOpen(turn: Turn, master: Master, region: string): void {
+function tellToOpen(ctx: StepContext, master: Master, region: string): void {
   const opening = lookUp(master.openings, region);
   if (opening === undefined) return;
   const { target, version, rows, sequence } = opening;
-  tell(turn, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
+  tell(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
 function assignmentOf(answer: Answer): { server: string | null; version: number } {

@@ -1,27 +1,33 @@
 import { lookUp } from '../../base/table.ts';
 import type { Master, Opening } from './master-types.ts';
 import { nodeOf, REGIONS } from './regions.ts';
-import { tell } from './turn.ts';
-import type { Turn } from './types.ts';
+import { tell } from './step-context.ts';
+import type { StepContext } from './types.ts';
 import type { Rows } from './rows.ts';
 
 /** A region's content, and whose it was: null for nobody's. */
 export type Content = { readonly from: string | null; readonly rows: Rows; readonly sequence: number };
 
 /** Has a server open a region. Earlier decisions about it are forgotten. */
-export function open(turn: Turn, master: Master, target: string, region: string, content: Content): void {
+export function open(
+  ctx: StepContext,
+  master: Master,
+  target: string,
+  region: string,
+  content: Content,
+): void {
   const version = lookUp(master.regions, region)?.version ?? 0;
   const { from, rows, sequence } = content;
   const opening: Opening = { target, from, version, rows, sequence, opened: false };
   master.openings[region] = opening;
-  tell(turn, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
+  tell(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
 /**
  * The least loaded of the servers that are not being unloaded, if there are any. In the order of nodes, not of names:
  * the tenth comes after the ninth.
  */
-export function leastLoaded({ state }: Turn, master: Master, servers: readonly string[]): string {
+export function leastLoaded({ state }: StepContext, master: Master, servers: readonly string[]): string {
   const staying = servers.filter((server) => !isUnloading(master, server));
   const load = (server: string): number =>
     REGIONS.filter(

@@ -5,8 +5,8 @@ import { plan } from './assignment.ts';
 import { askZooKeeper } from './ensemble.ts';
 import type { Master, Recovery } from './master-types.ts';
 import type { LogMessage } from './message-types.ts';
-import { tell } from './turn.ts';
-import type { Turn } from './types.ts';
+import { tell } from './step-context.ts';
+import type { StepContext } from './types.ts';
 import type { WalEntry } from './rows.ts';
 import { contentOf, logValue } from './wal.ts';
 
@@ -16,11 +16,11 @@ import { contentOf, logValue } from './wal.ts';
  * the best of the older copies has everything.
  */
 export function onRecovered(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   { log, generation, entries }: LogMessage & { kind: 'log-recovered' },
 ): void {
-  const { master } = turn.state;
+  const { master } = ctx.state;
   const recovery = master === null ? undefined : lookUp(master.recoveries, log);
   if (master === null || recovery?.phase !== 'read' || !recovery.pipeline.includes(from)) return;
   if (entries === null || generation !== recovery.generation) {
@@ -29,45 +29,45 @@ export function onRecovered(
   }
   recovery.regions = contentOf(generation === recovery.generation ? (entries ?? []) : bestOf(recovery));
   recovery.phase = 'replay';
-  plan(turn, master);
+  plan(ctx, master);
 }
 
 /** Requests without an answer are sent again. */
-export function retryRecoveries(turn: Turn, master: Master): void {
+export function retryRecoveries(ctx: StepContext, master: Master): void {
   for (const server of keysOf(master.recoveries)) {
     const recovery = master.recoveries[server];
-    if (recovery?.phase === 'read') readCopies(turn, master, server);
+    if (recovery?.phase === 'read') readCopies(ctx, master, server);
     else if (recovery !== undefined && recovery.phase !== 'replay') {
       recovery.phase = 'look';
-      lookAtLog(turn, server);
+      lookAtLog(ctx, server);
     }
   }
 }
 
 /** A dead server's log was looked at. Its znode is closed first: from here on its writer cannot take another pipeline. */
-export function onLogRead(turn: Turn, master: Master, server: string, answer: Answer): void {
+export function onLogRead(ctx: StepContext, master: Master, server: string, answer: Answer): void {
   const recovery = lookUp(master.recoveries, server);
   if (recovery?.phase !== 'look' || answer.kind !== 'znode' || answer.znode === null) return;
   const [isClosed, generation, ...pipeline] = listOf(answer.znode.value);
   recovery.generation = Number(generation);
   recovery.pipeline = pipeline.map(String);
-  if (isClosed === true || !turn.state.knobs.fenceBeforeReplay) {
+  if (isClosed === true || !ctx.state.knobs.fenceBeforeReplay) {
     recovery.phase = 'read';
-    readCopies(turn, master, server);
+    readCopies(ctx, master, server);
     return;
   }
   recovery.phase = 'fence';
   const value = logValue(true, recovery.generation, recovery.pipeline);
   const { version } = answer.znode;
-  askZooKeeper(turn, { kind: 'set', path: `logs/${server}`, value, version }, { kind: 'close-log', server });
+  askZooKeeper(ctx, { kind: 'set', path: `logs/${server}`, value, version }, { kind: 'close-log', server });
 }
 
-export function onLogClosed(turn: Turn, master: Master, server: string, answer: Answer): void {
+export function onLogClosed(ctx: StepContext, master: Master, server: string, answer: Answer): void {
   const recovery = lookUp(master.recoveries, server);
   if (recovery?.phase !== 'fence') return;
   recovery.phase = answer.kind === 'error' ? 'look' : 'read';
-  if (recovery.phase === 'read') readCopies(turn, master, server);
-  else lookAtLog(turn, server);
+  if (recovery.phase === 'read') readCopies(ctx, master, server);
+  else lookAtLog(ctx, server);
 }
 
 function bestOf({ pipeline, older }: Recovery): readonly WalEntry[] {
@@ -77,15 +77,15 @@ function bestOf({ pipeline, older }: Recovery): readonly WalEntry[] {
 }
 
 /** Asks the data nodes for a dead server's log, and seals it, unless the order was changed. */
-function readCopies(turn: Turn, master: Master, server: string): void {
-  const seal = turn.state.knobs.fenceBeforeReplay;
+function readCopies(ctx: StepContext, master: Master, server: string): void {
+  const seal = ctx.state.knobs.fenceBeforeReplay;
   for (const node of lookUp(master.recoveries, server)?.pipeline ?? []) {
-    tell(turn, node, { kind: 'log-recover', log: server, seal });
+    tell(ctx, node, { kind: 'log-recover', log: server, seal });
   }
 }
 
-function lookAtLog(turn: Turn, server: string): void {
-  askZooKeeper(turn, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
+function lookAtLog(ctx: StepContext, server: string): void {
+  askZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
 function listOf(value: Stored): readonly (string | number | boolean | null)[] {

@@ -1,14 +1,14 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, setTimer } from '../common/turn.ts';
+import { cancelTimer, close, mark, reply, setTimer } from '../common/step-context.ts';
 import { answerOf, editOf, read } from './calls.ts';
 import { logLaneOf } from './connections.ts';
 import { askZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { firstServer, nodeOf, pipelineFrom, secondariesOf, serverName } from './regions.ts';
 import { isServed, report, tellClosed, tellOpened } from './region-moves.ts';
-import { tell } from './turn.ts';
-import type { HBaseMessage, HBaseRequest, HBaseState, RegionServer, Turn } from './types.ts';
+import { tell } from './step-context.ts';
+import type { HBaseMessage, HBaseRequest, HBaseState, RegionServer, StepContext } from './types.ts';
 import type { WalEntry } from './rows.ts';
 import {
   changePipeline,
@@ -33,12 +33,12 @@ export function createServer(
 }
 
 /** The session is there: the server shows itself, then has its log registered. */
-export function register(turn: Turn): void {
-  const { server, self } = turn.state;
-  listen(turn);
+export function register(ctx: StepContext): void {
+  const { server, self } = ctx.state;
+  listen(ctx);
   if (server.phase === 'stopped') return;
   if (server.phase === 'stopping') {
-    removeLog(turn);
+    removeLog(ctx);
     return;
   }
   if (server.phase === 'running') {
@@ -46,88 +46,88 @@ export function register(turn: Turn): void {
     const { wal } = server;
     if (wal.wanted !== null) {
       wal.wanted = null;
-      changePipeline(turn, wal.failed);
+      changePipeline(ctx, wal.failed);
     }
     return;
   }
-  askZooKeeper(turn, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
+  askZooKeeper(ctx, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
 }
 
 /** Its znode is there. */
-export function onRegistered(turn: Turn): void {
-  const { nodes, self, server } = turn.state;
+export function onRegistered(ctx: StepContext): void {
+  const { nodes, self, server } = ctx.state;
   if (server.phase === 'stopping' || server.phase === 'stopped') return;
   const value = logValue(false, server.wal.generation, pipelineFrom(nodes, self, []));
   const path = `logs/${server.id}`;
   const request = { kind: 'create', path, value, ephemeral: false, sequential: false } as const;
-  askZooKeeper(turn, request, { kind: 'create-log' });
+  askZooKeeper(ctx, request, { kind: 'create-log' });
 }
 
 /** Its log is registered: regions may come. */
-export function onLogCreated(turn: Turn): void {
-  const { nodes, self, server } = turn.state;
+export function onLogCreated(ctx: StepContext): void {
+  const { nodes, self, server } = ctx.state;
   if (server.phase !== 'starting') return;
   server.phase = 'running';
-  openPipeline(turn, pipelineFrom(nodes, self, []));
-  report(turn);
+  openPipeline(ctx, pipelineFrom(nodes, self, []));
+  report(ctx);
 }
 
 /** The log's new pipeline is registered, or was refused because the log was taken away. */
-export function onPipelineAnswer(turn: Turn, version: number | null): void {
-  if (version === null) abort(turn, 'its log was taken away');
-  else onPipelineChanged(turn, version);
+export function onPipelineAnswer(ctx: StepContext, version: number | null): void {
+  if (version === null) abort(ctx, 'its log was taken away');
+  else onPipelineChanged(ctx, version);
 }
 
 /** ZooKeeper has been heard from: the server may go on. */
-export function listen(turn: Turn): void {
-  setTimer(turn, 'self-abort', turn.state.knobs.selfAbortAfter);
-  cancelTimer(turn, 'give-up');
+export function listen(ctx: StepContext): void {
+  setTimer(ctx, 'self-abort', ctx.state.knobs.selfAbortAfter);
+  cancelTimer(ctx, 'give-up');
 }
 
 /**
  * The server gives up, as HBase's do: what it holds may belong to somebody else by now. Clients that wait for a change
  * are not told what became of it. A new server starts, with a new session.
  */
-export function abort(turn: Turn, reason: string): void {
-  const { state } = turn;
+export function abort(ctx: StepContext, reason: string): void {
+  const { state } = ctx;
   const { server } = state;
   for (const { to, id } of server.calls) {
-    reply(turn, to, id, { kind: 'exception', error: 'RegionServerStoppedException' });
+    reply(ctx, to, id, { kind: 'exception', error: 'RegionServerStoppedException' });
   }
   const { stopper } = server;
-  if (stopper !== undefined) reply(turn, stopper.node, stopper.id, { kind: 'done' });
+  if (stopper !== undefined) reply(ctx, stopper.node, stopper.id, { kind: 'done' });
   if (server.phase === 'running') {
-    mark(turn, 'halt', `the region server of ${state.self} aborts: ${reason}`);
+    mark(ctx, 'halt', `the region server of ${state.self} aborts: ${reason}`);
   }
-  for (const timer of ['wal-timeout', 'master'] as const) cancelTimer(turn, timer);
+  for (const timer of ['wal-timeout', 'master'] as const) cancelTimer(ctx, timer);
   state.starts++;
   state.server = createServer(state);
   if (state.master !== null) state.master.active = false;
-  leaveZooKeeper(turn);
-  connect(turn);
+  leaveZooKeeper(ctx);
+  connect(ctx);
 }
 
 /**
  * A client asks. If it means a server that ran here before, what this one has open may be not its own yet: a master that
  * knows nothing of that may give the region to another.
  */
-export function onCall(turn: Turn, from: NodeId, id: number, asked: CallRequest): void {
-  const { server, secondaries } = turn.state;
+export function onCall(ctx: StepContext, from: NodeId, id: number, asked: CallRequest): void {
+  const { server, secondaries } = ctx.state;
   const { region: name, call } = asked;
   if (server.phase === 'stopped') {
-    reply(turn, from, id, { kind: 'exception', error: 'ConnectException' });
+    reply(ctx, from, id, { kind: 'exception', error: 'ConnectException' });
     return;
   }
   const region = lookUp(server.regions, name);
   if (!isServed(region) || !isMeant(server, asked)) {
     const copy = lookUp(secondaries, name);
     if (call.kind === 'get' && call.timeline && copy !== undefined) {
-      reply(turn, from, id, read(copy, call.key, true));
-    } else reply(turn, from, id, { kind: 'exception', error: 'NotServingRegionException' });
+      reply(ctx, from, id, read(copy, call.key, true));
+    } else reply(ctx, from, id, { kind: 'exception', error: 'NotServingRegionException' });
     return;
   }
   if (call.kind === 'get') {
-    reply(turn, from, id, read(region.visible, call.key, false));
+    reply(ctx, from, id, read(region.visible, call.key, false));
     return;
   }
   const edit = editOf(region, name, call);
@@ -135,12 +135,12 @@ export function onCall(turn: Turn, from: NodeId, id: number, asked: CallRequest)
     // It rests on changes that may not be on the whole pipeline yet.
     const answer = answerOf(region, call);
     const { entries, synced } = server.wal;
-    if (synced === entries.length) reply(turn, from, id, answer);
+    if (synced === entries.length) reply(ctx, from, id, answer);
     else server.calls.push({ length: entries.length, to: from, id, reply: answer });
     return;
   }
   if (edit === 'not a number') {
-    reply(turn, from, id, { kind: 'exception', error: 'DoNotRetryIOException' });
+    reply(ctx, from, id, { kind: 'exception', error: 'DoNotRetryIOException' });
     return;
   }
   region.sequence = edit.cell.sequence;
@@ -148,7 +148,7 @@ export function onCall(turn: Turn, from: NodeId, id: number, asked: CallRequest)
   if (edit.nonce !== null) region.latest.nonces[edit.nonce] = edit.cell.sequence;
   const answer = { kind: 'result', cell: edit.cell, stale: false, applied: true } as const;
   server.calls.push({ length: server.wal.entries.length + 1, to: from, id, reply: answer });
-  log(turn, edit);
+  log(ctx, edit);
 }
 
 /** A read that may be old is asked of any server. */
@@ -158,15 +158,15 @@ function isMeant({ id }: RegionServer, { server, call }: CallRequest): boolean {
 }
 
 /** The master gives it a region. The content is written to its own log before anybody may use it. */
-export function onOpenRegion(turn: Turn, message: HBaseMessage & { kind: 'open-region' }): void {
-  const { server } = turn.state;
+export function onOpenRegion(ctx: StepContext, message: HBaseMessage & { kind: 'open-region' }): void {
+  const { server } = ctx.state;
   const { region, version, rows, sequence } = message;
   if (message.server !== server.id || server.phase !== 'running') return;
   const known = lookUp(server.regions, region);
   // It may have been opened here before without being made known; meanwhile somebody else has changed it.
   const isKnown = known?.version === version ? known.sequence >= sequence : (known?.version ?? -1) > version;
   if (isKnown) {
-    if (known?.open === true) tellOpened(turn, region);
+    if (known?.open === true) tellOpened(ctx, region);
     return;
   }
   server.regions[region] = {
@@ -177,57 +177,61 @@ export function onOpenRegion(turn: Turn, message: HBaseMessage & { kind: 'open-r
     open: false,
     ...(known?.closing === undefined ? {} : { unannounced: true }),
   };
-  log(turn, { kind: 'base', region, version, rows, sequence });
+  log(ctx, { kind: 'base', region, version, rows, sequence });
 }
 
-export function onAck(turn: Turn, from: NodeId, message: LogMessage & { kind: 'log-ack' }): void {
-  const { server } = turn.state;
+export function onAck(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-ack' }): void {
+  const { server } = ctx.state;
   if (message.log !== server.id) return;
-  for (const entry of onLogAck(turn, from, message)) show(turn, entry);
+  for (const entry of onLogAck(ctx, from, message)) show(ctx, entry);
   const done = server.calls.filter(({ length }) => length <= server.wal.synced);
   server.calls = server.calls.filter(({ length }) => length > server.wal.synced);
-  for (const { to, id, reply: answer } of done) reply(turn, to, id, answer);
-  tellClosed(turn);
+  for (const { to, id, reply: answer } of done) reply(ctx, to, id, answer);
+  tellClosed(ctx);
 }
 
 /** A data node does not take the log any more. Sealed: somebody recovers it, so this server counts as dead. */
-export function onRefused(turn: Turn, from: NodeId, message: LogMessage & { kind: 'log-refused' }): void {
-  if (message.log !== turn.state.server.id) return;
-  if (message.why === 'sealed') abort(turn, 'its log is sealed, it counts as dead');
-  else changePipeline(turn, [from]);
+export function onRefused(
+  ctx: StepContext,
+  from: NodeId,
+  message: LogMessage & { kind: 'log-refused' },
+): void {
+  if (message.log !== ctx.state.server.id) return;
+  if (message.why === 'sealed') abort(ctx, 'its log is sealed, it counts as dead');
+  else changePipeline(ctx, [from]);
 }
 
-export function onPipelineSilent(turn: Turn): void {
-  const silent = silentNodes(turn.state.server);
-  for (const node of silent) close(turn, node, logLaneOf(turn.ensemble));
-  changePipeline(turn, silent);
+export function onPipelineSilent(ctx: StepContext): void {
+  const silent = silentNodes(ctx.state.server);
+  for (const node of silent) close(ctx, node, logLaneOf(ctx.ensemble));
+  changePipeline(ctx, silent);
 }
 
-export function onNodeGone(turn: Turn, node: NodeId): void {
-  if (turn.state.server.wal.pipeline.includes(node)) changePipeline(turn, [node]);
+export function onNodeGone(ctx: StepContext, node: NodeId): void {
+  if (ctx.state.server.wal.pipeline.includes(node)) changePipeline(ctx, [node]);
 }
 
 /** An entry that is on the whole pipeline may be seen. */
-function show(turn: Turn, entry: WalEntry): void {
-  const { self, nodes, server } = turn.state;
+function show(ctx: StepContext, entry: WalEntry): void {
+  const { self, nodes, server } = ctx.state;
   const region = lookUp(server.regions, entry.region);
   if (region === undefined) return;
   if (entry.kind === 'base') {
     const isLatest = entry.version === region.version && entry.sequence === region.sequence;
     if (!isLatest || region.closing !== undefined) return;
     region.open = true;
-    tellOpened(turn, entry.region);
+    tellOpened(ctx, entry.region);
   } else region.visible[entry.key] = entry.cell;
   const cells = entry.kind === 'base' ? entry.rows.cells : { [entry.key]: entry.cell };
   for (const node of secondariesOf(nodes, self)) {
-    tell(turn, node, { kind: 'replicate', region: entry.region, cells });
+    tell(ctx, node, { kind: 'replicate', region: entry.region, cells });
   }
 }
 
 /** The first of two steps of a stop; also again, where the connection broke meanwhile. */
-export function removeLog(turn: Turn): void {
-  const path = `logs/${turn.state.server.id}`;
-  askZooKeeper(turn, { kind: 'delete', path, version: -1 }, { kind: 'remove-log' });
+export function removeLog(ctx: StepContext): void {
+  const path = `logs/${ctx.state.server.id}`;
+  askZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'remove-log' });
 }
 
 function ephemeral(path: string, value: string) {

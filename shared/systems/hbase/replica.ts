@@ -1,15 +1,15 @@
 import { freeze } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { createClient } from '../zookeeper/handle.ts';
 import { connectionsOf } from './connections.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { handlers, onMessage } from './dispatch.ts';
 import { createMaster } from './master.ts';
 import { createServer } from './region-server.ts';
-import { take } from '../common/turn.ts';
-import type { Ensemble, HBase, HBaseDurable, HBaseKnobs, HBaseState, Ordered, Turn } from './types.ts';
+import { take } from '../common/step-context.ts';
+import type { Ensemble, HBase, HBaseDurable, HBaseKnobs, HBaseState, Ordered, StepContext } from './types.ts';
 
 /** How many nodes run ZooKeeper's servers and stand for master: the first members at the beginning. */
 const MEMBERS = 3;
@@ -32,7 +32,7 @@ export function createHBase(ensemble: Ensemble): Protocol<HBase> {
     connections: true,
     streams: connectionsOf(ensemble, ENSEMBLE_KNOBS),
     init: (config, durable) => init(ensemble, config, durable),
-    step: (state, input, ambient) => step(ensemble, state, input, ambient),
+    step: (state, input, env) => step(ensemble, state, input, env),
     durable: (state) => ({
       ensemble: state.ensemble === null ? null : ensemble.durable(state.ensemble),
       logs: state.logs,
@@ -81,10 +81,15 @@ function init(ensemble: Ensemble, config: Config<HBaseKnobs>, durable: HBaseDura
   };
 }
 
-function step(ensemble: Ensemble, state: HBaseState, input: Input<HBase>, ambient: Ambient): Effects<HBase> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+function step(
+  ensemble: Ensemble,
+  state: HBaseState,
+  input: Input<HBase>,
+  env: StepEnvironment,
+): Effects<HBase> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
@@ -92,11 +97,11 @@ function step(ensemble: Ensemble, state: HBaseState, input: Input<HBase>, ambien
     local: [],
     draws: 0,
   };
-  take(turn, input, handlers);
-  for (let message = turn.local.shift(); message !== undefined; message = turn.local.shift()) {
-    onMessage(turn, state.self, message);
+  take(ctx, input, handlers);
+  for (let message = ctx.local.shift(); message !== undefined; message = ctx.local.shift()) {
+    onMessage(ctx, state.self, message);
   }
-  return turn;
+  return ctx;
 }
 
 /** The last order of an administrator for the region server, where there is one. */

@@ -5,7 +5,7 @@ import type { Frame } from '../zookeeper/connection.ts';
 import type { ClientBody, ServerBody } from '../zookeeper/api.ts';
 import type { ClientState } from '../zookeeper/handle.ts';
 import type { ClientTimer } from '../zookeeper/link.ts';
-import type { TurnOf } from '../common/turn.ts';
+import type { StepContextOf } from '../common/step-context.ts';
 import type { Master } from './master-types.ts';
 import type { LogMessage, MoveMessage } from './message-types.ts';
 import type { Cell, Rows, Snapshot, WalEntry } from './rows.ts';
@@ -209,7 +209,7 @@ export type HBaseReply =
   | { readonly kind: 'refused'; readonly why: 'running' | 'unknown' | 'alone' };
 
 /** One step: what the world supplies, what was done so far, and what this node has told itself. */
-export type Turn = TurnOf<HBase> & {
+export type StepContext = StepContextOf<HBase> & {
   readonly ensemble: Ensemble;
   readonly local: HBaseMessage[];
   /** The number of random draws of the coordination client. */

@@ -2,12 +2,12 @@ import { assert } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, setTimer } from '../common/turn.ts';
+import { cancelTimer, setTimer } from '../common/step-context.ts';
 import { askZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { pipelineFrom } from './regions.ts';
-import { tell } from './turn.ts';
-import type { Turn, Wal } from './types.ts';
+import { tell } from './step-context.ts';
+import type { StepContext, Wal } from './types.ts';
 import type { Rows, WalEntry } from './rows.ts';
 
 /** How long a silent data node is waited for (dfs.client.socket-timeout). */
@@ -41,32 +41,36 @@ export function logValue(
 }
 
 /** Gives the whole log to the nodes of its pipeline. */
-export function openPipeline(turn: Turn, pipeline: readonly NodeId[]): void {
-  const { id, wal } = turn.state.server;
+export function openPipeline(ctx: StepContext, pipeline: readonly NodeId[]): void {
+  const { id, wal } = ctx.state.server;
   wal.pipeline = pipeline;
   wal.acknowledged = {};
   const { generation } = wal;
   const entries = [...wal.entries];
-  for (const node of pipeline) tell(turn, node, { kind: 'log-open', log: id, generation, entries });
-  watchPipeline(turn);
+  for (const node of pipeline) tell(ctx, node, { kind: 'log-open', log: id, generation, entries });
+  watchPipeline(ctx);
 }
 
 /** Writes an entry. It is synced only later. */
-export function log(turn: Turn, entry: WalEntry): void {
-  const { id, wal } = turn.state.server;
+export function log(ctx: StepContext, entry: WalEntry): void {
+  const { id, wal } = ctx.state.server;
   const { generation, pipeline } = wal;
   const after = wal.entries.length;
   const isIdle = wal.synced === after;
   wal.entries.push(freeze(entry));
   for (const node of pipeline) {
-    tell(turn, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
+    tell(ctx, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
   }
-  if (isIdle) watchPipeline(turn);
+  if (isIdle) watchPipeline(ctx);
 }
 
 /** A data node has more of the log. Returns the entries that are synced thereby. */
-export function onLogAck(turn: Turn, from: NodeId, message: LogMessage & { kind: 'log-ack' }): WalEntry[] {
-  const { wal } = turn.state.server;
+export function onLogAck(
+  ctx: StepContext,
+  from: NodeId,
+  message: LogMessage & { kind: 'log-ack' },
+): WalEntry[] {
+  const { wal } = ctx.state.server;
   if (message.generation !== wal.generation || !wal.pipeline.includes(from)) return [];
   wal.acknowledged[from] = Math.max(wal.acknowledged[from] ?? 0, message.length);
   const everywhere = Math.min(...wal.pipeline.map((node) => wal.acknowledged[node] ?? 0));
@@ -74,41 +78,41 @@ export function onLogAck(turn: Turn, from: NodeId, message: LogMessage & { kind:
   wal.synced = Math.max(wal.synced, everywhere);
   if (everywhere === wal.entries.length) {
     wal.failed = [];
-    cancelTimer(turn, 'wal-timeout');
+    cancelTimer(ctx, 'wal-timeout');
   }
   return synced;
 }
 
 /** The data nodes that have not answered for too long. */
-export function silentNodes({ wal }: Turn['state']['server']): NodeId[] {
+export function silentNodes({ wal }: StepContext['state']['server']): NodeId[] {
   return wal.pipeline.filter((node) => (wal.acknowledged[node] ?? -1) < wal.entries.length);
 }
 
 /** A data node is lost: another takes its place, which has to be registered first. */
-export function changePipeline(turn: Turn, lost: readonly NodeId[]): void {
-  const { self, nodes, server } = turn.state;
+export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void {
+  const { self, nodes, server } = ctx.state;
   const { id, wal } = server;
   wal.failed = [...new Set([...wal.failed, ...lost])];
   if (wal.wanted !== null) return;
   wal.wanted = pipelineFrom(nodes, self, wal.failed);
   const value = logValue(false, wal.generation + 1, wal.wanted);
   askZooKeeper(
-    turn,
+    ctx,
     { kind: 'set', path: `logs/${id}`, value, version: wal.version },
     { kind: 'change-pipeline' },
   );
 }
 
 /** The new pipeline is registered. If more nodes were lost meanwhile, it changes again. */
-export function onPipelineChanged(turn: Turn, version: number): void {
-  const { wal } = turn.state.server;
+export function onPipelineChanged(ctx: StepContext, version: number): void {
+  const { wal } = ctx.state.server;
   const wanted = wal.wanted ?? wal.pipeline;
   wal.wanted = null;
   wal.version = version;
   wal.generation++;
-  openPipeline(turn, wanted);
+  openPipeline(ctx, wanted);
   const lost = wal.failed.filter((node) => wanted.includes(node));
-  if (lost.length > 0) changePipeline(turn, lost);
+  if (lost.length > 0) changePipeline(ctx, lost);
 }
 
 /** By region: the content that a log's entries lead to, each beginning with its latest base. */
@@ -130,6 +134,6 @@ export function contentOf(entries: readonly WalEntry[]): Table<{ rows: Rows; seq
   return content;
 }
 
-function watchPipeline(turn: Turn): void {
-  setTimer(turn, 'wal-timeout', SOCKET_TIMEOUT);
+function watchPipeline(ctx: StepContext): void {
+  setTimer(ctx, 'wal-timeout', SOCKET_TIMEOUT);
 }

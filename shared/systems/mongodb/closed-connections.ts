@@ -5,27 +5,27 @@ import { onPullingClosed } from './fetch.ts';
 import { lose, onCommandsClosed } from './heartbeat.ts';
 import { onReported } from './positions.ts';
 import { leaveSource } from './sync-source.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 
 /** A member has closed a connection. */
-export function onClosed(turn: Turn, from: NodeId, lane: number): void {
+export function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
   switch (lane) {
     case COMMANDS:
-      onCommandsClosed(turn, from);
-      askForVote(turn, from);
+      onCommandsClosed(ctx, from);
+      askForVote(ctx, from);
       return;
     case PULLING:
-      onPullingClosed(turn, from);
+      onPullingClosed(ctx, from);
       return;
     case REPORTING:
-      onReported(turn, from);
+      onReported(ctx, from);
       return;
   }
 }
 
 /** A member's process died. */
-export function onDisconnected(turn: Turn, from: NodeId): void {
-  if (turn.state.source === from) leaveSource(turn);
-  onReported(turn, from);
-  lose(turn, from, 'its connections were reset');
+export function onDisconnected(ctx: StepContext, from: NodeId): void {
+  if (ctx.state.source === from) leaveSource(ctx);
+  onReported(ctx, from);
+  lose(ctx, from, 'its connections were reset');
 }

@@ -1,14 +1,14 @@
 import { apply, compare, holds, knownPlace } from './oplog.ts';
-import { save } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
 /**
  * A primary counts how far a majority of the voters is. As with Raft, only entries of its own term may be
  * counted; older ones are committed with them.
  */
-export function recount(turn: Turn): void {
-  const { state } = turn;
+export function recount(ctx: StepContext): void {
+  const { state } = ctx;
   if (!state.writable) return;
   const places = state.set.voters
     .filter((voter) => !state.set.arbiters.includes(voter))
@@ -17,22 +17,22 @@ export function recount(turn: Turn): void {
   const reached = places[state.set.writeMajority - 1];
   if (reached === undefined || reached.term !== state.term || reached.index <= state.commit) return;
   const from = state.commit + 1;
-  commitTo(turn, reached.index);
+  commitTo(ctx, reached.index);
   const what = from === reached.index ? `entry ${from} is` : `entries ${from} to ${reached.index} are`;
-  mark(turn, 'commit', `${what} on a majority: committed`);
+  mark(ctx, 'commit', `${what} on a majority: committed`);
 }
 
 /** A secondary hears of the commit point. It counts only if it is on the same branch of history. */
-export function learnCommit(turn: Turn, commit: OpTime): void {
-  const { state } = turn;
-  if (state.role !== 'primary' && holds(state, commit)) commitTo(turn, commit.index);
+export function learnCommit(ctx: StepContext, commit: OpTime): void {
+  const { state } = ctx;
+  if (state.role !== 'primary' && holds(state, commit)) commitTo(ctx, commit.index);
 }
 
 /** Moves the commit point, and with it what `majority` reads see. */
-function commitTo(turn: Turn, index: number): void {
-  const { state } = turn;
+function commitTo(ctx: StepContext, index: number): void {
+  const { state } = ctx;
   if (index <= state.commit) return;
   while (state.commit < index) apply(state.committed, state.log[state.commit++] as OplogEntry);
-  save(turn);
-  turn.grown = true;
+  save(ctx);
+  ctx.grown = true;
 }

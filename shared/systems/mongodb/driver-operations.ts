@@ -1,6 +1,6 @@
 import { keysOf } from '../../base/table.ts';
 import type { Outcome } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import { nextPause } from './driver-tcp.ts';
 import type { DriverOutputs, MongoDriverState, OpenOperation } from './driver-types.ts';
 import { CONNECT_TIMEOUT_MS, hurry, selectServer } from './topology.ts';
@@ -13,33 +13,34 @@ export function retry(
   state: MongoDriverState,
   open: OpenOperation,
   error: string,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): DriverOutputs {
   const mayRetry = open.session === null ? open.command.kind === 'find' : state.knobs.retryWrites;
   if (!mayRetry || open.attempts > 1) return fail(state, open, error);
   open.server = null;
   open.request = 0;
-  return [
-    { kind: 'cancel-timer', timer: `resend-${open.operation.id}` },
-    ...waitForServer(state, open, ambient),
-  ];
+  return [{ kind: 'cancel-timer', timer: `resend-${open.operation.id}` }, ...waitForServer(state, open, env)];
 }
 
-export function waitForServer(state: MongoDriverState, open: OpenOperation, ambient: Ambient): DriverOutputs {
-  const asked = serve(state, open, ambient);
+export function waitForServer(
+  state: MongoDriverState,
+  open: OpenOperation,
+  env: StepEnvironment,
+): DriverOutputs {
+  const asked = serve(state, open, env);
   if (asked.length > 0) return asked;
   const after = state.knobs.serverSelectionTimeoutMS;
   return [{ kind: 'set-timer', timer: `select-${open.operation.id}`, after }, ...hurry(state)];
 }
 
-export function serveWaiting(state: MongoDriverState, ambient: Ambient): DriverOutputs {
+export function serveWaiting(state: MongoDriverState, env: StepEnvironment): DriverOutputs {
   return openOf(state)
     .filter(({ server }) => server === null)
-    .flatMap((open) => serve(state, open, ambient));
+    .flatMap((open) => serve(state, open, env));
 }
 
 /** Sends an operation to a server that suits it; nothing, while none is known. */
-function serve(state: MongoDriverState, open: OpenOperation, { random }: Ambient): DriverOutputs {
+function serve(state: MongoDriverState, open: OpenOperation, { random }: StepEnvironment): DriverOutputs {
   const server = selectServer(state, open.preference, random);
   if (server === null) return [];
   const busy = openOf(state).filter((other) => other.server === server).length;
@@ -55,7 +56,7 @@ function serve(state: MongoDriverState, open: OpenOperation, { random }: Ambient
  * No answer yet: it or the request may have been lost. A connection that does not come about is given up, and tried again
  * as long as the server is not known to be gone.
  */
-export function resend(state: MongoDriverState, open: OpenOperation, ambient: Ambient): DriverOutputs {
+export function resend(state: MongoDriverState, open: OpenOperation, env: StepEnvironment): DriverOutputs {
   open.silence += pauseOf(open);
   // If only the answer was lost, an error that comes now says nothing of the first copy.
   open.doubtful = true;
@@ -63,7 +64,7 @@ export function resend(state: MongoDriverState, open: OpenOperation, ambient: Am
   if (open.attempts > ADAPTIVE_RETRIES) return fail(state, open, selectionError(state));
   open.server = null;
   open.request = 0;
-  return waitForServer(state, open, ambient);
+  return waitForServer(state, open, env);
 }
 
 /** The words of the driver when no server suits an operation: the first error of a monitor, if there is one. */

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
 import type { Driver, DriverInput } from '../../sim/driver.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import { createReplicaSet } from './config.ts';
 import { openOperation, resultOf } from './driver-commands.ts';
 import {
@@ -61,21 +61,21 @@ function init({ self, members, knobs, incarnation }: Config<MongoDriverKnobs>): 
   };
 }
 
-function step(state: MongoDriverState, input: DriverInput<MongoDriver>, ambient: Ambient): DriverOutputs {
+function step(state: MongoDriverState, input: DriverInput<MongoDriver>, env: StepEnvironment): DriverOutputs {
   switch (input.kind) {
     case 'start':
-      return keysOf(state.servers).flatMap((node) => check(state, node, ambient.now));
+      return keysOf(state.servers).flatMap((node) => check(state, node, env.now));
     case 'operation': {
       const open = openOperation(state, input.operation);
       state.open[input.operation.id] = open;
-      return waitForServer(state, open, ambient);
+      return waitForServer(state, open, env);
     }
     case 'reply':
-      return onReply(state, input, ambient);
+      return onReply(state, input, env);
     case 'timer':
-      return onTimer(state, input.timer, ambient);
+      return onTimer(state, input.timer, env);
     case 'disconnected':
-      return onDeath(state, input.from, ambient);
+      return onDeath(state, input.from, env);
     default:
       return unreachable(input);
   }
@@ -84,14 +84,14 @@ function step(state: MongoDriverState, input: DriverInput<MongoDriver>, ambient:
 function onReply(
   state: MongoDriverState,
   { from, id, reply }: Extract<DriverInput<MongoDriver>, { kind: 'reply' }>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): DriverOutputs {
   if (reply.kind === 'hello') {
     const outputs: DriverOutputs = [];
-    const isNews = onHello(state, from, { id, hello: reply, now: ambient.now }, outputs);
+    const isNews = onHello(state, from, { id, hello: reply, now: env.now }, outputs);
     if (!isNews) return outputs;
-    outputs.push(...followHosts(state, reply, ambient));
-    return [...outputs, ...serveWaiting(state, ambient)];
+    outputs.push(...followHosts(state, reply, env));
+    return [...outputs, ...serveWaiting(state, env)];
   }
   const open = openOf(state).find(({ request }) => request === id);
   if (open === undefined) return [];
@@ -106,16 +106,16 @@ function onReply(
         return finish(state, open, { class: 'ok', result: resultOf(open, reply.result) });
       }
       open.doubtful = true;
-      return onError(state, open, reply.concern, ambient);
+      return onError(state, open, reply.concern, env);
     case 'reconfigured':
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
       // The driver knew this state of the member already, and so keeps it (Node.js driver, isStaleError).
       if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
-        return retry(state, open, reply.error.message, ambient);
+        return retry(state, open, reply.error.message, env);
       }
-      return onError(state, open, reply.error, ambient);
+      return onError(state, open, reply.error, env);
     default:
       return unreachable(reply);
   }
@@ -128,7 +128,7 @@ function onReply(
 function followHosts(
   state: MongoDriverState,
   { type, electionId, hosts }: Extract<Reply, { kind: 'hello' }>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): DriverOutputs {
   if (hosts === undefined || (type === 'primary' && electionId < state.electionId)) return [];
   const hasPrimary = keysOf(state.servers).some((node) => state.servers[node]?.type === 'primary');
@@ -136,11 +136,11 @@ function followHosts(
   const outputs: DriverOutputs = [];
   for (const host of hosts.filter((node) => state.servers[node] === undefined)) {
     state.servers[host] = createServer();
-    outputs.push(...check(state, host, ambient.now));
+    outputs.push(...check(state, host, env.now));
   }
   if (type !== 'primary') return outputs;
   for (const gone of keysOf(state.servers).filter((node) => !hosts.includes(node))) {
-    outputs.push(...onNetworkError(state, gone, `connection 1 to ${gone}:27017 closed`, ambient));
+    outputs.push(...onNetworkError(state, gone, `connection 1 to ${gone}:27017 closed`, env));
     delete state.servers[gone];
     outputs.push({ kind: 'cancel-timer', timer: `monitor-${gone}` });
   }
@@ -157,18 +157,18 @@ function onError(
   state: MongoDriverState,
   open: OpenOperation,
   { message, retryable }: ServerError,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): DriverOutputs {
   if (!retryable || open.server === null) return fail(state, open, message);
-  const outputs = [...forget(state, open.server), ...check(state, open.server, ambient.now)];
-  return [...outputs, ...retry(state, open, message, ambient)];
+  const outputs = [...forget(state, open.server), ...check(state, open.server, env.now)];
+  return [...outputs, ...retry(state, open, message, env)];
 }
 
 /**
  * A member's process died. Its connections close one after the other, the newest first, and with that one the driver
  * forgets them all: what was written over the others it then does not try again (Node.js driver, decorateCommandError).
  */
-function onDeath(state: MongoDriverState, node: NodeId, ambient: Ambient): DriverOutputs {
+function onDeath(state: MongoDriverState, node: NodeId, env: StepEnvironment): DriverOutputs {
   const error = `connection 1 to ${node}:27017 closed`;
   const writes = openOf(state).filter(({ server, session }) => server === node && session !== null);
   const newest = Math.max(...writes.map(({ request }) => request));
@@ -180,7 +180,7 @@ function onDeath(state: MongoDriverState, node: NodeId, ambient: Ambient): Drive
     open.doubtful = true;
     return fail(state, open, error);
   });
-  return [...outputs, ...onNetworkError(state, node, error, ambient)];
+  return [...outputs, ...onNetworkError(state, node, error, env)];
 }
 
 /** A member's process died, or its monitor has given up: whatever was under way there may or may not be done. */
@@ -188,7 +188,7 @@ function onNetworkError(
   state: MongoDriverState,
   node: NodeId,
   error: string,
-  ambient: Ambient,
+  env: StepEnvironment,
   concerned = openOf(state),
 ): DriverOutputs {
   const outputs = forget(state, node);
@@ -197,24 +197,24 @@ function onNetworkError(
   for (const open of concerned) {
     if (open.server !== node) continue;
     open.doubtful = true;
-    outputs.push(...retry(state, open, error, ambient));
+    outputs.push(...retry(state, open, error, env));
   }
   if (openOf(state).some(({ server }) => server === null)) outputs.push(...hurry(state));
   return outputs;
 }
 
-function onTimer(state: MongoDriverState, timer: string, ambient: Ambient): DriverOutputs {
+function onTimer(state: MongoDriverState, timer: string, env: StepEnvironment): DriverOutputs {
   const at = timer.indexOf('-');
   const name = timer.slice(at + 1);
   if (timer.slice(0, at) === 'monitor') {
     const outputs: DriverOutputs = [];
-    if (!onMonitorTimer(state, name, ambient.now, outputs)) return outputs;
+    if (!onMonitorTimer(state, name, env.now, outputs)) return outputs;
     const error = `Connection to ${name}:27017 interrupted due to server monitor timeout`;
     const standing = openOf(state).filter(({ opens }) => !opens);
-    return [...outputs, ...onNetworkError(state, name, error, ambient, standing)];
+    return [...outputs, ...onNetworkError(state, name, error, env, standing)];
   }
   const open = state.open[name];
   if (open === undefined) return [];
-  if (timer.startsWith('resend-')) return resend(state, open, ambient);
+  if (timer.startsWith('resend-')) return resend(state, open, env);
   return fail(state, open, selectionError(state));
 }

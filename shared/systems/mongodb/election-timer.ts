@@ -1,24 +1,24 @@
 import { below } from '../../base/random.ts';
 import { priorityOf } from './config.ts';
-import { setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 
 /** replElectionTimeoutOffsetLimitFraction: up to 15 % more, so that not all stand at once. */
 const JITTER_PERCENT = 15;
 
 /** News of a primary: the wait for an election begins anew. Members that cannot be elected do not wait. */
-export function resetElectionTimer(turn: Turn): void {
-  const { state } = turn;
+export function resetElectionTimer(ctx: StepContext): void {
+  const { state } = ctx;
   if (priorityOf(state.set, state.knobs, state.self) === 0) return;
   const timeout = state.knobs.electionTimeoutMillis;
   const offset = Math.floor((timeout * JITTER_PERCENT) / 100);
-  setTimer(turn, 'election', timeout + below(turn.random, offset + 1));
+  setTimer(ctx, 'election', timeout + below(ctx.random, offset + 1));
 }
 
 /** A primary of this term is heard of, from itself or by way of a source. */
-export function hearPrimary(turn: Turn, primary: string): void {
-  const { state } = turn;
+export function hearPrimary(ctx: StepContext, primary: string): void {
+  const { state } = ctx;
   state.primary = primary;
   state.campaign = null;
-  resetElectionTimer(turn);
+  resetElectionTimer(ctx);
 }

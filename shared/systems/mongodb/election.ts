@@ -5,8 +5,8 @@ import { resetElectionTimer } from './election-timer.ts';
 import type { Message } from './messages.ts';
 import { compare, knownPlace, lastOf } from './oplog.ts';
 import { becomePrimary } from './primary.ts';
-import { setTimer, save } from '../common/turn.ts';
-import { mark, send, type Turn } from './turn.ts';
+import { setTimer, save } from '../common/step-context.ts';
+import { mark, send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import { describePlace } from './words.ts';
 
@@ -16,112 +16,112 @@ const CATCH_UP_TAKEOVER_DELAY_MS = 30_000;
 type VoteRequest = Extract<Message, { kind: 'request-votes' }>;
 
 /** No news of a primary for too long. */
-export function onElectionTimer(turn: Turn): void {
-  resetElectionTimer(turn);
-  campaign(turn, 'it has no news of a primary');
+export function onElectionTimer(ctx: StepContext): void {
+  resetElectionTimer(ctx);
+  campaign(ctx, 'it has no news of a primary');
 }
 
 /** Answers a request for a vote. Unlike in etcd, a voter that hears a primary grants it all the same. */
-export function onRequestVotes(turn: Turn, from: NodeId, message: VoteRequest): void {
-  const { state } = turn;
+export function onRequestVotes(ctx: StepContext, from: NodeId, message: VoteRequest): void {
+  const { state } = ctx;
   const refusal = refuse(state, from, message);
   if (refusal === null && !message.dryRun) {
     state.vote = { term: message.term, candidate: from };
-    save(turn);
-    resetElectionTimer(turn);
+    save(ctx);
+    resetElectionTimer(ctx);
   }
-  send(turn, from, { kind: 'vote', dryRun: message.dryRun, campaign: message.term, refusal });
+  send(ctx, from, { kind: 'vote', dryRun: message.dryRun, campaign: message.term, refusal });
 }
 
-export function onVote(turn: Turn, from: NodeId, message: Extract<Message, { kind: 'vote' }>): void {
-  const { campaign } = turn.state;
+export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'vote' }>): void {
+  const { campaign } = ctx.state;
   if (campaign === null || campaign.dryRun !== message.dryRun || campaign.term !== message.campaign) return;
   if (Object.hasOwn(campaign.votes, from)) return;
   campaign.votes[from] = message.refusal === null;
-  if (message.refusal !== null) mark(turn, 'role', `${from} refuses ${turn.state.self}: ${message.refusal}`);
-  tally(turn);
+  if (message.refusal !== null) mark(ctx, 'role', `${from} refuses ${ctx.state.self}: ${message.refusal}`);
+  tally(ctx);
 }
 
 /**
  * Plans to take over from a primary of lower priority one election timeout from now, or later from one that has
  * not caught up with this member (TopologyCoordinator::_updatePrimaryFromHBDataV1).
  */
-export function considerTakeover(turn: Turn): void {
-  const { state } = turn;
+export function considerTakeover(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.takeover || state.campaign !== null) return;
   const outranks = outranksPrimary(state);
   if (!outranks && !isAheadOfCatchUp(state)) return;
   state.takeover = true;
   // The delay grows with the rank; but only the first member can have another priority than the rest.
-  setTimer(turn, 'takeover', outranks ? state.knobs.electionTimeoutMillis : CATCH_UP_TAKEOVER_DELAY_MS);
+  setTimer(ctx, 'takeover', outranks ? state.knobs.electionTimeoutMillis : CATCH_UP_TAKEOVER_DELAY_MS);
 }
 
 /** A takeover is for a member that is as far as any it knows of. */
-export function onTakeoverTimer(turn: Turn): void {
-  const { state } = turn;
+export function onTakeoverTimer(ctx: StepContext): void {
+  const { state } = ctx;
   if (!state.takeover) return;
   state.takeover = false;
   if (!state.others.every((other) => compare(knownPlace(state, other), lastOf(state)) <= 0)) return;
-  if (outranksPrimary(state)) campaign(turn, 'its priority is higher than the primary’s');
-  else if (isAheadOfCatchUp(state)) campaign(turn, 'the primary has not caught up with it');
+  if (outranksPrimary(state)) campaign(ctx, 'its priority is higher than the primary’s');
+  else if (isAheadOfCatchUp(state)) campaign(ctx, 'the primary has not caught up with it');
 }
 
 /** Asks first whether it could win, and without a majority leaves it at that: no term is used up. */
-function campaign(turn: Turn, because: string): void {
-  const { state } = turn;
+function campaign(ctx: StepContext, because: string): void {
+  const { state } = ctx;
   if (state.role !== 'secondary' || priorityOf(state.set, state.knobs, state.self) === 0) return;
   // Votes that were asked for before are not waited for any longer (vote_requester.cpp: one election timeout).
   state.campaign = null;
   const inSight = state.set.voters.filter((voter) => voter === state.self || state.peers[voter]?.up === true);
   if (inSight.length < state.set.majority) return;
   state.campaign = { dryRun: true, term: state.term, votes: { [state.self]: true } };
-  mark(turn, 'role', `${state.self} asks whether it could win an election: ${because}`);
-  askForVotes(turn);
+  mark(ctx, 'role', `${state.self} asks whether it could win an election: ${because}`);
+  askForVotes(ctx);
 }
 
-function askForVotes(turn: Turn): void {
-  if (tally(turn)) return;
-  for (const voter of turn.state.set.voters) askForVote(turn, voter);
+function askForVotes(ctx: StepContext): void {
+  if (tally(ctx)) return;
+  for (const voter of ctx.state.set.voters) askForVote(ctx, voter);
 }
 
 /** Asks a voter who has not answered yet: also when the connection has ended that the request waited for. */
-export function askForVote(turn: Turn, voter: NodeId): void {
-  const { campaign, set } = turn.state;
+export function askForVote(ctx: StepContext, voter: NodeId): void {
+  const { campaign, set } = ctx.state;
   if (campaign === null || Object.hasOwn(campaign.votes, voter) || !set.voters.includes(voter)) return;
   const config = set.place === undefined ? {} : { config: set.place };
-  send(turn, voter, {
+  send(ctx, voter, {
     kind: 'request-votes',
     dryRun: campaign.dryRun,
-    last: lastOf(turn.state),
+    last: lastOf(ctx.state),
     ...config,
   });
 }
 
 /** Ends the round when a majority has answered alike. */
-function tally(turn: Turn): boolean {
-  const { state } = turn;
+function tally(ctx: StepContext): boolean {
+  const { state } = ctx;
   if (state.campaign === null) return false;
   const { dryRun, votes } = state.campaign;
   const answers = keysOf(votes);
   const granted = answers.filter((voter) => votes[voter] === true);
   if (granted.length >= state.set.majority) {
-    if (dryRun) stand(turn);
-    else becomePrimary(turn, granted);
+    if (dryRun) stand(ctx);
+    else becomePrimary(ctx, granted);
     return true;
   }
   if (answers.length - granted.length > state.set.voters.length - state.set.majority) state.campaign = null;
   return false;
 }
 
-function stand(turn: Turn): void {
-  const { state } = turn;
+function stand(ctx: StepContext): void {
+  const { state } = ctx;
   state.term++;
   state.primary = null;
   state.vote = { term: state.term, candidate: state.self };
-  save(turn);
+  save(ctx);
   state.campaign = { dryRun: false, term: state.term, votes: { [state.self]: true } };
-  mark(turn, 'role', `${state.self} stands for election in term ${state.term}`);
-  askForVotes(turn);
+  mark(ctx, 'role', `${state.self} stands for election in term ${state.term}`);
+  askForVotes(ctx);
 }
 
 /** Why a vote is refused, in the words of MongoDB's log; null where it is granted. */

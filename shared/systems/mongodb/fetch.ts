@@ -5,8 +5,8 @@ import { hearPrimary } from './election-timer.ts';
 import { PULLING } from './connections.ts';
 import type { FetchMessage, Message } from './messages.ts';
 import { commonPlace, compare, holds, keep, lastOf, placeAt, runsOf } from './oplog.ts';
-import { cancelTimer, close, setTimer } from '../common/turn.ts';
-import { mark, send, type Turn } from './turn.ts';
+import { cancelTimer, close, setTimer } from '../common/step-context.ts';
+import { mark, send, type StepContext } from './step-context.ts';
 import { avoidSource, bestSource, isOutgrown, leaveSource, pulls } from './sync-source.ts';
 import type { MemberState } from './types.ts';
 
@@ -26,71 +26,71 @@ const RECONNECT_MS = 6000;
 const INITIAL_SYNC_MS = 3000;
 
 /** A member in STARTUP2 acknowledges nothing until its initial sync is over. */
-export function beginInitialSync(turn: Turn): void {
-  turn.state.looksLater = true;
-  setTimer(turn, 'look', INITIAL_SYNC_MS);
+export function beginInitialSync(ctx: StepContext): void {
+  ctx.state.looksLater = true;
+  setTimer(ctx, 'look', INITIAL_SYNC_MS);
 }
 
 /** Tails the oplog of a source, if there is one to be had. Otherwise it looks again a second later. */
-export function keepPulling(turn: Turn): void {
-  const { state } = turn;
+export function keepPulling(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.source !== null || state.looksLater || !pulls(state)) return;
   const source = bestSource(state);
   if (source === null) {
     state.looksLater = true;
-    setTimer(turn, 'look', LOOK_MS);
+    setTimer(ctx, 'look', LOOK_MS);
     return;
   }
   state.source = source;
-  turn.moved = true;
+  ctx.moved = true;
   // A new connection, whatever is left of an old one: the source may have pulled from this member over that.
-  close(turn, source, PULLING);
-  fetch(turn, source);
+  close(ctx, source, PULLING);
+  fetch(ctx, source);
 }
 
 /** A member has closed the connection over which it pulled from this one, or this one from it. */
-export function onPullingClosed(turn: Turn, from: NodeId): void {
-  const { state } = turn;
-  if (state.awaiting[from] !== undefined) cancelTimer(turn, `await-${from}`);
+export function onPullingClosed(ctx: StepContext, from: NodeId): void {
+  const { state } = ctx;
+  if (state.awaiting[from] !== undefined) cancelTimer(ctx, `await-${from}`);
   delete state.awaiting[from];
-  if (state.source === from) fetch(turn, from);
+  if (state.source === from) fetch(ctx, from);
 }
 
 /** A secondary asks for what follows. Without news it waits here, until there is some or half an election timeout has passed. */
-export function onFetch(turn: Turn, from: NodeId, message: FetchMessage): void {
-  const { state } = turn;
+export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): void {
+  const { state } = ctx;
   const { after, commit } = message;
   if (state.role !== 'primary' && state.role !== 'secondary') {
-    send(turn, from, { kind: 'no-source', why: 'not readable' });
+    send(ctx, from, { kind: 'no-source', why: 'not readable' });
   } else if (holds(state, after)) {
     state.awaiting[from] = { after, commit };
-    if (hasNews(state, from)) answer(turn, from);
-    else setTimer(turn, `await-${from}`, awaitMs(state));
+    if (hasNews(state, from)) answer(ctx, from);
+    else setTimer(ctx, `await-${from}`, awaitMs(state));
   } else if (compare(lastOf(state), after) < 0) {
-    send(turn, from, { kind: 'no-source', why: 'behind' });
+    send(ctx, from, { kind: 'no-source', why: 'behind' });
   } else {
-    send(turn, from, { kind: 'diverged', common: commonPlace(state, message.runs) });
+    send(ctx, from, { kind: 'diverged', common: commonPlace(state, message.runs) });
   }
 }
 
 /** Even without news the answer says that there is a primary. */
-export function onAwaitTimer(turn: Turn, from: NodeId): void {
-  answer(turn, from);
+export function onAwaitTimer(ctx: StepContext, from: NodeId): void {
+  answer(ctx, from);
 }
 
 /** There may be news for those who wait for it. */
-export function answerAwaiting(turn: Turn): void {
-  const { state } = turn;
-  for (const other of keysOf(state.awaiting)) if (hasNews(state, other)) answer(turn, other);
+export function answerAwaiting(ctx: StepContext): void {
+  const { state } = ctx;
+  for (const other of keysOf(state.awaiting)) if (hasNews(state, other)) answer(ctx, other);
 }
 
 /** This oplog is about to lose its end: cursors on it are closed. */
-export function closeCursors(turn: Turn): void {
-  const { state } = turn;
+export function closeCursors(ctx: StepContext): void {
+  const { state } = ctx;
   for (const other of keysOf(state.awaiting)) {
     delete state.awaiting[other];
-    cancelTimer(turn, `await-${other}`);
-    send(turn, other, { kind: 'no-source', why: 'not readable' });
+    cancelTimer(ctx, `await-${other}`);
+    send(ctx, other, { kind: 'no-source', why: 'not readable' });
   }
 }
 
@@ -98,60 +98,60 @@ export function closeCursors(turn: Turn): void {
  * No answer of the source, and nothing but this ends the wait for it: secondaries of a primary that was cut off follow the
  * next one late. A new connection is tried once (oplogFetcherSteadyStateMaxFetcherRestarts), then another source.
  */
-export function onFetchTimer(turn: Turn): void {
-  const { state } = turn;
+export function onFetchTimer(ctx: StepContext): void {
+  const { state } = ctx;
   const { source, reconnects } = state;
   if (source === null) return;
   if (reconnects) {
-    avoidSource(turn);
+    avoidSource(ctx);
     return;
   }
-  close(turn, source, PULLING);
-  fetch(turn, source);
+  close(ctx, source, PULLING);
+  fetch(ctx, source);
   state.reconnects = true;
-  setTimer(turn, 'fetch', RECONNECT_MS);
+  setTimer(ctx, 'fetch', RECONNECT_MS);
 }
 
-export function onNoSource(turn: Turn, from: NodeId): void {
-  if (from === turn.state.source) avoidSource(turn);
+export function onNoSource(ctx: StepContext, from: NodeId): void {
+  if (from === ctx.state.source) avoidSource(ctx);
 }
 
-export function onBatch(turn: Turn, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
-  const { state } = turn;
+export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
+  const { state } = ctx;
   const { after, entries } = message;
   // Otherwise it answers what was asked before a change of source, or before a rollback.
   if (from !== state.source || compare(after, lastOf(state)) !== 0) return;
-  for (const entry of entries) keep(turn, entry);
-  if (entries.length > 0) turn.moved = true;
-  learnCommit(turn, placeAt(state, Math.min(message.commit, state.log.length)));
+  for (const entry of entries) keep(ctx, entry);
+  if (entries.length > 0) ctx.moved = true;
+  learnCommit(ctx, placeAt(state, Math.min(message.commit, state.log.length)));
   if (message.primary !== null && message.term === state.term && state.role !== 'primary') {
-    hearPrimary(turn, message.primary);
+    hearPrimary(ctx, message.primary);
   }
   if (state.role === 'rollback' || state.role === 'startup') {
     state.role = 'secondary';
-    mark(turn, 'role', `${state.self} can be read again`);
+    mark(ctx, 'role', `${state.self} can be read again`);
   }
-  if (isOutgrown(state, from, message)) leaveSource(turn);
-  else fetch(turn, from);
+  if (isOutgrown(state, from, message)) leaveSource(ctx);
+  else fetch(ctx, from);
 }
 
-function fetch(turn: Turn, source: NodeId): void {
-  const { state } = turn;
-  send(turn, source, { kind: 'fetch', after: lastOf(state), commit: state.commit, runs: runsOf(state) });
+function fetch(ctx: StepContext, source: NodeId): void {
+  const { state } = ctx;
+  send(ctx, source, { kind: 'fetch', after: lastOf(state), commit: state.commit, runs: runsOf(state) });
   state.reconnects = false;
-  setTimer(turn, 'fetch', awaitMs(state) + NETWORK_MS);
+  setTimer(ctx, 'fetch', awaitMs(state) + NETWORK_MS);
 }
 
-function answer(turn: Turn, to: NodeId): void {
-  const { state } = turn;
+function answer(ctx: StepContext, to: NodeId): void {
+  const { state } = ctx;
   const awaiting = state.awaiting[to];
   if (awaiting === undefined) return;
   delete state.awaiting[to];
-  cancelTimer(turn, `await-${to}`);
+  cancelTimer(ctx, `await-${to}`);
   const { after } = awaiting;
   const entries = state.log.slice(after.index, after.index + BATCH_MAX);
   const { commit, primary, source } = state;
-  send(turn, to, { kind: 'batch', after, entries, commit, primary, last: lastOf(state), source });
+  send(ctx, to, { kind: 'batch', after, entries, commit, primary, last: lastOf(state), source });
 }
 
 function hasNews(state: MemberState, other: NodeId): boolean {

@@ -6,8 +6,8 @@ import { comparePlaces, placeOf, type ConfigPlace, type ReplicaSet } from './con
 import { hearPrimary } from './election-timer.ts';
 import type { Message } from './messages.ts';
 import { compare, knownPlace, lastOf, placeAt } from './oplog.ts';
-import { close, setTimer } from '../common/turn.ts';
-import { mark, send, type Turn } from './turn.ts';
+import { close, setTimer } from '../common/step-context.ts';
+import { mark, send, type StepContext } from './step-context.ts';
 import type { MemberState, Peer } from './types.ts';
 
 type Heartbeat = Extract<Message, { kind: 'heartbeat' }>;
@@ -23,90 +23,90 @@ const TIMEOUT_MS = 10_000;
 const ANEW_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
 /** Asks a member how it is: every two seconds after its last answer, or sooner where elections are quick. */
-export function askForNews(turn: Turn, to: NodeId): void {
-  const peer = peerOf(turn.state, to);
+export function askForNews(ctx: StepContext, to: NodeId): void {
+  const peer = peerOf(ctx.state, to);
   if (peer.unanswered === null) {
     peer.unanswered = 0;
-    peer.askedAt = turn.now;
+    peer.askedAt = ctx.now;
   }
-  send(turn, to, { kind: 'heartbeat', primary: turn.state.primary, ...configIn(turn.state) });
-  setTimer(turn, `heartbeat-${to}`, intervalOf(turn.state));
+  send(ctx, to, { kind: 'heartbeat', primary: ctx.state.primary, ...configIn(ctx.state) });
+  setTimer(ctx, `heartbeat-${to}`, intervalOf(ctx.state));
 }
 
 /**
  * Time for the next heartbeat, unless the last one is still under way. It fails after ten seconds, and takes the connection
  * with it. True: whatever else waited for the connection has to be said again.
  */
-export function onHeartbeatTimer(turn: Turn, to: NodeId): boolean {
-  const { state } = turn;
+export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
+  const { state } = ctx;
   const peer = state.peers[to];
   if (peer === undefined) return false;
   const interval = intervalOf(state);
   peer.silence += interval;
   if (peer.unanswered === null) {
-    askForNews(turn, to);
+    askForNews(ctx, to);
     return false;
   }
   const before = peer.unanswered;
   peer.unanswered += interval;
   if (peer.unanswered >= TIMEOUT_MS) {
-    close(turn, to, COMMANDS);
-    lose(turn, to, 'it has not answered for 10 seconds');
-    setTimer(turn, `heartbeat-${to}`, interval);
+    close(ctx, to, COMMANDS);
+    lose(ctx, to, 'it has not answered for 10 seconds');
+    setTimer(ctx, `heartbeat-${to}`, interval);
     return true;
   }
   const isTriedAnew = ANEW_AT_MS.some((at) => before < at && at <= before + interval);
   if (peer.up || !isTriedAnew) {
-    setTimer(turn, `heartbeat-${to}`, interval);
+    setTimer(ctx, `heartbeat-${to}`, interval);
     return false;
   }
-  close(turn, to, COMMANDS);
-  askForNews(turn, to);
+  close(ctx, to, COMMANDS);
+  askForNews(ctx, to);
   return true;
 }
 
 /** The member has closed a connection. A heartbeat that was under way is sent again at once, within its ten seconds. */
-export function onCommandsClosed(turn: Turn, from: NodeId): void {
-  const { peers } = turn.state;
-  if (peers[from] !== undefined && peers[from].unanswered !== null) askForNews(turn, from);
+export function onCommandsClosed(ctx: StepContext, from: NodeId): void {
+  const { peers } = ctx.state;
+  if (peers[from] !== undefined && peers[from].unanswered !== null) askForNews(ctx, from);
 }
 
-export function onHeartbeat(turn: Turn, from: NodeId, message: Heartbeat): void {
-  const { state } = turn;
+export function onHeartbeat(ctx: StepContext, from: NodeId, message: Heartbeat): void {
+  const { state } = ctx;
   const { primary } = message;
-  answer(turn, from, message);
+  answer(ctx, from, message);
   if (message.config !== undefined) peerOf(state, from).config = message.config;
   // It has a newer configuration: to be asked for.
-  if (isNewer(message.config, state)) askForNews(turn, from);
+  if (isNewer(message.config, state)) askForNews(ctx, from);
   // It is back: no need to wait for the next heartbeat to know more.
-  if (!peerOf(state, from).up) askAtOnce(turn, from);
+  if (!peerOf(state, from).up) askAtOnce(ctx, from);
   // Nor to hear of another primary from itself, or that it has begun to write: there is something to pull.
-  if (primary !== null && (primary !== state.primary || isNewHere(state, primary))) askAtOnce(turn, primary);
+  if (primary !== null && (primary !== state.primary || isNewHere(state, primary))) askAtOnce(ctx, primary);
 }
 
 /** Somebody who is no member here asks, or answers: one of the two has a newer configuration, and the other gets it. */
-export function onStranger(turn: Turn, from: NodeId, message: Message): ReplicaSet | null {
-  const { state } = turn;
+export function onStranger(ctx: StepContext, from: NodeId, message: Message): ReplicaSet | null {
+  const { state } = ctx;
   if (message.kind === 'heartbeat-reply') return message.set ?? null;
   if (message.kind !== 'heartbeat') return null;
-  answer(turn, from, message);
+  answer(ctx, from, message);
   if (isNewer(message.config, state))
-    send(turn, from, { kind: 'heartbeat', primary: null, ...configIn(state) });
+    send(ctx, from, { kind: 'heartbeat', primary: null, ...configIn(state) });
   return null;
 }
 
-export function onHeartbeatReply(turn: Turn, from: NodeId, message: HeartbeatReply): void {
-  const { state } = turn;
-  takeNews(turn, from, message);
-  setTimer(turn, `heartbeat-${from}`, intervalOf(state));
-  if (message.role === 'primary' && message.term === state.term) hearPrimary(turn, from);
+export function onHeartbeatReply(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
+  const { state } = ctx;
+  takeNews(ctx, from, message);
+  setTimer(ctx, `heartbeat-${from}`, intervalOf(state));
+  if (message.role === 'primary' && message.term === state.term) hearPrimary(ctx, from);
   else if (state.primary === from) state.primary = null;
-  learnCommit(turn, message.commit);
+  learnCommit(ctx, message.commit);
 }
 
 /** The member's process died, or it has not answered for too long. */
-export function lose(turn: Turn, node: NodeId, why: string): void {
-  const { state } = turn;
+export function lose(ctx: StepContext, node: NodeId, why: string): void {
+  const { state } = ctx;
   const peer = state.peers[node];
   if (peer === undefined) return;
   peer.unanswered = null;
@@ -114,15 +114,15 @@ export function lose(turn: Turn, node: NodeId, why: string): void {
   if (state.primary === node) state.primary = null;
   if (!peer.up) return;
   peer.up = false;
-  mark(turn, 'suspect', `${state.self} takes ${node} for down: ${why}`);
+  mark(ctx, 'suspect', `${state.self} takes ${node} for down: ${why}`);
 }
 
-function answer(turn: Turn, to: NodeId, { config }: Heartbeat): void {
-  const { state } = turn;
+function answer(ctx: StepContext, to: NodeId, { config }: Heartbeat): void {
+  const { state } = ctx;
   const { set } = state;
   // A member that tells of no configuration has the first one.
   const lacks = set.place !== undefined && (config === undefined || comparePlaces(config, set.place) < 0);
-  send(turn, to, {
+  send(ctx, to, {
     kind: 'heartbeat-reply',
     role: state.role,
     last: lastOf(state),
@@ -145,19 +145,19 @@ function isNewer(config: ConfigPlace | undefined, state: MemberState): boolean {
   return config !== undefined && comparePlaces(config, placeOf(state)) > 0;
 }
 
-function askAtOnce(turn: Turn, node: NodeId): void {
-  if (turn.state.peers[node]?.unanswered === null) askForNews(turn, node);
+function askAtOnce(ctx: StepContext, node: NodeId): void {
+  if (ctx.state.peers[node]?.unanswered === null) askForNews(ctx, node);
 }
 
-function takeNews(turn: Turn, from: NodeId, message: HeartbeatReply): void {
-  const { state } = turn;
+function takeNews(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
+  const { state } = ctx;
   const peer = peerOf(state, from);
   if (peer.unanswered !== null) {
     // The clock may have been set in between.
-    const roundTrip = Math.max(0, turn.now - peer.askedAt);
+    const roundTrip = Math.max(0, ctx.now - peer.askedAt);
     peer.ping = peer.ping === null ? roundTrip : Math.floor((4 * peer.ping + roundTrip) / 5);
   }
-  if (!peer.up && peer.role !== null) mark(turn, 'trust', `${state.self} hears ${from} again`);
+  if (!peer.up && peer.role !== null) mark(ctx, 'trust', `${state.self} hears ${from} again`);
   peer.up = true;
   peer.updated = true;
   peer.unanswered = null;
@@ -168,7 +168,7 @@ function takeNews(turn: Turn, from: NodeId, message: HeartbeatReply): void {
   if (message.role === 'rollback' || compare(message.last, peer.at) > 0) {
     peer.at = message.last;
     // It counts for a primary. Others report what they hear from those who pull through them.
-    if (state.role === 'primary') turn.moved = true;
+    if (state.role === 'primary') ctx.moved = true;
   }
   delete state.avoided[from];
 }

@@ -1,36 +1,36 @@
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Reply, ServerType } from './requests.ts';
-import { cancelTimer, reply, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 
 /** maxAwaitTimeMS of a driver's `hello`: its heartbeatFrequencyMS. */
 const AWAIT_MS = 10_000;
 
 /** A driver asks who this member is. One that knows the newest waits until that changes, or for ten seconds. */
-export function onHello(turn: Turn, from: NodeId, id: number, known: string | null): void {
-  const { state } = turn;
+export function onHello(ctx: StepContext, from: NodeId, id: number, known: string | null): void {
+  const { state } = ctx;
   if (known !== versionOf(state)) {
-    reply(turn, from, id, describeSelf(state));
+    reply(ctx, from, id, describeSelf(state));
     return;
   }
   state.hellos[from] = { id };
-  setTimer(turn, `hello-${from}`, AWAIT_MS);
+  setTimer(ctx, `hello-${from}`, AWAIT_MS);
 }
 
-export function onHelloTimer(turn: Turn, from: NodeId): void {
-  answer(turn, from);
+export function onHelloTimer(ctx: StepContext, from: NodeId): void {
+  answer(ctx, from);
 }
 
 /** Tells the drivers that wait when what they would be told has changed in this turn. */
-export function announce(turn: Turn, before: string): void {
-  const { state } = turn;
+export function announce(ctx: StepContext, before: string): void {
+  const { state } = ctx;
   if (standing(state) === before) return;
   state.version++;
   for (const from of keysOf(state.hellos)) {
-    cancelTimer(turn, `hello-${from}`);
-    answer(turn, from);
+    cancelTimer(ctx, `hello-${from}`);
+    answer(ctx, from);
   }
 }
 
@@ -40,12 +40,12 @@ export function standing(state: MemberState): string {
   return `${typeOf(state)} ${state.primary ?? ''} ${state.writable ? state.term : ''} ${version}`;
 }
 
-function answer(turn: Turn, to: NodeId): void {
-  const { state } = turn;
+function answer(ctx: StepContext, to: NodeId): void {
+  const { state } = ctx;
   const waiter = state.hellos[to];
   if (waiter === undefined) return;
   delete state.hellos[to];
-  reply(turn, to, waiter.id, describeSelf(state));
+  reply(ctx, to, waiter.id, describeSelf(state));
 }
 
 function describeSelf(state: MemberState): Reply {

@@ -1,7 +1,7 @@
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Data, Document, MemberState } from './types.ts';
 import type { Change, OplogEntry, OpTime, Statement } from './entries.ts';
 
@@ -38,20 +38,20 @@ export function knownPlace(state: MemberState, node: NodeId): OpTime {
 }
 
 /** A primary writes an entry. */
-export function append(turn: Turn, change: Change | null, statement: Statement | null): OpTime {
-  const { state } = turn;
+export function append(ctx: StepContext, change: Change | null, statement: Statement | null): OpTime {
+  const { state } = ctx;
   const entry = { term: state.term, index: state.log.length + 1, change, statement };
-  keep(turn, entry);
+  keep(ctx, entry);
   return entry;
 }
 
 /** Takes over what follows in a source's oplog. */
-export function keep(turn: Turn, entry: OplogEntry): void {
-  const { state } = turn;
+export function keep(ctx: StepContext, entry: OplogEntry): void {
+  const { state } = ctx;
   state.log.push(freeze(entry));
   apply(state.data, entry);
-  save(turn);
-  turn.grown = true;
+  save(ctx);
+  ctx.grown = true;
 }
 
 /** Carries out an entry. Deterministic, and the same when it comes again: it says what a document became. */

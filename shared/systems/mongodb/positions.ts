@@ -2,8 +2,8 @@ import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { REPORTING } from './connections.ts';
 import { compare, lastOf } from './oplog.ts';
-import { close, setTimer } from '../common/turn.ts';
-import { send, type Turn } from './turn.ts';
+import { close, setTimer } from '../common/step-context.ts';
+import { send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import type { OpTime } from './entries.ts';
 
@@ -16,8 +16,8 @@ const TIMEOUT_MS = 30_000;
  * at a time: while a source that was cut off does not answer, the next one learns of this member by heartbeats alone
  * (sync_source_feedback.cpp).
  */
-export function reportPositions(turn: Turn): void {
-  const { state } = turn;
+export function reportPositions(ctx: StepContext): void {
+  const { state } = ctx;
   const { source, report } = state;
   if (report !== null) {
     report.isOld = true;
@@ -30,31 +30,31 @@ export function reportPositions(turn: Turn): void {
     if (peer !== undefined && peer.at.index > 0 && !isStale(state, other)) positions[other] = peer.at;
   }
   state.report = { to: source, isOld: false };
-  send(turn, source, { kind: 'positions', positions });
-  setTimer(turn, 'report', TIMEOUT_MS);
+  send(ctx, source, { kind: 'positions', positions });
+  setTimer(ctx, 'report', TIMEOUT_MS);
 }
 
 /** The report has come, or never will: its connection has ended. */
-export function onReported(turn: Turn, from: NodeId): void {
-  const { state } = turn;
+export function onReported(ctx: StepContext, from: NodeId): void {
+  const { state } = ctx;
   const { report } = state;
   if (report?.to !== from) return;
   state.report = null;
-  if (report.isOld) reportPositions(turn);
-  else setTimer(turn, 'report', Math.floor(state.knobs.electionTimeoutMillis / 2));
+  if (report.isOld) reportPositions(ctx);
+  else setTimer(ctx, 'report', Math.floor(state.knobs.electionTimeoutMillis / 2));
 }
 
 /** Time to say it again, or to give up the report that is under way. */
-export function onReportTimer(turn: Turn): void {
-  const { state } = turn;
-  if (state.report !== null) close(turn, state.report.to, REPORTING);
+export function onReportTimer(ctx: StepContext): void {
+  const { state } = ctx;
+  if (state.report !== null) close(ctx, state.report.to, REPORTING);
   state.report = null;
-  reportPositions(turn);
+  reportPositions(ctx);
 }
 
-export function onPositions(turn: Turn, from: NodeId, positions: Readonly<Table<OpTime>>): void {
-  const { state } = turn;
-  send(turn, from, { kind: 'positions-reply' });
+export function onPositions(ctx: StepContext, from: NodeId, positions: Readonly<Table<OpTime>>): void {
+  const { state } = ctx;
+  send(ctx, from, { kind: 'positions-reply' });
   for (const node of keysOf(positions)) {
     const place = positions[node];
     const peer = state.peers[node];
@@ -62,7 +62,7 @@ export function onPositions(turn: Turn, from: NodeId, positions: Readonly<Table<
     peer.silence = 0;
     if (compare(place, peer.at) <= 0) continue;
     peer.at = place;
-    turn.moved = true;
+    ctx.moved = true;
   }
 }
 

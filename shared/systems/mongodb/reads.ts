@@ -3,8 +3,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { versionOf } from './hello.ts';
 import { append, compare, lastOf, placeAt } from './oplog.ts';
 import { TIME_LIMIT, type FindRequest, type Reply, type ServerError } from './requests.ts';
-import { cancelTimer, reply, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import type { OpTime } from './entries.ts';
 import { answerWhenReached, isWaiting } from './write-concern.ts';
@@ -36,43 +36,43 @@ const NOT_CAUSAL: ServerError = {
  * cannot be; `linearizable` makes sure by a no-op on a majority that nobody else has become primary. A read of a
  * causally consistent session waits until this member has what the session has seen.
  */
-export function onFind(turn: Turn, from: NodeId, id: number, request: FindRequest): void {
-  const { state } = turn;
+export function onFind(ctx: StepContext, from: NodeId, id: number, request: FindRequest): void {
+  const { state } = ctx;
   if (isWaiting(state, from, id) || isReading(state, from, id)) return;
   const error = refuse(state, request);
-  if (error !== null) reply(turn, from, id, { kind: 'error', error, version: versionOf(state) });
+  if (error !== null) reply(ctx, from, id, { kind: 'error', error, version: versionOf(state) });
   else if (request.level === 'linearizable') {
-    const at = append(turn, null, null);
+    const at = append(ctx, null, null);
     const waiter = { to: from, id, at, w: 'majority', answer: find(state, request) } as const;
-    answerWhenReached(turn, waiter, request.maxTimeMS);
-  } else if (hasSeen(state, request)) reply(turn, from, id, find(state, request));
+    answerWhenReached(ctx, waiter, request.maxTimeMS);
+  } else if (hasSeen(state, request)) reply(ctx, from, id, find(state, request));
   else {
     const number = ++state.waits;
     state.readers.push({ to: from, id, number, find: request });
-    if (request.maxTimeMS > 0) setTimer(turn, `wait-${number}`, request.maxTimeMS);
+    if (request.maxTimeMS > 0) setTimer(ctx, `wait-${number}`, request.maxTimeMS);
   }
 }
 
 /** This member has more, or knows more to be committed: who waited for that reads now. */
-export function checkReaders(turn: Turn): void {
-  const { state } = turn;
+export function checkReaders(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.readers.length === 0) return;
   const ready = state.readers.filter(({ find: request }) => hasSeen(state, request));
   state.readers = state.readers.filter((reader) => !ready.includes(reader));
   for (const { to, id, number, find: request } of ready) {
-    cancelTimer(turn, `wait-${number}`);
+    cancelTimer(ctx, `wait-${number}`);
     const error = refuse(state, request);
-    reply(turn, to, id, error === null ? find(state, request) : { kind: 'error', error });
+    reply(ctx, to, id, error === null ? find(state, request) : { kind: 'error', error });
   }
 }
 
 /** The time of a read is up. */
-export function onReadTimer(turn: Turn, number: number): void {
-  const { state } = turn;
+export function onReadTimer(ctx: StepContext, number: number): void {
+  const { state } = ctx;
   const reader = state.readers.find((candidate) => candidate.number === number);
   if (reader === undefined) return;
   state.readers = state.readers.filter((candidate) => candidate !== reader);
-  reply(turn, reader.to, reader.id, { kind: 'error', error: TIME_LIMIT });
+  reply(ctx, reader.to, reader.id, { kind: 'error', error: TIME_LIMIT });
 }
 
 function refuse(

@@ -11,8 +11,8 @@ import {
 import { install } from './install.ts';
 import { compare, knownPlace, placeAt } from './oplog.ts';
 import type { MemberChange, Request, ServerError } from './requests.ts';
-import { reply } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState, ProposedSet } from './types.ts';
 
 /**
@@ -22,80 +22,80 @@ import type { MemberState, ProposedSet } from './types.ts';
  * Reconfig"; Schultz et al., "Design and Analysis of a Logless Dynamic Reconfiguration Protocol", 2021).
  */
 export function onReconfig(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   id: number,
   { change }: Request & { kind: 'reconfig' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const waiters = [...(state.reconfigs ?? []), ...(state.proposed ?? [])];
   if (waiters.some((waiter) => waiter.to === from && waiter.id === id)) return;
   const error = refuseAtOnce(state, change);
   if (error === null) (state.proposed ??= []).push({ to: from, id, change, set: nextSet(state, change) });
-  else reply(turn, from, id, { kind: 'error', error: { ...error, retryable: false } });
+  else reply(ctx, from, id, { kind: 'error', error: { ...error, retryable: false } });
 }
 
 /** The primary's work on its configuration when anything has changed: called at the end of every turn. */
-export function advanceReconfig(turn: Turn): void {
-  const { state } = turn;
+export function advanceReconfig(ctx: StepContext): void {
+  const { state } = ctx;
   const { set } = state;
   if (state.role !== 'primary' || (set.place === undefined && state.proposed === undefined)) return;
   // A new primary makes the configuration one of its own term: an older primary's is then older whatever its version.
   if (set.place !== undefined && set.place.term < state.term) {
-    install(turn, { ...set, place: { ...set.place, term: state.term } });
+    install(ctx, { ...set, place: { ...set.place, term: state.term } });
   }
   if (!state.writable || !isCommitted(state)) return;
   for (const { to, id } of state.reconfigs ?? []) {
-    reply(turn, to, id, { kind: 'reconfigured', members: state.set.members });
+    reply(ctx, to, id, { kind: 'reconfigured', members: state.set.members });
   }
   delete state.reconfigs;
-  admit(turn);
+  admit(ctx);
   const [next, ...others] = state.proposed ?? [];
   if (next === undefined || !isCommitted(state)) return;
   if (others.length === 0) delete state.proposed;
   else state.proposed = others;
-  carryOut(turn, next);
-  advanceReconfig(turn);
+  carryOut(ctx, next);
+  advanceReconfig(ctx);
 }
 
 /** The configuration before is committed: the new one is examined, and installed. */
-function carryOut(turn: Turn, { to, id, change, set }: ProposedSet): void {
-  const { state } = turn;
+function carryOut(ctx: StepContext, { to, id, change, set }: ProposedSet): void {
+  const { state } = ctx;
   const error = refuseSet(change, set) ?? refuseOld(state, set) ?? refuseQuorum(state, set);
   if (error !== null) {
-    reply(turn, to, id, { kind: 'error', error: { ...error, retryable: false } });
+    reply(ctx, to, id, { kind: 'error', error: { ...error, retryable: false } });
     return;
   }
-  install(turn, set);
+  install(ctx, set);
   (state.reconfigs ??= []).push({ to, id });
 }
 
 /**
  * This member is no longer primary: nobody can say what becomes of the configuration. Changes that waited are not done.
  */
-export function failReconfigs(turn: Turn): void {
-  const { state } = turn;
+export function failReconfigs(ctx: StepContext): void {
+  const { state } = ctx;
   const because = `Current config with ${describeConfig(placeOf(state))} has not yet propagated to a majority of nodes :: caused by :: Primary stepped down while waiting for replication`;
   const rejected = `New config is rejected :: caused by :: ${because}`;
   for (const { to, id } of state.proposed ?? []) {
-    reply(turn, to, id, { kind: 'error', error: { code: 10107, message: rejected, retryable: false } });
+    reply(ctx, to, id, { kind: 'error', error: { code: 10107, message: rejected, retryable: false } });
   }
   delete state.proposed;
   const message = `Reconfig finished but failed to propagate to a majority :: caused by :: ${because}`;
   for (const { to, id } of state.reconfigs ?? []) {
-    reply(turn, to, id, { kind: 'error', error: { code: 189, message, retryable: false, doubtful: true } });
+    reply(ctx, to, id, { kind: 'error', error: { code: 189, message, retryable: false, doubtful: true } });
   }
   delete state.reconfigs;
 }
 
 /** A member that has copied everything may vote: the primary takes the mark `newlyAdded` from it by itself. */
-function admit(turn: Turn): void {
-  const { set, peers, term } = turn.state;
+function admit(ctx: StepContext): void {
+  const { set, peers, term } = ctx.state;
   const ready = set.newlyAdded?.find((node) => peers[node]?.role === 'secondary');
   if (ready === undefined) return;
   const newlyAdded = (set.newlyAdded ?? []).filter((node) => node !== ready);
-  const place = { term, version: placeOf(turn.state).version + 1 };
-  install(turn, changeSet(set, place, set.members, [...set.voters, ready], newlyAdded));
+  const place = { term, version: placeOf(ctx.state).version + 1 };
+  install(ctx, changeSet(set, place, set.members, [...set.voters, ready], newlyAdded));
 }
 
 function nextSet(state: MemberState, change: MemberChange): ReplicaSet {

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { checkCatchUp, endCatchUp, onNoopTimer } from './catch-up.ts';
 import { recount } from './commit.ts';
 import { priorityOf } from './config.ts';
@@ -38,8 +38,8 @@ import { advanceReconfig, onReconfig } from './reconfig.ts';
 import type { Request } from './requests.ts';
 import { onDiverged, Unrecoverable } from './rollback.ts';
 import { init } from './state.ts';
-import { giveUp, setTimer, take, type Handlers } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { giveUp, setTimer, take, type Handlers } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState, MongoDb, MongoTimer } from './types.ts';
 import { checkWaiters, onWaitTimer } from './write-concern.ts';
 import { onWrite } from './writes.ts';
@@ -73,7 +73,7 @@ export const replicaSet: Protocol<MongoDb> = {
   describeState,
 };
 
-const handlers: Handlers<MongoDb, Turn> = {
+const handlers: Handlers<MongoDb, StepContext> = {
   start: onStart,
   message: onMessage,
   timer: onTimer,
@@ -82,58 +82,58 @@ const handlers: Handlers<MongoDb, Turn> = {
   closed: onClosed,
 };
 
-function step(state: MemberState, input: Input<MongoDb>, ambient: Ambient): Effects<MongoDb> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): Effects<MongoDb> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
     grown: false,
     moved: false,
   };
-  if (state.role === 'outside') return turn;
+  if (state.role === 'outside') return ctx;
   const before = standing(state);
   try {
-    take(turn, input, handlers);
-    advance(turn);
+    take(ctx, input, handlers);
+    advance(ctx);
   } catch (error) {
-    if (error instanceof Unrecoverable) return giveUp(turn, error.message);
+    if (error instanceof Unrecoverable) return giveUp(ctx, error.message);
     throw error;
   }
-  announce(turn, before);
-  return turn;
+  announce(ctx, before);
+  return ctx;
 }
 
 /** Draws the consequences of what the turn has changed, in the order in which one thing leads to the next. */
-function advance(turn: Turn): void {
-  const { state } = turn;
-  checkMajority(turn);
-  checkCatchUp(turn);
-  considerTakeover(turn);
-  if (turn.moved || turn.grown) recount(turn);
-  keepPulling(turn);
-  if (turn.moved) reportPositions(turn);
-  if (turn.grown) {
-    answerAwaiting(turn);
-    checkReaders(turn);
+function advance(ctx: StepContext): void {
+  const { state } = ctx;
+  checkMajority(ctx);
+  checkCatchUp(ctx);
+  considerTakeover(ctx);
+  if (ctx.moved || ctx.grown) recount(ctx);
+  keepPulling(ctx);
+  if (ctx.moved) reportPositions(ctx);
+  if (ctx.grown) {
+    answerAwaiting(ctx);
+    checkReaders(ctx);
   }
-  if (state.role === 'primary' && (turn.moved || turn.grown)) checkWaiters(turn);
-  advanceReconfig(turn);
+  if (state.role === 'primary' && (ctx.moved || ctx.grown)) checkWaiters(ctx);
+  advanceReconfig(ctx);
 }
 
 /**
  * A set of one elects itself at once; others wait for news of a primary first. A new set has none to wait for:
  * there whoever made it asks to be elected as soon as it has heard the others.
  */
-function onStart(turn: Turn): void {
-  const { state } = turn;
-  for (const other of state.others) askForNews(turn, other);
+function onStart(ctx: StepContext): void {
+  const { state } = ctx;
+  for (const other of state.others) askForNews(ctx, other);
   if (state.role === 'removed') return;
-  if (state.role === 'startup') beginInitialSync(turn);
-  if (state.others.length === 0) onElectionTimer(turn);
-  else resetElectionTimer(turn);
-  if (isInitiator(state)) setTimer(turn, 'election', INITIATE_MS);
+  if (state.role === 'startup') beginInitialSync(ctx);
+  if (state.others.length === 0) onElectionTimer(ctx);
+  else resetElectionTimer(ctx);
+  if (isInitiator(state)) setTimer(ctx, 'election', INITIATE_MS);
 }
 
 function isInitiator({ self, set, knobs, incarnation, others }: MemberState): boolean {
@@ -141,114 +141,114 @@ function isInitiator({ self, set, knobs, incarnation, others }: MemberState): bo
   return incarnation === 1 && self === first && others.length > 0;
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  if (turn.state.peers[from] === undefined) {
-    const set = onStranger(turn, from, message);
-    if (set !== null) installNewer(turn, set);
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  if (ctx.state.peers[from] === undefined) {
+    const set = onStranger(ctx, from, message);
+    if (set !== null) installNewer(ctx, set);
     return;
   }
-  meetTerm(turn, from, message.term);
+  meetTerm(ctx, from, message.term);
   switch (message.kind) {
     case 'heartbeat':
-      onHeartbeat(turn, from, message);
+      onHeartbeat(ctx, from, message);
       return;
     case 'heartbeat-reply':
-      if (message.set !== undefined) installNewer(turn, message.set);
-      if (turn.state.peers[from] === undefined) return;
-      onHeartbeatReply(turn, from, message);
+      if (message.set !== undefined) installNewer(ctx, message.set);
+      if (ctx.state.peers[from] === undefined) return;
+      onHeartbeatReply(ctx, from, message);
       return;
     case 'request-votes':
-      onRequestVotes(turn, from, message);
+      onRequestVotes(ctx, from, message);
       return;
     case 'vote':
-      onVote(turn, from, message);
+      onVote(ctx, from, message);
       return;
     case 'fetch':
-      onFetch(turn, from, message);
+      onFetch(ctx, from, message);
       return;
     case 'batch':
-      onBatch(turn, from, message);
+      onBatch(ctx, from, message);
       return;
     case 'no-source':
-      onNoSource(turn, from);
+      onNoSource(ctx, from);
       return;
     case 'diverged':
-      onDiverged(turn, from, message.common);
+      onDiverged(ctx, from, message.common);
       return;
     case 'positions':
-      onPositions(turn, from, message.positions);
+      onPositions(ctx, from, message.positions);
       return;
     case 'positions-reply':
-      onReported(turn, from);
+      onReported(ctx, from);
       return;
     default:
       unreachable(message);
   }
 }
 
-function onTimer(turn: Turn, timer: MongoTimer): void {
+function onTimer(ctx: StepContext, timer: MongoTimer): void {
   switch (timer) {
     case 'election':
-      onElectionTimer(turn);
+      onElectionTimer(ctx);
       return;
     case 'takeover':
-      onTakeoverTimer(turn);
+      onTakeoverTimer(ctx);
       return;
     case 'catch-up':
-      endCatchUp(turn);
+      endCatchUp(ctx);
       return;
     case 'fetch':
-      onFetchTimer(turn);
+      onFetchTimer(ctx);
       return;
     case 'look':
       // The turn ends with a look for a source.
-      turn.state.looksLater = false;
+      ctx.state.looksLater = false;
       return;
     case 'report':
-      onReportTimer(turn);
+      onReportTimer(ctx);
       return;
     case 'noop':
-      onNoopTimer(turn);
+      onNoopTimer(ctx);
       return;
     default:
-      onNumberedTimer(turn, timer);
+      onNumberedTimer(ctx, timer);
   }
 }
 
 /** Timers of which there is one for each member, driver or waiting client. */
-function onNumberedTimer(turn: Turn, timer: string): void {
+function onNumberedTimer(ctx: StepContext, timer: string): void {
   const at = timer.indexOf('-');
   const name = timer.slice(at + 1);
   switch (timer.slice(0, at)) {
     case 'heartbeat':
-      if (onHeartbeatTimer(turn, name)) askForVote(turn, name);
+      if (onHeartbeatTimer(ctx, name)) askForVote(ctx, name);
       break;
     case 'await':
-      onAwaitTimer(turn, name);
+      onAwaitTimer(ctx, name);
       break;
     case 'hello':
-      onHelloTimer(turn, name);
+      onHelloTimer(ctx, name);
       break;
     case 'wait':
-      onWaitTimer(turn, Number(name));
-      onReadTimer(turn, Number(name));
+      onWaitTimer(ctx, Number(name));
+      onReadTimer(ctx, Number(name));
       break;
   }
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: Request): void {
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   switch (request.kind) {
     case 'hello':
-      onHello(turn, from, id, request.known);
+      onHello(ctx, from, id, request.known);
       return;
     case 'find':
-      onFind(turn, from, id, request);
+      onFind(ctx, from, id, request);
       return;
     case 'write':
-      onWrite(turn, from, id, request);
+      onWrite(ctx, from, id, request);
       return;
     case 'reconfig':
-      onReconfig(turn, from, id, request);
+      onReconfig(ctx, from, id, request);
       return;
     default:
       unreachable(request);

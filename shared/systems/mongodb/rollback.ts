@@ -3,8 +3,8 @@ import type { NodeId, Stored } from '../../sim/operation.ts';
 import { endCatchUp } from './catch-up.ts';
 import { closeCursors } from './fetch.ts';
 import { dataUpTo } from './oplog.ts';
-import { save } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { avoidSource, leaveSource } from './sync-source.ts';
 import type { RollbackFile } from './types.ts';
 import type { OplogEntry } from './entries.ts';
@@ -19,16 +19,16 @@ export class Unrecoverable extends Error {
  * The source has another history: what this member has beyond the common point no majority has, acknowledged or
  * not. It is taken back, and the documents go to a file for somebody to look at.
  */
-export function onDiverged(turn: Turn, from: NodeId, common: number): void {
-  const { state } = turn;
+export function onDiverged(ctx: StepContext, from: NodeId, common: number): void {
+  const { state } = ctx;
   if (from !== state.source) return;
   if (state.role === 'primary') {
     // Entries that a primary lacks it can do without; it does not roll back.
-    endCatchUp(turn);
+    endCatchUp(ctx);
     return;
   }
   if (common >= state.log.length) {
-    avoidSource(turn);
+    avoidSource(ctx);
     return;
   }
   if (common < state.commit) {
@@ -37,23 +37,23 @@ export function onDiverged(turn: Turn, from: NodeId, common: number): void {
     );
   }
   state.role = 'rollback';
-  closeCursors(turn);
-  takeBack(turn, common);
-  leaveSource(turn);
+  closeCursors(ctx);
+  takeBack(ctx, common);
+  leaveSource(ctx);
 }
 
-function takeBack(turn: Turn, common: number): void {
-  const { state } = turn;
+function takeBack(ctx: StepContext, common: number): void {
+  const { state } = ctx;
   const dropped = state.log.splice(common);
   const documents = documentsOf(state.data.documents, dropped);
   const name = `rollback/removed.${state.rollbackFiles.length + 1}.bson`;
   if (documents.length > 0) state.rollbackFiles = [...state.rollbackFiles, { name, documents }];
   state.data = dataUpTo(state.log, common);
-  save(turn);
+  save(ctx);
   const writes = dropped.filter(({ change }) => change !== null).length;
   if (writes === 0) {
     mark(
-      turn,
+      ctx,
       'truncate',
       `${state.self} drops ${dropped.length} entries without writes that no majority had`,
     );
@@ -62,7 +62,7 @@ function takeBack(turn: Turn, common: number): void {
   const kept = documents.map(({ key, value }) => `${key}=${describeValue(value)}`).join(', ');
   const file = documents.length === 0 ? '' : `; ${name} keeps ${kept}`;
   mark(
-    turn,
+    ctx,
     'rollback',
     `${state.self} rolls back ${writes} ${writes === 1 ? 'write' : 'writes'} that no majority had${file}`,
   );

@@ -2,8 +2,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { PULLING } from './connections.ts';
 import type { BatchMessage } from './messages.ts';
 import { compare, lastOf } from './oplog.ts';
-import { cancelTimer, close } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, close } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 
 /**
@@ -20,20 +20,20 @@ export function bestSource(state: MemberState): NodeId | null {
 }
 
 /** Stops pulling: cursor and connection are closed. */
-export function leaveSource(turn: Turn): void {
-  const { state } = turn;
+export function leaveSource(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.source === null) return;
-  close(turn, state.source, PULLING);
+  close(ctx, state.source, PULLING);
   state.source = null;
-  cancelTimer(turn, 'fetch');
+  cancelTimer(ctx, 'fetch');
 }
 
 /** Stops pulling from a source that was of no use: it is not chosen again before its next heartbeat. */
-export function avoidSource(turn: Turn): void {
-  const { state } = turn;
+export function avoidSource(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.source === null) return;
   state.avoided[state.source] = true;
-  leaveSource(turn);
+  leaveSource(ctx);
 }
 
 /** True if the words of a source show that another would be better. */

@@ -1,8 +1,8 @@
 import { countWithData } from './config.ts';
 import { knownPlace } from './oplog.ts';
 import { TIME_LIMIT, type ServerError } from './requests.ts';
-import { cancelTimer, reply, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { MemberState, Waiter } from './types.ts';
 import type { OpTime } from './entries.ts';
 
@@ -15,16 +15,16 @@ const STEPPED_DOWN: ServerError = {
 };
 
 /** Answers a client once enough members have an entry, or its time is up. `limit`: milliseconds, 0 for none. */
-export function answerWhenReached(turn: Turn, waiter: Omit<Waiter, 'number'>, limit: number): void {
-  const { state } = turn;
+export function answerWhenReached(ctx: StepContext, waiter: Omit<Waiter, 'number'>, limit: number): void {
+  const { state } = ctx;
   if (typeof waiter.w === 'number' && waiter.w > countWithData(state.set)) {
-    reply(turn, waiter.to, waiter.id, withError(waiter.answer, UNSATISFIABLE));
+    reply(ctx, waiter.to, waiter.id, withError(waiter.answer, UNSATISFIABLE));
   } else if (isReached(state, waiter)) {
-    reply(turn, waiter.to, waiter.id, waiter.answer);
+    reply(ctx, waiter.to, waiter.id, waiter.answer);
   } else {
     const number = ++state.waits;
     state.waiters.push({ ...waiter, number });
-    if (limit > 0) setTimer(turn, `wait-${number}`, limit);
+    if (limit > 0) setTimer(ctx, `wait-${number}`, limit);
   }
 }
 
@@ -36,36 +36,36 @@ export function isWaiting({ waiters }: MemberState, to: string, id: number): boo
 }
 
 /** There is news of how far members are. */
-export function checkWaiters(turn: Turn): void {
-  const { state } = turn;
+export function checkWaiters(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.waiters.length === 0) return;
   const reached = state.waiters.filter((waiter) => isReached(state, waiter));
   if (reached.length === 0) return;
   state.waiters = state.waiters.filter((waiter) => !reached.includes(waiter));
   for (const waiter of reached) {
-    cancelTimer(turn, `wait-${waiter.number}`);
-    reply(turn, waiter.to, waiter.id, waiter.answer);
+    cancelTimer(ctx, `wait-${waiter.number}`);
+    reply(ctx, waiter.to, waiter.id, waiter.answer);
   }
 }
 
 /** The time of a client is up. Its write stays, and may well be committed later. */
-export function onWaitTimer(turn: Turn, number: number): void {
-  const { state } = turn;
+export function onWaitTimer(ctx: StepContext, number: number): void {
+  const { state } = ctx;
   const waiter = state.waiters.find((candidate) => candidate.number === number);
   if (waiter === undefined) return;
   state.waiters = state.waiters.filter((candidate) => candidate !== waiter);
   const error = waiter.answer.kind === 'found' ? TIME_LIMIT : TIMED_OUT;
-  reply(turn, waiter.to, waiter.id, withError(waiter.answer, error));
+  reply(ctx, waiter.to, waiter.id, withError(waiter.answer, error));
 }
 
 /** This member is no longer primary: nobody can say what becomes of the writes. */
-export function failWaiters(turn: Turn): void {
-  const { state } = turn;
+export function failWaiters(ctx: StepContext): void {
+  const { state } = ctx;
   const { waiters } = state;
   state.waiters = [];
   for (const waiter of waiters) {
-    cancelTimer(turn, `wait-${waiter.number}`);
-    reply(turn, waiter.to, waiter.id, withError(waiter.answer, STEPPED_DOWN));
+    cancelTimer(ctx, `wait-${waiter.number}`);
+    reply(ctx, waiter.to, waiter.id, withError(waiter.answer, STEPPED_DOWN));
   }
 }
 

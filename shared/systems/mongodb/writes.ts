@@ -4,8 +4,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { versionOf } from './hello.ts';
 import { append, lastOf } from './oplog.ts';
 import type { Request, ServerError, WriteConcern } from './requests.ts';
-import { reply } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Change, OpTime, Written } from './entries.ts';
 import { evaluate } from './update.ts';
 import { answerWhenReached, isWaiting } from './write-concern.ts';
@@ -19,36 +19,36 @@ const NOT_PRIMARY: ServerError = { code: 10107, message: 'not primary', retryabl
  * that w: 1 saves. A retry that carries the number of a write already done is told its result, and waits until as many
  * members have all that there is by now (ReplClientInfo::setLastOpToSystemLastOpTime).
  */
-export function onWrite(turn: Turn, from: NodeId, id: number, request: WriteRequest): void {
-  const { state } = turn;
+export function onWrite(ctx: StepContext, from: NodeId, id: number, request: WriteRequest): void {
+  const { state } = ctx;
   if (isWaiting(state, from, id)) return;
   if (!state.writable) {
-    reply(turn, from, id, { kind: 'error', error: NOT_PRIMARY, version: versionOf(state) });
+    reply(ctx, from, id, { kind: 'error', error: NOT_PRIMARY, version: versionOf(state) });
     return;
   }
   const done = lookUp(state.data.sessions, request.session);
   if (done !== undefined && done.number >= request.number) {
     // An echo of an older write of the session reaches nobody who waits for it.
     if (done.number === request.number) {
-      acknowledge(turn, from, id, lastOf(state), done.result, request.concern);
+      acknowledge(ctx, from, id, lastOf(state), done.result, request.concern);
     }
     return;
   }
   const outcome = evaluate(lookUp(state.data.documents, request.key), request);
   switch (outcome.kind) {
     case 'error':
-      reply(turn, from, id, { kind: 'error', error: outcome.error });
+      reply(ctx, from, id, { kind: 'error', error: outcome.error });
       return;
     case 'unchanged':
       // It may rest on what is not committed yet, so it waits for that.
-      acknowledge(turn, from, id, lastOf(state), outcome.result, request.concern);
+      acknowledge(ctx, from, id, lastOf(state), outcome.result, request.concern);
       return;
     case 'changed':
       acknowledge(
-        turn,
+        ctx,
         from,
         id,
-        write(turn, request, outcome.after, outcome.result),
+        write(ctx, request, outcome.after, outcome.result),
         outcome.result,
         request.concern,
       );
@@ -58,13 +58,13 @@ export function onWrite(turn: Turn, from: NodeId, id: number, request: WriteRequ
   }
 }
 
-function write(turn: Turn, request: WriteRequest, after: Change['after'], result: Written): OpTime {
+function write(ctx: StepContext, request: WriteRequest, after: Change['after'], result: Written): OpTime {
   const { key, session, number } = request;
-  return append(turn, { key, after }, { session, number, result });
+  return append(ctx, { key, after }, { session, number, result });
 }
 
 function acknowledge(
-  turn: Turn,
+  ctx: StepContext,
   to: NodeId,
   id: number,
   at: OpTime,
@@ -72,5 +72,5 @@ function acknowledge(
   { w, wtimeout }: WriteConcern,
 ): void {
   const answer = { kind: 'written', result, concern: null, operationTime: at } as const;
-  answerWhenReached(turn, { to, id, at, w, answer }, wtimeout);
+  answerWhenReached(ctx, { to, id, at, w, answer }, wtimeout);
 }

@@ -9,14 +9,25 @@ import { keysIn, rangesIn, spansOf, spanText } from './owners.ts';
 import { follow } from './replication.ts';
 import type { ClusterNodes, ClusterRequest, Reply } from './requests.ts';
 import { deleteSlots, setSlot, takeSlots } from './setslot.ts';
-import { hasAddress, isMaster, knows, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
+import {
+  hasAddress,
+  isMaster,
+  knows,
+  memberOf,
+  rangesOwnedBy,
+  reconfigured,
+  type StepContext,
+} from './step-context.ts';
 
 /** The CLUSTER commands by which administrators' tools change a cluster (redis cluster_legacy.c). */
-export function onClusterRequest(turn: Turn, request: Exclude<ClusterRequest, { kind: 'migrate' }>): Reply {
-  const { state } = turn;
+export function onClusterRequest(
+  ctx: StepContext,
+  request: Exclude<ClusterRequest, { kind: 'migrate' }>,
+): Reply {
+  const { state } = ctx;
   switch (request.kind) {
     case 'nodes':
-      return { kind: 'nodes', ...nodesOf(turn) };
+      return { kind: 'nodes', ...nodesOf(ctx) };
     case 'keys':
       return { kind: 'keys', keys: keysIn(state, request.range).slice(0, request.count) };
     case 'count':
@@ -29,24 +40,24 @@ export function onClusterRequest(turn: Turn, request: Exclude<ClusterRequest, { 
       return { kind: 'values', values };
     }
     case 'setslot':
-      return answer(setSlot(turn, request));
+      return answer(setSlot(ctx, request));
     case 'take':
       // With slots it is a cluster, if only of one: that is what a fix makes of a node that was reset meanwhile.
-      becomeMember(turn);
-      takeSlots(turn, request.range);
+      becomeMember(ctx);
+      takeSlots(ctx, request.range);
       return { kind: 'ok' };
     case 'delslots':
-      return answer(deleteSlots(turn, request.range));
+      return answer(deleteSlots(ctx, request.range));
     case 'meet':
-      becomeMember(turn);
-      if (!knows(state, request.node)) startMeeting(turn, request.node);
+      becomeMember(ctx);
+      if (!knows(state, request.node)) startMeeting(ctx, request.node);
       return { kind: 'ok' };
     case 'forget':
-      return answer(forget(turn, request.node));
+      return answer(forget(ctx, request.node));
     case 'replicate':
-      return answer(replicate(turn, request.node));
+      return answer(replicate(ctx, request.node));
     case 'reset':
-      return answer(leave(turn));
+      return answer(leave(ctx));
     default:
       return unreachable(request);
   }
@@ -56,7 +67,7 @@ function answer(error: string | null): Reply {
   return error === null ? { kind: 'ok' } : { kind: 'error', error };
 }
 
-function nodesOf({ state }: Turn): ClusterNodes {
+function nodesOf({ state }: StepContext): ClusterNodes {
   const { durable } = state;
   return {
     lines: state.nodes.map((node) => ({
@@ -74,8 +85,8 @@ function nodesOf({ state }: Turn): ClusterNodes {
 }
 
 /** CLUSTER REPLICATE. Returns the error, or null. */
-function replicate(turn: Turn, master: NodeId): string | null {
-  const { state } = turn;
+function replicate(ctx: StepContext, master: NodeId): string | null {
+  const { state } = ctx;
   const { self } = state;
   if (!knows(state, master)) return `ERR Unknown node ${master}`;
   if (master === self) return "ERR Can't replicate myself";
@@ -83,7 +94,7 @@ function replicate(turn: Turn, master: NodeId): string | null {
   if (isMaster(state, self) && (rangesOwnedBy(state, self).length > 0 || keysOf(state.data).length > 0)) {
     return 'ERR To set a master the node must be empty and without assigned slots.';
   }
-  follow(turn, master);
-  reconfigured(turn);
+  follow(ctx, master);
+  reconfigured(ctx);
   return null;
 }

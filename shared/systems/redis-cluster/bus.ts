@@ -2,38 +2,38 @@ import { below, draw } from '../../base/random.ts';
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { apartIn } from './owners.ts';
-import { send } from '../common/turn.ts';
-import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type Turn } from './turn.ts';
+import { send } from '../common/step-context.ts';
+import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type StepContext } from './step-context.ts';
 import type { BusBody, BusMessage, Claim, Gossip, RedisState } from './types.ts';
 
 /** Tells one node something on the cluster bus. */
-export function tell(turn: Turn, to: NodeId, body: BusBody): void {
-  send(turn, to, { kind: 'bus', head: headOf(turn.state), body });
+export function tell(ctx: StepContext, to: NodeId, body: BusBody): void {
+  send(ctx, to, { kind: 'bus', head: headOf(ctx.state), body });
 }
 
 /** Tells everybody the same. */
-export function broadcast(turn: Turn, body: BusBody): void {
-  const message: BusMessage = { kind: 'bus', head: headOf(turn.state), body };
-  for (const node of turn.state.nodes) if (node !== turn.state.self) send(turn, node, message);
+export function broadcast(ctx: StepContext, body: BusBody): void {
+  const message: BusMessage = { kind: 'bus', head: headOf(ctx.state), body };
+  for (const node of ctx.state.nodes) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
 /** The knowledge of others that pings and pongs carry. */
-export function news(turn: Turn): { gossip: Gossip[]; forgotten?: Table<number> } {
-  const { forgotten } = turn.state;
-  const gossip = gossipOf(turn);
+export function news(ctx: StepContext): { gossip: Gossip[]; forgotten?: Table<number> } {
+  const { forgotten } = ctx.state;
+  const gossip = gossipOf(ctx);
   if (forgotten === undefined) return { gossip };
-  const left = keysOf(forgotten).map((node) => [node, (forgotten[node] ?? 0) - turn.now] as const);
+  const left = keysOf(forgotten).map((node) => [node, (forgotten[node] ?? 0) - ctx.now] as const);
   return { gossip, forgotten: Object.fromEntries(left.filter(([, time]) => time > 0)) };
 }
 
 /** A pong that nobody asked for: the quickest way to tell of a new configuration. */
-export function broadcastPong(turn: Turn): void {
-  broadcast(turn, { kind: 'pong', ...news(turn) });
+export function broadcastPong(ctx: StepContext): void {
+  broadcast(ctx, { kind: 'pong', ...news(ctx) });
 }
 
 /** Asks a node whether it is there, or tells one that may not know this one to meet it. */
-export function ping(turn: Turn, to: NodeId, kind: 'ping' | 'meet'): void {
-  tell(turn, to, { kind, ...news(turn) });
+export function ping(ctx: StepContext, to: NodeId, kind: 'ping' | 'meet'): void {
+  tell(ctx, to, { kind, ...news(ctx) });
 }
 
 export function claimOf(state: RedisState, master: NodeId): Claim {
@@ -55,7 +55,7 @@ function headOf(state: RedisState): BusMessage['head'] {
  * The other nodes that a ping or pong tells of: a tenth of them by chance, three at least, and everyone this node
  * suspects (redis cluster_legacy.c, clusterSendPing).
  */
-function gossipOf({ state, random }: Turn): Gossip[] {
+function gossipOf({ state, random }: StepContext): Gossip[] {
   const { nodes, self } = state;
   const wanted = Math.min(nodes.length - 2, Math.max(3, Math.floor(nodes.length / 10)));
   const chosen = new Set<NodeId>();

@@ -4,71 +4,80 @@ import { broadcastPong, claimOf, tell } from './bus.ts';
 import { apartIn, keysIn, ownerOf, setOwner, singleOf, takeApart } from './owners.ts';
 import { change, follow } from './replication.ts';
 import { rangesOf, SLOTS } from './slots.ts';
-import { save } from '../common/turn.ts';
-import { isMaster, knows, mark, masterOf, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import {
+  isMaster,
+  knows,
+  mark,
+  masterOf,
+  memberOf,
+  rangesOwnedBy,
+  reconfigured,
+  type StepContext,
+} from './step-context.ts';
 import type { Claim, Head, RedisState } from './types.ts';
 
 /** Nobody's epoch goes back: the greatest seen counts. */
-export function adoptEpochs(turn: Turn, from: NodeId, head: Head): void {
-  const { durable } = turn.state;
+export function adoptEpochs(ctx: StepContext, from: NodeId, head: Head): void {
+  const { durable } = ctx.state;
   if (head.currentEpoch > durable.currentEpoch) {
     durable.currentEpoch = head.currentEpoch;
-    save(turn);
+    save(ctx);
   }
-  const sender = memberOf(turn.state, from);
+  const sender = memberOf(ctx.state, from);
   if (head.claim.configEpoch > sender.configEpoch) {
     sender.configEpoch = head.claim.configEpoch;
-    save(turn);
+    save(ctx);
   }
 }
 
 /** The sender says whether it is a master, and whose replica otherwise. */
-export function adoptRole(turn: Turn, from: NodeId, head: Head): void {
-  const { state } = turn;
+export function adoptRole(ctx: StepContext, from: NodeId, head: Head): void {
+  const { state } = ctx;
   const sender = memberOf(state, from);
   if (sender.master === head.master || (head.master !== null && !knows(state, head.master))) return;
   // A master that became a replica: the one it follows has its slots now.
   if (sender.master === null && head.master !== null && sender.configEpoch <= head.claim.configEpoch) {
-    moveSlots(turn, from, head.master, head.claim.configEpoch);
+    moveSlots(ctx, from, head.master, head.claim.configEpoch);
   }
   sender.master = head.master;
-  reconfigured(turn);
-  leaveSubReplica(turn);
+  reconfigured(ctx);
+  leaveSubReplica(ctx);
 }
 
 /** Learns from the sender's claim, or tells the sender of a newer one. */
-export function compareClaims(turn: Turn, from: NodeId, { claim, master }: Head): void {
-  const { state } = turn;
+export function compareClaims(ctx: StepContext, from: NodeId, { claim, master }: Head): void {
+  const { state } = ctx;
   // A replica claims for its master: while that one is unknown here, for nobody.
   if (master !== null && !knows(state, master)) return;
-  const ranges = rangesOfClaim(turn, claim);
+  const ranges = rangesOfClaim(ctx, claim);
   const known = rangesOwnedBy(state, masterOf(state, from));
   if (known.join() === ranges.join()) return;
-  if (isMaster(state, from)) takeClaim(turn, from, claim.configEpoch, ranges);
+  if (isMaster(state, from)) takeClaim(ctx, from, claim.configEpoch, ranges);
   for (const range of ranges) {
     const owner = ownerOf(state.durable, range);
     if (owner === null || owner === from || isUnclaimed(state, range)) continue;
     if (memberOf(state, owner).configEpoch <= claim.configEpoch) continue;
-    tell(turn, from, { kind: 'update', node: owner, claim: claimOf(state, owner) });
+    tell(ctx, from, { kind: 'update', node: owner, claim: claimOf(state, owner) });
     break;
   }
 }
 
 /** Somebody tells that a third node has slots which this node thinks are another's. */
-export function onUpdate(turn: Turn, node: NodeId, claim: Claim): void {
-  if (node === turn.state.self || !knows(turn.state, node)) return;
-  const member = memberOf(turn.state, node);
+export function onUpdate(ctx: StepContext, node: NodeId, claim: Claim): void {
+  if (node === ctx.state.self || !knows(ctx.state, node)) return;
+  const member = memberOf(ctx.state, node);
   if (member.configEpoch >= claim.configEpoch) return;
   member.master = null;
   member.configEpoch = claim.configEpoch;
-  reconfigured(turn);
-  takeClaim(turn, node, claim.configEpoch, rangesOfClaim(turn, claim));
+  reconfigured(ctx);
+  takeClaim(ctx, node, claim.configEpoch, rangesOfClaim(ctx, claim));
 }
 
 /** The ranges of a claim as this node has them: a slot that only one of the two has apart goes with its range. */
-export function rangesOfClaim(turn: Turn, { ranges, apart = [] }: Claim): readonly number[] {
-  const { durable } = turn.state;
-  for (const slot of apart) if (takeApart(durable, slot)) save(turn);
+export function rangesOfClaim(ctx: StepContext, { ranges, apart = [] }: Claim): readonly number[] {
+  const { durable } = ctx.state;
+  for (const slot of apart) if (takeApart(durable, slot)) save(ctx);
   if (durable.apart === undefined) return ranges;
   const spans = rangesOf(durable.owners.length);
   const more = apartIn(durable).filter(
@@ -80,21 +89,21 @@ export function rangesOfClaim(turn: Turn, { ranges, apart = [] }: Claim): readon
 }
 
 /** Two masters of one configEpoch: the one with the smaller name takes a new one, so that claims can be told apart. */
-export function settleCollision(turn: Turn, from: NodeId, claim: Claim): void {
-  const { state } = turn;
+export function settleCollision(ctx: StepContext, from: NodeId, claim: Claim): void {
+  const { state } = ctx;
   const self = memberOf(state, state.self);
   if (!isMaster(state, state.self) || !isMaster(state, from)) return;
   if (claim.configEpoch !== self.configEpoch || from <= state.self) return;
   self.configEpoch = ++state.durable.currentEpoch;
-  reconfigured(turn);
+  reconfigured(ctx);
 }
 
 /**
  * Where the new master is this node, whatever else the other had is nobody's until its owner speaks (clusterDelNodeSlots):
  * a replica shows its master's epoch, which the owner's may not exceed.
  */
-function moveSlots(turn: Turn, from: NodeId, to: NodeId, configEpoch: number): void {
-  const { state } = turn;
+function moveSlots(ctx: StepContext, from: NodeId, to: NodeId, configEpoch: number): void {
+  const { state } = ctx;
   const ranges = rangesOwnedBy(state, from);
   if (to === state.self) {
     for (const range of ranges) setOwner(state.durable, range, null);
@@ -108,13 +117,13 @@ function moveSlots(turn: Turn, from: NodeId, to: NodeId, configEpoch: number): v
 }
 
 /** Nobody replicates a replica: when one's master becomes one, its master is the one to follow. */
-function leaveSubReplica(turn: Turn): void {
-  const { state } = turn;
+function leaveSubReplica(ctx: StepContext): void {
+  const { state } = ctx;
   const { master } = memberOf(state, state.self);
   const grandmaster = master === null ? null : memberOf(state, master).master;
   if (grandmaster === null || grandmaster === state.self) return;
-  follow(turn, grandmaster);
-  reconfigured(turn);
+  follow(ctx, grandmaster);
+  reconfigured(ctx);
 }
 
 /**
@@ -122,8 +131,8 @@ function leaveSubReplica(turn: Turn): void {
  * began that ends it. A node that has lost all slots follows the one that has them; one that has some left drops the
  * keys of the others (redis cluster_legacy.c, clusterUpdateSlotsConfigWith).
  */
-function takeClaim(turn: Turn, claimer: NodeId, configEpoch: number, ranges: readonly number[]): void {
-  const { state } = turn;
+function takeClaim(ctx: StepContext, claimer: NodeId, configEpoch: number, ranges: readonly number[]): void {
+  const { state } = ctx;
   const { durable } = state;
   const myMaster = masterOf(state, state.self);
   let lost = 0;
@@ -135,20 +144,20 @@ function takeClaim(turn: Turn, claimer: NodeId, configEpoch: number, ranges: rea
     if (owner === myMaster) lost++;
     if (owner === state.self) abandoned.push(range);
     setOwner(durable, range, claimer);
-    reconfigured(turn);
+    reconfigured(ctx);
   }
-  noteUnclaimed(turn, claimer, ranges);
+  noteUnclaimed(ctx, claimer, ranges);
   const isBare = lost > 0 && rangesOwnedBy(state, myMaster).length === 0;
   if (isBare && (state.migrationBarrier !== null || lost === ranges.length)) {
-    const isGiven = abandoned.length > 0 && abandoned.every((range) => isMovedTo(turn, range, claimer));
-    follow(turn, claimer);
+    const isGiven = abandoned.length > 0 && abandoned.every((range) => isMovedTo(ctx, range, claimer));
+    follow(ctx, claimer);
     if (isGiven) state.replication.wasMaster = false;
-    reconfigured(turn);
-    broadcastPong(turn);
+    reconfigured(ctx);
+    broadcastPong(ctx);
     return;
   }
-  leaveSubReplica(turn);
-  for (const range of abandoned) dropKeys(turn, claimer, range);
+  leaveSubReplica(ctx);
+  for (const range of abandoned) dropKeys(ctx, claimer, range);
 }
 
 /** True if a claim with this epoch gets a range. */
@@ -166,7 +175,7 @@ function isUnclaimed({ durable, unclaimed = {} }: RedisState, range: number): bo
   return owner !== null && lookUp(unclaimed, String(range)) === owner;
 }
 
-function noteUnclaimed({ state }: Turn, claimer: NodeId, ranges: readonly number[]): void {
+function noteUnclaimed({ state }: StepContext, claimer: NodeId, ranges: readonly number[]): void {
   const { unclaimed = {} } = state;
   for (const range of keysOf(unclaimed)) {
     if (unclaimed[range] === claimer || !isUnclaimed(state, Number(range))) delete unclaimed[range];
@@ -179,14 +188,14 @@ function noteUnclaimed({ state }: Turn, claimer: NodeId, ranges: readonly number
 }
 
 /** True if a range without keys was on its way there: then nothing is lost with it. */
-function isMovedTo({ state }: Turn, range: number, claimer: NodeId): boolean {
+function isMovedTo({ state }: StepContext, range: number, claimer: NodeId): boolean {
   const { durable } = state;
   return durable.migrating?.[String(range)] === claimer && keysIn(state, range).length === 0;
 }
 
-function dropKeys(turn: Turn, claimer: NodeId, range: number): void {
-  const keys = keysIn(turn.state, range);
+function dropKeys(ctx: StepContext, claimer: NodeId, range: number): void {
+  const keys = keysIn(ctx.state, range);
   if (keys.length === 0) return;
-  mark(turn, 'rollback', `drops its own ${keys.join(', ')}: the slots are ${claimer}'s now`);
-  for (const key of keys) change(turn, key, null);
+  mark(ctx, 'rollback', `drops its own ${keys.join(', ')}: the slots are ${claimer}'s now`);
+  for (const key of keys) change(ctx, key, null);
 }

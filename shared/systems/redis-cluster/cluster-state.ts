@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { ownersIn } from './owners.ts';
-import { isMaster, mark, memberOf, quorumOf, votersOf, type Turn } from './turn.ts';
+import { isMaster, mark, memberOf, quorumOf, votersOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
 /** A master that was started serves nothing for so long: CLUSTER_WRITABLE_DELAY. */
@@ -10,8 +10,8 @@ const REJOIN_DELAY_MIN = 500;
 const REJOIN_DELAY_MAX = 5000;
 
 /** Works out whether this node may serve at all (redis cluster_legacy.c, clusterUpdateState). */
-export function updateClusterState(turn: Turn): void {
-  const { state, now } = turn;
+export function updateClusterState(ctx: StepContext): void {
+  const { state, now } = ctx;
   const amMaster = isMaster(state, state.self);
   if (amMaster && !state.isClusterOk && now - state.startedAt < WRITABLE_DELAY) return;
   const reachable = reachableVoters(state).length;
@@ -23,14 +23,14 @@ export function updateClusterState(turn: Turn): void {
   const delay = Math.min(REJOIN_DELAY_MAX, Math.max(REJOIN_DELAY_MIN, state.knobs.nodeTimeout));
   if (isOk && amMaster && state.minorityAt !== null && now - state.minorityAt < delay) return;
   state.isClusterOk = isOk;
-  if (isOk) mark(turn, 'trust', 'finds the cluster up');
+  if (isOk) mark(ctx, 'trust', 'finds the cluster up');
   else if (isMinority) {
     mark(
-      turn,
+      ctx,
       'suspect',
       `finds the cluster down: it reaches ${reachable} of ${votersOf(state).length} masters`,
     );
-  } else mark(turn, 'suspect', 'finds the cluster down: slots are without a working owner');
+  } else mark(ctx, 'suspect', 'finds the cluster down: slots are without a working owner');
 }
 
 /** The masters with slots that this node does not suspect, itself included. */

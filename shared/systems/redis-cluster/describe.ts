@@ -5,7 +5,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Reply, Request } from './requests.ts';
 import { valueOf, type Command, type Entry } from '../common/store.ts';
 import { describeRanges } from './owners.ts';
-import { isMaster, masterOf, memberOf, rangesOwnedBy } from './turn.ts';
+import { isMaster, masterOf, memberOf, rangesOwnedBy } from './step-context.ts';
 import type { BusBody, Claim, Gossip, Message, RedisState } from './types.ts';
 
 /** One line about a message between nodes. */

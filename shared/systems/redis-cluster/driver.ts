@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { isAdministration } from '../../sim/operation.ts';
 import type { Driver, DriverInput } from '../../sim/driver.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import { begin, JEDIS_ERRORS, onDisconnected, onReply, onTimer } from './jedis-client.ts';
 import type { JedisDriverShape, JedisDriverState, JedisOutput } from './jedis-types.ts';
@@ -35,25 +35,22 @@ export const jedisDriver: Driver<JedisDriverShape> = {
 function step(
   state: JedisDriverState,
   input: DriverInput<JedisDriverShape>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   switch (input.kind) {
     case 'start':
       return [{ kind: 'request', to: state.self, id: ++state.requests, request: { kind: 'slots' } }];
     case 'operation':
-      if (isAdministration(input.operation.kind)) return beginTool(state, input.operation, ambient);
-      return begin(state, input.operation, ambient);
+      if (isAdministration(input.operation.kind)) return beginTool(state, input.operation, env);
+      return begin(state, input.operation, env);
     case 'reply':
-      if (ownsRequest(state, input.id)) return onToolReply(state, input.id, input.reply, ambient);
-      return onReply(state, input.from, input.id, input.reply, ambient);
+      if (ownsRequest(state, input.id)) return onToolReply(state, input.id, input.reply, env);
+      return onReply(state, input.from, input.id, input.reply, env);
     case 'timer':
-      if (input.timer.startsWith('tool-')) return onToolTimer(state, input.timer, ambient);
-      return onTimer(state, input.timer, ambient);
+      if (input.timer.startsWith('tool-')) return onToolTimer(state, input.timer, env);
+      return onTimer(state, input.timer, env);
     case 'disconnected':
-      return [
-        ...onDisconnected(state, input.from, ambient),
-        ...onToolDisconnected(state, input.from, ambient),
-      ];
+      return [...onDisconnected(state, input.from, env), ...onToolDisconnected(state, input.from, env)];
     default:
       return unreachable(input);
   }

@@ -5,7 +5,7 @@ import { broadcast, broadcastPong, news, tell } from './bus.ts';
 import { rangesOfClaim } from './claims.ts';
 import { ownerOf, setOwner } from './owners.ts';
 import { lead, REPLICA_PING } from './replication.ts';
-import { close, save } from '../common/turn.ts';
+import { close, save } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import {
   isMaster,
@@ -15,8 +15,8 @@ import {
   rangesOwnedBy,
   reconfigured,
   votersOf,
-  type Turn,
-} from './turn.ts';
+  type StepContext,
+} from './step-context.ts';
 import type { Head, RedisState } from './types.ts';
 
 /** Every replica waits before it stands, so that FAIL is known everywhere, and longer by rank. Milliseconds. */
@@ -28,14 +28,14 @@ const VOTE_TIMEOUTS = 2;
 const VOTE_TIME_MIN = 2000;
 
 /** A replica of a failed master stands for election (redis cluster_legacy.c, clusterHandleSlaveFailover). */
-export function considerFailover(turn: Turn): void {
-  const { state, now } = turn;
+export function considerFailover(ctx: StepContext): void {
+  const { state, now } = ctx;
   const master = failedMaster(state);
   if (master === null || !isFresh(state, now)) return;
   const patience = Math.max(VOTE_TIME_MIN, VOTE_TIMEOUTS * state.knobs.nodeTimeout);
   const { election } = state;
   if (election === null || now - election.startAt > 2 * patience) {
-    schedule(turn, master);
+    schedule(ctx, master);
     return;
   }
   if (election.epoch === null) {
@@ -46,13 +46,13 @@ export function considerFailover(turn: Turn): void {
     }
   }
   if (now < election.startAt || now - election.startAt > patience) return;
-  if (election.epoch === null) stand(turn, election);
-  else if (keysOf(election.votes).length >= quorumOf(state)) replaceMaster(turn, master);
+  if (election.epoch === null) stand(ctx, election);
+  else if (keysOf(election.votes).length >= quorumOf(state)) replaceMaster(ctx, master);
 }
 
 /** A replica asks for this master's vote: one an epoch, and one failed master's replicas once in two timeouts. */
-export function onVoteRequest(turn: Turn, from: NodeId, head: Head): void {
-  const { state, now } = turn;
+export function onVoteRequest(ctx: StepContext, from: NodeId, head: Head): void {
+  const { state, now } = ctx;
   const { durable, knobs, self } = state;
   if (!isMaster(state, self) || rangesOwnedBy(state, self).length === 0) return;
   if (head.currentEpoch < durable.currentEpoch || durable.lastVoteEpoch === durable.currentEpoch) return;
@@ -60,24 +60,24 @@ export function onVoteRequest(turn: Turn, from: NodeId, head: Head): void {
   if (master === null || master === self || !memberOf(state, master).failed) return;
   const votedAt = state.votes[master];
   if (votedAt !== undefined && now - votedAt < VOTE_TIMEOUTS * knobs.nodeTimeout) return;
-  const isOutdated = rangesOfClaim(turn, head.claim).some((range) => {
+  const isOutdated = rangesOfClaim(ctx, head.claim).some((range) => {
     const owner = ownerOf(durable, range);
     return owner !== null && memberOf(state, owner).configEpoch > head.claim.configEpoch;
   });
   if (isOutdated) return;
   durable.lastVoteEpoch = durable.currentEpoch;
   state.votes[master] = now;
-  save(turn);
-  tell(turn, from, { kind: 'vote' });
+  save(ctx);
+  tell(ctx, from, { kind: 'vote' });
 }
 
-export function onVote(turn: Turn, from: NodeId, head: Head): void {
-  const { state } = turn;
+export function onVote(ctx: StepContext, from: NodeId, head: Head): void {
+  const { state } = ctx;
   const { election } = state;
   if (election === null || election.epoch === null || head.currentEpoch < election.epoch) return;
   if (!votersOf(state).includes(from)) return;
   election.votes[from] = true;
-  considerFailover(turn);
+  considerFailover(ctx);
 }
 
 /** The master this node replicates, if it has failed and has slots to take over. */
@@ -106,35 +106,35 @@ function siblingsOf(state: RedisState, master: NodeId): NodeId[] {
   return state.nodes.filter((node) => node !== state.self && memberOf(state, node).master === master);
 }
 
-function schedule(turn: Turn, master: NodeId): void {
-  const { state, now, random } = turn;
+function schedule(ctx: StepContext, master: NodeId): void {
+  const { state, now, random } = ctx;
   const rank = rankOf(state, master);
   const startAt = now + ELECTION_DELAY + below(random, ELECTION_JITTER) + rank * RANK_DELAY;
   state.election = { startAt, rank, epoch: null, votes: {} };
   // The others learn how far this one's data is, and give way if theirs is behind.
-  const told = news(turn);
-  for (const node of siblingsOf(state, master)) tell(turn, node, { kind: 'pong', ...told });
+  const told = news(ctx);
+  for (const node of siblingsOf(state, master)) tell(ctx, node, { kind: 'pong', ...told });
 }
 
-function stand(turn: Turn, election: NonNullable<RedisState['election']>): void {
-  const { durable } = turn.state;
+function stand(ctx: StepContext, election: NonNullable<RedisState['election']>): void {
+  const { durable } = ctx.state;
   election.epoch = ++durable.currentEpoch;
-  reconfigured(turn);
-  mark(turn, 'role', `asks the masters for their votes in epoch ${election.epoch}`);
-  broadcast(turn, { kind: 'vote-request' });
+  reconfigured(ctx);
+  mark(ctx, 'role', `asks the masters for their votes in epoch ${election.epoch}`);
+  broadcast(ctx, { kind: 'vote-request' });
 }
 
-function replaceMaster(turn: Turn, master: NodeId): void {
-  const { state } = turn;
+function replaceMaster(ctx: StepContext, master: NodeId): void {
+  const { state } = ctx;
   const self = memberOf(state, state.self);
   const ranges = rangesOwnedBy(state, master);
   self.configEpoch = Math.max(self.configEpoch, state.election?.epoch ?? 0);
   self.master = null;
   state.election = null;
-  close(turn, master, REPLICATION);
+  close(ctx, master, REPLICATION);
   for (const range of ranges) setOwner(state.durable, range, state.self);
   lead(state);
-  reconfigured(turn);
-  mark(turn, 'failover', `takes over the slots of ${master}`);
-  broadcastPong(turn);
+  reconfigured(ctx);
+  mark(ctx, 'failover', `takes over the slots of ${master}`);
+  broadcastPong(ctx);
 }

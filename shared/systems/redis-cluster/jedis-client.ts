@@ -2,7 +2,7 @@ import { impossible } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import { commandOf, resultOf } from '../common/store-client.ts';
 import { isWrite } from '../common/store.ts';
 import type { JedisDriverState, JedisOutput, OpenOperation } from './jedis-types.ts';
@@ -23,11 +23,11 @@ export const JEDIS_ERRORS = {
 } as const;
 
 /** Begins an operation. */
-export function begin(state: JedisDriverState, operation: Operation, ambient: Ambient): JedisOutput[] {
+export function begin(state: JedisDriverState, operation: Operation, env: StepEnvironment): JedisOutput[] {
   const open: OpenOperation = {
     operation,
     command: commandOf(operation),
-    deadline: ambient.now + RETRIES_DURATION,
+    deadline: env.now + RETRIES_DURATION,
     attemptsLeft: ATTEMPTS_MAX,
     failures: 0,
     redirect: null,
@@ -39,15 +39,15 @@ export function begin(state: JedisDriverState, operation: Operation, ambient: Am
     isDoubtful: false,
   };
   state.open[operation.id] = open;
-  return attempt(state, open, ambient);
+  return attempt(state, open, env);
 }
 
-function attempt(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
+function attempt(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
   const { command, operation } = open;
   open.stage = 'command';
   const readonly = operation.kind === 'read' && operation.options?.['readonly'] === true;
-  const to = open.redirect ?? chooseNode(state, command.key, readonly, ambient.random);
-  if (to === NO_ADDRESS) return onFailedAttempt(state, open, ambient);
+  const to = open.redirect ?? chooseNode(state, command.key, readonly, env.random);
+  if (to === NO_ADDRESS) return onFailedAttempt(state, open, env);
   const asking = open.redirect !== null && open.isAsked === true ? { asking: true as const } : {};
   return ask(state, open, to, { kind: 'command', command, readonly, ...asking }, SOCKET_TIMEOUT);
 }
@@ -83,7 +83,7 @@ export function onReply(
   from: NodeId,
   id: number,
   reply: Reply,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   if (reply.kind === 'slots' && isComplete(reply)) {
     state.services = reply.services;
@@ -94,15 +94,15 @@ export function onReply(
   if (open === undefined) return [];
   switch (reply.kind) {
     case 'slots':
-      return isComplete(reply) ? attempt(state, open, ambient) : askNextSource(state, open, ambient);
+      return isComplete(reply) ? attempt(state, open, env) : askNextSource(state, open, env);
     case 'done':
       return onDone(state, open, from, reply);
     case 'waited':
       return finish(state, open, { class: 'ok', result: { ...open.result, replicas: reply.replicas } });
     case 'moved':
-      return onMoved(state, open, from, reply.to, ambient);
+      return onMoved(state, open, from, reply.to, env);
     case 'ask':
-      return onAsk(state, open, reply.to, ambient);
+      return onAsk(state, open, reply.to, env);
     case 'error':
       return finish(state, open, { class: open.isDoubtful ? 'info' : 'fail', error: reply.error });
     default:
@@ -134,67 +134,72 @@ function onMoved(
   open: OpenOperation,
   from: NodeId,
   to: NodeId,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   open.failures = 0;
   open.redirect = to;
   delete open.isAsked;
   open.attemptsLeft--;
-  return goOn(state, open, from, ambient);
+  return goOn(state, open, from, env);
 }
 
 /** The slot is being moved: the command goes to the other node this once, and the slot cache stays as it is. */
-function onAsk(state: JedisDriverState, open: OpenOperation, to: NodeId, ambient: Ambient): JedisOutput[] {
+function onAsk(
+  state: JedisDriverState,
+  open: OpenOperation,
+  to: NodeId,
+  env: StepEnvironment,
+): JedisOutput[] {
   open.failures = 0;
   open.redirect = to;
   open.isAsked = true;
   open.attemptsLeft--;
-  return goOn(state, open, null, ambient);
+  return goOn(state, open, null, env);
 }
 
 /** One of an operation's two timers has run out. */
-export function onTimer(state: JedisDriverState, timer: string, ambient: Ambient): JedisOutput[] {
+export function onTimer(state: JedisDriverState, timer: string, env: StepEnvironment): JedisOutput[] {
   const open = lookUp(state.open, timer.slice(timer.indexOf('-') + 1));
   if (open === undefined) return [];
-  if (timer.startsWith('sleep-')) return open.stage === 'sleep' ? goOn(state, open, state.self, ambient) : [];
+  if (timer.startsWith('sleep-')) return open.stage === 'sleep' ? goOn(state, open, state.self, env) : [];
   if (!timer.startsWith('socket-') || open.stage === 'sleep') return [];
-  return onBrokenConnection(state, open, ambient, JEDIS_ERRORS.readTimeout);
+  return onBrokenConnection(state, open, env, JEDIS_ERRORS.readTimeout);
 }
 
 /** A node's process died: the connections to it are broken. */
-export function onDisconnected(state: JedisDriverState, from: NodeId, ambient: Ambient): JedisOutput[] {
+export function onDisconnected(state: JedisDriverState, from: NodeId, env: StepEnvironment): JedisOutput[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
     const isHit = open !== undefined && open.stage !== 'sleep' && open.asked === from;
-    return isHit ? onBrokenConnection(state, open, ambient, JEDIS_ERRORS.endOfStream) : [];
+    return isHit ? onBrokenConnection(state, open, env, JEDIS_ERRORS.endOfStream) : [];
   });
 }
 
 function onBrokenConnection(
   state: JedisDriverState,
   open: OpenOperation,
-  ambient: Ambient,
+  env: StepEnvironment,
   error: string,
 ): JedisOutput[] {
   if (open.stage === 'wait') return finish(state, open, { class: 'info', error });
-  if (open.stage === 'renew') return askNextSource(state, open, ambient);
+  if (open.stage === 'renew') return askNextSource(state, open, env);
   if (isWrite(open.command)) open.isDoubtful = true;
-  return onFailedAttempt(state, open, ambient);
+  return onFailedAttempt(state, open, env);
 }
 
 /** Once may be chance. After the second time in a row it pauses, and asks who serves the slot now. */
-function onFailedAttempt(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
+function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
   open.failures++;
   open.attemptsLeft--;
-  if (open.failures < 2) return goOn(state, open, null, ambient);
+  if (open.failures < 2) return goOn(state, open, null, env);
   open.failures = 0;
   open.redirect = null;
   open.request = 0;
   open.stage = 'sleep';
-  const left = open.deadline - ambient.now;
+  const left = open.deadline - env.now;
   if (open.attemptsLeft > 0 && left < 0) return giveUp(state, open, JEDIS_ERRORS.deadline);
   const longest = open.attemptsLeft > 0 ? Math.floor(left / (open.attemptsLeft * open.attemptsLeft)) : 0;
-  const after = below(ambient.random, longest + 1);
+  const after = below(env.random, longest + 1);
   return [
     { kind: 'cancel-timer', timer: `socket-${open.operation.id}` },
     { kind: 'set-timer', timer: `sleep-${open.operation.id}`, after },
@@ -206,25 +211,25 @@ function goOn(
   state: JedisDriverState,
   open: OpenOperation,
   source: NodeId | null,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
-  if (ambient.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
+  if (env.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
   if (open.attemptsLeft <= 0) return giveUp(state, open, JEDIS_ERRORS.noAttempts);
-  if (source === null) return attempt(state, open, ambient);
+  if (source === null) return attempt(state, open, env);
   open.stage = 'renew';
   const known = state.services
     .flatMap(({ master, replicas }) => (master === null ? replicas : [master, ...replicas]))
     .filter((node) => node !== NO_ADDRESS);
-  const first = known.length === 0 ? 0 : below(ambient.random, known.length);
+  const first = known.length === 0 ? 0 : below(env.random, known.length);
   open.sources = [...new Set([source, state.self, ...known.slice(first), ...known.slice(0, first)])];
-  return askNextSource(state, open, ambient);
+  return askNextSource(state, open, env);
 }
 
 /** Where a node cannot supply the slot cache, the next is asked (JedisClusterInfoCache.renewClusterSlots). */
-function askNextSource(state: JedisDriverState, open: OpenOperation, ambient: Ambient): JedisOutput[] {
-  if (ambient.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
+function askNextSource(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
+  if (env.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
   const source = open.sources.shift();
-  if (source === undefined) return attempt(state, open, ambient);
+  if (source === undefined) return attempt(state, open, env);
   return ask(state, open, source, { kind: 'slots' }, SOCKET_TIMEOUT);
 }
 

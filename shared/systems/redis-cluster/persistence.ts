@@ -1,5 +1,5 @@
-import { save } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Durable, RedisState } from './types.ts';
 
 /** The default of `save` in redis.conf: a snapshot is due after so many milliseconds and changes. */
@@ -14,23 +14,23 @@ export function diskOf({ durable, data, knobs }: RedisState): Durable {
   return knobs.appendOnly ? { ...durable, snapshot: data } : durable;
 }
 
-export function recordChange(turn: Turn): void {
-  turn.state.unsavedChanges++;
-  if (turn.state.knobs.appendOnly) save(turn);
+export function recordChange(ctx: StepContext): void {
+  ctx.state.unsavedChanges++;
+  if (ctx.state.knobs.appendOnly) save(ctx);
 }
 
-export function snapshotIfDue(turn: Turn): void {
-  const { savedAt, unsavedChanges } = turn.state;
+export function snapshotIfDue(ctx: StepContext): void {
+  const { savedAt, unsavedChanges } = ctx.state;
   const isDue = SAVE_POINTS.some(
-    ({ after, changes }) => unsavedChanges >= changes && turn.now - savedAt > after,
+    ({ after, changes }) => unsavedChanges >= changes && ctx.now - savedAt > after,
   );
-  if (isDue) takeSnapshot(turn);
+  if (isDue) takeSnapshot(ctx);
 }
 
-export function takeSnapshot(turn: Turn): void {
-  const { state } = turn;
+export function takeSnapshot(ctx: StepContext): void {
+  const { state } = ctx;
   state.durable.snapshot = { ...state.data };
-  state.savedAt = turn.now;
+  state.savedAt = ctx.now;
   state.unsavedChanges = 0;
-  save(turn);
+  save(ctx);
 }

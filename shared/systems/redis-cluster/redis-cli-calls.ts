@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Outcome } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
 import type { ToolState } from './redis-cli-types.ts';
 
@@ -18,20 +18,20 @@ export function patienceOf({ stage }: ToolState): number {
 }
 
 /** Asks the first of what is still to be asked. */
-export function ask(state: JedisDriverState, tool: ToolState, ambient: Ambient): JedisOutput[] {
+export function ask(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.request = ++state.requests;
-  tool.since = ambient.now;
+  tool.since = env.now;
   tool.resendAfter = RESEND;
-  return send(tool, ambient);
+  return send(tool, env);
 }
 
 /** No answer yet: it is sent again, more and more rarely. */
-export function askAgain(tool: ToolState, ambient: Ambient): JedisOutput[] {
+export function askAgain(tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.resendAfter = Math.min(RESEND_MAX, 2 * tool.resendAfter);
-  return send(tool, ambient);
+  return send(tool, env);
 }
 
-function send(tool: ToolState, { now }: Ambient): JedisOutput[] {
+function send(tool: ToolState, { now }: StepEnvironment): JedisOutput[] {
   const [call] = tool.calls;
   assert(call !== undefined, 'a tool without anything to do is still at work');
   const left = tool.since + patienceOf(tool) - now;

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
 import { ask, askAgain, finish, patienceOf, toolAsking } from './redis-cli-calls.ts';
 import type { ToolState } from './redis-cli-types.ts';
@@ -27,7 +27,11 @@ export const TOOL_ERRORS = {
 } as const;
 
 /** Begins what an administrator asks: `redis-cli --cluster` with reshard, fix, add-node or del-node. */
-export function beginTool(state: JedisDriverState, operation: Operation, ambient: Ambient): JedisOutput[] {
+export function beginTool(
+  state: JedisDriverState,
+  operation: Operation,
+  env: StepEnvironment,
+): JedisOutput[] {
   const entry = entryOf(state, operation);
   const tool: ToolState = {
     operation,
@@ -37,12 +41,12 @@ export function beginTool(state: JedisDriverState, operation: Operation, ambient
     counts: {},
     calls: [lookAt(entry)],
     request: 0,
-    since: ambient.now,
+    since: env.now,
     resendAfter: 0,
     compared: null,
   };
   (state.tools ??= {})[operation.id] = tool;
-  return ask(state, tool, ambient);
+  return ask(state, tool, env);
 }
 
 export function ownsRequest(state: JedisDriverState, request: number): boolean {
@@ -54,53 +58,57 @@ export function onToolReply(
   state: JedisDriverState,
   request: number,
   reply: Reply,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   const tool = toolAsking(state, request);
   const call = tool?.calls[0];
   if (tool === undefined || call === undefined) return [];
   switch (reply.kind) {
     case 'nodes':
-      return onLooked(state, tool, call.to, reply, ambient);
+      return onLooked(state, tool, call.to, reply, env);
     case 'keys':
       if (reply.keys.length > 0 && call.then !== undefined) {
         const { to } = call.then;
         const migrate = { kind: 'migrate', keys: reply.keys, to, replace: false, timeout: 60_000 } as const;
         // Ten keys at a time, until there are none (CLUSTER_MANAGER_MIGRATE_PIPELINE).
         tool.calls.unshift({ to: call.to, request: migrate });
-        return ask(state, tool, ambient);
+        return ask(state, tool, env);
       }
-      return next(state, tool, ambient);
+      return next(state, tool, env);
     case 'counts':
       tool.counts[call.to] = reply.counts;
-      return next(state, tool, ambient);
+      return next(state, tool, env);
     case 'values':
-      return onValues(state, tool, reply.values, ambient);
+      return onValues(state, tool, reply.values, env);
     case 'error':
-      return onError(state, tool, call, reply.error, ambient);
+      return onError(state, tool, call, reply.error, env);
     default:
-      return next(state, tool, ambient);
+      return next(state, tool, env);
   }
 }
 
 /** No answer yet: the call is sent again, or given up. */
-export function onToolTimer(state: JedisDriverState, timer: string, ambient: Ambient): JedisOutput[] {
+export function onToolTimer(state: JedisDriverState, timer: string, env: StepEnvironment): JedisOutput[] {
   const tool = lookUp(state.tools ?? {}, timer.slice('tool-'.length));
   if (tool === undefined) return [];
-  if (ambient.now - tool.since >= patienceOf(tool)) {
+  if (env.now - tool.since >= patienceOf(tool)) {
     const error = tool.stage === 'look' ? TOOL_ERRORS.timedOut(tool.calls[0]?.to ?? '') : TOOL_ERRORS.silent;
-    return giveUp(state, tool, error, ambient);
+    return giveUp(state, tool, error, env);
   }
-  return askAgain(tool, ambient);
+  return askAgain(tool, env);
 }
 
 /** The process that was asked died. */
-export function onToolDisconnected(state: JedisDriverState, from: NodeId, ambient: Ambient): JedisOutput[] {
+export function onToolDisconnected(
+  state: JedisDriverState,
+  from: NodeId,
+  env: StepEnvironment,
+): JedisOutput[] {
   return keysOf(state.tools ?? {}).flatMap((id) => {
     const tool = lookUp(state.tools ?? {}, id);
     if (tool === undefined || tool.calls[0]?.to !== from) return [];
     const error = tool.stage === 'look' ? TOOL_ERRORS.refused(from) : TOOL_ERRORS.lost;
-    return giveUp(state, tool, error, ambient);
+    return giveUp(state, tool, error, env);
   });
 }
 
@@ -125,7 +133,7 @@ function onLooked(
   tool: ToolState,
   node: NodeId,
   { lines, ranges, migrating, importing, isEmpty }: ClusterNodes,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   const isFirst = keysOf(tool.seen).length === 0;
   tool.seen[node] = { lines, ranges, migrating, importing, isEmpty };
@@ -135,7 +143,7 @@ function onLooked(
     if (kind === 'join' && !others.includes(key)) others.push(key);
     tool.calls.push(...others.map(lookAt));
   }
-  return next(state, tool, ambient);
+  return next(state, tool, env);
 }
 
 /** A target that has a key already has it from an attempt before, if it has the same under it. */
@@ -143,14 +151,14 @@ function onValues(
   state: JedisDriverState,
   tool: ToolState,
   values: readonly string[],
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
   const { compared } = tool;
   tool.compared = compared === null ? values : null;
-  if (compared === null) return next(state, tool, ambient);
+  if (compared === null) return next(state, tool, env);
   // Keys that the source has not any more are moved already.
   const differing = compared.filter((value, place) => value !== 'null' && value !== values[place]);
-  if (differing.length === 0) return next(state, tool, ambient);
+  if (differing.length === 0) return next(state, tool, env);
   const error = `*** Found ${differing.length} key(s) in both source node and target node having different values.`;
   return finish(state, tool, { class: 'info', error });
 }
@@ -160,9 +168,9 @@ function onError(
   tool: ToolState,
   { to, request, accepts, repeatsOn }: Call,
   error: string,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): JedisOutput[] {
-  if (accepts !== undefined && error.startsWith(accepts)) return next(state, tool, ambient);
+  if (accepts !== undefined && error.startsWith(accepts)) return next(state, tool, env);
   if (repeatsOn !== undefined && error.startsWith(repeatsOn)) {
     return [{ kind: 'set-timer', timer: `tool-${tool.operation.id}`, after: JOIN_PAUSE }];
   }
@@ -170,7 +178,7 @@ function onError(
     const values = { kind: 'values', keys: request.keys } as const;
     const again = { to, request: { ...request, replace: true } };
     tool.calls.splice(0, 1, { to, request: values }, { to: request.to, request: values }, again);
-    return ask(state, tool, ambient);
+    return ask(state, tool, env);
   }
   const isMove = tool.operation.kind === 'reshard' && !isFix(tool.operation);
   const text = isMove ? TOOL_ERRORS.moveSlot(error) : TOOL_ERRORS.replied(to, error);
@@ -178,16 +186,21 @@ function onError(
 }
 
 /** A node that does not answer while the tool looks around is left out; later that is the end. */
-function giveUp(state: JedisDriverState, tool: ToolState, error: string, ambient: Ambient): JedisOutput[] {
+function giveUp(
+  state: JedisDriverState,
+  tool: ToolState,
+  error: string,
+  env: StepEnvironment,
+): JedisOutput[] {
   const isEntry = keysOf(tool.seen).length === 0;
   const isNew = tool.operation.kind === 'join' && tool.calls[0]?.to === tool.operation.key;
-  if (tool.stage === 'look' && !isEntry && !isNew) return next(state, tool, ambient);
+  if (tool.stage === 'look' && !isEntry && !isNew) return next(state, tool, env);
   const text = tool.stage === 'look' && isNew ? `${error} ${TOOL_ERRORS.newNode(tool.operation.key)}` : error;
   return finish(state, tool, { class: tool.stage === 'act' ? 'info' : 'fail', error: text });
 }
 
 /** The first call is done. When all is seen it is decided what to do; when all is done the tool ends. */
-function next(state: JedisDriverState, tool: ToolState, ambient: Ambient): JedisOutput[] {
+function next(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.calls.shift();
   if (tool.calls.length === 0 && tool.stage === 'look') {
     tool.stage = 'count';
@@ -195,12 +208,12 @@ function next(state: JedisDriverState, tool: ToolState, ambient: Ambient): Jedis
   }
   if (tool.calls.length === 0 && tool.stage === 'count') {
     tool.stage = 'act';
-    const plan = planOf(tool, ambient.random);
+    const plan = planOf(tool, env.random);
     if (typeof plan === 'string') return finish(state, tool, { class: 'fail', error: plan });
     tool.calls = [...plan];
   }
   if (tool.calls.length === 0) return finish(state, tool, { class: 'ok', result: {} });
-  return ask(state, tool, ambient);
+  return ask(state, tool, env);
 }
 
 /** The questions of a fix to the masters before it begins. */

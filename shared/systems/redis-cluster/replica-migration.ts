@@ -4,7 +4,7 @@ import { broadcastPong } from './bus.ts';
 import { replicasOf } from './members.ts';
 import { follow } from './replication.ts';
 import { layoutOf } from './slots.ts';
-import { isMaster, mark, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
+import { isMaster, mark, memberOf, rangesOwnedBy, reconfigured, type StepContext } from './step-context.ts';
 
 /** So long must a master have been without replicas: those of a failover make themselves known in that time. */
 const MIGRATION_DELAY = 5000;
@@ -15,51 +15,51 @@ export const MIGRATION_BARRIER = 1;
  * A replica of the master that has most goes to a master that has lost all of its own, so that this one's failure
  * loses no slots either (redis cluster_legacy.c, clusterCron and clusterHandleSlaveMigration).
  */
-export function considerMigration(turn: Turn): void {
-  const { state, now } = turn;
+export function considerMigration(ctx: StepContext): void {
+  const { state, now } = ctx;
   const { migrationBarrier: barrier = MIGRATION_BARRIER } = state;
   const { master } = memberOf(state, state.self);
   if (master === null || barrier === null) return;
-  const working = new Map(state.nodes.map((node) => [node, workingReplicas(turn, node)]));
+  const working = new Map(state.nodes.map((node) => [node, workingReplicas(ctx, node)]));
   const most = Math.max(...[...working.values()].map(({ length }) => length));
   const mine = working.get(master) ?? [];
   if (most < 2 || mine.length < most) return;
-  const orphans = state.nodes.filter((node) => isOrphaned(turn, node, working.get(node) ?? []));
-  noteOrphans(turn, orphans);
+  const orphans = state.nodes.filter((node) => isOrphaned(ctx, node, working.get(node) ?? []));
+  noteOrphans(ctx, orphans);
   if (!state.isClusterOk || mine.filter((node) => !(node in state.suspects)).length <= barrier) return;
   const target = orphans[0];
   const richest = [...working.values()].filter(({ length }) => length === most).flat();
   if (target === undefined || richest.some((node) => node < state.self)) return;
   if (now - (lookUp(state.orphans ?? {}, target) ?? now) <= MIGRATION_DELAY) return;
-  mark(turn, 'role', `leaves ${master} for ${target}, which has no replica any more`);
-  follow(turn, target);
-  reconfigured(turn);
-  broadcastPong(turn);
+  mark(ctx, 'role', `leaves ${master} for ${target}, which has no replica any more`);
+  follow(ctx, target);
+  reconfigured(ctx);
+  broadcastPong(ctx);
 }
 
-function workingReplicas(turn: Turn, node: NodeId): NodeId[] {
-  if (!isMaster(turn.state, node)) return [];
-  return replicasOf(turn, node).filter((replica) => !memberOf(turn.state, replica).failed);
+function workingReplicas(ctx: StepContext, node: NodeId): NodeId[] {
+  if (!isMaster(ctx.state, node)) return [];
+  return replicasOf(ctx, node).filter((replica) => !memberOf(ctx.state, replica).failed);
 }
 
 /** A working master with slots that had replicas once, or was one itself, and has none that works. */
-function isOrphaned(turn: Turn, node: NodeId, replicas: readonly NodeId[]): boolean {
-  const { state } = turn;
+function isOrphaned(ctx: StepContext, node: NodeId, replicas: readonly NodeId[]): boolean {
+  const { state } = ctx;
   if (!isMaster(state, node) || memberOf(state, node).failed || replicas.length > 0) return false;
-  return rangesOwnedBy(state, node).length > 0 && hadReplicas(turn, node);
+  return rangesOwnedBy(state, node).length > 0 && hadReplicas(ctx, node);
 }
 
 /** A master that nobody was ever meant to replicate is left alone: one that was made without replicas, or added. */
-function hadReplicas(turn: Turn, node: NodeId): boolean {
-  const { state } = turn;
-  if (replicasOf(turn, node).length > 0) return true;
+function hadReplicas(ctx: StepContext, node: NodeId): boolean {
+  const { state } = ctx;
+  if (replicasOf(ctx, node).length > 0) return true;
   const { masters, masterOf } = layoutOf(state.founders ?? state.nodes, state.knobs);
   return (
     (masterOf.get(node) ?? null) !== null || (masters.includes(node) && [...masterOf.values()].includes(node))
   );
 }
 
-function noteOrphans({ state, now }: Turn, orphans: readonly NodeId[]): void {
+function noteOrphans({ state, now }: StepContext, orphans: readonly NodeId[]): void {
   const since = state.orphans ?? {};
   for (const node of keysOf(since)) if (!orphans.includes(node)) delete since[node];
   for (const node of orphans) since[node] ??= now;

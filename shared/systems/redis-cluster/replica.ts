@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { news, tell } from './bus.ts';
 import { adoptEpochs, adoptRole, compareClaims, onUpdate, settleCollision } from './claims.ts';
 import { updateClusterState } from './cluster-state.ts';
@@ -28,8 +28,17 @@ import { leadAfterRestart, onLink, onReplicationTimer, onWaitTimer } from './rep
 import { onRequest } from './serve.ts';
 import { openWhatIsHeld } from './setslot.ts';
 import { BUS, redisStreams, REPLICATION } from './streams.ts';
-import { take, type Handlers, setTimer, save } from '../common/turn.ts';
-import { CRON, hasAddress, isMaster, knows, memberOf, REPLICATION_CRON, setPong, type Turn } from './turn.ts';
+import { take, type Handlers, setTimer, save } from '../common/step-context.ts';
+import {
+  CRON,
+  hasAddress,
+  isMaster,
+  knows,
+  memberOf,
+  REPLICATION_CRON,
+  setPong,
+  type StepContext,
+} from './step-context.ts';
 import type { BusMessage, Message, RedisShape, RedisState, Timer } from './types.ts';
 import { view } from './view.ts';
 
@@ -54,7 +63,7 @@ export const redis: Protocol<RedisShape> = {
   describeState,
 };
 
-const handlers: Handlers<RedisShape, Turn> = {
+const handlers: Handlers<RedisShape, StepContext> = {
   start,
   message: onMessage,
   timer: onTimer,
@@ -63,60 +72,60 @@ const handlers: Handlers<RedisShape, Turn> = {
   closed: onClosed,
 };
 
-function step(state: RedisState, input: Input<RedisShape>, ambient: Ambient): Effects<RedisShape> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+function step(state: RedisState, input: Input<RedisShape>, env: StepEnvironment): Effects<RedisShape> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
     isUnsettled: false,
   };
-  takeOrKeep(turn, input);
-  if (turn.isUnsettled) updateClusterState(turn);
-  return turn;
+  takeOrKeep(ctx, input);
+  if (ctx.isUnsettled) updateClusterState(ctx);
+  return ctx;
 }
 
 /** Takes an input, or keeps it for when MIGRATE has ended; then what was kept comes first. */
-function takeOrKeep(turn: Turn, input: Input<RedisShape>): void {
-  const { migration } = turn.state;
+function takeOrKeep(ctx: StepContext, input: Input<RedisShape>): void {
+  const { migration } = ctx.state;
   if (migration === undefined) {
-    take(turn, input, handlers);
+    take(ctx, input, handlers);
     return;
   }
   if (!endsWaiting(migration, input)) {
-    if (!isRepeated(migration, input) && !isStray(turn, input)) migration.backlog.push(input);
+    if (!isRepeated(migration, input) && !isStray(ctx, input)) migration.backlog.push(input);
     return;
   }
-  take(turn, input, handlers);
-  if (turn.state.migration === undefined) for (const kept of migration.backlog) takeOrKeep(turn, kept);
+  take(ctx, input, handlers);
+  if (ctx.state.migration === undefined) for (const kept of migration.backlog) takeOrKeep(ctx, kept);
 }
 
 /** A timer that nobody has set. */
-function isStray({ state }: Turn, input: Input<RedisShape>): boolean {
+function isStray({ state }: StepContext, input: Input<RedisShape>): boolean {
   if (input.kind !== 'timer' || input.timer === 'cron' || input.timer === 'replication') return false;
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
 /** A process that died proves nothing on the bus; a replica that is gone is counted no more. */
-function onDisconnected(turn: Turn, from: NodeId): void {
-  loseConnection(turn, from, true);
-  delete turn.state.replication.replicas[from];
-  if (turn.state.migration !== undefined) failMigration(turn);
+function onDisconnected(ctx: StepContext, from: NodeId): void {
+  loseConnection(ctx, from, true);
+  delete ctx.state.replication.replicas[from];
+  if (ctx.state.migration !== undefined) failMigration(ctx);
 }
 
-function onClosed(turn: Turn, from: NodeId, lane: number): void {
-  if (lane === BUS) loseConnection(turn, from, false);
-  else if (lane === REPLICATION) delete turn.state.replication.replicas[from];
-  else if (turn.state.migration !== undefined) failMigration(turn);
+function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
+  if (lane === BUS) loseConnection(ctx, from, false);
+  else if (lane === REPLICATION) delete ctx.state.replication.replicas[from];
+  else if (ctx.state.migration !== undefined) failMigration(ctx);
 }
 
-function start(turn: Turn): void {
-  const { state, now, random } = turn;
+function start(ctx: StepContext): void {
+  const { state, now, random } = ctx;
   const { self, nodes, durable, replication } = state;
   state.startedAt = now;
   state.savedAt = now;
-  save(turn);
+  save(ctx);
   const isFirst = state.incarnation <= 1;
   const half = Math.max(1, Math.floor(state.knobs.nodeTimeout / 2));
   const others = nodes.filter((node) => node !== self);
@@ -125,11 +134,11 @@ function start(turn: Turn): void {
     setPong(state, node, isFirst ? now - below(draw(random, index + 2), half) : now);
   });
   if (!durable.isMember) {
-    if (durable.hasNewId === true) leadAfterRestart(turn);
+    if (durable.hasNewId === true) leadAfterRestart(ctx);
     return;
   }
-  setTimer(turn, 'cron', 1 + below(random, CRON));
-  setTimer(turn, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON));
+  setTimer(ctx, 'cron', 1 + below(random, CRON));
+  setTimer(ctx, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON));
   replication.openedAt = now;
   if (isFirst) {
     replication.heardAt = now;
@@ -141,98 +150,98 @@ function start(turn: Turn): void {
     return;
   }
   if (isMaster(state, self)) {
-    leadAfterRestart(turn);
-    openWhatIsHeld(turn);
+    leadAfterRestart(ctx);
+    openWhatIsHeld(ctx);
   }
   for (const node of others) {
-    if (hasAddress(state, node)) startPing(turn, node);
+    if (hasAddress(state, node)) startPing(ctx, node);
     state.connectedAt[node] = now;
     if (memberOf(state, node).failed) state.failures[node] = now;
   }
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
-  if (timer === 'cron') onCron(turn);
+function onTimer(ctx: StepContext, timer: Timer): void {
+  if (timer === 'cron') onCron(ctx);
   else if (timer === 'replication') {
-    setTimer(turn, 'replication', REPLICATION_CRON);
-    onReplicationTimer(turn);
-    snapshotIfDue(turn);
-  } else if (timer === 'migrate') onMigrateTimer(turn);
-  else if (timer.startsWith('wait-')) onWaitTimer(turn, timer.slice('wait-'.length));
+    setTimer(ctx, 'replication', REPLICATION_CRON);
+    onReplicationTimer(ctx);
+    snapshotIfDue(ctx);
+  } else if (timer === 'migrate') onMigrateTimer(ctx);
+  else if (timer.startsWith('wait-')) onWaitTimer(ctx, timer.slice('wait-'.length));
 }
 
-function onCron(turn: Turn): void {
-  setTimer(turn, 'cron', CRON);
-  watchPeers(turn);
-  considerFailover(turn);
-  considerMigration(turn);
-  if (!turn.state.isClusterOk) turn.isUnsettled = true;
+function onCron(ctx: StepContext): void {
+  setTimer(ctx, 'cron', CRON);
+  watchPeers(ctx);
+  considerFailover(ctx);
+  considerMigration(ctx);
+  if (!ctx.state.isClusterOk) ctx.isUnsettled = true;
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  const { state } = turn;
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  const { state } = ctx;
   if (message.kind === 'bus' && message.body.kind === 'meet') {
-    becomeMember(turn);
-    if (!knows(state, from)) addNode(turn, from);
+    becomeMember(ctx);
+    if (!knows(state, from)) addNode(ctx, from);
   }
   if (!state.durable.isMember) {
-    if (state.durable.hasNewId === true) answerUnderNewId(turn, from, message);
-    else if (message.kind === 'bus') onStranger(turn, from, message);
+    if (state.durable.hasNewId === true) answerUnderNewId(ctx, from, message);
+    else if (message.kind === 'bus') onStranger(ctx, from, message);
     return;
   }
-  if (message.kind === 'restore') onRestore(turn, from, message);
-  else if (message.kind === 'restored') onRestored(turn, from, message);
-  else if (message.kind !== 'bus') onLink(turn, from, message);
-  else if (knows(state, from)) onBus(turn, from, message);
-  else onStranger(turn, from, message);
+  if (message.kind === 'restore') onRestore(ctx, from, message);
+  else if (message.kind === 'restored') onRestored(ctx, from, message);
+  else if (message.kind !== 'bus') onLink(ctx, from, message);
+  else if (knows(state, from)) onBus(ctx, from, message);
+  else onStranger(ctx, from, message);
 }
 
 /** Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set. */
-function answerUnderNewId(turn: Turn, from: NodeId, message: Message): void {
-  if (message.kind === 'ack') onLink(turn, from, message);
-  else if (message.kind === 'bus' && message.body.kind === 'ping') tell(turn, from, { kind: 'new-id' });
+function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): void {
+  if (message.kind === 'ack') onLink(ctx, from, message);
+  else if (message.kind === 'bus' && message.body.kind === 'ping') tell(ctx, from, { kind: 'new-id' });
 }
 
 /** A node that this one does not know, or was told to forget, is told that somebody is here, and no more. */
-function onStranger(turn: Turn, from: NodeId, { body }: BusMessage): void {
-  if (body.kind === 'ping') tell(turn, from, { kind: 'pong', ...news(turn) });
+function onStranger(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
+  if (body.kind === 'ping') tell(ctx, from, { kind: 'pong', ...news(ctx) });
 }
 
 /** A message on the cluster bus: first what it tells of its sender, then what it says (clusterProcessPacket). */
-function onBus(turn: Turn, from: NodeId, { head, body }: BusMessage): void {
-  const { state } = turn;
+function onBus(ctx: StepContext, from: NodeId, { head, body }: BusMessage): void {
+  const { state } = ctx;
   if (body.kind === 'new-id') {
-    loseAddress(turn, from);
+    loseAddress(ctx, from);
     return;
   }
-  regainAddress(turn, from);
-  heardFrom(turn, from);
+  regainAddress(ctx, from);
+  heardFrom(ctx, from);
   if (head.offset > 0) state.offsets[from] = head.offset;
   else delete state.offsets[from];
-  adoptEpochs(turn, from, head);
+  adoptEpochs(ctx, from, head);
   switch (body.kind) {
     case 'ping':
     case 'pong':
     case 'meet':
-      if (body.kind === 'pong') onAnswer(turn, from);
-      else tell(turn, from, { kind: 'pong', ...news(turn) });
-      adoptRole(turn, from, head);
-      compareClaims(turn, from, head);
-      settleCollision(turn, from, head.claim);
-      onGossip(turn, from, body.gossip);
-      if (body.forgotten !== undefined) forgetToo(turn, body.forgotten);
+      if (body.kind === 'pong') onAnswer(ctx, from);
+      else tell(ctx, from, { kind: 'pong', ...news(ctx) });
+      adoptRole(ctx, from, head);
+      compareClaims(ctx, from, head);
+      settleCollision(ctx, from, head.claim);
+      onGossip(ctx, from, body.gossip);
+      if (body.forgotten !== undefined) forgetToo(ctx, body.forgotten);
       return;
     case 'fail':
-      onFail(turn, body.node);
+      onFail(ctx, body.node);
       return;
     case 'update':
-      onUpdate(turn, body.node, body.claim);
+      onUpdate(ctx, body.node, body.claim);
       return;
     case 'vote-request':
-      onVoteRequest(turn, from, head);
+      onVoteRequest(ctx, from, head);
       return;
     case 'vote':
-      onVote(turn, from, head);
+      onVote(ctx, from, head);
       return;
     default:
       unreachable(body);

@@ -4,9 +4,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Entry } from '../common/store.ts';
 import { closeAll } from './owners.ts';
 import { recordChange, takeSnapshot } from './persistence.ts';
-import { close, reply, send, setTimer } from '../common/turn.ts';
+import { close, reply, send, setTimer } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
-import { mark, memberOf, type Turn } from './turn.ts';
+import { mark, memberOf, type StepContext } from './step-context.ts';
 import type { LinkMessage, RedisState, Replication } from './types.ts';
 
 /** A master shows its replicas that it is there: repl-ping-replica-period. */
@@ -40,104 +40,104 @@ export function newReplication(id: string, replicas: readonly NodeId[], now: num
 }
 
 /** Once a second: a replica acknowledges what it has; a master pings its replicas now and then. */
-export function onReplicationTimer(turn: Turn): void {
-  const { state, now } = turn;
+export function onReplicationTimer(ctx: StepContext): void {
+  const { state, now } = ctx;
   const { replication } = state;
   const { master } = memberOf(state, state.self);
   if (master !== null) {
     if (now - Math.max(replication.openedAt, replication.heardAt ?? 0) > SILENCE_MAX) {
-      close(turn, master, REPLICATION);
+      close(ctx, master, REPLICATION);
       replication.openedAt = now;
     }
-    acknowledge(turn, master);
+    acknowledge(ctx, master);
     return;
   }
   for (const node of keysOf(replication.replicas)) {
-    if (now - (replication.replicas[node]?.ackedAt ?? 0) > SILENCE_MAX) dropReplica(turn, node);
+    if (now - (replication.replicas[node]?.ackedAt ?? 0) > SILENCE_MAX) dropReplica(ctx, node);
   }
   if (now - replication.pingedAt < REPLICA_PING) return;
   replication.pingedAt = now;
   const { id, offset } = replication;
-  for (const node of keysOf(replication.replicas)) send(turn, node, { kind: 'alive', id, offset });
+  for (const node of keysOf(replication.replicas)) send(ctx, node, { kind: 'alive', id, offset });
 }
 
 /** Puts a change into the data and sends it to the replicas. Nobody waits for them. */
-export function change(turn: Turn, key: string, entry: Entry | null): void {
-  const { replication } = turn.state;
-  put(turn, key, entry);
+export function change(ctx: StepContext, key: string, entry: Entry | null): void {
+  const { replication } = ctx.state;
+  put(ctx, key, entry);
   const { id, offset } = replication;
   for (const node of keysOf(replication.replicas))
-    send(turn, node, { kind: 'stream', id, offset, key, entry });
+    send(ctx, node, { kind: 'stream', id, offset, key, entry });
 }
 
 /** Master and replica on their own link. Messages of a former master are of no interest any more. */
-export function onLink(turn: Turn, from: NodeId, message: LinkMessage): void {
-  const { state } = turn;
+export function onLink(ctx: StepContext, from: NodeId, message: LinkMessage): void {
+  const { state } = ctx;
   const { master } = memberOf(state, state.self);
   if (message.kind === 'ack') {
-    if (master === null) onAck(turn, from, message.id, message.offset);
+    if (master === null) onAck(ctx, from, message.id, message.offset);
     return;
   }
   if (from !== master) return;
-  if (message.kind === 'stream') onStream(turn, message);
-  else if (message.kind === 'alive') goOn(turn, message.id, message.offset);
-  else if (message.kind === 'sync') onSync(turn, from, message);
-  else acknowledge(turn, from);
+  if (message.kind === 'stream') onStream(ctx, message);
+  else if (message.kind === 'alive') goOn(ctx, message.id, message.offset);
+  else if (message.kind === 'sync') onSync(ctx, from, message);
+  else acknowledge(ctx, from);
 }
 
 /** Waits until so many replicas have a client's writes (WAIT). They are asked at once how far they are. */
 export function wait(
-  turn: Turn,
+  ctx: StepContext,
   to: NodeId,
   request: number,
   wanted: { readonly offset: number; readonly replicas: number; readonly timeout: number },
 ): void {
-  const { replication } = turn.state;
+  const { replication } = ctx.state;
   const { offset, replicas, timeout } = wanted;
   const count = countAcked(replication, offset);
   if (count >= replicas) {
-    reply(turn, to, request, { kind: 'waited', replicas: count });
+    reply(ctx, to, request, { kind: 'waited', replicas: count });
     return;
   }
   const number = ++replication.waitCount;
   replication.waits[String(number)] = { to, request, offset, replicas };
-  if (timeout > 0) setTimer(turn, `wait-${number}`, timeout);
-  for (const node of keysOf(replication.replicas)) send(turn, node, { kind: 'get-ack' });
+  if (timeout > 0) setTimer(ctx, `wait-${number}`, timeout);
+  for (const node of keysOf(replication.replicas)) send(ctx, node, { kind: 'get-ack' });
 }
 
-export function onWaitTimer(turn: Turn, number: string): void {
-  const { replication } = turn.state;
+export function onWaitTimer(ctx: StepContext, number: string): void {
+  const { replication } = ctx.state;
   const waiting = lookUp(replication.waits, number);
   if (waiting === undefined) return;
   delete replication.waits[number];
   const replicas = countAcked(replication, waiting.offset);
-  reply(turn, waiting.to, waiting.request, { kind: 'waited', replicas });
+  reply(ctx, waiting.to, waiting.request, { kind: 'waited', replicas });
 }
 
 /** Becomes the replica of another node. Keys that only this node has will be overwritten by the master's data. */
-export function follow(turn: Turn, master: NodeId): void {
-  const { state } = turn;
+export function follow(ctx: StepContext, master: NodeId): void {
+  const { state } = ctx;
   const { replication } = state;
   const self = memberOf(state, state.self);
   if (self.master === null) {
     replication.wasMaster = true;
-    mark(turn, 'role', `is no master any more: ${master} has its slots`);
+    mark(ctx, 'role', `is no master any more: ${master} has its slots`);
   }
-  if (self.master !== null) close(turn, self.master, REPLICATION);
-  for (const node of keysOf(replication.replicas)) dropReplica(turn, node);
+  if (self.master !== null) close(ctx, self.master, REPLICATION);
+  for (const node of keysOf(replication.replicas)) dropReplica(ctx, node);
   self.master = master;
   closeAll(state.durable);
   replication.id = '';
   replication.heardAt = null;
-  replication.openedAt = turn.now;
+  replication.openedAt = ctx.now;
   state.election = null;
   for (const number of keysOf(replication.waits)) {
     const { to, request } = replication.waits[number] ?? { to: '', request: 0 };
-    turn.outputs.push({ kind: 'cancel-timer', timer: `wait-${Number(number)}` });
-    reply(turn, to, request, { kind: 'error', error: UNBLOCKED });
+    ctx.outputs.push({ kind: 'cancel-timer', timer: `wait-${Number(number)}` });
+    reply(ctx, to, request, { kind: 'error', error: UNBLOCKED });
     delete replication.waits[number];
   }
-  acknowledge(turn, master);
+  acknowledge(ctx, master);
 }
 
 /** Begins a stream of its own: its replicas will ask for the whole data set. */
@@ -153,7 +153,7 @@ export function lead(state: RedisState): void {
  * A restarted master shares no history with its replicas, so they keep their data until the delayed full
  * synchronization. Elsewhere `sync` is immediate, because it also stands for Redis's partial resynchronization.
  */
-export function leadAfterRestart({ state, now }: Turn): void {
+export function leadAfterRestart({ state, now }: StepContext): void {
   lead(state);
   state.replication.syncsFrom = now + SYNC_DELAY;
 }
@@ -169,97 +169,97 @@ export function countGood({ replication }: RedisState, now: number, lag: number)
   ).length;
 }
 
-function onAck(turn: Turn, from: NodeId, id: string, offset: number): void {
-  const { state, now } = turn;
+function onAck(ctx: StepContext, from: NodeId, id: string, offset: number): void {
+  const { state, now } = ctx;
   const { replication } = state;
   if (id !== replication.id) {
     delete replication.replicas[from];
-    if (now >= (replication.syncsFrom ?? now)) sync(turn, from);
+    if (now >= (replication.syncsFrom ?? now)) sync(ctx, from);
     return;
   }
   // In a new connection a replica says first what it has: the commands that it lacks were lost with the one before.
   const isNew = lookUp(replication.replicas, from) === undefined;
-  if (isNew && offset < replication.offset) sync(turn, from);
+  if (isNew && offset < replication.offset) sync(ctx, from);
   replication.replicas[from] = { acked: offset, ackedAt: now };
-  for (const number of keysOf(replication.waits)) settle(turn, number);
+  for (const number of keysOf(replication.waits)) settle(ctx, number);
 }
 
-function settle(turn: Turn, number: string): void {
-  const { replication } = turn.state;
+function settle(ctx: StepContext, number: string): void {
+  const { replication } = ctx.state;
   const waiting = lookUp(replication.waits, number);
   if (waiting === undefined || countAcked(replication, waiting.offset) < waiting.replicas) return;
-  turn.outputs.push({ kind: 'cancel-timer', timer: `wait-${Number(number)}` });
-  onWaitTimer(turn, number);
+  ctx.outputs.push({ kind: 'cancel-timer', timer: `wait-${Number(number)}` });
+  onWaitTimer(ctx, number);
 }
 
-function sync(turn: Turn, to: NodeId): void {
-  const { data, replication } = turn.state;
+function sync(ctx: StepContext, to: NodeId): void {
+  const { data, replication } = ctx.state;
   const { id, offset } = replication;
-  send(turn, to, { kind: 'sync', id, offset, data: { ...data } });
+  send(ctx, to, { kind: 'sync', id, offset, data: { ...data } });
 }
 
-function onStream(turn: Turn, { id, offset, key, entry }: LinkMessage & { kind: 'stream' }): void {
-  const isNext = goOn(turn, id, offset - 1);
-  if (isNext && offset === turn.state.replication.offset + 1) put(turn, key, entry);
+function onStream(ctx: StepContext, { id, offset, key, entry }: LinkMessage & { kind: 'stream' }): void {
+  const isNext = goOn(ctx, id, offset - 1);
+  if (isNext && offset === ctx.state.replication.offset + 1) put(ctx, key, entry);
 }
 
 /**
  * True if this replica has all of the stream up to there. If so, its data is of now; if not, a broken connection has
  * cost it something: hearing the master alone makes it no candidate, and it asks for the whole data set.
  */
-function goOn(turn: Turn, id: string, offset: number): boolean {
-  const { replication, self } = turn.state;
+function goOn(ctx: StepContext, id: string, offset: number): boolean {
+  const { replication, self } = ctx.state;
   if (id !== replication.id) return false;
   if (offset <= replication.offset) {
-    replication.heardAt = turn.now;
+    replication.heardAt = ctx.now;
     return true;
   }
   replication.id = '';
-  acknowledge(turn, memberOf(turn.state, self).master ?? '');
+  acknowledge(ctx, memberOf(ctx.state, self).master ?? '');
   return false;
 }
 
 /** A full resynchronization: the master's data takes the place of what is here, acknowledged or not. */
-function onSync(turn: Turn, from: NodeId, { id, offset, data }: LinkMessage & { kind: 'sync' }): void {
-  const { state } = turn;
+function onSync(ctx: StepContext, from: NodeId, { id, offset, data }: LinkMessage & { kind: 'sync' }): void {
+  const { state } = ctx;
   const { replication } = state;
-  replication.heardAt = turn.now;
+  replication.heardAt = ctx.now;
   if (id === replication.id && offset <= replication.offset) return;
   if (replication.wasMaster) {
     const keys = keysOf({ ...state.data, ...data });
     const lost = keys.filter((key) => textAt(state.data, key) !== textAt(data, key));
-    if (lost.length > 0) mark(turn, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
+    if (lost.length > 0) mark(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
     replication.wasMaster = false;
   }
   state.data = { ...data };
   // A replica receives the data as dump.rdb and keeps that file.
-  takeSnapshot(turn);
+  takeSnapshot(ctx);
   replication.id = id;
   replication.offset = offset;
-  acknowledge(turn, from);
+  acknowledge(ctx, from);
 }
 
 function textAt(data: Readonly<Record<string, Entry>>, key: string): string {
   return canonical(lookUp(data, key) ?? null);
 }
 
-function put(turn: Turn, key: string, entry: Entry | null): void {
-  const { data, replication } = turn.state;
+function put(ctx: StepContext, key: string, entry: Entry | null): void {
+  const { data, replication } = ctx.state;
   if (entry === null) delete data[key];
   else data[key] = entry;
   replication.offset++;
-  recordChange(turn);
+  recordChange(ctx);
 }
 
 /** Closes the connection of a replica: what it has not been sent, it will not get. */
-export function dropReplica(turn: Turn, node: NodeId): void {
-  delete turn.state.replication.replicas[node];
-  close(turn, node, REPLICATION);
+export function dropReplica(ctx: StepContext, node: NodeId): void {
+  delete ctx.state.replication.replicas[node];
+  close(ctx, node, REPLICATION);
 }
 
-function acknowledge(turn: Turn, master: NodeId): void {
-  const { id, offset } = turn.state.replication;
-  send(turn, master, { kind: 'ack', id, offset });
+function acknowledge(ctx: StepContext, master: NodeId): void {
+  const { id, offset } = ctx.state.replication;
+  send(ctx, master, { kind: 'ack', id, offset });
 }
 
 function countAcked({ replicas }: Replication, offset: number): number {

@@ -7,8 +7,8 @@ import { apartIn, ownerOf, rangeAt, singleOf } from './owners.ts';
 import { change, countGood, READ_ONLY, wait } from './replication.ts';
 import { NO_ADDRESS, type Reply, type Request, type Service, type ServiceMap } from './requests.ts';
 import { slotOf } from './slots.ts';
-import { reply } from '../common/turn.ts';
-import { hasAddress, isMaster, masterOf, memberOf, type Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import { hasAddress, isMaster, masterOf, memberOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
 /** The literal errors of a node that refuses a command: redis src/cluster.c and server.c. */
@@ -23,40 +23,40 @@ export const REFUSALS = {
 } as const;
 
 /** A client asks this node. */
-export function onRequest(turn: Turn, from: NodeId, id: number, request: Request): void {
+export function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   switch (request.kind) {
     case 'slots':
-      reply(turn, from, id, { kind: 'slots', ...serviceMapOf(turn.state) });
+      reply(ctx, from, id, { kind: 'slots', ...serviceMapOf(ctx.state) });
       return;
     case 'command':
-      reply(turn, from, id, carryOut(turn, request));
+      reply(ctx, from, id, carryOut(ctx, request));
       return;
     case 'wait':
       // WAIT needs no slot, only a master.
-      wait(turn, from, id, request);
+      wait(ctx, from, id, request);
       return;
     case 'migrate':
-      migrate(turn, from, id, request);
+      migrate(ctx, from, id, request);
       return;
     default:
-      reply(turn, from, id, onClusterRequest(turn, request));
+      reply(ctx, from, id, onClusterRequest(ctx, request));
   }
 }
 
-function carryOut(turn: Turn, request: Request & { kind: 'command' }): Reply {
-  const { state } = turn;
+function carryOut(ctx: StepContext, request: Request & { kind: 'command' }): Reply {
+  const { state } = ctx;
   const { command } = request;
   const refusal = redirect(state, request);
   if (refusal !== null) return refusal;
   const { minReplicasToWrite, minReplicasMaxLag } = state.knobs;
   // A replica owns slots that a fix gave it: Redis does not refuse that.
   if (isWrite(command) && !isMaster(state, state.self)) return { kind: 'error', error: REFUSALS.replica };
-  if (isWrite(command) && minReplicasToWrite > countGood(state, turn.now, minReplicasMaxLag)) {
+  if (isWrite(command) && minReplicasToWrite > countGood(state, ctx.now, minReplicasMaxLag)) {
     return { kind: 'error', error: REFUSALS.fewReplicas };
   }
   const effect = execute(state.data, command);
   if (effect.kind === 'error') return { kind: 'error', error: REFUSALS[effect.reason] };
-  if (effect.entry !== undefined) change(turn, command.key, effect.entry);
+  if (effect.entry !== undefined) change(ctx, command.key, effect.entry);
   const { value, applied } = effect;
   return { kind: 'done', value, applied, offset: state.replication.offset };
 }

@@ -5,14 +5,22 @@ import { firstSlotOf, keysIn, ownerOf, rangeAt, setOwner, singleOf, slotAlone, t
 import { follow } from './replication.ts';
 import type { ClusterRequest } from './requests.ts';
 import { slotOf } from './slots.ts';
-import { isMaster, knows, mark, memberOf, rangesOwnedBy, reconfigured, type Turn } from './turn.ts';
+import {
+  isMaster,
+  knows,
+  mark,
+  memberOf,
+  rangesOwnedBy,
+  reconfigured,
+  type StepContext,
+} from './step-context.ts';
 import type { Durable } from './types.ts';
 
 type SetSlot = ClusterRequest & { readonly kind: 'setslot' };
 
 /** CLUSTER SETSLOT (redis cluster_legacy.c). Returns the error, or null. */
-export function setSlot(turn: Turn, request: SetSlot): string | null {
-  const { state } = turn;
+export function setSlot(ctx: StepContext, request: SetSlot): string | null {
+  const { state } = ctx;
   const { durable, self } = state;
   const { range, to, node } = request;
   if (!isMaster(state, self)) return 'ERR Please use SETSLOT only with masters.';
@@ -21,7 +29,7 @@ export function setSlot(turn: Turn, request: SetSlot): string | null {
   if (to !== 'stable' && !isMaster(state, node)) return 'ERR Target node is not a master';
   const single = slotAlone(range);
   if (single !== null) takeApart(durable, single);
-  reconfigured(turn);
+  reconfigured(ctx);
   const slot = firstSlotOf(durable, range);
   const isMine = ownerOf(durable, range) === self;
   switch (to) {
@@ -37,7 +45,7 @@ export function setSlot(turn: Turn, request: SetSlot): string | null {
       closeRange(durable, range);
       return null;
     case 'node':
-      return assign(turn, request);
+      return assign(ctx, request);
     default:
       return unreachable(to);
   }
@@ -47,16 +55,16 @@ export function setSlot(turn: Turn, request: SetSlot): string | null {
  * A master that starts with keys of slots that are not its own takes those that are nobody's and opens the others, so
  * that a fix finds them (verifyClusterConfigWithData).
  */
-export function openWhatIsHeld(turn: Turn): void {
-  const { durable, self } = turn.state;
-  for (const key of keysOf(turn.state.data)) {
+export function openWhatIsHeld(ctx: StepContext): void {
+  const { durable, self } = ctx.state;
+  for (const key of keysOf(ctx.state.data)) {
     const slot = slotOf(key);
     const owner = ownerOf(durable, rangeAt(durable, slot));
     if (owner === self || String(rangeAt(durable, slot)) in (durable.importing ?? {})) continue;
     takeApart(durable, slot);
     if (owner === null) setOwner(durable, singleOf(slot), self);
     else (durable.importing ??= {})[String(singleOf(slot))] = owner;
-    reconfigured(turn);
+    reconfigured(ctx);
   }
 }
 
@@ -64,26 +72,26 @@ export function openWhatIsHeld(turn: Turn): void {
  * CLUSTER DELSLOTS, ADDSLOTS and BUMPEPOCH in one transaction: in between, the claim of an owner with a greater epoch
  * would take the slots away again (redis-cli.c, clusterManagerSetSlotOwner).
  */
-export function takeSlots(turn: Turn, range: number): void {
-  const { durable, self } = turn.state;
-  deleteSlots(turn, range);
+export function takeSlots(ctx: StepContext, range: number): void {
+  const { durable, self } = ctx.state;
+  deleteSlots(ctx, range);
   setOwner(durable, range, self);
   delete durable.importing?.[String(range)];
   tidy(durable);
-  bumpEpoch(turn);
-  reconfigured(turn);
-  mark(turn, 'failover', `owns ${describeSlots(durable, range)} now`);
+  bumpEpoch(ctx);
+  reconfigured(ctx);
+  mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
 }
 
 /** CLUSTER DELSLOTS: for this node the slots are nobody's. Returns the error, or null. */
-export function deleteSlots(turn: Turn, range: number): string | null {
-  const { durable } = turn.state;
+export function deleteSlots(ctx: StepContext, range: number): string | null {
+  const { durable } = ctx.state;
   const single = slotAlone(range);
   if (single !== null) takeApart(durable, single);
   if (ownerOf(durable, range) === null)
     return `ERR Slot ${firstSlotOf(durable, range)} is already unassigned`;
   setOwner(durable, range, null);
-  reconfigured(turn);
+  reconfigured(ctx);
   return null;
 }
 
@@ -91,11 +99,11 @@ export function deleteSlots(turn: Turn, range: number): string | null {
  * SETSLOT NODE. The node that imported the slot takes an epoch greater than all, without asking for votes: so that its
  * claim wins over the former owner's.
  */
-function assign(turn: Turn, { range, node }: SetSlot): string | null {
-  const { state } = turn;
+function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
+  const { state } = ctx;
   const { durable, self } = state;
   const wasMine = ownerOf(durable, range) === self;
-  const isHeld = keysIn(turn.state, range).length > 0;
+  const isHeld = keysIn(ctx.state, range).length > 0;
   if (wasMine && node !== self && isHeld) {
     return `ERR Can't assign hashslot ${firstSlotOf(durable, range)} to a different node while I still hold keys for this hash slot.`;
   }
@@ -104,16 +112,16 @@ function assign(turn: Turn, { range, node }: SetSlot): string | null {
   setOwner(durable, range, node);
   if (isTaken) {
     delete durable.importing?.[String(range)];
-    bumpEpoch(turn);
-    mark(turn, 'failover', `owns ${describeSlots(durable, range)} now`);
-    broadcastPong(turn);
+    bumpEpoch(ctx);
+    mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
+    broadcastPong(ctx);
   } else if (
     wasMine &&
     node !== self &&
     rangesOwnedBy(state, self).length === 0 &&
     state.migrationBarrier !== null
   ) {
-    follow(turn, node);
+    follow(ctx, node);
     // Its last slot was given away with all that was in it: nothing is here that others do not have.
     state.replication.wasMaster = false;
   }
@@ -122,8 +130,8 @@ function assign(turn: Turn, { range, node }: SetSlot): string | null {
 }
 
 /** Takes the greatest epoch of all, unless it has that (clusterBumpConfigEpochWithoutConsensus). */
-function bumpEpoch(turn: Turn): void {
-  const { state } = turn;
+function bumpEpoch(ctx: StepContext): void {
+  const { state } = ctx;
   const { durable } = state;
   const greatest = Math.max(
     durable.currentEpoch,
@@ -132,7 +140,7 @@ function bumpEpoch(turn: Turn): void {
   const self = memberOf(state, state.self);
   if (self.configEpoch !== 0 && self.configEpoch === greatest) return;
   self.configEpoch = ++durable.currentEpoch;
-  reconfigured(turn);
+  reconfigured(ctx);
 }
 
 function describeSlots(durable: Durable, range: number): string {

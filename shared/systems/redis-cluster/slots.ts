@@ -47,9 +47,9 @@ export function layoutOf(
   const masters = nodes.slice(0, knobs.masters);
   const masterOf = new Map<NodeId, NodeId | null>();
   nodes.forEach((node, index) => {
-    const turn = index - masters.length;
-    const isReplica = turn >= 0 && turn < masters.length * knobs.replicasPerMaster;
-    masterOf.set(node, isReplica ? (masters[turn % masters.length] ?? null) : null);
+    const ctx = index - masters.length;
+    const isReplica = ctx >= 0 && ctx < masters.length * knobs.replicasPerMaster;
+    masterOf.set(node, isReplica ? (masters[ctx % masters.length] ?? null) : null);
   });
   return { masters, masterOf };
 }

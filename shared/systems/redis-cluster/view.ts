@@ -3,7 +3,7 @@ import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { valueOf } from '../common/store.ts';
 import { unreachablePeers } from './detector.ts';
 import { describeRanges, spansOf, spanText } from './owners.ts';
-import { hasAddress, isMaster, masterOf, memberOf } from './turn.ts';
+import { hasAddress, isMaster, masterOf, memberOf } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
 /** The labels of the facts that say what a node serves. */

@@ -1,6 +1,6 @@
 import { unreachable as closed } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, send } from '../common/turn.ts';
+import { mark, send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import { callNode, endCall, lost, unreachable } from './calls.ts';
 import { isSamePlan, plannedRing } from './claimant.ts';
@@ -16,151 +16,155 @@ import {
   statusOf,
   withStatus,
 } from './ring-state.ts';
-import { tell, type Turn } from './turn.ts';
+import { tell, type StepContext } from './step-context.ts';
 import type { AdminRequest, Call, ClaimantCall, Staged } from './admin-types.ts';
 import type { Asker, CallWork, Message, Reply } from './types.ts';
 
 /** The commands that an administrator runs at this node: `riak admin cluster` or `riak admin down`. */
-export function onAdminRequest(turn: Turn, asker: Asker, request: AdminRequest): void {
-  const { state } = turn;
+export function onAdminRequest(ctx: StepContext, asker: Asker, request: AdminRequest): void {
+  const { state } = ctx;
   const ring = ringOf(state);
-  if (request.kind === 'join') startJoin(turn, asker, request.to);
-  else if (ring === null) tell(turn, asker, certain(ADMIN_ERRORS.notRunning));
-  else if (request.kind === 'ping') ping(turn, asker, request.node);
-  else if (request.kind === 'down') tell(turn, asker, markAsDown(turn, ring, request.node));
-  else if (ring.claimant === state.self) tell(turn, asker, claim(turn, ring, request.call));
-  else if (!isUp(state, ring.claimant)) tell(turn, asker, lost(turn, ring.claimant, request.call));
-  else callNode(turn, asker, ring.claimant, request.call);
+  if (request.kind === 'join') startJoin(ctx, asker, request.to);
+  else if (ring === null) tell(ctx, asker, certain(ADMIN_ERRORS.notRunning));
+  else if (request.kind === 'ping') ping(ctx, asker, request.node);
+  else if (request.kind === 'down') tell(ctx, asker, markAsDown(ctx, ring, request.node));
+  else if (ring.claimant === state.self) tell(ctx, asker, claim(ctx, ring, request.call));
+  else if (!isUp(state, ring.claimant)) tell(ctx, asker, lost(ctx, ring.claimant, request.call));
+  else callNode(ctx, asker, ring.claimant, request.call);
 }
 
-export function onCall(turn: Turn, from: NodeId, id: string, call: Call): void {
-  const ring = ringOf(turn.state);
+export function onCall(ctx: StepContext, from: NodeId, id: string, call: Call): void {
+  const ring = ringOf(ctx.state);
   const answer = (reply: (Message & { kind: 'called' })['reply']): void =>
-    send(turn, from, { kind: 'called', id, reply });
-  if (ring === null) answer(unreachable(turn.state.self));
+    send(ctx, from, { kind: 'called', id, reply });
+  if (ring === null) answer(unreachable(ctx.state.self));
   else if (call.kind === 'ping') answer({ kind: 'done' });
-  else answer(call.kind === 'ring' ? { kind: 'ring', ring } : claim(turn, ring, call));
+  else answer(call.kind === 'ring' ? { kind: 'ring', ring } : claim(ctx, ring, call));
 }
 
-export function onCalled(turn: Turn, work: CallWork, reply: (Message & { kind: 'called' })['reply']): void {
-  endCall(turn, work, reply.kind === 'ring' ? join(turn, reply.ring) : reply);
+export function onCalled(
+  ctx: StepContext,
+  work: CallWork,
+  reply: (Message & { kind: 'called' })['reply'],
+): void {
+  endCall(ctx, work, reply.kind === 'ring' ? join(ctx, reply.ring) : reply);
 }
 
 /**
  * Riak is started at a spare machine, and joins the cluster of another node. It stays `joining` until a plan is
  * committed; to ask again goes on from there.
  */
-function startJoin(turn: Turn, asker: Asker, to: NodeId): void {
-  const { state } = turn;
+function startJoin(ctx: StepContext, asker: Asker, to: NodeId): void {
+  const { state } = ctx;
   const ring = ringOf(state);
-  if (to === state.self) tell(turn, asker, certain(ADMIN_ERRORS.selfJoin));
-  else if (ring === null) callNode(turn, asker, to, { kind: 'ring' });
-  else if (statusOf(ring, state.self) === 'joining') tell(turn, asker, { kind: 'done' });
-  else tell(turn, asker, certain(ADMIN_ERRORS.alreadyMember));
+  if (to === state.self) tell(ctx, asker, certain(ADMIN_ERRORS.selfJoin));
+  else if (ring === null) callNode(ctx, asker, to, { kind: 'ring' });
+  else if (statusOf(ring, state.self) === 'joining') tell(ctx, asker, { kind: 'done' });
+  else tell(ctx, asker, certain(ADMIN_ERRORS.alreadyMember));
 }
 
 /** The new node adds itself to the other's ring, and gossip tells everybody (riak_core.erl, `standard_join`). */
-function join(turn: Turn, ring: Ring): Reply {
-  const { self } = turn.state;
-  if (ringOf(turn.state) !== null) return { kind: 'done' };
-  mark(turn, 'members', `${self} is joining`);
-  accept(turn, changedBy(withStatus(ring, self, 'joining'), self));
+function join(ctx: StepContext, ring: Ring): Reply {
+  const { self } = ctx.state;
+  if (ringOf(ctx.state) !== null) return { kind: 'done' };
+  mark(ctx, 'members', `${self} is joining`);
+  accept(ctx, changedBy(withStatus(ring, self, 'joining'), self));
   return { kind: 'done' };
 }
 
 /** `net_adm:ping`: a node that this one has not given up yet is waited for. */
-function ping(turn: Turn, asker: Asker, node: NodeId): void {
-  const { self, nodes } = turn.state;
-  if (node === self) tell(turn, asker, { kind: 'done' });
-  else if (nodes.includes(node)) callNode(turn, asker, node, { kind: 'ping' });
-  else tell(turn, asker, unreachable(node));
+function ping(ctx: StepContext, asker: Asker, node: NodeId): void {
+  const { self, nodes } = ctx.state;
+  if (node === self) tell(ctx, asker, { kind: 'done' });
+  else if (nodes.includes(node)) callNode(ctx, asker, node, { kind: 'ping' });
+  else tell(ctx, asker, unreachable(node));
 }
 
 /** Nothing waits any more for a member that is marked as down (riak_core.erl, `down`). It keeps its partitions. */
-function markAsDown(turn: Turn, ring: Ring, node: NodeId): Reply {
-  const { self } = turn.state;
+function markAsDown(ctx: StepContext, ring: Ring, node: NodeId): Reply {
+  const { self } = ctx.state;
   if (!allMembers(ring).includes(node)) return certain(ADMIN_ERRORS.notMember(`"${nameOf(node)}"`));
-  mark(turn, 'members', `${self} marks ${node} as down`);
-  accept(turn, changedBy(withStatus(ring, node, 'down'), self));
+  mark(ctx, 'members', `${self} marks ${node} as down`);
+  accept(ctx, changedBy(withStatus(ring, node, 'down'), self));
   return { kind: 'done' };
 }
 
 /** A node that is taken for the claimant and is it no more notes what is asked, and commits nothing. */
-function claim(turn: Turn, ring: Ring, call: ClaimantCall): Reply {
+function claim(ctx: StepContext, ring: Ring, call: ClaimantCall): Reply {
   switch (call.kind) {
     case 'leave':
-      return stageLeave(turn, ring, call.node);
+      return stageLeave(ctx, ring, call.node);
     case 'remove':
-      return stageRemoval(turn, ring, call.node);
+      return stageRemoval(ctx, ring, call.node);
     case 'plan':
-      return plan(turn, ring);
+      return plan(ctx, ring);
     case 'commit':
-      return commit(turn, ring);
+      return commit(ctx, ring);
     default:
       return closed(call);
   }
 }
 
-function stageLeave(turn: Turn, ring: Ring, node: NodeId): Reply {
+function stageLeave(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const status = statusOf(ring, node) ?? 'invalid';
   const name = nameOf(node);
   if (status === 'invalid') return certain(ADMIN_ERRORS.notMember(name));
   if (allMembers(ring).length === 1) return certain(ADMIN_ERRORS.onlyMember(name));
   if (status !== 'valid' && status !== 'joining') return certain(ADMIN_ERRORS.alreadyLeaving(name));
-  const { leaving, removing, plan: shown } = stagedAt(turn);
-  turn.state.staged = staged([...leaving, node], without(removing, node), shown);
+  const { leaving, removing, plan: shown } = stagedAt(ctx);
+  ctx.state.staged = staged([...leaving, node], without(removing, node), shown);
   return { kind: 'done' };
 }
 
 /** `force-remove`: the claimant never removes itself, so somebody else must have taken its place. */
-function stageRemoval(turn: Turn, ring: Ring, node: NodeId): Reply {
+function stageRemoval(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const name = nameOf(node);
   if (node === ring.claimant) return certain(ADMIN_ERRORS.isClaimant(name));
   if (!allMembers(ring).includes(node)) return certain(ADMIN_ERRORS.notMember(name));
-  const { leaving, removing = [], plan: shown } = stagedAt(turn);
-  turn.state.staged = staged(without(leaving, node), [...removing, node], shown);
+  const { leaving, removing = [], plan: shown } = stagedAt(ctx);
+  ctx.state.staged = staged(without(leaving, node), [...removing, node], shown);
   return { kind: 'done' };
 }
 
-function plan(turn: Turn, ring: Ring): Reply {
+function plan(ctx: StepContext, ring: Ring): Reply {
   if (!isReady(ring)) return uncertain(ADMIN_ERRORS.cannotPlan);
-  const { leaving, removing = [] } = stillStaged(turn, ring);
+  const { leaving, removing = [] } = stillStaged(ctx, ring);
   const changes = [
     ...membersWith(ring, 'joining').map((node) => `join ${nameOf(node)}`),
     ...leaving.map((node) => `leave ${nameOf(node)}`),
     ...removing.map((node) => `force-remove ${nameOf(node)}`),
   ];
   if (changes.length > 0) {
-    turn.state.staged = staged(leaving, removing, plannedRing(ring, turn.state.self, { leaving, removing }));
+    ctx.state.staged = staged(leaving, removing, plannedRing(ring, ctx.state.self, { leaving, removing }));
   }
   return { kind: 'planned', changes };
 }
 
-function commit(turn: Turn, ring: Ring): Reply {
-  const { self } = turn.state;
-  const { plan: shown } = stagedAt(turn);
+function commit(ctx: StepContext, ring: Ring): Reply {
+  const { self } = ctx.state;
+  const { plan: shown } = stagedAt(ctx);
   if (shown === null) return uncertain(ADMIN_ERRORS.nothingPlanned);
   if (!isReady(ring)) return uncertain(ADMIN_ERRORS.cannotCommit);
-  const changes = stillStaged(turn, ring);
+  const changes = stillStaged(ctx, ring);
   const next = plannedRing(ring, self, changes);
   if (ring.claimant !== self) return uncertain(ADMIN_ERRORS.unableToCommit);
   if (!isSamePlan(shown, next)) return uncertain(ADMIN_ERRORS.planChanged);
-  delete turn.state.staged;
-  mark(turn, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
+  delete ctx.state.staged;
+  mark(ctx, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
   for (const node of changes.removing ?? []) {
     const owned = ring.owners.filter((owner) => owner === node).length;
-    mark(turn, 'members', `${node} is removed by force: its ${owned} partitions begin empty elsewhere`);
+    mark(ctx, 'members', `${node} is removed by force: its ${owned} partitions begin empty elsewhere`);
   }
-  accept(turn, changedBy(next, self));
+  accept(ctx, changedBy(next, self));
   return { kind: 'done' };
 }
 
-function stagedAt({ state }: Turn): Staged {
+function stagedAt({ state }: StepContext): Staged {
   return state.staged ?? { leaving: [], plan: null };
 }
 
-function stillStaged(turn: Turn, ring: Ring): Staged {
-  const { leaving, removing = [], plan: shown } = stagedAt(turn);
+function stillStaged(ctx: StepContext, ring: Ring): Staged {
+  const { leaving, removing = [], plan: shown } = stagedAt(ctx);
   const isMember = (node: NodeId): boolean => allMembers(ring).includes(node);
   return staged(leaving.filter(isMember), removing.filter(isMember), shown);
 }

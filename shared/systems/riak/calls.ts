@@ -1,42 +1,42 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { send } from '../common/turn.ts';
+import { send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import { REQUEST_TIMEOUT, SETUP_TIME } from './constants.ts';
-import { begin, endWork, nextId, tell, type Turn } from './turn.ts';
+import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
 import type { Call } from './admin-types.ts';
 import type { Asker, CallWork, Reply } from './types.ts';
 
 /** Asks another node for what an administrator's command needs of it; Erlang connects the two if it must. */
-export function callNode(turn: Turn, asker: Asker, to: NodeId, call: Call): void {
-  const work: CallWork = { kind: 'call', id: nextId(turn.state), asker, to, call };
-  begin(turn, work, isSetUp(turn, work) ? REQUEST_TIMEOUT : SETUP_TIME);
-  send(turn, to, { kind: 'call', id: work.id, call });
+export function callNode(ctx: StepContext, asker: Asker, to: NodeId, call: Call): void {
+  const work: CallWork = { kind: 'call', id: nextId(ctx.state), asker, to, call };
+  begin(ctx, work, isSetUp(ctx, work) ? REQUEST_TIMEOUT : SETUP_TIME);
+  send(ctx, to, { kind: 'call', id: work.id, call });
 }
 
 /** `net_adm:ping` gives up soon, `nodetool rpc` after a minute. A request to the claimant may have been carried out. */
-export function onCallTimeout(turn: Turn, work: CallWork): void {
-  const { self } = turn.state;
-  if (!isSetUp(turn, work)) endCall(turn, work, unreachable(work.to));
-  else endCall(turn, work, doubtful(ADMIN_ERRORS.timeout(nameOf(self))));
+export function onCallTimeout(ctx: StepContext, work: CallWork): void {
+  const { self } = ctx.state;
+  if (!isSetUp(ctx, work)) endCall(ctx, work, unreachable(work.to));
+  else endCall(ctx, work, doubtful(ADMIN_ERRORS.timeout(nameOf(self))));
 }
 
 /** True if an answer is waited for, and not only a connection. */
-function isSetUp({ state }: Turn, { call, to }: CallWork): boolean {
+function isSetUp({ state }: StepContext, { call, to }: CallWork): boolean {
   return call.kind === 'ping' ? lookUp(state.down, to) === undefined : call.kind !== 'ring';
 }
 
 /** The connection to a node is lost: so are the calls that wait for it. */
-export function endCallsTo(turn: Turn, peer: NodeId): void {
-  const { work } = turn.state;
+export function endCallsTo(ctx: StepContext, peer: NodeId): void {
+  const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const call = lookUp(work, id);
-    if (call?.kind === 'call' && call.to === peer) endCall(turn, call, lost(turn, call.to, call.call));
+    if (call?.kind === 'call' && call.to === peer) endCall(ctx, call, lost(ctx, call.to, call.call));
   }
 }
 
 /** The end of a call whose node is not connected. */
-export function lost(turn: Turn, to: NodeId, call: Call): Reply {
+export function lost(ctx: StepContext, to: NodeId, call: Call): Reply {
   switch (call.kind) {
     case 'ping':
     case 'ring':
@@ -47,13 +47,13 @@ export function lost(turn: Turn, to: NodeId, call: Call): Reply {
       return doubtful(ADMIN_ERRORS.removeFailed);
     case 'plan':
     case 'commit':
-      return doubtful(ADMIN_ERRORS.claimantLost(nameOf(turn.state.self), nameOf(to), call.kind));
+      return doubtful(ADMIN_ERRORS.claimantLost(nameOf(ctx.state.self), nameOf(to), call.kind));
   }
 }
 
-export function endCall(turn: Turn, work: CallWork, reply: Reply): void {
-  endWork(turn, work);
-  tell(turn, work.asker, reply);
+export function endCall(ctx: StepContext, work: CallWork, reply: Reply): void {
+  endWork(ctx, work);
+  tell(ctx, work.asker, reply);
 }
 
 export function unreachable(to: NodeId): Reply {

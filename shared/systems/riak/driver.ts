@@ -3,7 +3,7 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
 import { isMembershipChange, type Operation, type Outcome } from '../../sim/operation.ts';
-import type { Ambient } from '../../sim/protocol.ts';
+import type { StepEnvironment } from '../../sim/protocol.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { type AdministratorState, onChangeReply, onChangeTimer, startChange } from './administrator.ts';
 import { changeOf, needsFetch, typeOf } from './asked.ts';
@@ -55,7 +55,7 @@ export const riakDriver: Driver<RiakDriverShape> = {
 function step(
   state: RiakDriverState,
   input: DriverInput<RiakDriverShape>,
-  { now }: Pick<Ambient, 'now'>,
+  { now }: Pick<StepEnvironment, 'now'>,
 ): Output[] {
   switch (input.kind) {
     case 'operation':

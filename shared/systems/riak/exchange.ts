@@ -9,14 +9,14 @@ import {
   rootOf,
 } from '../../data/merkle.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, send, setTimer } from '../common/turn.ts';
+import { mark, send, setTimer } from '../common/step-context.ts';
 import { positionOf } from '../common/ring.ts';
 import { EXCHANGE } from './constants.ts';
 import { type Entry, labelOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { primariesOf } from './ring.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 import type { RiakState } from './types.ts';
 import { absorb, isOwn } from './vnode.ts';
 
@@ -25,52 +25,52 @@ import { absorb, isOwn } from './vnode.ts';
  * compare hash trees of the keys that both keep, and repair what differs. It finds what neither a read nor a
  * handoff has repaired. Nobody remembers anything between messages, so a lost one costs a round.
  */
-export function onExchange(turn: Turn): void {
-  const { state } = turn;
-  setTimer(turn, 'exchange', EXCHANGE);
+export function onExchange(ctx: StepContext): void {
+  const { state } = ctx;
+  setTimer(ctx, 'exchange', EXCHANGE);
   const pairs = exchanges(state);
-  const pair = pairs[below(turn.random, Math.max(1, pairs.length))];
+  const pair = pairs[below(ctx.random, Math.max(1, pairs.length))];
   if (pair === undefined) return;
   const [mine, yours] = pair;
   if (isOwn(state, yours)) {
-    compareHere(turn, mine, yours);
+    compareHere(ctx, mine, yours);
     return;
   }
   const hashes = rootOf(treeOf(state, mine, yours));
-  send(turn, ownersOf(state)[yours] ?? '', { kind: 'tree', mine, yours, level: 0, hashes });
+  send(ctx, ownersOf(state)[yours] ?? '', { kind: 'tree', mine, yours, level: 0, hashes });
 }
 
 /** Both vnodes are at this node. */
-function compareHere(turn: Turn, mine: number, yours: number): void {
-  const [here, there] = [common(turn.state, mine, yours), common(turn.state, yours, mine)];
-  for (const [key, entry] of here) absorb(turn, yours, key, entry);
-  for (const [key, entry] of there) absorb(turn, mine, key, entry);
+function compareHere(ctx: StepContext, mine: number, yours: number): void {
+  const [here, there] = [common(ctx.state, mine, yours), common(ctx.state, yours, mine)];
+  for (const [key, entry] of here) absorb(ctx, yours, key, entry);
+  for (const [key, entry] of there) absorb(ctx, mine, key, entry);
 }
 
 /** The other vnode shows a level of its tree: show the children of what differs, or at the leaves the keys. */
 export function onTree(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   mine: number,
   yours: number,
   level: number,
   hashes: MerkleHashes,
 ): void {
-  if (!isOwn(turn.state, mine)) return;
-  const answer = answerTo(treeOf(turn.state, mine, yours), level, hashes);
+  if (!isOwn(ctx.state, mine)) return;
+  const answer = answerTo(treeOf(ctx.state, mine, yours), level, hashes);
   if (answer.kind === 'same') return;
   if (answer.kind === 'children') {
-    send(turn, from, { kind: 'tree', mine, yours, level: answer.level, hashes: answer.hashes });
+    send(ctx, from, { kind: 'tree', mine, yours, level: answer.level, hashes: answer.hashes });
     return;
   }
   const { buckets } = answer;
-  const entries = entriesIn(turn.state, mine, yours, buckets);
-  send(turn, from, { kind: 'leaves', mine, yours, buckets, entries, answer: false });
+  const entries = entriesIn(ctx.state, mine, yours, buckets);
+  send(ctx, from, { kind: 'leaves', mine, yours, buckets, entries, answer: false });
 }
 
 /** The other vnode's keys in the buckets that differ: merge them, and give it the result in return. */
 export function onLeaves(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   mine: number,
   yours: number,
@@ -78,14 +78,14 @@ export function onLeaves(
   entries: readonly (readonly [key: string, entry: Entry])[],
   isAnswer: boolean,
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   if (!isOwn(state, mine)) return;
   for (const [key, entry] of entries) {
-    if (absorb(turn, mine, key, entry)) mark(turn, 'repair', `${state.self} learns ${key} from ${from}`);
+    if (absorb(ctx, mine, key, entry)) mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
   if (isAnswer) return;
   const answer = entriesIn(state, mine, yours, buckets);
-  send(turn, from, { kind: 'leaves', mine, yours, buckets, entries: answer, answer: true });
+  send(ctx, from, { kind: 'leaves', mine, yours, buckets, entries: answer, answer: true });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { save, send } from '../common/turn.ts';
+import { save, send } from '../common/step-context.ts';
 import { SIBLINGS_MAX } from './constants.ts';
 import { countAnswers, isEnough, writeNeeds } from './demands.ts';
 import { EMPTY, missing, updated } from './entry.ts';
@@ -13,7 +13,7 @@ import {
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
-import { begin, endWork, nextId, tell, type Turn } from './turn.ts';
+import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
 import type { Asker, Asked, Needs, PutRequest, PutWork, Reply } from './types.ts';
 import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 
@@ -22,49 +22,49 @@ import { actorFor, heldAt, keep, replicate } from './vnode.ts';
  * then the others get it. Nothing is ever taken back: a write that misses what was demanded stays wherever it
  * has arrived.
  */
-export function startPut(turn: Turn, asker: Asker, put: PutRequest): void {
-  const { state } = turn;
+export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void {
+  const { state } = ctx;
   const list = preferenceList(put.key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
   const places = list.map((place): Asked => ({ ...place, answered: false }));
   const needs = writeNeeds(put.wanted, state.knobs.n);
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   const own = places.find(({ node }) => node === state.self);
   if (needs === null || refusal !== null || own === undefined) {
-    tell(turn, asker, refusal ?? insufficientVnodes(0, 1));
+    tell(ctx, asker, refusal ?? insufficientVnodes(0, 1));
     return;
   }
   const held = heldAt(state, own.partition, put.key);
   const absent = missing(held?.entry ?? EMPTY, put.update);
   if (absent !== null) {
-    tell(turn, asker, notPresent(absent));
+    tell(ctx, asker, notPresent(absent));
     return;
   }
-  const actor = actorFor(turn, put.key, held);
-  const entry = updated(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, turn.now);
+  const actor = actorFor(ctx, put.key, held);
+  const entry = updated(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, ctx.now);
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
-    save(turn);
-    tell(turn, asker, tooManySiblings(siblings));
+    save(ctx);
+    tell(ctx, asker, tooManySiblings(siblings));
     return;
   }
-  keep(turn, own.partition, put.key, { entry, actor });
+  keep(ctx, own.partition, put.key, { entry, actor });
   own.answered = true;
   const work: PutWork = { kind: 'put', id: nextId(state), asker, key: put.key, entry, places, needs };
-  begin(turn, work);
-  askOthers(turn, work);
-  proceed(turn, work);
+  begin(ctx, work);
+  askOthers(ctx, work);
+  proceed(ctx, work);
 }
 
-export function onPutOk(turn: Turn, partition: number, work: PutWork): void {
+export function onPutOk(ctx: StepContext, partition: number, work: PutWork): void {
   const place = work.places.find((other) => other.partition === partition);
   if (place === undefined || place.answered) return;
   place.answered = true;
-  proceed(turn, work);
+  proceed(ctx, work);
 }
 
-export function onPutTimeout(turn: Turn, work: PutWork): void {
-  tell(turn, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
-  endWork(turn, work);
+export function onPutTimeout(ctx: StepContext, work: PutWork): void {
+  tell(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
+  endWork(ctx, work);
 }
 
 /** Refused before anything is written: certainly not done. */
@@ -76,22 +76,22 @@ function refuse(places: readonly Asked[], needs: Needs): Reply | null {
 }
 
 /** This node's other vnodes first, so that one write to disk goes before all messages. */
-function askOthers(turn: Turn, { id, key, entry, places }: PutWork): void {
-  const { self } = turn.state;
+function askOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void {
+  const { self } = ctx.state;
   for (const place of places) {
     if (place.node !== self || place.answered) continue;
-    replicate(turn, place.partition, key, entry);
+    replicate(ctx, place.partition, key, entry);
     place.answered = true;
   }
   for (const { node, partition } of places) {
-    if (node !== self) send(turn, node, { kind: 'put', id, partition, key, entry });
+    if (node !== self) send(ctx, node, { kind: 'put', id, partition, key, entry });
   }
 }
 
-function proceed(turn: Turn, work: PutWork): void {
+function proceed(ctx: StepContext, work: PutWork): void {
   const have = countAnswers(work.places);
-  if (isEnough(have, work.needs)) tell(turn, work.asker, { kind: 'stored', entry: work.entry });
+  if (isEnough(have, work.needs)) tell(ctx, work.asker, { kind: 'stored', entry: work.entry });
   else if (have.vnodes < work.places.length) return;
-  else tell(turn, work.asker, unsatisfied('node_confirms', have.nodes, work.needs.nodes, 'info'));
-  endWork(turn, work);
+  else tell(ctx, work.asker, unsatisfied('node_confirms', have.nodes, work.needs.nodes, 'info'));
+  endWork(ctx, work);
 }

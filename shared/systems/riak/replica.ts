@@ -2,8 +2,8 @@ import { unreachable } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { send, setTimer, take, type Handlers } from '../common/turn.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import { send, setTimer, take, type Handlers } from '../common/step-context.ts';
 import { onAdminRequest, onCall, onCalled } from './administration.ts';
 import { onCallTimeout } from './calls.ts';
 import { streams } from './connections.ts';
@@ -19,7 +19,7 @@ import { hear, isUp, lose, onReconnect, onTick, startLiveness } from './liveness
 import { isSpare, nextOwnerOf, peersOf } from './membership.ts';
 import { onPutOk, onPutTimeout } from './put.ts';
 import { hasTransfers } from './transfer.ts';
-import { tell, type Turn } from './turn.ts';
+import { tell, type StepContext } from './step-context.ts';
 import type {
   Durable,
   GetMessage,
@@ -84,7 +84,7 @@ function emptyDisk({ self, incarnation }: Config<RiakKnobs>): Durable {
   return { writer: incarnation > 1 ? `${self}#${incarnation}` : self, epochs: {}, vnodes: {} };
 }
 
-const handlers: Handlers<RiakShape, Turn> = {
+const handlers: Handlers<RiakShape, StepContext> = {
   start: onStart,
   message: hearOut,
   timer: onTimer,
@@ -93,65 +93,65 @@ const handlers: Handlers<RiakShape, Turn> = {
   closed: lose,
 };
 
-function step(state: RiakState, input: Input<RiakShape>, ambient: Ambient): Effects<RiakShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+function step(state: RiakState, input: Input<RiakShape>, env: StepEnvironment): Effects<RiakShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function onStart(turn: Turn): void {
-  const { state, random } = turn;
-  startLiveness(turn);
-  if (!state.isPassive) setTimer(turn, 'exchange', 1 + below(random >>> 4, EXCHANGE));
-  if (fallbacks(state).length > 0 || hasTransfers(state)) watchFallbacks(turn);
-  startGossip(turn);
+function onStart(ctx: StepContext): void {
+  const { state, random } = ctx;
+  startLiveness(ctx);
+  if (!state.isPassive) setTimer(ctx, 'exchange', 1 + below(random >>> 4, EXCHANGE));
+  if (fallbacks(state).length > 0 || hasTransfers(state)) watchFallbacks(ctx);
+  startGossip(ctx);
 }
 
-function onRequest(turn: Turn, node: NodeId, id: number, request: Request): void {
+function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
   const asker = { kind: 'driver', node, id, doubtful: false } as const;
-  if (request.kind !== 'get' && request.kind !== 'put') onAdminRequest(turn, asker, request);
-  else if (isSpare(turn.state)) tell(turn, asker, CONNECTION_REFUSED);
-  else if (request.kind === 'get') startGet(turn, asker, request);
-  else routePut(turn, asker, request);
+  if (request.kind !== 'get' && request.kind !== 'put') onAdminRequest(ctx, asker, request);
+  else if (isSpare(ctx.state)) tell(ctx, asker, CONNECTION_REFUSED);
+  else if (request.kind === 'get') startGet(ctx, asker, request);
+  else routePut(ctx, asker, request);
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
+function onTimer(ctx: StepContext, timer: Timer): void {
   switch (timer) {
     case 'tick':
-      onTick(turn);
+      onTick(ctx);
       return;
     case 'reconnect':
-      onReconnect(turn);
+      onReconnect(ctx);
       return;
     case 'handoff':
-      onHandoffCheck(turn);
+      onHandoffCheck(ctx);
       return;
     case 'exchange':
-      onExchange(turn);
+      onExchange(ctx);
       return;
     case 'gossip':
-      onGossip(turn);
+      onGossip(ctx);
       return;
     default:
-      onTimeout(turn, timer.slice('wait-'.length));
+      onTimeout(ctx, timer.slice('wait-'.length));
   }
 }
 
-function onTimeout(turn: Turn, id: string): void {
-  const work = lookUp(turn.state.work, id);
+function onTimeout(ctx: StepContext, id: string): void {
+  const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
   switch (work.kind) {
     case 'put':
-      onPutTimeout(turn, work);
+      onPutTimeout(ctx, work);
       return;
     case 'get':
-      onGetTimeout(turn, work);
+      onGetTimeout(ctx, work);
       return;
     case 'forward':
-      onForwardTimeout(turn, work);
+      onForwardTimeout(ctx, work);
       return;
     case 'call':
-      onCallTimeout(turn, work);
+      onCallTimeout(ctx, work);
       return;
     default:
       unreachable(work);
@@ -162,57 +162,57 @@ function onTimeout(turn: Turn, id: string): void {
  * Rings and what administrators call for are heard from anybody, because Erlang connects two nodes for a message;
  * a machine where Riak does not run hears nothing else.
  */
-function hearOut(turn: Turn, from: NodeId, message: Message): void {
+function hearOut(ctx: StepContext, from: NodeId, message: Message): void {
   const isOpen = message.kind === 'ring' || message.kind === 'call' || message.kind === 'called';
-  const wasUp = isUp(turn.state, from);
-  if (isOpen) onMessage(turn, from, message);
-  const hasMet = wasUp && !isUp(turn.state, from);
-  if (hasMet || isSpare(turn.state)) return;
-  if (hear(turn, from, message) && !isOpen) onMessage(turn, from, message);
+  const wasUp = isUp(ctx.state, from);
+  if (isOpen) onMessage(ctx, from, message);
+  const hasMet = wasUp && !isUp(ctx.state, from);
+  if (hasMet || isSpare(ctx.state)) return;
+  if (hear(ctx, from, message) && !isOpen) onMessage(ctx, from, message);
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'put':
     case 'get': {
-      const next = nextOwnerOf(turn.state, message.partition);
-      if (next === undefined) onCommand(turn, from, message);
-      else send(turn, next, { kind: 'passed', asker: from, message });
+      const next = nextOwnerOf(ctx.state, message.partition);
+      if (next === undefined) onCommand(ctx, from, message);
+      else send(ctx, next, { kind: 'passed', asker: from, message });
       return;
     }
     case 'passed':
-      onCommand(turn, message.asker, message.message);
+      onCommand(ctx, message.asker, message.message);
       return;
     case 'repair':
-      absorb(turn, message.partition, message.key, message.entry);
+      absorb(ctx, message.partition, message.key, message.entry);
       return;
     case 'forward':
-      onForward(turn, from, message.id, message.put);
+      onForward(ctx, from, message.id, message.put);
       return;
     case 'put-ok':
     case 'got':
     case 'taken':
     case 'outcome':
     case 'called':
-      onAnswer(turn, from, message);
+      onAnswer(ctx, from, message);
       return;
     case 'handoff':
-      onHandoff(turn, from, message.partition, message.entries);
+      onHandoff(ctx, from, message.partition, message.entries);
       return;
     case 'handoff-ok':
-      onHandoffOk(turn, from, message.partition, message.labels);
+      onHandoffOk(ctx, from, message.partition, message.labels);
       return;
     case 'tree':
-      onTree(turn, from, message.yours, message.mine, message.level, message.hashes);
+      onTree(ctx, from, message.yours, message.mine, message.level, message.hashes);
       return;
     case 'leaves':
-      onLeaves(turn, from, message.yours, message.mine, message.buckets, message.entries, message.answer);
+      onLeaves(ctx, from, message.yours, message.mine, message.buckets, message.entries, message.answer);
       return;
     case 'ring':
-      onRing(turn, from, message.ring);
+      onRing(ctx, from, message.ring);
       return;
     case 'call':
-      onCall(turn, from, message.id, message.call);
+      onCall(ctx, from, message.id, message.call);
       return;
     case 'tick':
     case 'hello':
@@ -225,20 +225,20 @@ function onMessage(turn: Turn, from: NodeId, message: Message): void {
 }
 
 /** A vnode of this node is asked to store or to read; whoever asked may be this node, when it was passed on. */
-function onCommand(turn: Turn, asker: NodeId, message: PutMessage | GetMessage): void {
-  const answer = carryOut(turn, message);
-  if (asker === turn.state.self) onAnswer(turn, asker, answer);
-  else send(turn, asker, answer);
+function onCommand(ctx: StepContext, asker: NodeId, message: PutMessage | GetMessage): void {
+  const answer = carryOut(ctx, message);
+  if (asker === ctx.state.self) onAnswer(ctx, asker, answer);
+  else send(ctx, asker, answer);
 }
 
 type Answer = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' | 'called' }>;
 
 /** Answers to work that has ended, or that was begun before a crash, find nothing. */
-function onAnswer(turn: Turn, from: NodeId, answer: Answer): void {
-  const work = lookUp(turn.state.work, answer.id);
-  if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(turn, answer.partition, work);
-  if (answer.kind === 'got' && work?.kind === 'get') onGot(turn, answer.partition, work, answer.entry);
-  if (answer.kind === 'taken' && work?.kind === 'forward') onTaken(turn, from, work);
-  if (answer.kind === 'called' && work?.kind === 'call') onCalled(turn, work, answer.reply);
-  if (answer.kind === 'outcome' && work?.kind === 'forward') onOutcome(turn, from, work, answer.reply);
+function onAnswer(ctx: StepContext, from: NodeId, answer: Answer): void {
+  const work = lookUp(ctx.state.work, answer.id);
+  if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(ctx, answer.partition, work);
+  if (answer.kind === 'got' && work?.kind === 'get') onGot(ctx, answer.partition, work, answer.entry);
+  if (answer.kind === 'taken' && work?.kind === 'forward') onTaken(ctx, from, work);
+  if (answer.kind === 'called' && work?.kind === 'call') onCalled(ctx, work, answer.reply);
+  if (answer.kind === 'outcome' && work?.kind === 'forward') onOutcome(ctx, from, work, answer.reply);
 }

@@ -1,11 +1,11 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send } from '../common/turn.ts';
+import { mark, save, send } from '../common/step-context.ts';
 import { FORCED_TRANSFERS, HANDOFF_BATCH, TRANSFER_LIMIT } from './constants.ts';
 import { type Entry, labelOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { changedBy, isReady, type Ring } from './ring-state.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 import type { RiakState, Transfer } from './types.ts';
 
 /**
@@ -13,8 +13,8 @@ import type { RiakState, Transfer } from './types.ts';
  * ring those that go out from here begin, two at a time, once everybody has seen the ring and the next owner is up.
  * An empty partition takes no time. Until it is done the partition is served here as before.
  */
-export function onTransferCheck(turn: Turn): void {
-  const { state } = turn;
+export function onTransferCheck(ctx: StepContext): void {
+  const { state } = ctx;
   const { ring } = state.durable;
   if (!ring || !isReady(ring)) return;
   const transfers = (state.transfers ??= {});
@@ -26,14 +26,14 @@ export function onTransferCheck(turn: Turn): void {
     .filter(({ from, done }) => from === state.self && !done);
   // Empty partitions are noted on disk before anything is sent.
   for (const { partition, to } of mine) {
-    if (isEmpty(state, partition) && isUp(state, to)) finish(turn, partition);
+    if (isEmpty(state, partition) && isUp(state, to)) finish(ctx, partition);
   }
   for (const { partition, to } of mine) {
     if (isEmpty(state, partition)) continue;
     const name = String(partition);
     if (!isUp(state, to)) delete transfers[name];
     else if (name in transfers || keysOf(transfers).length < TRANSFER_LIMIT) {
-      goOn(turn, partition, (transfers[name] ??= { to, taken: {} }));
+      goOn(ctx, partition, (transfers[name] ??= { to, taken: {} }));
     }
   }
 }
@@ -45,15 +45,15 @@ export function hasTransfers({ self, durable }: RiakState): boolean {
 
 /** The next owner has these. False where this is no answer to an ownership handoff. */
 export function onTransferred(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   partition: number,
   labels: readonly (readonly [key: string, label: string])[],
 ): boolean {
-  const transfer = lookUp(turn.state.transfers ?? {}, String(partition));
+  const transfer = lookUp(ctx.state.transfers ?? {}, String(partition));
   if (transfer === undefined || transfer.to !== from) return false;
   for (const [key, label] of labels) transfer.taken[key] = label;
-  goOn(turn, partition, transfer);
+  goOn(ctx, partition, transfer);
   return true;
 }
 
@@ -69,8 +69,8 @@ function isEmpty({ durable }: RiakState, partition: number): boolean {
 }
 
 /** Keys that the next owner lacks are sent, a batch at a time; with nothing left the partition is handed off. */
-function goOn(turn: Turn, partition: number, transfer: Transfer): void {
-  const shelf = lookUp(turn.state.durable.vnodes, String(partition)) ?? {};
+function goOn(ctx: StepContext, partition: number, transfer: Transfer): void {
+  const shelf = lookUp(ctx.state.durable.vnodes, String(partition)) ?? {};
   const entries = keysOf(shelf)
     .flatMap((key): [string, Entry][] => {
       const held = lookUp(shelf, key);
@@ -79,16 +79,16 @@ function goOn(turn: Turn, partition: number, transfer: Transfer): void {
         : [[key, held.entry]];
     })
     .slice(0, HANDOFF_BATCH);
-  if (entries.length > 0) send(turn, transfer.to, { kind: 'handoff', partition, entries });
-  else finish(turn, partition);
+  if (entries.length > 0) send(ctx, transfer.to, { kind: 'handoff', partition, entries });
+  else finish(ctx, partition);
 }
 
 /**
  * From here on requests are passed on. The ring is not gossiped for this alone, so that several partitions make
  * one change (riak_core_vnode.erl, `mark_handoff_complete`).
  */
-function finish(turn: Turn, partition: number): void {
-  const { state } = turn;
+function finish(ctx: StepContext, partition: number): void {
+  const { state } = ctx;
   const { self, durable } = state;
   const { ring } = durable;
   const keys = keysOf(lookUp(durable.vnodes, String(partition)) ?? {});
@@ -98,8 +98,8 @@ function finish(turn: Turn, partition: number): void {
   const pending = ring.pending.map((other) => (other === move ? { ...move, done: true } : other));
   delete durable.vnodes[String(partition)];
   durable.ring = changedBy({ ...ring, pending }, self);
-  save(turn);
+  save(ctx);
   if (keys.length > 0) {
-    mark(turn, 'handoff', `${self} has handed partition ${partition} over to ${move.to}: ${keys.join(', ')}`);
+    mark(ctx, 'handoff', `${self} has handed partition ${partition} over to ${move.to}: ${keys.join(', ')}`);
   }
 }

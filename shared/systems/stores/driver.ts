@@ -1,6 +1,6 @@
 import type { Table } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
-import type { Ambient, Config } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import { eachStore, MAIN, named, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 
 /** One driver out of those of all stores; `storeFor`: which of them has a key. */
@@ -11,11 +11,11 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
     state: Table<object>,
     name: string,
     input: DriverInput<DriverShape>,
-    ambient: Ambient,
+    env: StepEnvironment,
   ): DriverOutput<DriverShape>[] => {
     const place = names.indexOf(name);
     return driverIn(name)
-      .step(partOf(state, name), input, ambient)
+      .step(partOf(state, name), input, env)
       .map((output): DriverOutput<DriverShape> => {
         switch (output.kind) {
           case 'request': {
@@ -37,28 +37,28 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
     outlivesServer: names.every((name) => driverIn(name).outlivesServer === true),
     init: (config: Config<object>) =>
       eachStore(names, (name) => driverIn(name).init({ ...config, knobs: stores.knobs(name, config.knobs) })),
-    step: (state, input, ambient) => {
+    step: (state, input, env) => {
       const states = state as Table<object>;
       switch (input.kind) {
         case 'disconnected': {
           const { refused } = input;
-          if (refused === undefined) return names.flatMap((name) => step(states, name, input, ambient));
+          if (refused === undefined) return names.flatMap((name) => step(states, name, input, env));
           const store = names[refused % names.length] ?? MAIN;
           const id = Math.floor(refused / names.length);
-          return step(states, store, { ...input, refused: id }, ambient);
+          return step(states, store, { ...input, refused: id }, env);
         }
         case 'start':
-          return names.flatMap((name) => step(states, name, input, ambient));
+          return names.flatMap((name) => step(states, name, input, env));
         case 'operation':
-          return step(states, storeFor(input.operation.key), input, ambient);
+          return step(states, storeFor(input.operation.key), input, env);
         case 'reply': {
           const { store, reply } = input.reply as Tagged<{ reply: object }>;
           const id = Math.floor(input.id / names.length);
-          return step(states, store, { ...input, id, reply }, ambient);
+          return step(states, store, { ...input, id, reply }, env);
         }
         case 'timer': {
           const [store, timer] = untag(input.timer);
-          return step(states, store, { kind: 'timer', timer }, ambient);
+          return step(states, store, { kind: 'timer', timer }, env);
         }
       }
     },

@@ -1,6 +1,14 @@
 import { assert } from '../../base/assert.ts';
 import type { Table } from '../../base/table.ts';
-import type { Ambient, Effects, Input, Output, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import type {
+  StepEnvironment,
+  Effects,
+  Input,
+  Output,
+  Protocol,
+  ReplicaView,
+  Shape,
+} from '../../sim/protocol.ts';
 import { eachStore, named, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
@@ -10,12 +18,12 @@ export function storesProtocol(stores: Stores): Protocol {
   const protocolIn = (name: string): Protocol => stores.system(name).protocol;
   const isStream = names.some((name) => protocolIn(name).channel === 'stream');
   const lanes = sharedLanes(stores);
-  const step = (state: object, name: string, input: Input<Shape>, ambient: Ambient): Effects<Shape> => {
-    const { saves, outputs } = protocolIn(name).step(partOf(state as Table<object>, name), input, ambient);
+  const step = (state: object, name: string, input: Input<Shape>, env: StepEnvironment): Effects<Shape> => {
+    const { saves, outputs } = protocolIn(name).step(partOf(state as Table<object>, name), input, env);
     return { saves, outputs: outputs.map((output) => tagOutput(name, output, lanes)) };
   };
-  const stepAll = (all: readonly string[], state: object, input: Input<Shape>, ambient: Ambient) => {
-    const parts = all.map((name) => step(state, name, input, ambient));
+  const stepAll = (all: readonly string[], state: object, input: Input<Shape>, env: StepEnvironment) => {
+    const parts = all.map((name) => step(state, name, input, env));
     return { saves: parts.some(({ saves }) => saves), outputs: parts.flatMap(({ outputs }) => outputs) };
   };
   return {
@@ -30,32 +38,32 @@ export function storesProtocol(stores: Stores): Protocol {
           durable === null ? null : partOf(durable as Table<object>, name),
         ),
       ),
-    step: (state, input, ambient) => {
+    step: (state, input, env) => {
       switch (input.kind) {
         case 'start':
-          return stepAll(names, state, input, ambient);
+          return stepAll(names, state, input, env);
         case 'disconnected':
           return stepAll(
             names.filter((name) => protocolIn(name).connections),
             state,
             input,
-            ambient,
+            env,
           );
         case 'closed': {
           const [store, lane] = lanes.untag(input.lane);
-          return step(state, store, { ...input, lane }, ambient);
+          return step(state, store, { ...input, lane }, env);
         }
         case 'message': {
           const { store, message } = input.message as Tagged<{ message: object }>;
-          return step(state, store, { ...input, message }, ambient);
+          return step(state, store, { ...input, message }, env);
         }
         case 'request': {
           const { store, request } = input.request as Tagged<{ request: object }>;
-          return step(state, store, { ...input, request }, ambient);
+          return step(state, store, { ...input, request }, env);
         }
         case 'timer': {
           const [store, timer] = untag(input.timer);
-          return step(state, store, { kind: 'timer', timer }, ambient);
+          return step(state, store, { kind: 'timer', timer }, env);
         }
       }
     },

@@ -12,8 +12,8 @@ import {
   setTimer,
   take,
   type Handlers,
-  type TurnOf,
-} from '../common/turn.ts';
+  type StepContextOf,
+} from '../common/step-context.ts';
 import { applyEdit, describeEdit, describeStored, type Edit } from './edit.ts';
 
 /** How a store that always answers deals with conflicting writes: by timestamps, or by vector clocks. */
@@ -74,23 +74,23 @@ export type AvailableRequest =
 
 export type AvailableReply = { readonly values: readonly Stored[]; readonly version: string | null };
 
-type Turn<Held extends Json> = TurnOf<AvailableShape<Held>>;
+type StepContext<Held extends Json> = StepContextOf<AvailableShape<Held>>;
 
 /**
  * The AP store of introductions to the CAP theorem: every node has everything, writes to itself, says yes, and tells
  * the others afterwards, again and again until they have it. `rules` say what happens when two copies meet.
  */
 export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Protocol<AvailableShape<Held>> {
-  const handlers: Handlers<AvailableShape<Held>, Turn<Held>> = {
+  const handlers: Handlers<AvailableShape<Held>, StepContext<Held>> = {
     start: keepTrying,
-    message: (turn, from, message) => {
-      if (message.kind === 'confirm') onConfirm(turn, from, message.key, message.label);
-      else onReplicate(rules, turn, from, message.key, message.held);
+    message: (ctx, from, message) => {
+      if (message.kind === 'confirm') onConfirm(ctx, from, message.key, message.label);
+      else onReplicate(rules, ctx, from, message.key, message.held);
     },
-    timer: (turn, timer) => {
-      if (timer === 'retry') onRetry(turn);
+    timer: (ctx, timer) => {
+      if (timer === 'retry') onRetry(ctx);
     },
-    request: (turn, from, id, request) => onRequest(rules, turn, from, id, request),
+    request: (ctx, from, id, request) => onRequest(rules, ctx, from, id, request),
   };
   return {
     name: rules.name,
@@ -104,10 +104,10 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
       const hybrid = clock === 'hybrid' ? ({ isHybrid: true } as const) : {};
       return { self, nodes, knobs: rest, ...hybrid, disk, retrying: false };
     },
-    step: (state, input, ambient) => {
-      const turn: Turn<Held> = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-      take(turn, input, handlers);
-      return turn;
+    step: (state, input, env) => {
+      const ctx: StepContext<Held> = { now: env.now, random: env.random, state, outputs: [], saves: false };
+      take(ctx, input, handlers);
+      return ctx;
     },
     durable: ({ disk }) => disk,
     view: ({ disk }) => {
@@ -145,79 +145,84 @@ export function describeAvailableReply({ values, version }: AvailableReply): str
 
 function onRequest<Held extends Json>(
   rules: MeetingRules<Held>,
-  turn: Turn<Held>,
+  ctx: StepContext<Held>,
   from: NodeId,
   id: number,
   request: AvailableRequest,
 ): void {
-  const { self, nodes, disk } = turn.state;
+  const { self, nodes, disk } = ctx.state;
   const { key } = request;
   if (request.kind === 'edit') {
     const before = lookUp(disk.data, key) ?? null;
     const value = applyEdit(before === null ? [] : rules.valuesIn(before), request.edit);
-    const clock = { now: turn.now, isHybrid: turn.state.isHybrid === true };
+    const clock = { now: ctx.now, isHybrid: ctx.state.isHybrid === true };
     const held = rules.write(before, value, disk.writer, clock);
     disk.data[key] = held;
     for (const peer of nodes) if (peer !== self) (disk.owed[peer] ??= {})[key] = true;
-    save(turn);
-    for (const peer of nodes) if (peer !== self) send(turn, peer, { kind: 'replicate', key, held });
-    keepTrying(turn);
+    save(ctx);
+    for (const peer of nodes) if (peer !== self) send(ctx, peer, { kind: 'replicate', key, held });
+    keepTrying(ctx);
   }
   const held = lookUp(disk.data, key);
   const found = held === undefined ? null : { values: rules.valuesIn(held), version: rules.describe(held) };
-  reply(turn, from, id, found ?? { values: [], version: null });
+  reply(ctx, from, id, found ?? { values: [], version: null });
 }
 
 function onReplicate<Held extends Json>(
   rules: MeetingRules<Held>,
-  turn: Turn<Held>,
+  ctx: StepContext<Held>,
   from: NodeId,
   key: string,
   arrived: Held,
 ): void {
-  const { self, disk } = turn.state;
+  const { self, disk } = ctx.state;
   const before = lookUp(disk.data, key);
   const after = before === undefined ? arrived : rules.merge(before, arrived);
   if (after !== before) {
     disk.data[key] = after;
-    save(turn);
+    save(ctx);
   }
   const conflict = before === undefined ? null : rules.conflictIn(before, arrived, after);
-  if (conflict !== null) mark(turn, 'conflict', `${self}: ${key}: ${conflict}`);
-  send(turn, from, { kind: 'confirm', key, label: digest(arrived) });
+  if (conflict !== null) mark(ctx, 'conflict', `${self}: ${key}: ${conflict}`);
+  send(ctx, from, { kind: 'confirm', key, label: digest(arrived) });
 }
 
 /** A peer has a key, unless it was written again meanwhile. */
-function onConfirm<Held extends Json>(turn: Turn<Held>, from: NodeId, key: string, label: string): void {
-  const { data, owed } = turn.state.disk;
+function onConfirm<Held extends Json>(
+  ctx: StepContext<Held>,
+  from: NodeId,
+  key: string,
+  label: string,
+): void {
+  const { data, owed } = ctx.state.disk;
   const keys = lookUp(owed, from);
   const held = lookUp(data, key);
   if (keys === undefined || lookUp(keys, key) === undefined || digest(held) !== label) return;
   delete keys[key];
   if (keysOf(keys).length === 0) delete owed[from];
-  save(turn);
+  save(ctx);
 }
 
-function onRetry<Held extends Json>(turn: Turn<Held>): void {
-  const { state } = turn;
+function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
+  const { state } = ctx;
   if (!state.retrying) return;
   state.retrying = false;
   for (const peer of keysOf(state.disk.owed)) {
     // What was not confirmed in time has failed, and its connection with it: a new one works as soon as the link does.
-    close(turn, peer);
+    close(ctx, peer);
     for (const key of keysOf(lookUp(state.disk.owed, peer) ?? {})) {
       const held = lookUp(state.disk.data, key);
-      if (held !== undefined) send(turn, peer, { kind: 'replicate', key, held });
+      if (held !== undefined) send(ctx, peer, { kind: 'replicate', key, held });
     }
   }
-  keepTrying(turn);
+  keepTrying(ctx);
 }
 
-function keepTrying<Held extends Json>(turn: Turn<Held>): void {
-  const { state } = turn;
+function keepTrying<Held extends Json>(ctx: StepContext<Held>): void {
+  const { state } = ctx;
   if (state.retrying || keysOf(state.disk.owed).length === 0) return;
   state.retrying = true;
-  setTimer(turn, 'retry', state.knobs.retryMs);
+  setTimer(ctx, 'retry', state.knobs.retryMs);
 }
 
 function describeHeld<Held extends Json>(rules: MeetingRules<Held>, key: string, held: Held): string {

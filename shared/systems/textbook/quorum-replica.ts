@@ -1,10 +1,18 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Ambient, Config, DataView, Input, Effects, Protocol, Shape } from '../../sim/protocol.ts';
-import { reply, save, take, type TurnOf } from '../common/turn.ts';
+import type {
+  StepEnvironment,
+  Config,
+  DataView,
+  Input,
+  Effects,
+  Protocol,
+  Shape,
+} from '../../sim/protocol.ts';
+import { reply, save, take, type StepContextOf } from '../common/step-context.ts';
 import { describeStored } from './edit.ts';
 
-type Turn = TurnOf<QuorumStoreShape>;
+type StepContext = StepContextOf<QuorumStoreShape>;
 
 export interface QuorumStoreShape extends Shape {
   readonly knobs: QuorumStoreKnobs;
@@ -94,24 +102,24 @@ export function describeHeld(key: string, held: VersionedValue | null): string {
 function step(
   state: QuorumStoreState,
   input: Input<QuorumStoreShape>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): Effects<QuorumStoreShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, { request: onRequest });
-  return turn;
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, { request: onRequest });
+  return ctx;
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: StoreRequest): void {
-  const { data } = turn.state;
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: StoreRequest): void {
+  const { data } = ctx.state;
   const held = lookUp(data, request.key) ?? null;
   if (request.kind === 'read') {
-    reply(turn, from, id, { kind: 'value', held });
+    reply(ctx, from, id, { kind: 'value', held });
     return;
   }
   const version = request.version ?? { number: (held?.version.number ?? 0) + 1, writer: '' };
   if (held === null || isLater(version, held.version)) {
     data[request.key] = { value: request.value, version };
-    save(turn);
+    save(ctx);
   }
-  reply(turn, from, id, { kind: 'written', version });
+  reply(ctx, from, id, { kind: 'written', version });
 }

@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import { callPatiently, type ClientTurn } from './client.ts';
+import { callPatiently, type ClientContext } from './client.ts';
 import type { Cluster } from './cluster.ts';
 import { formerCluster, latestVersion, refuseJob } from './examine.ts';
 import { type Job, jobFor, type Step } from './job.ts';
@@ -16,31 +16,31 @@ import type { Reply } from './types.ts';
  * breaks off half-way is for people to put right (client/rebalance/RebalanceController.java;
  * client/protocol/admin/AdminClient.java, rebalanceStateChange).
  */
-export function startJob(turn: ClientTurn, operation: Operation): void {
-  const job = jobFor(operation, turn.state.nodes);
-  (turn.state.jobs ??= {})[operation.id] = job;
-  askNext(turn, job);
+export function startJob(ctx: ClientContext, operation: Operation): void {
+  const job = jobFor(operation, ctx.state.nodes);
+  (ctx.state.jobs ??= {})[operation.id] = job;
+  askNext(ctx, job);
 }
 
 /** A server has answered, or has not (`reply` null). */
-export function onJobAnswer(turn: ClientTurn, id: string, node: NodeId, reply: Reply | null): void {
-  const job = lookUp(turn.state.jobs ?? {}, id);
+export function onJobAnswer(ctx: ClientContext, id: string, node: NodeId, reply: Reply | null): void {
+  const job = lookUp(ctx.state.jobs ?? {}, id);
   if (job === undefined) return;
   if (reply?.kind === 'metadata') job.found[node] = reply.metadata;
   const isDone = reply?.kind === 'done' || reply?.kind === 'metadata';
   if (isDone) job.done.push(node);
-  if (job.step === 'steal') onStealAnswer(turn, job, reply);
+  if (job.step === 'steal') onStealAnswer(ctx, job, reply);
   else if (job.step === 'bootstrap' && reply?.kind === 'metadata' && reply.metadata.cluster !== null)
-    check(turn, job, reply.metadata.cluster);
-  else if (!isDone && mustAllAnswer(job.step)) onSilence(turn, job, node);
-  else askNext(turn, job);
+    check(ctx, job, reply.metadata.cluster);
+  else if (!isDone && mustAllAnswer(job.step)) onSilence(ctx, job, node);
+  else askNext(ctx, job);
 }
 
 /** The pause is over, or it is time to ask again how it goes. */
-export function onJobTimer(turn: ClientTurn, id: string): void {
-  const job = lookUp(turn.state.jobs ?? {}, id);
+export function onJobTimer(ctx: ClientContext, id: string): void {
+  const job = lookUp(ctx.state.jobs ?? {}, id);
   if (job?.step === 'pause') job.step = 'steal';
-  if (job?.step === 'steal') askForTask(turn, job);
+  if (job?.step === 'steal') askForTask(ctx, job);
 }
 
 /**
@@ -50,24 +50,24 @@ const ADMIN_TIMEOUT = 60_000;
 /** How often a tool asks how it goes. */
 const POLL = 1000;
 
-function sweep(turn: ClientTurn, job: Job, step: Step, targets: readonly NodeId[]): void {
+function sweep(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeId[]): void {
   Object.assign(job, { step, targets, asked: 0, done: [] });
-  askNext(turn, job);
+  askNext(ctx, job);
 }
 
-function askNext(turn: ClientTurn, job: Job): void {
+function askNext(ctx: ClientContext, job: Job): void {
   const node = job.targets[job.asked];
   if (node === undefined) {
-    onSwept(turn, job);
+    onSwept(ctx, job);
     return;
   }
   job.asked++;
-  ask(turn, job, node);
+  ask(ctx, job, node);
 }
 
-function ask(turn: ClientTurn, job: Job, node: NodeId): void {
+function ask(ctx: ClientContext, job: Job, node: NodeId): void {
   const { id } = job.operation;
-  callPatiently(turn, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
+  callPatiently(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
 }
 
 function mustAllAnswer(step: Step): boolean {
@@ -75,64 +75,64 @@ function mustAllAnswer(step: Step): boolean {
 }
 
 /** A server has not done what all must do. */
-function onSilence(turn: ClientTurn, job: Job, node: NodeId): void {
+function onSilence(ctx: ClientContext, job: Job, node: NodeId): void {
   switch (job.step) {
     case 'check':
-      end(turn, job, { class: 'fail', error: JOB_ERRORS.silent(node) });
+      end(ctx, job, { class: 'fail', error: JOB_ERRORS.silent(node) });
       return;
     case 'interim':
     case 'farewell':
       job.error = JOB_ERRORS.unreachable(node);
-      set(turn, job, 'revert', job.done, job.fallback);
+      set(ctx, job, 'revert', job.done, job.fallback);
       return;
     case 'change':
       job.error = JOB_ERRORS.change(job.batch, node);
       job.version++;
-      sweep(turn, job, 'rollback', job.done);
+      sweep(ctx, job, 'rollback', job.done);
       return;
     default:
-      end(turn, job, { class: 'info', error: JOB_ERRORS.unreachable(node) });
+      end(ctx, job, { class: 'info', error: JOB_ERRORS.unreachable(node) });
   }
 }
 
 /** All have been asked. */
-function onSwept(turn: ClientTurn, job: Job): void {
+function onSwept(ctx: ClientContext, job: Job): void {
   switch (job.step) {
     case 'bootstrap':
-      end(turn, job, { class: 'fail', error: JOB_ERRORS.noServers });
+      end(ctx, job, { class: 'fail', error: JOB_ERRORS.noServers });
       return;
     case 'check':
-      begin(turn, job);
+      begin(ctx, job);
       return;
     case 'interim':
-      startBatch(turn, job);
+      startBatch(ctx, job);
       return;
     case 'change':
-      onChanged(turn, job);
+      onChanged(ctx, job);
       return;
     case 'farewell':
-      finish(turn, job, job.setting.nodes);
+      finish(ctx, job, job.setting.nodes);
       return;
     case 'revert':
     case 'rollback':
     case 'undo':
-      end(turn, job, { class: 'info', error: job.error });
+      end(ctx, job, { class: 'info', error: job.error });
       return;
     default:
-      end(turn, job, { class: 'ok', result: {} });
+      end(ctx, job, { class: 'ok', result: {} });
   }
 }
 
 /** All that are in cluster.xml must answer, and who is to come in; to put things right, every machine. */
-function check(turn: ClientTurn, job: Job, current: Cluster): void {
-  const { nodes } = turn.state;
+function check(ctx: ClientContext, job: Job, current: Cluster): void {
+  const { nodes } = ctx.state;
   job.clusters = [current];
   const isAsked = (node: NodeId): boolean => current.nodes.includes(node) || node === job.operation.key;
-  sweep(turn, job, 'check', isRepair(job) ? nodes : nodes.filter(isAsked));
+  sweep(ctx, job, 'check', isRepair(job) ? nodes : nodes.filter(isAsked));
 }
 
-function begin(turn: ClientTurn, job: Job): void {
-  const { nodes, knobs } = turn.state;
+function begin(ctx: ClientContext, job: Job): void {
+  const { nodes, knobs } = ctx.state;
   const { kind, key } = job.operation;
   const [current = job.setting] = job.clusters;
   job.version = latestVersion(job.found);
@@ -140,23 +140,23 @@ function begin(turn: ClientTurn, job: Job): void {
     const former = formerCluster(job.found) ?? current;
     const isTold = (node: NodeId): boolean =>
       former.nodes.includes(node) || Boolean(lookUp(job.found, node)?.cluster);
-    set(turn, job, 'restore', nodes.filter(isTold), former);
+    set(ctx, job, 'restore', nodes.filter(isTold), former);
     return;
   }
   const refusal = refuseJob(job, current, knobs.n);
   if (refusal !== null) {
-    end(turn, job, { class: 'fail', error: refusal });
+    end(ctx, job, { class: 'fail', error: refusal });
     return;
   }
   if (kind === 'leave') {
     plan(job, current, withoutPartitions(current, key));
-    startBatch(turn, job);
+    startBatch(ctx, job);
     return;
   }
   const interim = { ...current, nodes: nodes.filter((node) => [...current.nodes, key].includes(node)) };
   plan(job, interim, withPartitions(interim, key));
   job.fallback = current;
-  set(turn, job, 'interim', interim.nodes, interim);
+  set(ctx, job, 'interim', interim.nodes, interim);
 }
 
 function plan(job: Job, current: Cluster, final: Cluster): void {
@@ -164,76 +164,76 @@ function plan(job: Job, current: Cluster, final: Cluster): void {
   job.clusters = batchesOf(current, final, typeof size === 'number' ? size : Number.MAX_SAFE_INTEGER);
 }
 
-function startBatch(turn: ClientTurn, job: Job): void {
+function startBatch(ctx: ClientContext, job: Job): void {
   const { kind, key } = job.operation;
   const [before, after] = job.clusters.slice(job.batch);
   if (before === undefined) return;
   if (after !== undefined) {
-    Object.assign(job, { tasks: tasksOf(before, after, turn.state.knobs.n), task: 0, isBegun: false });
+    Object.assign(job, { tasks: tasksOf(before, after, ctx.state.knobs.n), task: 0, isBegun: false });
     job.version++;
-    sweep(turn, job, 'change', before.nodes);
+    sweep(ctx, job, 'change', before.nodes);
   } else if (kind === 'leave') {
     job.fallback = before;
     const nodes = before.nodes.filter((node) => node !== key);
-    set(turn, job, 'farewell', before.nodes, { ...before, nodes });
-  } else finish(turn, job, before.nodes);
+    set(ctx, job, 'farewell', before.nodes, { ...before, nodes });
+  } else finish(ctx, job, before.nodes);
 }
 
 /** Requests of clients are answered with the help of the donors already (RebalanceController.java, proxyPause). */
-function onChanged(turn: ClientTurn, job: Job): void {
+function onChanged(ctx: ClientContext, job: Job): void {
   if (job.tasks.length === 0) {
     job.batch++;
-    startBatch(turn, job);
+    startBatch(ctx, job);
     return;
   }
   job.step = 'pause';
   const seconds = Number(job.operation.options?.['proxyPause'] ?? PROXY_PAUSE);
-  turn.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: 1000 * seconds });
+  ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: 1000 * seconds });
 }
 
-function askForTask(turn: ClientTurn, job: Job): void {
+function askForTask(ctx: ClientContext, job: Job): void {
   const task = job.tasks[job.task];
-  if (task !== undefined) ask(turn, job, task.stealer);
+  if (task !== undefined) ask(ctx, job, task.stealer);
   else if (job.failed.length > 0) {
     job.error = JOB_ERRORS.tasks(job.batch, job.failed);
-    sweep(turn, job, 'undo', job.clusters[job.batch]?.nodes ?? []);
+    sweep(ctx, job, 'undo', job.clusters[job.batch]?.nodes ?? []);
   } else {
     job.batch++;
-    startBatch(turn, job);
+    startBatch(ctx, job);
   }
 }
 
-function onStealAnswer(turn: ClientTurn, job: Job, reply: Reply | null): void {
+function onStealAnswer(ctx: ClientContext, job: Job, reply: Reply | null): void {
   const status = reply?.kind === 'stealing' ? reply.status : 'failed';
   job.isBegun = true;
   if (status === 'running') {
-    turn.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: POLL });
+    ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: POLL });
     return;
   }
   const task = job.tasks[job.task];
   if (status === 'failed' && task !== undefined) job.failed.push(task);
   job.task++;
   job.isBegun = false;
-  askForTask(turn, job);
+  askForTask(ctx, job);
 }
 
-function set(turn: ClientTurn, job: Job, step: Step, targets: readonly NodeId[], cluster: Cluster): void {
+function set(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeId[], cluster: Cluster): void {
   job.setting = { ...cluster, version: ++job.version };
-  sweep(turn, job, step, targets);
+  sweep(ctx, job, step, targets);
 }
 
-function finish(turn: ClientTurn, job: Job, nodes: readonly NodeId[]): void {
-  if (job.operation.options?.['repairJob'] === true) sweep(turn, job, 'repair', nodes);
-  else end(turn, job, { class: 'ok', result: {} });
+function finish(ctx: ClientContext, job: Job, nodes: readonly NodeId[]): void {
+  if (job.operation.options?.['repairJob'] === true) sweep(ctx, job, 'repair', nodes);
+  else end(ctx, job, { class: 'ok', result: {} });
 }
 
 function isRepair({ operation }: Job): boolean {
   return operation.options?.['command'] === 'clear-rebalance';
 }
 
-function end(turn: ClientTurn, { operation }: Job, outcome: Outcome): void {
-  delete turn.state.jobs?.[operation.id];
-  turn.outputs.push({ kind: 'finish', id: operation.id, outcome });
+function end(ctx: ClientContext, { operation }: Job, outcome: Outcome): void {
+  delete ctx.state.jobs?.[operation.id];
+  ctx.outputs.push({ kind: 'finish', id: operation.id, outcome });
 }
 
 /** RebalanceController.java, PROXY_PAUSE_IN_SECONDS. */

@@ -70,21 +70,21 @@ export type Call = { readonly node: NodeId } &
   );
 
 /** One step of a client: its state, its clock, and what it has done so far. */
-export type ClientTurn = {
+export type ClientContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly outputs: DriverOutput<VoldemortDriverShape>[];
 };
 
 /** Asks a server. An answer, a reset connection or the timeout ends the call. */
-export function call(turn: ClientTurn, call: Call, request: Request): void {
-  const { detector, knobs } = turn.state;
-  callPatiently(turn, call, request, patienceFor(detector, call.node, knobs.routingTimeout));
+export function call(ctx: ClientContext, call: Call, request: Request): void {
+  const { detector, knobs } = ctx.state;
+  callPatiently(ctx, call, request, patienceFor(detector, call.node, knobs.routingTimeout));
 }
 
 /** Asks as a tool does: it has no failure detector, and waits for `patience` milliseconds. */
 export function callPatiently(
-  { state, outputs }: ClientTurn,
+  { state, outputs }: ClientContext,
   call: Call,
   request: Request,
   patience: number,
@@ -96,30 +96,30 @@ export function callPatiently(
 }
 
 /** Ends a call with its answer; undefined when it has ended already. */
-export function answered(turn: ClientTurn, id: number): Call | undefined {
-  const done = endCall(turn, id);
+export function answered(ctx: ClientContext, id: number): Call | undefined {
+  const done = endCall(ctx, id);
   if (done === undefined || done.purpose === 'job') return done;
-  if (done.purpose === 'probe') recover(turn.state.detector, done.node);
-  else recordSuccess(turn.state.detector, done.node, turn.now);
+  if (done.purpose === 'probe') recover(ctx.state.detector, done.node);
+  else recordSuccess(ctx.state.detector, done.node, ctx.now);
   return done;
 }
 
 /** Ends a call without an answer. The failure detector hears of it. */
-export function failed(turn: ClientTurn, id: number): Call | undefined {
-  const done = endCall(turn, id);
+export function failed(ctx: ClientContext, id: number): Call | undefined {
+  const done = endCall(ctx, id);
   if (done === undefined || done.purpose === 'probe' || done.purpose === 'job') return done;
-  if (recordFailure(turn.state.detector, done.node, turn.now)) keepProbing(turn);
+  if (recordFailure(ctx.state.detector, done.node, ctx.now)) keepProbing(ctx);
   return done;
 }
 
 /** Asks the servers that were given up whether they are back, for as long as there are any. */
-export function onProbeTimer(turn: ClientTurn): void {
-  const { state } = turn;
+export function onProbeTimer(ctx: ClientContext): void {
+  const { state } = ctx;
   state.probing = false;
   for (const node of state.nodes) {
-    if (!isAvailable(state.detector, node)) call(turn, { node, purpose: 'probe' }, { kind: 'ping' });
+    if (!isAvailable(state.detector, node)) call(ctx, { node, purpose: 'probe' }, { kind: 'ping' });
   }
-  keepProbing(turn);
+  keepProbing(ctx);
 }
 
 /** The preference list of a key. */
@@ -146,7 +146,7 @@ export function availableOwners(state: ClientState, key: string, required: numbe
   return `Only ${up.length} nodes up in preference list, but ${required} required. ${lists}`;
 }
 
-function endCall({ state, outputs }: ClientTurn, id: number): Call | undefined {
+function endCall({ state, outputs }: ClientContext, id: number): Call | undefined {
   const done = lookUp(state.calls, String(id));
   if (done === undefined) return undefined;
   delete state.calls[String(id)];
@@ -154,7 +154,7 @@ function endCall({ state, outputs }: ClientTurn, id: number): Call | undefined {
   return done;
 }
 
-function keepProbing({ state, outputs }: ClientTurn): void {
+function keepProbing({ state, outputs }: ClientContext): void {
   if (state.probing || state.nodes.every((node) => isAvailable(state.detector, node))) return;
   state.probing = true;
   outputs.push({ kind: 'set-timer', timer: 'probe', after: PROBE });

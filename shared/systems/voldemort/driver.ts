@@ -17,7 +17,7 @@ import {
   answered,
   type Call,
   type ClientState,
-  type ClientTurn,
+  type ClientContext,
   failed,
   onProbeTimer,
   type Timer,
@@ -66,114 +66,114 @@ function step(
   state: ClientState,
   input: DriverInput<VoldemortDriverShape>,
   { now }: { now: number },
-): ClientTurn['outputs'] {
-  const turn: ClientTurn = { state, now, outputs: [] };
+): ClientContext['outputs'] {
+  const ctx: ClientContext = { state, now, outputs: [] };
   switch (input.kind) {
     case 'operation':
-      if (isMembershipChange(input.operation.kind)) startJob(turn, input.operation);
-      else startTask(turn, input.operation);
+      if (isMembershipChange(input.operation.kind)) startJob(ctx, input.operation);
+      else startTask(ctx, input.operation);
       break;
     case 'reply':
-      if (input.reply.kind === 'unreachable') onCallEnded(turn, failed(turn, input.id), null);
-      else onCallEnded(turn, answered(turn, input.id), input.reply);
+      if (input.reply.kind === 'unreachable') onCallEnded(ctx, failed(ctx, input.id), null);
+      else onCallEnded(ctx, answered(ctx, input.id), input.reply);
       break;
     case 'timer':
-      onTimer(turn, input.timer);
+      onTimer(ctx, input.timer);
       break;
     case 'disconnected':
-      onDisconnected(turn, input.from);
+      onDisconnected(ctx, input.from);
       break;
     case 'start':
       break;
     default:
       unreachable(input);
   }
-  return turn.outputs;
+  return ctx.outputs;
 }
 
-function onTimer(turn: ClientTurn, timer: Timer): void {
-  if (timer === 'probe') onProbeTimer(turn);
-  else if (timer.startsWith('job-')) onJobTimer(turn, timer.slice('job-'.length));
-  else onCallEnded(turn, failed(turn, Number(timer.slice('call-'.length))), null);
+function onTimer(ctx: ClientContext, timer: Timer): void {
+  if (timer === 'probe') onProbeTimer(ctx);
+  else if (timer.startsWith('job-')) onJobTimer(ctx, timer.slice('job-'.length));
+  else onCallEnded(ctx, failed(ctx, Number(timer.slice('call-'.length))), null);
 }
 
-function startTask(turn: ClientTurn, operation: Operation): void {
+function startTask(ctx: ClientContext, operation: Operation): void {
   const task = createTask(operation);
-  turn.state.tasks[operation.id] = task;
-  if (turn.state.isNew === true) proceed(turn, task, bootstrap(turn, task));
-  else proceed(turn, task, begin(turn, task));
+  ctx.state.tasks[operation.id] = task;
+  if (ctx.state.isNew === true) proceed(ctx, task, bootstrap(ctx, task));
+  else proceed(ctx, task, begin(ctx, task));
 }
 
 /** `put(key, Versioned)` goes out at once, over the version read last; everything else reads first. */
-function begin(turn: ClientTurn, task: Task): Ended | null {
+function begin(ctx: ClientContext, task: Task): Ended | null {
   const { kind, key, value = null, options } = task.operation;
-  const read = lookUp(turn.state.read, key);
+  const read = lookUp(ctx.state.read, key);
   if (kind === 'write' && options?.['versioned'] === true && read !== undefined) {
-    return startPut(turn, task, version(read, value));
+    return startPut(ctx, task, version(read, value));
   }
-  return startGet(turn, task);
+  return startGet(ctx, task);
 }
 
-function onCallEnded(turn: ClientTurn, call: Call | undefined, reply: Reply | null): void {
-  if (call?.purpose === 'slop' && reply === null) onSlopFailed(turn, call);
-  if (call?.purpose === 'job') onJobAnswer(turn, call.job, call.node, reply);
+function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | null): void {
+  if (call?.purpose === 'slop' && reply === null) onSlopFailed(ctx, call);
+  if (call?.purpose === 'job') onJobAnswer(ctx, call.job, call.node, reply);
   if (call?.purpose !== 'task' && call?.purpose !== 'bootstrap') return;
-  const task = lookUp(turn.state.tasks, call.task);
+  const task = lookUp(ctx.state.tasks, call.task);
   if (task === undefined) return;
-  if (call.purpose === 'bootstrap') proceed(turn, task, onBootstrap(turn, task, call, reply));
-  else if (call.refreshes === task.refreshes) proceed(turn, task, onResponse(turn, task, call.node, reply));
+  if (call.purpose === 'bootstrap') proceed(ctx, task, onBootstrap(ctx, task, call, reply));
+  else if (call.refreshes === task.refreshes) proceed(ctx, task, onResponse(ctx, task, call.node, reply));
 }
 
 /** The client has cluster.xml anew, or asks the next server for it, or has asked all in vain. */
 function onBootstrap(
-  turn: ClientTurn,
+  ctx: ClientContext,
   task: Task,
   call: Call & { purpose: 'bootstrap' },
   reply: Reply | null,
 ): Ended | null {
   if (reply?.kind !== 'metadata' || reply.metadata.cluster === null)
-    return bootstrap(turn, task, [...call.tried, call.node]);
-  turn.state.cluster = reply.metadata.cluster;
-  delete turn.state.isNew;
+    return bootstrap(ctx, task, [...call.tried, call.node]);
+  ctx.state.cluster = reply.metadata.cluster;
+  delete ctx.state.isNew;
   const { refreshes } = task;
-  if (refreshes === undefined) return begin(turn, task);
-  if (refreshes < REFRESHES_MAX) return startAgain(turn, task);
+  if (refreshes === undefined) return begin(ctx, task);
+  if (refreshes < REFRESHES_MAX) return startAgain(ctx, task);
   return { kind: 'failed', class: 'fail', error: `${REFRESHES_MAX} metadata refresh attempts failed.` };
 }
 
 /** The server's process died: whatever it was asked has failed. */
-function onDisconnected(turn: ClientTurn, node: NodeId): void {
-  for (const id of keysOf(turn.state.calls)) {
-    if (lookUp(turn.state.calls, id)?.node === node) onCallEnded(turn, failed(turn, Number(id)), null);
+function onDisconnected(ctx: ClientContext, node: NodeId): void {
+  for (const id of keysOf(ctx.state.calls)) {
+    if (lookUp(ctx.state.calls, id)?.node === node) onCallEnded(ctx, failed(ctx, Number(id)), null);
   }
 }
 
-function proceed(turn: ClientTurn, task: Task, ended: Ended | null): void {
-  for (let next = ended; next !== null;) next = onStageEnded(turn, task, next);
+function proceed(ctx: ClientContext, task: Task, ended: Ended | null): void {
+  for (let next = ended; next !== null;) next = onStageEnded(ctx, task, next);
   // Late answers still tell for whom slops must be kept.
-  if (task.told && task.waiting.length === 0) delete turn.state.tasks[task.operation.id];
+  if (task.told && task.waiting.length === 0) delete ctx.state.tasks[task.operation.id];
 }
 
-function onStageEnded(turn: ClientTurn, task: Task, ended: Ended): Ended | null {
+function onStageEnded(ctx: ClientContext, task: Task, ended: Ended): Ended | null {
   switch (ended.kind) {
     case 'got':
-      return onGot(turn, task, ended.versions);
+      return onGot(ctx, task, ended.versions);
     case 'written':
-      finish(turn, task, { class: 'ok', result: resultOf(turn.state, task) });
+      finish(ctx, task, { class: 'ok', result: resultOf(ctx.state, task) });
       return null;
     case 'obsolete':
       if (isUpdate(task) && !mayBeWritten(task) && task.attempts < ATTEMPTS_MAX) {
         task.attempts++;
-        return startGet(turn, task);
+        return startGet(ctx, task);
       }
       // An owner that was asked before and stayed silent may have taken the write all the same.
-      finish(turn, task, { class: mayBeWritten(task) ? 'info' : 'fail', error: ended.error });
+      finish(ctx, task, { class: mayBeWritten(task) ? 'info' : 'fail', error: ended.error });
       return null;
     case 'outdated':
       task.refreshes = (task.refreshes ?? 0) + 1;
-      return bootstrap(turn, task);
+      return bootstrap(ctx, task);
     case 'failed':
-      finish(turn, task, { class: task.isDoubtful === true ? 'info' : ended.class, error: ended.error });
+      finish(ctx, task, { class: task.isDoubtful === true ? 'info' : ended.class, error: ended.error });
       return null;
     default:
       return unreachable(ended);
@@ -181,9 +181,9 @@ function onStageEnded(turn: ClientTurn, task: Task, ended: Ended): Ended | null 
 }
 
 /** The versions are here: that is the answer, or what the write builds on. */
-function onGot(turn: ClientTurn, task: Task, found: readonly Versioned[]): Ended | null {
+function onGot(ctx: ClientContext, task: Task, found: readonly Versioned[]): Ended | null {
   const { kind, key, value: item = null } = task.operation;
-  const versions = resolve(found, turn.state.knobs.resolver);
+  const versions = resolve(found, ctx.state.knobs.resolver);
   const [only] = versions;
   const clock = clockOf(versions);
   if (versions.length > 1) {
@@ -193,23 +193,23 @@ function onGot(turn: ClientTurn, task: Task, found: readonly Versioned[]): Ended
   }
   switch (kind) {
     case 'read':
-      turn.state.read[key] = clock;
-      finish(turn, task, {
+      ctx.state.read[key] = clock;
+      finish(ctx, task, {
         class: 'ok',
         result: { value: only?.value ?? null, version: describeClock(clock) },
       });
       return null;
     case 'write':
-      return startPut(turn, task, version(clock, item));
+      return startPut(ctx, task, version(clock, item));
     case 'delete':
-      if (only !== undefined) return startDelete(turn, task, clock);
-      finish(turn, task, { class: 'ok', result: {} });
+      if (only !== undefined) return startDelete(ctx, task, clock);
+      finish(ctx, task, { class: 'ok', result: {} });
       return null;
     case 'add':
-      return startPut(turn, task, version(clock, unionOf([only?.value ?? null, item])));
+      return startPut(ctx, task, version(clock, unionOf([only?.value ?? null, item])));
     case 'remove':
       return startPut(
-        turn,
+        ctx,
         task,
         version(
           clock,
@@ -217,17 +217,17 @@ function onGot(turn: ClientTurn, task: Task, found: readonly Versioned[]): Ended
         ),
       );
     case 'cas':
-      return compareAndSet(turn, task, only?.value ?? null, clock);
+      return compareAndSet(ctx, task, only?.value ?? null, clock);
     default:
       return impossible(`the Voldemort client takes no ${kind}`);
   }
 }
 
 /** `putIfNotObsolete`: the client compares, the master refuses what was overwritten meanwhile. */
-function compareAndSet(turn: ClientTurn, task: Task, found: Stored, clock: VectorClock): Ended | null {
+function compareAndSet(ctx: ClientContext, task: Task, found: Stored, clock: VectorClock): Ended | null {
   const { value = null, expected = null } = task.operation;
-  if (canonical(found) === canonical(expected)) return startPut(turn, task, version(clock, value));
-  finish(turn, task, { class: 'ok', result: { applied: false, value: found } });
+  if (canonical(found) === canonical(expected)) return startPut(ctx, task, version(clock, value));
+  finish(ctx, task, { class: 'ok', result: { applied: false, value: found } });
   return null;
 }
 
@@ -243,7 +243,7 @@ function resultOf({ read }: ClientState, { operation, write }: Task): Result {
   return operation.kind === 'write' ? shown : { value: write.value, ...shown };
 }
 
-function finish(turn: ClientTurn, task: Task, outcome: Outcome): void {
+function finish(ctx: ClientContext, task: Task, outcome: Outcome): void {
   task.told = true;
-  turn.outputs.push({ kind: 'finish', id: task.operation.id, outcome });
+  ctx.outputs.push({ kind: 'finish', id: task.operation.id, outcome });
 }

@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, mark, save } from '../common/turn.ts';
+import { cancelTimer, mark, save } from '../common/step-context.ts';
 import { type Cluster, foundedBy, partitionsAt, preferenceList, replicatingPartitions } from './cluster.ts';
 import { partitionOf } from '../common/ring.ts';
-import type { AdminRequest, Durable, KeyRequest, Reply, Turn, VoldemortState } from './types.ts';
+import type { AdminRequest, Durable, KeyRequest, Reply, StepContext, VoldemortState } from './types.ts';
 
 /** The cluster.xml of this server; null where it belongs to no cluster and was never told of one. */
 export function clusterOf(state: VoldemortState): Cluster | null {
@@ -48,14 +48,14 @@ export const NOT_RUNNING: Reply = { kind: 'unreachable', error: 'Connection refu
 
 /** A tool sets cluster.xml, and may end what a rebalance has left (`vadmin meta set`, `meta clear-rebalance`). */
 export function setCluster(
-  turn: Turn,
+  ctx: StepContext,
   { cluster, clearRebalance }: AdminRequest & { kind: 'set-cluster' },
 ): void {
-  const { state } = turn;
-  change(turn, cluster);
+  const { state } = ctx;
+  change(ctx, cluster);
   if (clearRebalance) {
-    forgetFetches(turn, keysOf(state.fetches ?? {}));
-    setRebalancing(turn, null);
+    forgetFetches(ctx, keysOf(state.fetches ?? {}));
+    setRebalancing(ctx, null);
   }
 }
 
@@ -64,10 +64,10 @@ export function setCluster(
  * rebalanceStateChange). Until it has fetched all it is REBALANCING_MASTER_SERVER.
  */
 export function changeState(
-  turn: Turn,
+  ctx: StepContext,
   { cluster, source, tasks, rollback }: AdminRequest & { kind: 'change-state' },
 ): Reply {
-  const { state } = turn;
+  const { state } = ctx;
   const donors = tasks.map(({ donor }) => donor);
   const before = state.durable.rebalancing?.tasks ?? [];
   const twice = before.find(({ donor }) => donors.includes(donor));
@@ -75,12 +75,12 @@ export function changeState(
     const error = `Could not add steal information since a plan for the same donor node ${twice.donor} already exists`;
     return { kind: 'refused', error };
   }
-  change(turn, { ...cluster, version: (clusterOf(state)?.version ?? 0) + 1 });
+  change(ctx, { ...cluster, version: (clusterOf(state)?.version ?? 0) + 1 });
   const after = rollback ? before.filter(({ donor }) => !donors.includes(donor)) : [...before, ...tasks];
-  forgetFetches(turn, donors);
+  forgetFetches(ctx, donors);
   // When all goes back because something could not be fetched, nobody tells those that still have to fetch.
   const isLeft = rollback && donors.length === 0 && before.length > 0;
-  if (!isLeft) setRebalancing(turn, rollback && after.length === 0 ? null : { source, tasks: after });
+  if (!isLeft) setRebalancing(ctx, rollback && after.length === 0 ? null : { source, tasks: after });
   return DONE;
 }
 
@@ -90,14 +90,14 @@ export function isRebalancing({ durable }: VoldemortState): boolean {
 }
 
 /** Sets what is left to fetch; null: nothing, and nothing to go back to. */
-export function setRebalancing(turn: Turn, rebalancing: Durable['rebalancing'] | null): void {
-  const { durable, self } = turn.state;
-  const was = isRebalancing(turn.state);
+export function setRebalancing(ctx: StepContext, rebalancing: Durable['rebalancing'] | null): void {
+  const { durable, self } = ctx.state;
+  const was = isRebalancing(ctx.state);
   if (rebalancing) durable.rebalancing = rebalancing;
   else delete durable.rebalancing;
-  save(turn);
-  const is = isRebalancing(turn.state);
-  if (was !== is) mark(turn, 'role', `${self} is ${is ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
+  save(ctx);
+  const is = isRebalancing(ctx.state);
+  if (was !== is) mark(ctx, 'role', `${self} is ${is ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
 }
 
 /**
@@ -113,22 +113,22 @@ export function donorOf(state: VoldemortState, key: string): NodeId | null {
   return donor === undefined || donor === self ? null : donor;
 }
 
-function forgetFetches(turn: Turn, donors: readonly NodeId[]): void {
-  const { fetches } = turn.state;
+function forgetFetches(ctx: StepContext, donors: readonly NodeId[]): void {
+  const { fetches } = ctx.state;
   for (const donor of donors) {
     if (fetches === undefined || lookUp(fetches, donor) === undefined) continue;
     delete fetches[donor];
-    cancelTimer(turn, `steal-${donor}`);
+    cancelTimer(ctx, `steal-${donor}`);
   }
 }
 
 const DONE: Reply = { kind: 'done' };
 
-function change(turn: Turn, cluster: Cluster): void {
-  const { durable, self } = turn.state;
+function change(ctx: StepContext, cluster: Cluster): void {
+  const { durable, self } = ctx.state;
   durable.cluster = cluster;
-  save(turn);
+  save(ctx);
   const count = partitionsAt(cluster, self).length;
   const has = cluster.nodes.includes(self) ? `has ${count} partitions` : 'is not in it';
-  mark(turn, 'members', `${self}: cluster.xml ${cluster.version}, ${self} ${has}`);
+  mark(ctx, 'members', `${self}: cluster.xml ${cluster.version}, ${self} ${has}`);
 }

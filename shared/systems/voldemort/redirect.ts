@@ -1,94 +1,94 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, send, setTimer } from '../common/turn.ts';
+import { cancelTimer, close, mark, reply, send, setTimer } from '../common/step-context.ts';
 import { PROXIES } from './connections.ts';
 import { donorOf, ownersBy, refuseKey } from './metadata.ts';
 import { put, remove } from './storage.ts';
-import type { KeyRequest, Proxied, Turn, Versioned } from './types.ts';
+import type { KeyRequest, Proxied, StepContext, Versioned } from './types.ts';
 
 /**
  * The answer to a client that asks for a key. While this server fetches partitions it has the versions of a key that it
  * does not have from who was in its place, and keeps them, before it answers a get or takes a put; deletes are only its
  * own (store/rebalancing/RedirectingStore.java).
  */
-export function onKeyRequest(turn: Turn, from: NodeId, id: number, request: KeyRequest): void {
-  const { state } = turn;
+export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request: KeyRequest): void {
+  const { state } = ctx;
   const refusal = refuseKey(state, request);
   if (refusal !== null) {
-    reply(turn, from, id, refusal);
+    reply(ctx, from, id, refusal);
     return;
   }
   const donor = request.kind === 'delete' ? null : donorOf(state, request.key);
-  if (donor === null || lookUp(state.durable.data, request.key) !== undefined) serve(turn, from, id, request);
-  else ask(turn, { from, id, request, donor });
+  if (donor === null || lookUp(state.durable.data, request.key) !== undefined) serve(ctx, from, id, request);
+  else ask(ctx, { from, id, request, donor });
 }
 
-export function onProxyGot(turn: Turn, number: number, versions: readonly Versioned[]): void {
-  const proxied = take(turn, number);
+export function onProxyGot(ctx: StepContext, number: number, versions: readonly Versioned[]): void {
+  const proxied = take(ctx, number);
   if (proxied === undefined) return;
   const { from, id, request } = proxied;
-  for (const version of versions) put(turn, request.key, version);
-  serve(turn, from, id, request);
+  for (const version of versions) put(ctx, request.key, version);
+  serve(ctx, from, id, request);
 }
 
 /** The donor is silent. */
-export function onProxyTimeout(turn: Turn, number: number): void {
-  const proxied = lookUp(turn.state.proxied ?? {}, String(number));
-  if (proxied !== undefined) close(turn, proxied.donor, PROXIES);
-  onProxyFailed(turn, number);
+export function onProxyTimeout(ctx: StepContext, number: number): void {
+  const proxied = lookUp(ctx.state.proxied ?? {}, String(number));
+  if (proxied !== undefined) close(ctx, proxied.donor, PROXIES);
+  onProxyFailed(ctx, number);
 }
 
 /** The donor will not answer. */
-function onProxyFailed(turn: Turn, number: number): void {
-  const proxied = take(turn, number);
+function onProxyFailed(ctx: StepContext, number: number): void {
+  const proxied = take(ctx, number);
   if (proxied === undefined) return;
   const error = `Failed to reach proxy node ${proxied.donor}`;
-  reply(turn, proxied.from, proxied.id, { kind: 'unreachable', error });
+  reply(ctx, proxied.from, proxied.id, { kind: 'unreachable', error });
 }
 
-export function onDonorDied(turn: Turn, donor: NodeId): void {
-  const { proxied } = turn.state;
+export function onDonorDied(ctx: StepContext, donor: NodeId): void {
+  const { proxied } = ctx.state;
   for (const number of keysOf(proxied ?? {})) {
-    if (lookUp(proxied ?? {}, number)?.donor === donor) onProxyFailed(turn, Number(number));
+    if (lookUp(proxied ?? {}, number)?.donor === donor) onProxyFailed(ctx, Number(number));
   }
 }
 
-function ask(turn: Turn, proxied: Proxied): void {
-  const { state } = turn;
+function ask(ctx: StepContext, proxied: Proxied): void {
+  const { state } = ctx;
   const number = (state.proxies ?? 0) + 1;
   state.proxies = number;
   (state.proxied ??= {})[String(number)] = proxied;
-  setTimer(turn, `proxy-${number}`, SOCKET_TIMEOUT);
-  send(turn, proxied.donor, { kind: 'proxy-get', id: number, key: proxied.request.key });
+  setTimer(ctx, `proxy-${number}`, SOCKET_TIMEOUT);
+  send(ctx, proxied.donor, { kind: 'proxy-get', id: number, key: proxied.request.key });
 }
 
-function take(turn: Turn, number: number): Proxied | undefined {
-  const { proxied = {} } = turn.state;
+function take(ctx: StepContext, number: number): Proxied | undefined {
+  const { proxied = {} } = ctx.state;
   const found = lookUp(proxied, String(number));
   if (found === undefined) return undefined;
   delete proxied[String(number)];
-  cancelTimer(turn, `proxy-${number}`);
+  cancelTimer(ctx, `proxy-${number}`);
   return found;
 }
 
-function serve(turn: Turn, from: NodeId, id: number, request: KeyRequest): void {
-  const { self, durable } = turn.state;
+function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest): void {
+  const { self, durable } = ctx.state;
   switch (request.kind) {
     case 'get':
-      reply(turn, from, id, { kind: 'versions', versions: lookUp(durable.data, request.key) ?? [] });
+      reply(ctx, from, id, { kind: 'versions', versions: lookUp(durable.data, request.key) ?? [] });
       return;
     case 'put': {
-      const refusal = put(turn, request.key, request.versioned);
+      const refusal = put(ctx, request.key, request.versioned);
       if (refusal === null && request.repair)
-        mark(turn, 'repair', `${self} learns ${request.key} from a reader`);
-      reply(turn, from, id, refusal === null ? { kind: 'done' } : { kind: 'obsolete', error: refusal });
-      if (refusal === null) tellDonor(turn, request.key, request.versioned);
+        mark(ctx, 'repair', `${self} learns ${request.key} from a reader`);
+      reply(ctx, from, id, refusal === null ? { kind: 'done' } : { kind: 'obsolete', error: refusal });
+      if (refusal === null) tellDonor(ctx, request.key, request.versioned);
       return;
     }
     case 'delete':
-      remove(turn, request.key, request.clock);
-      reply(turn, from, id, { kind: 'done' });
+      remove(ctx, request.key, request.clock);
+      reply(ctx, from, id, { kind: 'done' });
       return;
     default:
       unreachable(request);
@@ -96,12 +96,12 @@ function serve(turn: Turn, from: NodeId, id: number, request: KeyRequest): void 
 }
 
 /** A donor that is no owner any more is told of every put, so that all can go back; nobody waits for that. */
-function tellDonor(turn: Turn, key: string, versioned: Versioned): void {
-  const { state } = turn;
+function tellDonor(ctx: StepContext, key: string, versioned: Versioned): void {
+  const { state } = ctx;
   const donor = donorOf(state, key);
   const { cluster } = state.durable;
   if (donor === null || cluster === undefined || ownersBy(cluster, state, key).includes(donor)) return;
-  send(turn, donor, { kind: 'proxy-put', key, versioned });
+  send(ctx, donor, { kind: 'proxy-put', key, versioned });
 }
 
 /** socket.timeout.ms of a server, milliseconds. */

@@ -1,8 +1,8 @@
 import { unreachable } from '../../base/assert.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { reply, send, take, type Handlers } from '../common/turn.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import { reply, send, take, type Handlers } from '../common/step-context.ts';
 import { FETCHES, streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { changeState, clusterOf, isMember, isRebalancing, NOT_RUNNING, setCluster } from './metadata.ts';
@@ -16,7 +16,7 @@ import type {
   Message,
   Reply,
   Request,
-  Turn,
+  StepContext,
   VoldemortKnobs,
   VoldemortShape,
   VoldemortState,
@@ -56,118 +56,118 @@ function init(
   };
 }
 
-const handlers: Handlers<VoldemortShape, Turn> = {
+const handlers: Handlers<VoldemortShape, StepContext> = {
   start: keepPushing,
   message: onMessage,
   timer: onTimer,
   request: onRequest,
   disconnected: onDisconnected,
-  closed: (turn, from, lane) => {
-    if (lane === FETCHES) onFetchFailed(turn, from);
+  closed: (ctx, from, lane) => {
+    if (lane === FETCHES) onFetchFailed(ctx, from);
   },
 };
 
 function step(
   state: VoldemortState,
   input: Input<VoldemortShape>,
-  ambient: Ambient,
+  env: StepEnvironment,
 ): Effects<VoldemortShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function onDisconnected(turn: Turn, from: NodeId): void {
-  onDonorDied(turn, from);
-  onFetchFailed(turn, from);
+function onDisconnected(ctx: StepContext, from: NodeId): void {
+  onDonorDied(ctx, from);
+  onFetchFailed(ctx, from);
 }
 
-function onTimer(turn: Turn, timer: VoldemortShape['timer']): void {
+function onTimer(ctx: StepContext, timer: VoldemortShape['timer']): void {
   const [what, which = ''] = timer.split('-');
-  if (what === 'slops') onSlopTimer(turn);
-  else if (what === 'proxy') onProxyTimeout(turn, Number(which));
-  else if (what === 'steal') onFetchTimeout(turn, timer.slice('steal-'.length));
+  if (what === 'slops') onSlopTimer(ctx);
+  else if (what === 'proxy') onProxyTimeout(ctx, Number(which));
+  else if (what === 'steal') onFetchTimeout(ctx, timer.slice('steal-'.length));
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: Request): void {
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   switch (request.kind) {
     case 'get':
     case 'put':
     case 'delete':
-      onKeyRequest(turn, from, id, request);
+      onKeyRequest(ctx, from, id, request);
       return;
     case 'slop':
-      if (isMember(turn.state)) keepSlop(turn, request.owner, request.key, request.write);
-      reply(turn, from, id, isMember(turn.state) ? { kind: 'done' } : NOT_RUNNING);
+      if (isMember(ctx.state)) keepSlop(ctx, request.owner, request.key, request.write);
+      reply(ctx, from, id, isMember(ctx.state) ? { kind: 'done' } : NOT_RUNNING);
       return;
     case 'ping':
-      reply(turn, from, id, { kind: 'done' });
+      reply(ctx, from, id, { kind: 'done' });
       return;
     case 'metadata': {
       const metadata = {
-        cluster: clusterOf(turn.state),
-        source: turn.state.durable.rebalancing?.source ?? null,
-        isRebalancing: isRebalancing(turn.state),
+        cluster: clusterOf(ctx.state),
+        source: ctx.state.durable.rebalancing?.source ?? null,
+        isRebalancing: isRebalancing(ctx.state),
       };
-      reply(turn, from, id, { kind: 'metadata', metadata });
+      reply(ctx, from, id, { kind: 'metadata', metadata });
       return;
     }
     case 'set-cluster':
     case 'change-state':
     case 'steal':
     case 'repair-job':
-      reply(turn, from, id, onAdminRequest(turn, request));
+      reply(ctx, from, id, onAdminRequest(ctx, request));
       return;
     default:
       unreachable(request);
   }
 }
 
-function onAdminRequest(turn: Turn, request: AdminRequest): Reply {
+function onAdminRequest(ctx: StepContext, request: AdminRequest): Reply {
   switch (request.kind) {
     case 'set-cluster':
-      setCluster(turn, request);
-      keepPushing(turn);
+      setCluster(ctx, request);
+      keepPushing(ctx);
       return { kind: 'done' };
     case 'change-state':
-      return changeState(turn, request);
+      return changeState(ctx, request);
     case 'steal':
-      return onSteal(turn, request);
+      return onSteal(ctx, request);
     case 'repair-job':
-      repair(turn);
+      repair(ctx);
       return { kind: 'done' };
     default:
       return unreachable(request);
   }
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  const { data } = turn.state.durable;
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  const { data } = ctx.state.durable;
   switch (message.kind) {
     case 'push':
-      takeSlops(turn, from, message.slops);
+      takeSlops(ctx, from, message.slops);
       return;
     case 'pushed':
-      dropSlops(turn, from, message.ids);
+      dropSlops(ctx, from, message.ids);
       return;
     case 'proxy-get':
-      send(turn, from, {
+      send(ctx, from, {
         kind: 'proxy-got',
         id: message.id,
         versions: lookUp(data, message.key) ?? [],
       });
       return;
     case 'proxy-got':
-      onProxyGot(turn, message.id, message.versions);
+      onProxyGot(ctx, message.id, message.versions);
       return;
     case 'proxy-put':
-      put(turn, message.key, message.versioned);
+      put(ctx, message.key, message.versioned);
       return;
     case 'fetch':
-      onFetch(turn, from, message.partitions);
+      onFetch(ctx, from, message.partitions);
       return;
     case 'fetched':
-      onFetched(turn, from, message);
+      onFetched(ctx, from, message);
       return;
     default:
       unreachable(message);

@@ -2,7 +2,7 @@ import type { Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Shape } from '../../sim/protocol.ts';
-import type { TurnOf } from '../common/turn.ts';
+import type { StepContextOf } from '../common/step-context.ts';
 import type { Cluster } from './cluster.ts';
 import type { StealTask } from './plan.ts';
 
@@ -16,7 +16,7 @@ export interface VoldemortShape extends Shape {
   readonly reply: Reply;
 }
 
-export type Turn = TurnOf<VoldemortShape>;
+export type StepContext = StepContextOf<VoldemortShape>;
 
 /** Times in milliseconds. */
 export type VoldemortKnobs = {

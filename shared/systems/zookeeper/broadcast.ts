@@ -4,33 +4,37 @@ import { applyUpTo, completeRequest } from './clients.ts';
 import { currentVoters, haveQuorum, isVoter, prepareReconfig } from './configuration.ts';
 import { isSynced, tell, tellAll } from './learners.ts';
 import { append, lastZxid } from './log.ts';
-import { mark, type Turn } from './turn.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { Leading, Learner, Transaction } from './types.ts';
 import { describeChange } from './words.ts';
 import { makeZxid, showZxid } from './zxid.ts';
 
 /** Gives a change its place in the order and proposes it; it is committed once a quorum has it on disk. */
-export function propose(turn: Turn, origin: Transaction['origin'], change: Transaction['change']): void {
-  const { role } = turn.state;
+export function propose(
+  ctx: StepContext,
+  origin: Transaction['origin'],
+  change: Transaction['change'],
+): void {
+  const { role } = ctx.state;
   if (role.kind !== 'leading' || role.phase !== 'serve') return;
-  const prepared = change.kind === 'reconfig' ? prepareReconfig(turn.state, role, change) : change;
+  const prepared = change.kind === 'reconfig' ? prepareReconfig(ctx.state, role, change) : change;
   const transaction: Transaction = { zxid: makeZxid(role.epoch, ++role.counter), origin, change: prepared };
-  append(turn, transaction);
-  tellAll(turn, role, { kind: 'proposal', transaction });
-  commit(turn, role);
+  append(ctx, transaction);
+  tellAll(ctx, role, { kind: 'proposal', transaction });
+  commit(ctx, role);
 }
 
 /** A sync is answered once everything proposed before it is committed (Leader.processSync): no quorum is asked. */
-export function sync(turn: Turn, to: NodeId | null, connection: string, xid: number): void {
-  const { role } = turn.state;
+export function sync(ctx: StepContext, to: NodeId | null, connection: string, xid: number): void {
+  const { role } = ctx.state;
   if (role.kind !== 'leading') return;
-  role.syncs.push({ zxid: lastZxid(turn.state), to, connection, xid });
-  answerSyncs(turn, role);
+  role.syncs.push({ zxid: lastZxid(ctx.state), to, connection, xid });
+  answerSyncs(ctx, role);
 }
 
 /** Commits in order whatever a quorum has acknowledged. */
-export function commit(turn: Turn, role: Leading): void {
-  const { state } = turn;
+export function commit(ctx: StepContext, role: Leading): void {
+  const { state } = ctx;
   if (role.phase !== 'serve') return;
   for (;;) {
     const next = state.log[state.applied];
@@ -38,34 +42,34 @@ export function commit(turn: Turn, role: Leading): void {
     const { zxid } = next;
     const holds = (learner: Learner) => isSynced(learner) && learner.acknowledged >= zxid;
     if (!haveQuorum(state, role, holds)) break;
-    mark(turn, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
-    tellAll(turn, role, { kind: 'commit', zxid });
-    applyUpTo(turn, zxid);
-    if (next.change.kind === 'reconfig') onReconfigured(turn);
+    mark(ctx, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
+    tellAll(ctx, role, { kind: 'commit', zxid });
+    applyUpTo(ctx, zxid);
+    if (next.change.kind === 'reconfig') onReconfigured(ctx);
   }
-  answerSyncs(turn, role);
+  answerSyncs(ctx, role);
 }
 
 /** A leader that the new configuration has no place for gives up; the others elect another. */
-export function onReconfigured(turn: Turn): void {
-  const { state } = turn;
+export function onReconfigured(ctx: StepContext): void {
+  const { state } = ctx;
   const { voters } = currentVoters(state);
   const quorum = Math.floor(voters.length / 2) + 1;
-  mark(turn, 'members', `the servers that vote are ${voters.join(', ')}; a quorum is ${quorum}`);
-  if (!isVoter(state, state.self)) turn.quit = 'it is not in the new configuration';
+  mark(ctx, 'members', `the servers that vote are ${voters.join(', ')}; a quorum is ${quorum}`);
+  if (!isVoter(state, state.self)) ctx.quit = 'it is not in the new configuration';
 }
 
-function answerSyncs(turn: Turn, role: Leading): void {
+function answerSyncs(ctx: StepContext, role: Leading): void {
   const isDone = ({ zxid }: Leading['syncs'][number]): boolean =>
-    (turn.state.log[turn.state.applied]?.zxid ?? Infinity) > zxid;
+    (ctx.state.log[ctx.state.applied]?.zxid ?? Infinity) > zxid;
   const done = role.syncs.filter(isDone);
   if (done.length === 0) return;
   role.syncs = role.syncs.filter((waiting) => !isDone(waiting));
   for (const { to, connection, xid } of done) {
-    if (to === null) completeRequest(turn, connection, xid, { kind: 'synced' });
+    if (to === null) completeRequest(ctx, connection, xid, { kind: 'synced' });
     else {
       const learner = lookUp(role.learners, to);
-      if (learner !== undefined) tell(turn, to, learner, { kind: 'synced', connection, xid });
+      if (learner !== undefined) tell(ctx, to, learner, { kind: 'synced', connection, xid });
     }
   }
 }

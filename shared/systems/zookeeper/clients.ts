@@ -4,102 +4,102 @@ import { closed, push } from './connection.ts';
 import type { Answer, ServerBody, Watch } from './api.ts';
 import { appliedZxid, enforceConfiguration } from './log.ts';
 import { touchSession } from './sessions.ts';
-import { reply } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { applyChange, type Applied } from './tree.ts';
 import type { ClientConnection, Transaction } from './types.ts';
 
 /** Applies transactions up to a zxid; this server's own clients are answered, and watches fire. */
-export function applyUpTo(turn: Turn, zxid: number): void {
-  const { state } = turn;
-  while ((state.log[state.applied]?.zxid ?? Infinity) <= zxid) applyNext(turn);
-  enforceConfiguration(turn, zxid);
+export function applyUpTo(ctx: StepContext, zxid: number): void {
+  const { state } = ctx;
+  while ((state.log[state.applied]?.zxid ?? Infinity) <= zxid) applyNext(ctx);
+  enforceConfiguration(ctx, zxid);
 }
 
 /**
  * The end of a change or sync of a client of this server. Requests that waited behind it go on with this turn's end.
  */
-export function completeRequest(turn: Turn, connection: string, xid: number, answer: Answer): void {
-  const client = lookUp(turn.state.clients, connection);
+export function completeRequest(ctx: StepContext, connection: string, xid: number, answer: Answer): void {
+  const client = lookUp(ctx.state.clients, connection);
   if (client === undefined) return;
   client.underWay--;
-  tellAnswer(turn, client, xid, answer);
-  turn.released.push(connection);
+  tellAnswer(ctx, client, xid, answer);
+  ctx.released.push(connection);
 }
 
 /** The session of a connection is there, or has ended. */
-export function admit(turn: Turn, connection: string, session: string, valid: boolean): void {
-  const { state } = turn;
+export function admit(ctx: StepContext, connection: string, session: string, valid: boolean): void {
+  const { state } = ctx;
   const client = lookUp(state.clients, connection);
   if (client === undefined) return;
   const timeout = lookUp(state.tree.sessions, session);
   if (!valid || timeout === undefined) {
-    tell(turn, client, { kind: 'expired' });
-    closeClient(turn, connection);
+    tell(ctx, client, { kind: 'expired' });
+    closeClient(ctx, connection);
     return;
   }
   client.session = session;
   client.underWay--;
-  tell(turn, client, { kind: 'connected', session, timeout, readOnly: false });
-  turn.released.push(connection);
+  tell(ctx, client, { kind: 'connected', session, timeout, readOnly: false });
+  ctx.released.push(connection);
 }
 
-export function tellAnswer(turn: Turn, client: ClientConnection, xid: number, answer: Answer): void {
-  tell(turn, client, { kind: 'answer', xid, zxid: appliedZxid(turn.state), answer });
+export function tellAnswer(ctx: StepContext, client: ClientConnection, xid: number, answer: Answer): void {
+  tell(ctx, client, { kind: 'answer', xid, zxid: appliedZxid(ctx.state), answer });
 }
 
-export function tell(turn: Turn, client: ClientConnection, body: ServerBody): void {
-  reply(turn, client.node, client.id, push(client.end, body));
+export function tell(ctx: StepContext, client: ClientConnection, body: ServerBody): void {
+  reply(ctx, client.node, client.id, push(client.end, body));
 }
 
-export function closeClient(turn: Turn, connection: string): void {
-  const { clients } = turn.state;
+export function closeClient(ctx: StepContext, connection: string): void {
+  const { clients } = ctx.state;
   const client = lookUp(clients, connection);
   if (client === undefined) return;
   delete clients[connection];
-  reply(turn, client.node, client.id, closed(client.end.connection));
+  reply(ctx, client.node, client.id, closed(client.end.connection));
 }
 
 /** A server that neither leads nor follows serves nobody. */
-export function closeClients(turn: Turn): void {
-  for (const connection of keysOf(turn.state.clients)) closeClient(turn, connection);
+export function closeClients(ctx: StepContext): void {
+  for (const connection of keysOf(ctx.state.clients)) closeClient(ctx, connection);
 }
 
-function applyNext(turn: Turn): void {
-  const { state } = turn;
+function applyNext(ctx: StepContext): void {
+  const { state } = ctx;
   const transaction = state.log[state.applied++];
   assert(transaction !== undefined, 'what is applied is in the log');
   const { zxid, change, origin } = transaction;
   const applied = applyChange(state.tree, zxid, change);
-  fireWatches(turn, applied, change.kind !== 'set');
+  fireWatches(ctx, applied, change.kind !== 'set');
   if (change.kind === 'create-session') {
     touchSession(state, change.session);
-    if (origin?.server === state.self) admit(turn, origin.connection, change.session, true);
-  } else if (change.kind === 'close-session') endSession(turn, change.session, applied);
-  else answerOrigin(turn, transaction, applied);
+    if (origin?.server === state.self) admit(ctx, origin.connection, change.session, true);
+  } else if (change.kind === 'close-session') endSession(ctx, change.session, applied);
+  else answerOrigin(ctx, transaction, applied);
 }
 
-function answerOrigin(turn: Turn, { origin }: Transaction, { error, path, znode }: Applied): void {
-  if (origin?.server !== turn.state.self) return;
+function answerOrigin(ctx: StepContext, { origin }: Transaction, { error, path, znode }: Applied): void {
+  if (origin?.server !== ctx.state.self) return;
   const answer: Answer = error === null ? { kind: 'znode', path, znode } : { kind: 'error', error };
-  completeRequest(turn, origin.connection, origin.xid, answer);
+  completeRequest(ctx, origin.connection, origin.xid, answer);
 }
 
-function endSession(turn: Turn, session: string, { touched }: Applied): void {
-  const { state } = turn;
+function endSession(ctx: StepContext, session: string, { touched }: Applied): void {
+  const { state } = ctx;
   if (state.role.kind === 'leading') {
     const ephemerals = touched.length === 0 ? '' : `; with it go ${touched.join(', ')}`;
-    mark(turn, 'expire', `session ${session} has expired${ephemerals}`);
+    mark(ctx, 'expire', `session ${session} has expired${ephemerals}`);
   }
   for (const connection of keysOf(state.clients)) {
-    if (state.clients[connection]?.session === session) closeClient(turn, connection);
+    if (state.clients[connection]?.session === session) closeClient(ctx, connection);
   }
 }
 
 /** Watches fire once, before the client sees anything newer. */
-function fireWatches(turn: Turn, { touched }: Applied, comesOrGoes: boolean): void {
+function fireWatches(ctx: StepContext, { touched }: Applied, comesOrGoes: boolean): void {
   if (touched.length === 0) return;
-  const { clients } = turn.state;
+  const { clients } = ctx.state;
   for (const name of keysOf(clients)) {
     const client = clients[name];
     if (client === undefined || client.watches.length === 0) continue;
@@ -108,7 +108,7 @@ function fireWatches(turn: Turn, { touched }: Applied, comesOrGoes: boolean): vo
     );
     if (fired.length === 0) continue;
     client.watches = client.watches.filter((watch) => !fired.includes(watch));
-    for (const { path } of fired) tell(turn, client, { kind: 'event', path });
+    for (const { path } of fired) tell(ctx, client, { kind: 'event', path });
   }
 }
 

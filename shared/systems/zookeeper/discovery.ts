@@ -5,8 +5,8 @@ import { haveQuorum, mayLead } from './configuration.ts';
 import { halfTick, hear, isSynced, syncedWith, tell, tellEach } from './learners.ts';
 import { enforceConfiguration, historyFor, lastZxid } from './log.ts';
 import { touchAll } from './sessions.ts';
-import { cancelTimer, save, setTimer } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { cancelTimer, save, setTimer } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody, Transaction } from './types.ts';
 import { showZxid } from './zxid.ts';
 
@@ -18,76 +18,76 @@ import { showZxid } from './zxid.ts';
 const STARTUP = 600;
 
 /** Goes on to the next phase when a quorum is ready for it; this server counts in each. */
-export function advance(turn: Turn, role: Leading): void {
-  const { state } = turn;
+export function advance(ctx: StepContext, role: Leading): void {
+  const { state } = ctx;
   if (role.phase === 'discovery' && haveQuorum(state, role, () => true)) {
     const known = keysOf(role.learners).map((name) => role.learners[name]?.acceptedEpoch ?? 0);
     role.epoch = state.acceptedEpoch = Math.max(state.acceptedEpoch, ...known) + 1;
     role.phase = 'epoch';
-    save(turn);
-    tellEach(turn, role, { kind: 'leader-info', epoch: role.epoch });
+    save(ctx);
+    tellEach(ctx, role, { kind: 'leader-info', epoch: role.epoch });
   }
   if (role.phase === 'epoch' && haveQuorum(state, role, (learner) => learner.counts)) {
     state.currentEpoch = role.epoch;
     role.phase = 'sync';
-    save(turn);
+    save(ctx);
     for (const name of keysOf(role.learners)) {
       const learner = role.learners[name];
-      if (learner?.phase === 'epoch') synchronise(turn, role, name, learner);
+      if (learner?.phase === 'epoch') synchronise(ctx, role, name, learner);
     }
   }
   if (role.phase === 'sync' && haveQuorum(state, role, isSynced)) {
     role.phase = 'start';
-    setTimer(turn, 'open', STARTUP);
+    setTimer(ctx, 'open', STARTUP);
   }
 }
 
 /** The server has started. A learner may have gone meanwhile. */
-export function onOpenTimer(turn: Turn): void {
-  const { state } = turn;
+export function onOpenTimer(ctx: StepContext): void {
+  const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'leading' || role.phase !== 'start') return;
-  if (haveQuorum(state, role, isSynced)) open(turn, role);
+  if (haveQuorum(state, role, isSynced)) open(ctx, role);
   else role.phase = 'sync';
 }
 
 /** NEWLEADER is on a quorum's disks: the history is committed, and clients may come. */
-function open(turn: Turn, role: Leading): void {
-  const { state } = turn;
+function open(ctx: StepContext, role: Leading): void {
+  const { state } = ctx;
   role.phase = 'serve';
   state.vote = { ...state.vote, epoch: role.epoch };
-  cancelTimer(turn, 'init');
-  setTimer(turn, 'tick', halfTick(turn));
-  if (enforceConfiguration(turn, lastZxid(state))) onReconfigured(turn);
+  cancelTimer(ctx, 'init');
+  setTimer(ctx, 'tick', halfTick(ctx));
+  if (enforceConfiguration(ctx, lastZxid(state))) onReconfigured(ctx);
   touchAll(state);
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
     if (learner === undefined) continue;
-    hear(turn, role, learner);
-    if (learner.phase === 'synced') tell(turn, name, learner, { kind: 'up-to-date' });
+    hear(ctx, role, learner);
+    if (learner.phase === 'synced') tell(ctx, name, learner, { kind: 'up-to-date' });
   }
-  mark(turn, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(turn, role)}`);
+  mark(ctx, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(ctx, role)}`);
 }
 
 /** Brings a learner's log to ours, and lets it hear of everything that follows. */
-function synchronise(turn: Turn, role: Leading, from: NodeId, learner: Learner): void {
-  const { state } = turn;
+function synchronise(ctx: StepContext, role: Leading, from: NodeId, learner: Learner): void {
+  const { state } = ctx;
   const length = role.phase === 'serve' ? state.applied : role.history;
   learner.phase = 'sync';
-  tell(turn, from, learner, historyFor(state, role.epoch, length, learner.zxid));
+  tell(ctx, from, learner, historyFor(state, role.epoch, length, learner.zxid));
   for (let i = length; i < state.log.length; i++) {
-    tell(turn, from, learner, { kind: 'proposal', transaction: state.log[i] as Transaction });
+    tell(ctx, from, learner, { kind: 'proposal', transaction: state.log[i] as Transaction });
   }
 }
 
 export function onAckEpoch(
-  turn: Turn,
+  ctx: StepContext,
   role: Leading,
   from: NodeId,
   learner: Learner,
   { currentEpoch, zxid }: LearnerBody & { kind: 'ack-epoch' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   learner.phase = 'epoch';
   learner.zxid = zxid;
   learner.counts = currentEpoch !== null;
@@ -95,7 +95,7 @@ export function onAckEpoch(
     const isNewer =
       mayLead(state, from) &&
       (currentEpoch > state.currentEpoch || (currentEpoch === state.currentEpoch && zxid > lastZxid(state)));
-    if (isNewer) turn.quit = `${from} has a newer history: ${showZxid(zxid)} of epoch ${currentEpoch}`;
-    else advance(turn, role);
-  } else if (role.phase !== 'epoch') synchronise(turn, role, from, learner);
+    if (isNewer) ctx.quit = `${from} has a newer history: ${showZxid(zxid)} of epoch ${currentEpoch}`;
+    else advance(ctx, role);
+  } else if (role.phase !== 'epoch') synchronise(ctx, role, from, learner);
 }

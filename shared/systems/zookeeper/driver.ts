@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import type { Ambient, Config } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import type { ClientBody, ClientRequest, ServerBody } from './api.ts';
 import {
   ask,
@@ -90,7 +90,7 @@ type Step = {
 function step(
   state: ZooKeeperDriverState,
   input: DriverInput<ZooKeeperDriver>,
-  { random }: Ambient,
+  { random }: StepEnvironment,
 ): Output[] {
   const step: Step = { state, client: createClientStep(state.client, random), finished: [] };
   take(step, input);

@@ -1,8 +1,8 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { currentVoters, isFixed, isQuorum, isVoter, mayLead } from './configuration.ts';
-import { cancelTimer, save, send, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, save, send, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { lastZxid } from './log.ts';
 import type { Looking, Notification, ReceivedVote, Vote, ZabState } from './types.ts';
 
@@ -17,8 +17,8 @@ const HAND_OVER = 1;
 const READ_ONLY_AFTER_MIN = 2000;
 
 /** Begins an election: the server votes for itself and tells everybody (FastLeaderElection.lookForLeader). */
-export function startElection(turn: Turn): void {
-  const { state } = turn;
+export function startElection(ctx: StepContext): void {
+  const { state } = ctx;
   const own = voteFor(state);
   state.round++;
   state.role = {
@@ -33,10 +33,10 @@ export function startElection(turn: Turn): void {
     telling: false,
   };
   const { tickTime, readOnlyMode } = state.knobs;
-  if (readOnlyMode) setTimer(turn, 'read-only', Math.max(READ_ONLY_AFTER_MIN, tickTime));
-  setTimer(turn, 'notify', WAIT_MIN);
-  notifyAll(turn, state.role);
-  weigh(turn, state.role);
+  if (readOnlyMode) setTimer(ctx, 'read-only', Math.max(READ_ONLY_AFTER_MIN, tickTime));
+  setTimer(ctx, 'notify', WAIT_MIN);
+  notifyAll(ctx, state.role);
+  weigh(ctx, state.role);
 }
 
 /** The first vote of a server: for itself. */
@@ -48,62 +48,62 @@ function voteFor(state: ZabState): Vote {
 }
 
 /** Nobody has said anything for a while: the vote is told again, and the next wait is twice as long. */
-export function onNotifyTimer(turn: Turn): void {
-  const { role } = turn.state;
+export function onNotifyTimer(ctx: StepContext): void {
+  const { role } = ctx.state;
   if (role.kind !== 'looking') return;
   role.patience = Math.min(2 * role.patience, WAIT_MAX);
-  setTimer(turn, 'notify', role.patience);
-  notifyAll(turn, role);
+  setTimer(ctx, 'notify', role.patience);
+  notifyAll(ctx, role);
 }
 
 /** The vote has changed, and whoever sends gets to it: only its latest state is told. */
-export function onTellTimer(turn: Turn): void {
-  const { role } = turn.state;
-  if (role.kind === 'looking') notifyAll(turn, role);
+export function onTellTimer(ctx: StepContext): void {
+  const { role } = ctx.state;
+  if (role.kind === 'looking') notifyAll(ctx, role);
 }
 
 /** No better vote came while a quorum agreed: the leader that was elected; null where that is no longer so. */
-export function onFinalizeTimer(turn: Turn): NodeId | null {
-  const { role } = turn.state;
+export function onFinalizeTimer(ctx: StepContext): NodeId | null {
+  const { role } = ctx.state;
   if (role.kind !== 'looking' || !role.finalizing) return null;
-  return conclude(turn, role.vote);
+  return conclude(ctx, role.vote);
 }
 
 /** Takes a vote. Returns the leader that is thereby found: one whom a quorum follows already. */
-export function onNotification(turn: Turn, from: NodeId, message: Notification): NodeId | null {
-  const { state } = turn;
+export function onNotification(ctx: StepContext, from: NodeId, message: Notification): NodeId | null {
+  const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'looking') {
-    if (message.state === 'looking') notify(turn, from, state.vote);
+    if (message.state === 'looking') notify(ctx, from, state.vote);
     return null;
   }
   const { configuration } = message;
   if (configuration !== undefined && configuration.zxid > currentVoters(state).zxid) {
     // Others vote now than this server knows: its election begins anew (FastLeaderElection.WorkerReceiver).
     state.inForce = configuration;
-    save(turn);
-    startElection(turn);
+    save(ctx);
+    startElection(ctx);
     return null;
   }
   if (!isVoter(state, from)) {
     // Its vote does not count; that it looks for a leader does.
-    if (message.state === 'looking') answerLooking(turn, role, from, message);
+    if (message.state === 'looking') answerLooking(ctx, role, from, message);
     return null;
   }
-  setTimer(turn, 'notify', role.patience);
+  setTimer(ctx, 'notify', role.patience);
   if (message.state === 'looking' && message.round < state.round) {
-    answerLooking(turn, role, from, message);
+    answerLooking(ctx, role, from, message);
     return null;
   }
   // The sender knows a later configuration; what it has logged alone binds nobody.
   if (!isVoter(state, message.vote.leader)) return null;
-  if (message.state !== 'looking') return onSettledVote(turn, role, from, message);
-  onLookingVote(turn, role, from, message);
+  if (message.state !== 'looking') return onSettledVote(ctx, role, from, message);
+  onLookingVote(ctx, role, from, message);
   return null;
 }
 
-function onLookingVote(turn: Turn, role: Looking, from: NodeId, message: Notification): void {
-  const { state } = turn;
+function onLookingVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): void {
+  const { state } = ctx;
   const isNewRound = message.round > state.round;
   if (isNewRound) {
     state.round = message.round;
@@ -115,38 +115,38 @@ function onLookingVote(turn: Turn, role: Looking, from: NodeId, message: Notific
   if (isNews) {
     role.vote = vote;
     role.finalizing = false;
-    cancelTimer(turn, 'finalize');
-    if (!role.telling) setTimer(turn, 'tell', HAND_OVER);
+    cancelTimer(ctx, 'finalize');
+    if (!role.telling) setTimer(ctx, 'tell', HAND_OVER);
     role.telling = true;
   }
   role.received[from] = { vote: message.vote, round: message.round, state: 'looking' };
   // Nobody else's vote brings this one closer to a quorum.
-  if (isNews || message.vote.sid === role.vote.sid) weigh(turn, role);
+  if (isNews || message.vote.sid === role.vote.sid) weigh(ctx, role);
 }
 
 /** Once a quorum has this vote, only a better one is awaited. */
-function weigh(turn: Turn, role: Looking): void {
-  const { state } = turn;
+function weigh(ctx: StepContext, role: Looking): void {
+  const { state } = ctx;
   if (role.finalizing) return;
   const proposal: ReceivedVote = { vote: role.vote, round: state.round, state: 'looking' };
   if (!isQuorum(state, (node) => node === state.self || agrees(role.received, node, proposal))) return;
   role.finalizing = true;
-  setTimer(turn, 'finalize', WAIT_MIN);
+  setTimer(ctx, 'finalize', WAIT_MIN);
 }
 
 /** A server that has a leader. It is joined when a quorum says the same, and the leader itself does. */
-function onSettledVote(turn: Turn, role: Looking, from: NodeId, message: Notification): NodeId | null {
-  const { state } = turn;
+function onSettledVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): NodeId | null {
+  const { state } = ctx;
   const { vote, round } = message;
   const received: ReceivedVote = { vote, round, state: message.state };
   if (round === state.round) {
     role.received[from] = received;
-    if (isLed(state, role.received, received)) return conclude(turn, vote);
+    if (isLed(state, role.received, received)) return conclude(ctx, vote);
   }
   role.settled[from] = received;
   if (!isLed(state, role.settled, received)) return null;
   state.round = round;
-  return conclude(turn, vote);
+  return conclude(ctx, vote);
 }
 
 function isLed(state: ZabState, votes: Table<ReceivedVote>, received: ReceivedVote): boolean {
@@ -174,28 +174,28 @@ function isBetter(a: Vote, b: Vote): boolean {
   return a.sid > b.sid;
 }
 
-function conclude(turn: Turn, vote: Vote): NodeId {
-  turn.state.vote = vote;
-  for (const timer of ['notify', 'tell', 'finalize', 'read-only'] as const) cancelTimer(turn, timer);
+function conclude(ctx: StepContext, vote: Vote): NodeId {
+  ctx.state.vote = vote;
+  for (const timer of ['notify', 'tell', 'finalize', 'read-only'] as const) cancelTimer(ctx, timer);
   return vote.leader;
 }
 
-function notifyAll(turn: Turn, role: Looking): void {
+function notifyAll(ctx: StepContext, role: Looking): void {
   role.telling = false;
-  const { state } = turn;
+  const { state } = ctx;
   const { others } = state;
   const message = notificationOf(state, role.vote);
-  for (const other of others) if (isVoter(state, other)) send(turn, other, message);
+  for (const other of others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
 /** Two that do not count each other's votes the same would answer each other for ever: an answer is not answered. */
-function answerLooking(turn: Turn, role: Looking, to: NodeId, { isAnswer }: Notification): void {
-  if (isAnswer !== true) notify(turn, to, role.vote);
+function answerLooking(ctx: StepContext, role: Looking, to: NodeId, { isAnswer }: Notification): void {
+  if (isAnswer !== true) notify(ctx, to, role.vote);
 }
 
-function notify(turn: Turn, to: NodeId, vote: Vote): void {
-  const message = notificationOf(turn.state, vote);
-  send(turn, to, isFixed(turn.state) ? message : { ...message, isAnswer: true });
+function notify(ctx: StepContext, to: NodeId, vote: Vote): void {
+  const message = notificationOf(ctx.state, vote);
+  send(ctx, to, isFixed(ctx.state) ? message : { ...message, isAnswer: true });
 }
 
 function notificationOf(state: ZabState, vote: Vote): Notification {

@@ -17,13 +17,13 @@ import {
 } from './learners.ts';
 import { takeExpired, touchSession } from './sessions.ts';
 import { LEARNING } from './streams.ts';
-import { cancelTimer, close, setTimer } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, close, setTimer } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody } from './types.ts';
 
 /** Leads (Leader.lead): first a quorum agrees on an epoch, then it has the leader's history, then all is open. */
-export function startLeading(turn: Turn): void {
-  const { state } = turn;
+export function startLeading(ctx: StepContext): void {
+  const { state } = ctx;
   const { tickTime, initLimit } = state.knobs;
   state.role = {
     kind: 'leading',
@@ -37,85 +37,96 @@ export function startLeading(turn: Turn): void {
     expiries: {},
     syncs: [],
   };
-  setTimer(turn, 'init', initLimit * tickTime);
-  advance(turn, state.role);
+  setTimer(ctx, 'init', initLimit * tickTime);
+  advance(ctx, state.role);
 }
 
-export function onInitTimer(turn: Turn): void {
-  const { role } = turn.state;
+export function onInitTimer(ctx: StepContext): void {
+  const { role } = ctx.state;
   if (role.kind !== 'leading' || role.phase === 'serve') return;
-  turn.quit = `Waiting for a quorum of followers, only synced with sids: [ ${syncedWith(turn, role)} ]`;
+  ctx.quit = `Waiting for a quorum of followers, only synced with sids: [ ${syncedWith(ctx, role)} ]`;
 }
 
 /** Half a tick: every learner is pinged; with each whole one the leader looks whether a quorum is with it. */
-export function onTick(turn: Turn): void {
-  const { state } = turn;
+export function onTick(ctx: StepContext): void {
+  const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'leading') return;
-  setTimer(turn, 'tick', halfTick(turn));
+  setTimer(ctx, 'tick', halfTick(ctx));
   role.halfTick = !role.halfTick;
   if (!role.halfTick) {
     role.ticks++;
-    dropSilent(turn, role);
+    dropSilent(ctx, role);
     if (!haveQuorum(state, role, isSynced)) {
-      turn.quit = `Not sufficient followers synced, only synced with sids: [ ${syncedWith(turn, role)} ]`;
+      ctx.quit = `Not sufficient followers synced, only synced with sids: [ ${syncedWith(ctx, role)} ]`;
       return;
     }
-    for (const session of takeExpired(role)) propose(turn, null, { kind: 'close-session', session });
+    for (const session of takeExpired(role)) propose(ctx, null, { kind: 'close-session', session });
   }
-  tellEach(turn, role, { kind: 'ping' });
+  tellEach(ctx, role, { kind: 'ping' });
 }
 
-export function onLearnerMessage(turn: Turn, from: NodeId, connection: number, body: LearnerBody): void {
-  const { role } = turn.state;
+export function onLearnerMessage(
+  ctx: StepContext,
+  from: NodeId,
+  connection: number,
+  body: LearnerBody,
+): void {
+  const { role } = ctx.state;
   if (role.kind !== 'leading') {
     // Nobody listens here: a connection is refused.
-    if (body.kind === 'follower-info') close(turn, from, LEARNING);
+    if (body.kind === 'follower-info') close(ctx, from, LEARNING);
     return;
   }
-  const learner = learnerOf(turn, role, from, connection, body);
+  const learner = learnerOf(ctx, role, from, connection, body);
   if (learner === null) return;
-  hear(turn, role, learner);
-  onLearnerBody(turn, role, from, learner, body);
+  hear(ctx, role, learner);
+  onLearnerBody(ctx, role, from, learner, body);
 }
 
-export function onLearnerGone(turn: Turn, from: NodeId, why: string): void {
-  const { role } = turn.state;
-  if (role.kind === 'leading') forget(turn, role, from, why);
+export function onLearnerGone(ctx: StepContext, from: NodeId, why: string): void {
+  const { role } = ctx.state;
+  if (role.kind === 'leading') forget(ctx, role, from, why);
 }
 
 /** Ends all connections: whoever follows learns at once that this server no longer leads. */
-export function dismissLearners(turn: Turn, role: Leading): void {
-  cancelTimer(turn, 'tick');
-  cancelTimer(turn, 'init');
-  cancelTimer(turn, 'open');
-  for (const name of keysOf(role.learners)) close(turn, name, LEARNING);
+export function dismissLearners(ctx: StepContext, role: Leading): void {
+  cancelTimer(ctx, 'tick');
+  cancelTimer(ctx, 'init');
+  cancelTimer(ctx, 'open');
+  for (const name of keysOf(role.learners)) close(ctx, name, LEARNING);
 }
 
-function onLearnerBody(turn: Turn, role: Leading, from: NodeId, learner: Learner, body: LearnerBody): void {
-  const { state } = turn;
+function onLearnerBody(
+  ctx: StepContext,
+  role: Leading,
+  from: NodeId,
+  learner: Learner,
+  body: LearnerBody,
+): void {
+  const { state } = ctx;
   switch (body.kind) {
     case 'follower-info':
-      if (role.phase !== 'discovery') tell(turn, from, learner, { kind: 'leader-info', epoch: role.epoch });
-      else advance(turn, role);
+      if (role.phase !== 'discovery') tell(ctx, from, learner, { kind: 'leader-info', epoch: role.epoch });
+      else advance(ctx, role);
       return;
     case 'ack-epoch':
-      onAckEpoch(turn, role, from, learner, body);
+      onAckEpoch(ctx, role, from, learner, body);
       return;
     case 'ack':
-      onAck(turn, role, from, learner, body.zxid);
+      onAck(ctx, role, from, learner, body.zxid);
       return;
     case 'request':
-      propose(turn, body.transaction.origin, body.transaction.change);
+      propose(ctx, body.transaction.origin, body.transaction.change);
       return;
     case 'sync':
-      sync(turn, from, body.connection, body.xid);
+      sync(ctx, from, body.connection, body.xid);
       return;
     case 'revalidate': {
       const { connection, session } = body;
       const valid = lookUp(role.expiries, session) !== undefined;
       if (valid) touchSession(state, session);
-      tell(turn, from, learner, { kind: 'revalidated', connection, session, valid });
+      tell(ctx, from, learner, { kind: 'revalidated', connection, session, valid });
       return;
     }
     case 'touched':
@@ -126,16 +137,16 @@ function onLearnerBody(turn: Turn, role: Leading, from: NodeId, learner: Learner
   }
 }
 
-function onAck(turn: Turn, role: Leading, from: NodeId, learner: Learner, zxid: number): void {
+function onAck(ctx: StepContext, role: Leading, from: NodeId, learner: Learner, zxid: number): void {
   learner.acknowledged = Math.max(learner.acknowledged, zxid);
   if (learner.phase !== 'sync') {
-    commit(turn, role);
+    commit(ctx, role);
     return;
   }
   learner.phase = 'synced';
-  hear(turn, role, learner);
+  hear(ctx, role, learner);
   if (role.phase === 'serve') {
-    tell(turn, from, learner, { kind: 'up-to-date' });
-    commit(turn, role);
-  } else advance(turn, role);
+    tell(ctx, from, learner, { kind: 'up-to-date' });
+    commit(ctx, role);
+  } else advance(ctx, role);
 }

@@ -3,8 +3,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { admit, applyUpTo, completeRequest } from './clients.ts';
 import { append, lastZxid, takeHistory } from './log.ts';
 import { LEARNING } from './streams.ts';
-import { cancelTimer, close, save, send, setTimer } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { cancelTimer, close, save, send, setTimer } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import type { Following, LeaderBody, LearnerBody } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
@@ -16,8 +16,8 @@ const RETRY_AFTER = 100;
 const IDS_PER_INCARNATION = 1_000_000;
 
 /** Follows an elected leader: connects, takes over its history, then logs and acknowledges what it proposes. */
-export function startFollowing(turn: Turn, leader: NodeId): void {
-  turn.state.role = {
+export function startFollowing(ctx: StepContext, leader: NodeId): void {
+  ctx.state.role = {
     kind: 'following',
     leader,
     connection: null,
@@ -26,89 +26,89 @@ export function startFollowing(turn: Turn, leader: NodeId): void {
     history: 0,
     touched: [],
   };
-  connect(turn);
+  connect(ctx);
 }
 
 /** Opens a connection, at first or again. */
-export function connect(turn: Turn): void {
-  const { state } = turn;
+export function connect(ctx: StepContext): void {
+  const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'following' || role.phase !== 'connect') return;
   role.attempts++;
   role.connection = state.incarnation * IDS_PER_INCARNATION + ++state.opened;
-  listen(turn, role);
-  tellLeader(turn, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
+  listen(ctx, role);
+  tellLeader(ctx, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
 }
 
 /** The leader's process or connection is gone, or does not take ours yet. */
-export function onLeaderGone(turn: Turn): void {
-  const { role } = turn.state;
+export function onLeaderGone(ctx: StepContext): void {
+  const { role } = ctx.state;
   if (role.kind !== 'following') return;
   role.connection = null;
-  if (role.phase === 'connect' && role.attempts < ATTEMPTS_MAX) setTimer(turn, 'connect', RETRY_AFTER);
-  else turn.quit = `the connection to ${role.leader} is closed`;
+  if (role.phase === 'connect' && role.attempts < ATTEMPTS_MAX) setTimer(ctx, 'connect', RETRY_AFTER);
+  else ctx.quit = `the connection to ${role.leader} is closed`;
 }
 
 /** Nothing was heard from the leader within its limit. */
-export function onSilence(turn: Turn): void {
-  const { role } = turn.state;
-  if (role.kind === 'following') turn.quit = `${role.leader} is silent`;
+export function onSilence(ctx: StepContext): void {
+  const { role } = ctx.state;
+  if (role.kind === 'following') ctx.quit = `${role.leader} is silent`;
 }
 
 /** Ends the connection on this side: the leader hears of it as soon as the link lets it. */
-export function leaveLeader(turn: Turn, role: Following): void {
-  cancelTimer(turn, 'silence');
-  cancelTimer(turn, 'connect');
-  if (role.connection !== null) close(turn, role.leader, LEARNING);
+export function leaveLeader(ctx: StepContext, role: Following): void {
+  cancelTimer(ctx, 'silence');
+  cancelTimer(ctx, 'connect');
+  if (role.connection !== null) close(ctx, role.leader, LEARNING);
 }
 
-export function onLeaderMessage(turn: Turn, from: NodeId, connection: number, body: LeaderBody): void {
-  const { role } = turn.state;
+export function onLeaderMessage(ctx: StepContext, from: NodeId, connection: number, body: LeaderBody): void {
+  const { role } = ctx.state;
   if (role.kind !== 'following' || role.leader !== from || role.connection !== connection) return;
-  onLeaderBody(turn, role, body);
-  listen(turn, role);
+  onLeaderBody(ctx, role, body);
+  listen(ctx, role);
 }
 
 /** To the leader of this follower. */
-export function tellLeader(turn: Turn, role: Following, body: LearnerBody): void {
+export function tellLeader(ctx: StepContext, role: Following, body: LearnerBody): void {
   const { leader, connection } = role;
-  if (connection !== null) send(turn, leader, { kind: 'to-leader', connection, body });
+  if (connection !== null) send(ctx, leader, { kind: 'to-leader', connection, body });
 }
 
-function onLeaderBody(turn: Turn, role: Following, body: LeaderBody): void {
-  const { state } = turn;
+function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void {
+  const { state } = ctx;
   switch (body.kind) {
     case 'leader-info':
-      onLeaderInfo(turn, role, body.epoch);
+      onLeaderInfo(ctx, role, body.epoch);
       return;
     case 'new-leader':
-      takeHistory(turn, body);
+      takeHistory(ctx, body);
       state.currentEpoch = body.epoch;
       state.vote = { ...state.vote, epoch: body.epoch };
       role.phase = 'wait';
       role.history = lastZxid(state);
-      tellLeader(turn, role, { kind: 'ack', zxid: makeZxid(body.epoch, 0) });
+      tellLeader(ctx, role, { kind: 'ack', zxid: makeZxid(body.epoch, 0) });
       return;
     case 'up-to-date':
       role.phase = 'serve';
-      applyUpTo(turn, role.history);
-      mark(turn, 'role', `${state.self} follows ${role.leader} in epoch ${state.currentEpoch}`);
+      applyUpTo(ctx, role.history);
+      mark(ctx, 'role', `${state.self} follows ${role.leader} in epoch ${state.currentEpoch}`);
       return;
     case 'proposal':
-      append(turn, body.transaction);
-      tellLeader(turn, role, { kind: 'ack', zxid: body.transaction.zxid });
+      append(ctx, body.transaction);
+      tellLeader(ctx, role, { kind: 'ack', zxid: body.transaction.zxid });
       return;
     case 'commit':
-      applyUpTo(turn, body.zxid);
+      applyUpTo(ctx, body.zxid);
       return;
     case 'synced':
-      completeRequest(turn, body.connection, body.xid, { kind: 'synced' });
+      completeRequest(ctx, body.connection, body.xid, { kind: 'synced' });
       return;
     case 'revalidated':
-      admit(turn, body.connection, body.session, body.valid);
+      admit(ctx, body.connection, body.session, body.valid);
       return;
     case 'ping':
-      tellLeader(turn, role, { kind: 'touched', sessions: role.touched });
+      tellLeader(ctx, role, { kind: 'touched', sessions: role.touched });
       role.touched = [];
       return;
     default:
@@ -116,19 +116,19 @@ function onLeaderBody(turn: Turn, role: Following, body: LeaderBody): void {
   }
 }
 
-function onLeaderInfo(turn: Turn, role: Following, epoch: number): void {
-  const { state } = turn;
+function onLeaderInfo(ctx: StepContext, role: Following, epoch: number): void {
+  const { state } = ctx;
   if (epoch < state.acceptedEpoch) {
-    turn.quit = `epoch ${epoch} of ${role.leader} is older than ${state.acceptedEpoch}, which was accepted`;
+    ctx.quit = `epoch ${epoch} of ${role.leader} is older than ${state.acceptedEpoch}, which was accepted`;
     return;
   }
   const isNew = epoch > state.acceptedEpoch;
   if (isNew) {
     state.acceptedEpoch = epoch;
-    save(turn);
+    save(ctx);
   }
   role.phase = 'sync';
-  tellLeader(turn, role, {
+  tellLeader(ctx, role, {
     kind: 'ack-epoch',
     currentEpoch: isNew ? state.currentEpoch : null,
     zxid: lastZxid(state),
@@ -136,9 +136,9 @@ function onLeaderInfo(turn: Turn, role: Following, epoch: number): void {
 }
 
 /** The socket's timeout begins anew: initLimit until the history is there, then syncLimit. */
-function listen(turn: Turn, role: Following): void {
-  if (turn.quit !== null) return;
-  const { tickTime, initLimit, syncLimit } = turn.state.knobs;
+function listen(ctx: StepContext, role: Following): void {
+  if (ctx.quit !== null) return;
+  const { tickTime, initLimit, syncLimit } = ctx.state.knobs;
   const ticks = role.phase === 'connect' || role.phase === 'sync' ? initLimit : syncLimit;
-  setTimer(turn, 'silence', ticks * tickTime);
+  setTimer(ctx, 'silence', ticks * tickTime);
 }

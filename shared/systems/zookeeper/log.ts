@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
-import { save } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { save } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { applyChange, createTree } from './tree.ts';
 import type { History, Transaction, ZabState } from './types.ts';
 import { describeChange } from './words.ts';
@@ -17,12 +17,12 @@ export function appliedZxid({ log, applied }: Pick<ZabState, 'log' | 'applied'>)
   return log[applied - 1]?.zxid ?? 0;
 }
 
-export function append(turn: Turn, transaction: Transaction): void {
-  const { state } = turn;
+export function append(ctx: StepContext, transaction: Transaction): void {
+  const { state } = ctx;
   assert(transaction.zxid > lastZxid(state), `${state.self} logs ${showZxid(transaction.zxid)} in order`);
   state.log.push(freeze(transaction));
   noteConfiguration(state, transaction);
-  save(turn);
+  save(ctx);
 }
 
 /** A configuration counts from the moment at which it is logged (QuorumPeer.setLastSeenQuorumVerifier). */
@@ -33,12 +33,12 @@ export function noteConfiguration(state: ZabState, { zxid, change }: Transaction
 }
 
 /** Up to here all is committed: the last configuration there is in force, and stays so (QuorumPeer.processReconfig). */
-export function enforceConfiguration(turn: Turn, zxid: number): boolean {
-  const { state } = turn;
+export function enforceConfiguration(ctx: StepContext, zxid: number): boolean {
+  const { state } = ctx;
   const latest = state.configurations?.findLast((other) => other.zxid <= zxid);
   if (latest === undefined || latest.zxid <= (state.inForce?.zxid ?? 0)) return false;
   state.inForce = latest;
-  save(turn);
+  save(ctx);
   return true;
 }
 
@@ -57,8 +57,8 @@ export function historyFor(state: ZabState, epoch: number, length: number, zxid:
 }
 
 /** Makes the log the leader's. Entries that are dropped were never committed. */
-export function takeHistory(turn: Turn, { mode, after, transactions }: History): void {
-  const { state } = turn;
+export function takeHistory(ctx: StepContext, { mode, after, transactions }: History): void {
+  const { state } = ctx;
   if (mode === 'diff') {
     assert(lastZxid(state) === after, `${state.self} gets a DIFF for ${showZxid(after)}, which it has`);
   } else {
@@ -68,7 +68,7 @@ export function takeHistory(turn: Turn, { mode, after, transactions }: History):
       const what = dropped.slice(0, 5).map(({ change }) => describeChange(change));
       const more = dropped.length > 5 ? ' …' : '';
       const text = `${state.self} drops what was never committed (${mode.toUpperCase()}): ${what.join(', ')}${more}`;
-      mark(turn, 'truncate', text);
+      mark(ctx, 'truncate', text);
     }
     const last = lastZxid(state);
     if (state.configurations !== undefined) {
@@ -82,7 +82,7 @@ export function takeHistory(turn: Turn, { mode, after, transactions }: History):
     state.log.push(freeze(transaction));
     noteConfiguration(state, transaction);
   }
-  save(turn);
+  save(ctx);
 }
 
 /** Brings everything logged into the tree without answering anybody: a server that starts or looks for a leader. */

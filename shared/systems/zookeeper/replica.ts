@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { closeClients } from './clients.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { onOpenTimer } from './discovery.ts';
@@ -19,8 +19,8 @@ import { connect, leaveLeader, onLeaderGone, onLeaderMessage, onSilence, startFo
 import { fastForward, noteConfiguration } from './log.ts';
 import { drain, onRequest } from './server.ts';
 import { LEARNING, zabStreams } from './streams.ts';
-import { take, type Handlers } from '../common/turn.ts';
-import { mark, type Turn } from './turn.ts';
+import { take, type Handlers } from '../common/step-context.ts';
+import { mark, type StepContext } from './step-context.ts';
 import { createTree } from './tree.ts';
 import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } from './types.ts';
 
@@ -96,7 +96,7 @@ function init(config: Config<ZabKnobs>, durable: ZabDurable | null): ZabState {
   return state;
 }
 
-const handlers: Handlers<Zab, Turn> = {
+const handlers: Handlers<Zab, StepContext> = {
   start: startElection,
   message: onMessage,
   timer: onTimer,
@@ -105,108 +105,108 @@ const handlers: Handlers<Zab, Turn> = {
   closed: onClosed,
 };
 
-function step(state: ZabState, input: Input<Zab>, ambient: Ambient): Effects<Zab> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
+function step(state: ZabState, input: Input<Zab>, env: StepEnvironment): Effects<Zab> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
     state,
     outputs: [],
     saves: false,
     released: [],
     quit: null,
   };
-  take(turn, input, handlers);
-  while (turn.quit !== null) lookForLeader(turn, turn.quit);
-  for (const connection of turn.released) drain(turn, connection);
-  return turn;
+  take(ctx, input, handlers);
+  while (ctx.quit !== null) lookForLeader(ctx, ctx.quit);
+  for (const connection of ctx.released) drain(ctx, connection);
+  return ctx;
 }
 
-function onMessage(turn: Turn, from: NodeId, message: ZabMessage): void {
+function onMessage(ctx: StepContext, from: NodeId, message: ZabMessage): void {
   switch (message.kind) {
     case 'notification':
-      join(turn, onNotification(turn, from, message));
+      join(ctx, onNotification(ctx, from, message));
       return;
     case 'to-leader':
-      onLearnerMessage(turn, from, message.connection, message.body);
+      onLearnerMessage(ctx, from, message.connection, message.body);
       return;
     case 'to-learner':
-      onLeaderMessage(turn, from, message.connection, message.body);
+      onLeaderMessage(ctx, from, message.connection, message.body);
       return;
     default:
       unreachable(message);
   }
 }
 
-function onTimer(turn: Turn, timer: ZabTimer): void {
-  const { role } = turn.state;
+function onTimer(ctx: StepContext, timer: ZabTimer): void {
+  const { role } = ctx.state;
   switch (timer) {
     case 'notify':
-      onNotifyTimer(turn);
+      onNotifyTimer(ctx);
       return;
     case 'tell':
-      onTellTimer(turn);
+      onTellTimer(ctx);
       return;
     case 'finalize':
-      join(turn, onFinalizeTimer(turn));
+      join(ctx, onFinalizeTimer(ctx));
       return;
     case 'open':
-      onOpenTimer(turn);
+      onOpenTimer(ctx);
       return;
     case 'tick':
-      onTick(turn);
+      onTick(ctx);
       return;
     case 'init':
-      onInitTimer(turn);
+      onInitTimer(ctx);
       return;
     case 'silence':
-      onSilence(turn);
+      onSilence(ctx);
       return;
     case 'connect':
-      connect(turn);
+      connect(ctx);
       return;
     case 'read-only':
       if (role.kind !== 'looking') return;
       role.readOnly = true;
-      mark(turn, 'role', `${turn.state.self} serves reads alone: it is read-only`);
+      mark(ctx, 'role', `${ctx.state.self} serves reads alone: it is read-only`);
       return;
   }
 }
 
 /** A server has died, and the clients of its node with it, unless they go on. */
-function onDisconnected(turn: Turn, from: NodeId, only?: 'server'): void {
-  const { clients } = turn.state;
+function onDisconnected(ctx: StepContext, from: NodeId, only?: 'server'): void {
+  const { clients } = ctx.state;
   for (const name of only === undefined ? keysOf(clients) : [])
     if (clients[name]?.node === from) delete clients[name];
-  onConnectionGone(turn, from, 'is gone');
+  onConnectionGone(ctx, from, 'is gone');
 }
 
 /** Connections for elections are made anew with the next vote. */
-function onClosed(turn: Turn, from: NodeId, lane: number): void {
-  if (lane === LEARNING) onConnectionGone(turn, from, 'closed its connection');
+function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
+  if (lane === LEARNING) onConnectionGone(ctx, from, 'closed its connection');
 }
 
-function onConnectionGone(turn: Turn, from: NodeId, why: string): void {
-  const { role } = turn.state;
-  if (role.kind === 'following' && role.leader === from) onLeaderGone(turn);
-  onLearnerGone(turn, from, why);
+function onConnectionGone(ctx: StepContext, from: NodeId, why: string): void {
+  const { role } = ctx.state;
+  if (role.kind === 'following' && role.leader === from) onLeaderGone(ctx);
+  onLearnerGone(ctx, from, why);
 }
 
 /** The election is over. Clients that read alone come again. */
-function join(turn: Turn, leader: NodeId | null): void {
+function join(ctx: StepContext, leader: NodeId | null): void {
   if (leader === null) return;
-  closeClients(turn);
-  if (leader === turn.state.self) startLeading(turn);
-  else startFollowing(turn, leader);
+  closeClients(ctx);
+  if (leader === ctx.state.self) startLeading(ctx);
+  else startFollowing(ctx, leader);
 }
 
 /** Back to LOOKING: clients and peers lose their connections. All that is logged counts in the election. */
-function lookForLeader(turn: Turn, reason: string): void {
-  const { state } = turn;
-  turn.quit = null;
-  mark(turn, 'role', `${state.self} looks for a leader: ${reason}`);
-  if (state.role.kind === 'following') leaveLeader(turn, state.role);
-  else if (state.role.kind === 'leading') dismissLearners(turn, state.role);
-  closeClients(turn);
+function lookForLeader(ctx: StepContext, reason: string): void {
+  const { state } = ctx;
+  ctx.quit = null;
+  mark(ctx, 'role', `${state.self} looks for a leader: ${reason}`);
+  if (state.role.kind === 'following') leaveLeader(ctx, state.role);
+  else if (state.role.kind === 'leading') dismissLearners(ctx, state.role);
+  closeClients(ctx);
   fastForward(state);
-  startElection(turn);
+  startElection(ctx);
 }

@@ -7,56 +7,56 @@ import { accept, closed, openEnd, ping, type Frame } from './connection.ts';
 import { tellLeader } from './learner.ts';
 import { appliedZxid } from './log.ts';
 import { negotiate, touchSession } from './sessions.ts';
-import { reply } from '../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { reply } from '../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import { childrenOf, type Change } from './tree.ts';
 import type { ClientConnection, Transaction, ZabState } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
 /** The work of ZooKeeper's server around Zab: clients' connections and requests in, changes to the leader. */
-export function onRequest(turn: Turn, from: NodeId, id: number, frame: Frame<ClientBody>): void {
-  const { state } = turn;
+export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Frame<ClientBody>): void {
+  const { state } = ctx;
   const name = `${from}/${id}`;
   const known = lookUp(state.clients, name);
-  const client = known ?? openClient(turn, name, from, id, frame);
+  const client = known ?? openClient(ctx, name, from, id, frame);
   // The session takes a while, and a client elsewhere would call again.
-  if (known === undefined && client !== null && from !== state.self) reply(turn, from, id, ping(client.end));
+  if (known === undefined && client !== null && from !== state.self) reply(ctx, from, id, ping(client.end));
   if (frame.kind === 'closed') delete state.clients[name];
-  else if (client === null) reply(turn, from, id, closed(frame.connection));
+  else if (client === null) reply(ctx, from, id, closed(frame.connection));
   else {
     if (client.session !== null && !client.readOnly) touchSession(state, client.session);
     const { body, answers } = accept(client.end, frame);
-    for (const answer of answers) reply(turn, from, id, answer);
-    if (frame.kind === 'ping') reply(turn, from, id, ping(client.end));
-    if (body?.kind === 'connect') onConnect(turn, name, client, body);
+    for (const answer of answers) reply(ctx, from, id, answer);
+    if (frame.kind === 'ping') reply(ctx, from, id, ping(client.end));
+    if (body?.kind === 'connect') onConnect(ctx, name, client, body);
     else if (body !== null) client.queue.push(body);
-    drain(turn, name);
+    drain(ctx, name);
   }
 }
 
 /** Requests of a client take place in its order: a read waits for the changes that it has asked for before. */
-export function drain(turn: Turn, name: string): void {
-  const client = lookUp(turn.state.clients, name);
+export function drain(ctx: StepContext, name: string): void {
+  const client = lookUp(ctx.state.clients, name);
   while (client !== undefined) {
     const request = client.queue[0];
     if (request === undefined || (isRead(request) && client.underWay > 0)) return;
     client.queue.shift();
-    if (isRead(request)) tellAnswer(turn, client, request.xid, read(turn.state, client, request));
+    if (isRead(request)) tellAnswer(ctx, client, request.xid, read(ctx.state, client, request));
     else if (client.readOnly) {
-      tellAnswer(turn, client, request.xid, { kind: 'error', error: 'Not a read-only call' });
-    } else change(turn, name, client, request);
+      tellAnswer(ctx, client, request.xid, { kind: 'error', error: 'Not a read-only call' });
+    } else change(ctx, name, client, request);
   }
 }
 
 /** Null: the frame opens no connection, or nobody is served here. `ZooKeeperServer not running`, says the log. */
 function openClient(
-  turn: Turn,
+  ctx: StepContext,
   name: string,
   node: NodeId,
   id: number,
   frame: Frame<ClientBody>,
 ): ClientConnection | null {
-  const { state } = turn;
+  const { state } = ctx;
   if (frame.kind !== 'data' || frame.serial !== 1 || frame.body.kind !== 'connect') return null;
   const isReadOnly = state.role.kind === 'looking';
   if (!isServing(state) || (isReadOnly && !frame.body.readOnly)) return null;
@@ -81,36 +81,36 @@ function processedZxid(state: ZabState): number {
 }
 
 function onConnect(
-  turn: Turn,
+  ctx: StepContext,
   name: string,
   client: ClientConnection,
   { session, timeout }: ClientBody & { kind: 'connect' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   if (client.readOnly) {
-    tell(turn, client, { kind: 'connected', session, timeout: negotiate(state, timeout), readOnly: true });
+    tell(ctx, client, { kind: 'connected', session, timeout: negotiate(state, timeout), readOnly: true });
     return;
   }
   client.underWay++;
   if (session === null) {
     const id = `${state.self}-${state.incarnation}-${++state.sessions}`;
     const granted = negotiate(state, timeout);
-    submit(turn, name, 0, { kind: 'create-session', session: id, timeout: granted });
+    submit(ctx, name, 0, { kind: 'create-session', session: id, timeout: granted });
   } else if (state.role.kind === 'following') {
-    tellLeader(turn, state.role, { kind: 'revalidate', connection: name, session });
+    tellLeader(ctx, state.role, { kind: 'revalidate', connection: name, session });
   } else {
     touchSession(state, session);
-    admit(turn, name, session, lookUp(state.tree.sessions, session) !== undefined);
+    admit(ctx, name, session, lookUp(state.tree.sessions, session) !== undefined);
   }
 }
 
 function change(
-  turn: Turn,
+  ctx: StepContext,
   name: string,
   client: ClientConnection,
   request: ClientRequest & { readonly xid: number },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const { session } = client;
   // Without a session nothing but the connection's first request is under way.
   if (session === null) return;
@@ -119,16 +119,16 @@ function change(
   switch (request.kind) {
     case 'sync':
       if (state.role.kind === 'following')
-        tellLeader(turn, state.role, { kind: 'sync', connection: name, xid });
-      else sync(turn, null, name, xid);
+        tellLeader(ctx, state.role, { kind: 'sync', connection: name, xid });
+      else sync(ctx, null, name, xid);
       return;
     case 'create': {
       const { path, value, ephemeral, sequential } = request;
-      submit(turn, name, xid, { kind: 'create', session, path, value, ephemeral, sequential });
+      submit(ctx, name, xid, { kind: 'create', session, path, value, ephemeral, sequential });
       return;
     }
     case 'set':
-      submit(turn, name, xid, {
+      submit(ctx, name, xid, {
         kind: 'set',
         session,
         path: request.path,
@@ -137,11 +137,11 @@ function change(
       });
       return;
     case 'delete':
-      submit(turn, name, xid, { kind: 'delete', session, path: request.path, version: request.version });
+      submit(ctx, name, xid, { kind: 'delete', session, path: request.path, version: request.version });
       return;
     case 'reconfig': {
       const { node, joins } = request;
-      submit(turn, name, xid, { kind: 'reconfig', session, node, joins, voters: [] });
+      submit(ctx, name, xid, { kind: 'reconfig', session, node, joins, voters: [] });
       return;
     }
     case 'get':
@@ -151,12 +151,12 @@ function change(
   }
 }
 
-function submit(turn: Turn, connection: string, xid: number, change: Change): void {
-  const { self, role } = turn.state;
+function submit(ctx: StepContext, connection: string, xid: number, change: Change): void {
+  const { self, role } = ctx.state;
   const origin: Transaction['origin'] = { server: self, connection, xid };
   if (role.kind === 'following') {
-    tellLeader(turn, role, { kind: 'request', transaction: { origin, change } });
-  } else propose(turn, origin, change);
+    tellLeader(ctx, role, { kind: 'request', transaction: { origin, change } });
+  } else propose(ctx, origin, change);
 }
 
 type Read = ClientRequest & { readonly kind: 'get' | 'exists' | 'children' };

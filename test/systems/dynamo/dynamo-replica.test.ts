@@ -11,13 +11,13 @@ import { DEFAULT_KNOBS, quorumFuzz } from './quorum-fuzz.ts';
 /** The protocol with every rule of the contract checked at every step. */
 const careful: Protocol<QuorumShape> = {
   ...quorum,
-  step(state, input, ambient) {
+  step(state, input, env) {
     freeze(input);
     const twin = JSON.parse(JSON.stringify(state)) as QuorumState;
     const before = canonical(quorum.durable(state));
-    const { saves, outputs } = quorum.step(state, input, ambient);
+    const { saves, outputs } = quorum.step(state, input, env);
     claim(
-      equal(quorum.step(twin, input, ambient).outputs, outputs) && equal(twin, state),
+      equal(quorum.step(twin, input, env).outputs, outputs) && equal(twin, state),
       'state is plain data',
       input,
     );

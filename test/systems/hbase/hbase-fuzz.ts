@@ -39,8 +39,8 @@ const BALANCER_PERIOD = 10_000;
 function balancedOften(protocol: Protocol): Protocol {
   return {
     ...protocol,
-    step: (state, input, ambient) => {
-      const { saves, outputs } = protocol.step(state, input, ambient);
+    step: (state, input, env) => {
+      const { saves, outputs } = protocol.step(state, input, env);
       const often = outputs.map((output) => {
         if (output.kind !== 'set-timer' || output.timer !== 'balancer') return output;
         return { ...output, after: 1 + (output.after % BALANCER_PERIOD) };

@@ -8,7 +8,7 @@ import {
   singleOf,
 } from '../../../shared/systems/redis-cluster/owners.ts';
 import { slotOf } from '../../../shared/systems/redis-cluster/slots.ts';
-import { rangesOwnedBy } from '../../../shared/systems/redis-cluster/turn.ts';
+import { rangesOwnedBy } from '../../../shared/systems/redis-cluster/step-context.ts';
 import type { RedisState } from '../../../shared/systems/redis-cluster/types.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';

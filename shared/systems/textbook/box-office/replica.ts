@@ -4,10 +4,10 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { DataView, Protocol, ReplicaView } from '../../../sim/protocol.ts';
 import { execute } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { reply, send, take, type Handlers } from '../../common/turn.ts';
+import { reply, send, take, type Handlers } from '../../common/step-context.ts';
 import { onAck, onUpdate, ownerOf, publish, retry, scheduleRetry, store } from './replication.ts';
 import { abandonOrders, askForHolds, decideOrder, hold, onAnswer, openOrder } from './sales.ts';
-import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, Turn } from './types.ts';
+import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, StepContext } from './types.ts';
 
 /**
  * Every node sells the same seats. It asks all nodes to hold a seat, and decides on whatever answers it has half a second
@@ -23,9 +23,9 @@ export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
     return { self, nodes, knobs, disk, isRetrying: false };
   },
   step(state, input, { now, random, choose }) {
-    const turn: Turn = { now, random, choose, state, outputs: [], saves: false };
-    take(turn, input, handlers);
-    return turn;
+    const ctx: StepContext = { now, random, choose, state, outputs: [], saves: false };
+    take(ctx, input, handlers);
+    return ctx;
   },
   mayDecide({ disk }, input) {
     if (input.kind === 'timer') return input.timer.startsWith('decide ');
@@ -41,52 +41,52 @@ export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
   },
 };
 
-const handlers: Handlers<BoxOfficeShape, Turn> = {
-  start(turn) {
-    abandonOrders(turn);
-    scheduleRetry(turn);
+const handlers: Handlers<BoxOfficeShape, StepContext> = {
+  start(ctx) {
+    abandonOrders(ctx);
+    scheduleRetry(ctx);
   },
   request: onRequest,
   message: onMessage,
-  timer(turn, timer) {
+  timer(ctx, timer) {
     const order = timer.slice(timer.indexOf(' ') + 1);
-    if (timer === 'retry') retry(turn);
-    else if (timer.startsWith('ask ')) askForHolds(turn, order);
-    else decideOrder(turn, order);
+    if (timer === 'retry') retry(ctx);
+    else if (timer.startsWith('ask ')) askForHolds(ctx, order);
+    else decideOrder(ctx, order);
   },
 };
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: BoxOfficeRequest): void {
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: BoxOfficeRequest): void {
   const { key } = request;
   if (request.kind === 'reserve') {
-    openOrder(turn, id, key, request.value);
+    openOrder(ctx, id, key, request.value);
     return;
   }
-  const old = lookUp(turn.state.disk.data, key);
+  const old = lookUp(ctx.state.disk.data, key);
   const entry = old?.entry ?? null;
   const effect = execute(entry === null ? {} : { [key]: entry }, request);
   if (effect.kind === 'done' && effect.entry !== undefined) {
     const generation = (old?.generation ?? 0) + 1;
-    const version = { entry: effect.entry, generation, at: turn.now, by: turn.state.self, order: null };
-    store(turn, key, version);
-    publish(turn, key, version, null);
+    const version = { entry: effect.entry, generation, at: ctx.now, by: ctx.state.self, order: null };
+    store(ctx, key, version);
+    publish(ctx, key, version, null);
   }
-  reply(turn, from, id, effect);
+  reply(ctx, from, id, effect);
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'hold':
-      send(turn, from, hold(turn, message.seat, message.order, message.customer));
+      send(ctx, from, hold(ctx, message.seat, message.order, message.customer));
       return;
     case 'answer':
-      onAnswer(turn, from, message);
+      onAnswer(ctx, from, message);
       return;
     case 'update':
-      onUpdate(turn, from, message);
+      onUpdate(ctx, from, message);
       return;
     case 'ack':
-      onAck(turn, from, message.number);
+      onAck(ctx, from, message.number);
       return;
     default:
       unreachable(message);

@@ -2,9 +2,9 @@ import { lookUp } from '../../../base/table.ts';
 import type { NodeId, Stored } from '../../../sim/operation.ts';
 import { valueOf } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { choose, mark, save, send, setTimer } from '../../common/turn.ts';
+import { choose, mark, save, send, setTimer } from '../../common/step-context.ts';
 import type { SaleFacts } from '../../decisions.ts';
-import type { Turn, Update, Version } from './types.ts';
+import type { StepContext, Update, Version } from './types.ts';
 
 const RETRY_MS = 1000;
 
@@ -14,84 +14,84 @@ export function ownerOf(version: Version | undefined): Stored {
 }
 
 /** Replaces this node's copy of a key. */
-export function store(turn: Turn, key: string, version: Version): void {
-  const { data, discarded } = turn.state.disk;
+export function store(ctx: StepContext, key: string, version: Version): void {
+  const { data, discarded } = ctx.state.disk;
   const old = lookUp(data, key);
-  if (old?.generation === version.generation) discard(turn, key, old);
+  if (old?.generation === version.generation) discard(ctx, key, old);
   else delete discarded[key];
   data[key] = version;
-  save(turn);
+  save(ctx);
 }
 
-export function releaseHold(turn: Turn, seat: string, order: string): void {
-  const { holds } = turn.state.disk;
+export function releaseHold(ctx: StepContext, seat: string, order: string): void {
+  const { holds } = ctx.state.disk;
   if (lookUp(holds, seat) !== order) return;
   delete holds[seat];
-  save(turn);
+  save(ctx);
 }
 
 /** Tells every other node, until each has acknowledged. */
-export function publish(turn: Turn, key: string, version: Version | null, order: string | null): void {
-  const { self, nodes, disk } = turn.state;
+export function publish(ctx: StepContext, key: string, version: Version | null, order: string | null): void {
+  const { self, nodes, disk } = ctx.state;
   const update: Update = { kind: 'update', number: ++disk.updates, key, version, order };
   const waiting = nodes.filter((node) => node !== self);
   // A later write says all that an earlier one said. The end of an order must arrive, because it releases a hold.
   if (order === null)
     disk.outbox = disk.outbox.filter(({ update: old }) => old.order !== null || old.key !== key);
   if (waiting.length > 0) disk.outbox.push({ update, waiting });
-  save(turn);
-  for (const node of waiting) send(turn, node, update);
-  scheduleRetry(turn);
+  save(ctx);
+  for (const node of waiting) send(ctx, node, update);
+  scheduleRetry(ctx);
 }
 
-export function scheduleRetry(turn: Turn): void {
-  const { state } = turn;
+export function scheduleRetry(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.isRetrying || state.disk.outbox.length === 0) return;
   state.isRetrying = true;
-  setTimer(turn, 'retry', RETRY_MS);
+  setTimer(ctx, 'retry', RETRY_MS);
 }
 
-export function retry(turn: Turn): void {
-  turn.state.isRetrying = false;
-  for (const { update, waiting } of turn.state.disk.outbox)
-    for (const node of waiting) send(turn, node, update);
-  scheduleRetry(turn);
+export function retry(ctx: StepContext): void {
+  ctx.state.isRetrying = false;
+  for (const { update, waiting } of ctx.state.disk.outbox)
+    for (const node of waiting) send(ctx, node, update);
+  scheduleRetry(ctx);
 }
 
-export function onAck(turn: Turn, from: NodeId, number: number): void {
-  const { disk } = turn.state;
+export function onAck(ctx: StepContext, from: NodeId, number: number): void {
+  const { disk } = ctx.state;
   const sent = disk.outbox.find(({ update }) => update.number === number);
   if (sent === undefined) return;
   sent.waiting = sent.waiting.filter((node) => node !== from);
   if (sent.waiting.length === 0) disk.outbox = disk.outbox.filter((each) => each !== sent);
-  save(turn);
+  save(ctx);
 }
 
-export function onUpdate(turn: Turn, from: NodeId, { number, key, version, order }: Update): void {
-  if (order !== null) releaseHold(turn, key, order);
-  if (version !== null) merge(turn, key, version);
-  send(turn, from, { kind: 'ack', number });
+export function onUpdate(ctx: StepContext, from: NodeId, { number, key, version, order }: Update): void {
+  if (order !== null) releaseHold(ctx, key, order);
+  if (version !== null) merge(ctx, key, version);
+  send(ctx, from, { kind: 'ack', number });
 }
 
-function merge(turn: Turn, key: string, theirs: Version): void {
-  const { data, discarded } = turn.state.disk;
+function merge(ctx: StepContext, key: string, theirs: Version): void {
+  const { data, discarded } = ctx.state.disk;
   const mine = lookUp(data, key);
   if (mine?.generation !== theirs.generation) {
-    if (theirs.generation > (mine?.generation ?? 0)) store(turn, key, theirs);
+    if (theirs.generation > (mine?.generation ?? 0)) store(ctx, key, theirs);
   } else if (mine.order === null || theirs.order === null) {
     // A sale beats a plain write; of two plain writes the later one wins.
-    if (mine.order === null && (theirs.order !== null || isEarlier(mine, theirs))) store(turn, key, theirs);
+    if (mine.order === null && (theirs.order !== null || isEarlier(mine, theirs))) store(ctx, key, theirs);
   } else if (mine.order !== theirs.order && lookUp(discarded, key)?.includes(theirs.order) !== true) {
-    if (resolveSales(turn, key, mine, theirs) === 'mine') discard(turn, key, theirs);
-    else store(turn, key, theirs);
+    if (resolveSales(ctx, key, mine, theirs) === 'mine') discard(ctx, key, theirs);
+    else store(ctx, key, theirs);
   }
 }
 
 /** Two sales of one seat: by the rule the earlier one stands. */
-function resolveSales(turn: Turn, seat: string, mine: Version, theirs: Version): 'mine' | 'theirs' {
+function resolveSales(ctx: StepContext, seat: string, mine: Version, theirs: Version): 'mine' | 'theirs' {
   const rule = isEarlier(theirs, mine) ? 'theirs' : 'mine';
   if (ownerOf(mine) === ownerOf(theirs)) return rule;
-  const option = choose(turn, rule, () => ({
+  const option = choose(ctx, rule, () => ({
     kind: 'merge',
     about: theirs.order ?? '',
     options: ['mine', 'theirs'],
@@ -100,16 +100,16 @@ function resolveSales(turn: Turn, seat: string, mine: Version, theirs: Version):
   const [kept, lost] = (option === 'mine' ? [mine, theirs] : [theirs, mine]).map((sale) =>
     describeStored(ownerOf(sale)),
   );
-  mark(turn, 'conflict', `${turn.state.self} finds ${seat} sold twice: ${kept} keeps it, ${lost} loses it`);
+  mark(ctx, 'conflict', `${ctx.state.self} finds ${seat} sold twice: ${kept} keeps it, ${lost} loses it`);
   return option;
 }
 
 /** Remembers a sale that lost, so that a retry of its update does not raise the conflict again. */
-function discard(turn: Turn, key: string, { order }: Version): void {
+function discard(ctx: StepContext, key: string, { order }: Version): void {
   if (order === null) return;
-  const { discarded } = turn.state.disk;
+  const { discarded } = ctx.state.disk;
   discarded[key] = [...(lookUp(discarded, key) ?? []), order];
-  save(turn);
+  save(ctx);
 }
 
 function isEarlier(a: Version, b: Version): boolean {

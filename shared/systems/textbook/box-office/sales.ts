@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId, Value } from '../../../sim/operation.ts';
-import { choose, reply, save, send, setTimer } from '../../common/turn.ts';
+import { choose, reply, save, send, setTimer } from '../../common/step-context.ts';
 import { ERRORS, takenBy } from './errors.ts';
 import { ownerOf, publish, releaseHold, store } from './replication.ts';
-import type { HoldAnswer, Order, Turn, Version } from './types.ts';
+import type { HoldAnswer, Order, StepContext, Version } from './types.ts';
 
 /** How long a node collects answers before it decides, and how long a customer who is asked to wait does so. */
 const ANSWER_MS = 500;
@@ -11,61 +11,61 @@ const WAIT_MS = 3000;
 const WAITS_MAX = 2;
 
 /** A customer arrives: every node is asked to hold the seat. */
-export function openOrder(turn: Turn, id: number, seat: string, customer: Value): void {
-  const { self, disk } = turn.state;
+export function openOrder(ctx: StepContext, id: number, seat: string, customer: Value): void {
+  const { self, disk } = ctx.state;
   const name = `${self}/${id}`;
   disk.orders[name] = { id, seat, customer, yes: [], no: [], soldTo: null, generation: 0, waits: 0 };
-  save(turn);
-  askForHolds(turn, name);
+  save(ctx);
+  askForHolds(ctx, name);
 }
 
 /** Asks the nodes that have not agreed yet. */
-export function askForHolds(turn: Turn, name: string): void {
-  const { self, nodes, disk } = turn.state;
+export function askForHolds(ctx: StepContext, name: string): void {
+  const { self, nodes, disk } = ctx.state;
   const order = lookUp(disk.orders, name);
   if (order === undefined) return;
   const { seat, customer } = order;
   for (const node of nodes.filter((each) => !order.yes.includes(each))) {
-    if (node === self) onAnswer(turn, self, hold(turn, seat, name, customer));
-    else send(turn, node, { kind: 'hold', seat, order: name, customer });
+    if (node === self) onAnswer(ctx, self, hold(ctx, seat, name, customer));
+    else send(ctx, node, { kind: 'hold', seat, order: name, customer });
   }
-  setTimer(turn, `decide ${name}`, ANSWER_MS);
+  setTimer(ctx, `decide ${name}`, ANSWER_MS);
 }
 
 /** A node holds a free seat for one order at a time. */
-export function hold(turn: Turn, seat: string, order: string, customer: Value): HoldAnswer {
-  const { data, holds } = turn.state.disk;
+export function hold(ctx: StepContext, seat: string, order: string, customer: Value): HoldAnswer {
+  const { data, holds } = ctx.state.disk;
   const version = lookUp(data, seat);
   const owner = ownerOf(version);
   const soldTo = owner === customer ? null : owner;
   const isHeld = soldTo === null && (lookUp(holds, seat) ?? order) === order;
   if (isHeld) {
     holds[seat] = order;
-    save(turn);
+    save(ctx);
   }
   return { kind: 'answer', seat, order, isHeld, soldTo, generation: generationOfSale(version) };
 }
 
-export function onAnswer(turn: Turn, from: NodeId, answer: HoldAnswer): void {
-  const order = lookUp(turn.state.disk.orders, answer.order);
+export function onAnswer(ctx: StepContext, from: NodeId, answer: HoldAnswer): void {
+  const order = lookUp(ctx.state.disk.orders, answer.order);
   if (order === undefined || order.yes.includes(from)) return;
   if (order.no.includes(from)) order.no.splice(order.no.indexOf(from), 1);
   (answer.isHeld ? order.yes : order.no).push(from);
   order.soldTo ??= answer.soldTo;
   order.generation = Math.max(order.generation, answer.generation);
-  save(turn);
+  save(ctx);
 }
 
 /** The time for answers is up: sell, refuse, or ask again later. */
-export function decideOrder(turn: Turn, name: string): void {
-  const { nodes, knobs, disk } = turn.state;
+export function decideOrder(ctx: StepContext, name: string): void {
+  const { nodes, knobs, disk } = ctx.state;
   const order = lookUp(disk.orders, name);
   if (order === undefined) return;
   const { id, seat, customer, yes, no, waits } = order;
   const owner = ownerOf(lookUp(disk.data, seat));
   const soldTo = (owner === customer ? null : owner) ?? order.soldTo;
   const isAgreed = 2 * yes.length > nodes.length || (knobs.prefers === 'availability' && no.length === 0);
-  const option = choose(turn, soldTo === null && isAgreed ? 'sell' : 'refuse', () => {
+  const option = choose(ctx, soldTo === null && isAgreed ? 'sell' : 'refuse', () => {
     const among = (some: readonly NodeId[]): NodeId[] => nodes.filter((node) => some.includes(node));
     const silent = nodes.filter((node) => !yes.includes(node) && !no.includes(node));
     return {
@@ -77,43 +77,43 @@ export function decideOrder(turn: Turn, name: string): void {
   });
   if (option === 'wait') {
     order.waits++;
-    save(turn);
-    setTimer(turn, `ask ${name}`, WAIT_MS - ANSWER_MS);
-  } else if (option === 'sell') sell(turn, name, order);
+    save(ctx);
+    setTimer(ctx, `ask ${name}`, WAIT_MS - ANSWER_MS);
+  } else if (option === 'sell') sell(ctx, name, order);
   else {
-    closeOrder(turn, name, seat, null);
+    closeOrder(ctx, name, seat, null);
     const error = soldTo !== null ? takenBy(soldTo) : no.length > 0 ? ERRORS.held : ERRORS.unconfirmed;
-    reply(turn, turn.state.self, id, { kind: 'refused', error });
+    reply(ctx, ctx.state.self, id, { kind: 'refused', error });
   }
 }
 
 /** After a restart the customers are gone, and other nodes may still hold seats for them. */
-export function abandonOrders(turn: Turn): void {
-  const { orders } = turn.state.disk;
+export function abandonOrders(ctx: StepContext): void {
+  const { orders } = ctx.state.disk;
   for (const name of keysOf(orders)) {
     const order = lookUp(orders, name);
-    if (order !== undefined) closeOrder(turn, name, order.seat, null);
+    if (order !== undefined) closeOrder(ctx, name, order.seat, null);
   }
 }
 
-function sell(turn: Turn, name: string, { id, seat, customer, generation }: Order): void {
-  const { self, disk } = turn.state;
+function sell(ctx: StepContext, name: string, { id, seat, customer, generation }: Order): void {
+  const { self, disk } = ctx.state;
   const version: Version = {
     entry: { type: 'string', value: customer },
     generation: Math.max(generation, generationOfSale(lookUp(disk.data, seat))),
-    at: turn.now,
+    at: ctx.now,
     by: self,
     order: name,
   };
-  store(turn, seat, version);
-  closeOrder(turn, name, seat, version);
-  reply(turn, self, id, { kind: 'sold' });
+  store(ctx, seat, version);
+  closeOrder(ctx, name, seat, version);
+  reply(ctx, self, id, { kind: 'sold' });
 }
 
-function closeOrder(turn: Turn, name: string, seat: string, sale: Version | null): void {
-  delete turn.state.disk.orders[name];
-  releaseHold(turn, seat, name);
-  publish(turn, seat, sale, name);
+function closeOrder(ctx: StepContext, name: string, seat: string, sale: Version | null): void {
+  delete ctx.state.disk.orders[name];
+  releaseHold(ctx, seat, name);
+  publish(ctx, seat, sale, name);
 }
 
 /** Selling a seat that is sold does not replace the first sale: the two conflict. */

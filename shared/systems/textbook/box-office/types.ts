@@ -2,7 +2,7 @@ import type { Table } from '../../../base/table.ts';
 import type { NodeId, Stored, Value } from '../../../sim/operation.ts';
 import type { Shape } from '../../../sim/protocol.ts';
 import type { Command, Effect, Entry } from '../../common/store.ts';
-import type { TurnOf } from '../../common/turn.ts';
+import type { StepContextOf } from '../../common/step-context.ts';
 
 export type BoxOfficeKnobs = { readonly prefers: 'consistency' | 'availability' };
 
@@ -92,4 +92,4 @@ export interface BoxOfficeShape extends Shape {
   readonly reply: BoxOfficeReply;
 }
 
-export type Turn = TurnOf<BoxOfficeShape>;
+export type StepContext = StepContextOf<BoxOfficeShape>;

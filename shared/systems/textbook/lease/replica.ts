@@ -1,13 +1,13 @@
 import { unreachable } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Ambient, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
+import type { StepEnvironment, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { mark, reply, save, take, type TurnOf } from '../../common/turn.ts';
+import { mark, reply, save, take, type StepContextOf } from '../../common/step-context.ts';
 import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseState } from './types.ts';
 
-type Turn = TurnOf<LeaseShape>;
+type StepContext = StepContextOf<LeaseShape>;
 
 /**
  * A lock service and a resource that its lock is to guard, on two nodes (Kleppmann, "How to do distributed locking",
@@ -60,71 +60,71 @@ export function placesOf(nodes: readonly NodeId[]): { service: NodeId; resource:
   return { service, resource };
 }
 
-function step(state: LeaseState, input: Input<LeaseShape>, ambient: Ambient): Effects<LeaseShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, { request: onRequest });
-  return turn;
+function step(state: LeaseState, input: Input<LeaseShape>, env: StepEnvironment): Effects<LeaseShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, { request: onRequest });
+  return ctx;
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, request: LeaseRequest): void {
-  const answer = serve(turn, request);
-  if (answer !== null) reply(turn, from, id, answer);
+function onRequest(ctx: StepContext, from: NodeId, id: number, request: LeaseRequest): void {
+  const answer = serve(ctx, request);
+  if (answer !== null) reply(ctx, from, id, answer);
 }
 
 /** Null: what was asked is not here. */
-function serve(turn: Turn, request: LeaseRequest): LeaseReply | null {
-  const { self, service, resource } = turn.state;
+function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
+  const { self, service, resource } = ctx.state;
   switch (request.kind) {
     case 'acquire':
-      return self === service ? acquire(turn, request.lock, request.holder) : null;
+      return self === service ? acquire(ctx, request.lock, request.holder) : null;
     case 'renew':
     case 'release':
-      return self === service ? endOrRenew(turn, request) : null;
+      return self === service ? endOrRenew(ctx, request) : null;
     case 'use':
-      return self === resource ? use(turn, request) : null;
+      return self === resource ? use(ctx, request) : null;
     default:
       return unreachable(request);
   }
 }
 
-function acquire(turn: Turn, lock: string, holder: string): LeaseReply {
-  const { now, state } = turn;
+function acquire(ctx: StepContext, lock: string, holder: string): LeaseReply {
+  const { now, state } = ctx;
   const { disk, knobs } = state;
   const lease = lookUp(disk.leases, lock);
   if (lease?.holder === holder) return { kind: 'granted', token: lease.token };
   if (lease !== undefined && lease.until > now) return { kind: 'held' };
-  if (lease !== undefined) mark(turn, 'expire', `the lease of ${lease.holder} on ${lock} has run out`);
+  if (lease !== undefined) mark(ctx, 'expire', `the lease of ${lease.holder} on ${lock} has run out`);
   const token = ++disk.tokens;
   disk.leases[lock] = { holder, token, until: now + knobs.leaseMs };
-  save(turn);
-  mark(turn, 'lease', `${holder} has ${lock} with token ${token}`);
+  save(ctx);
+  mark(ctx, 'lease', `${holder} has ${lock} with token ${token}`);
   return { kind: 'granted', token };
 }
 
 /** A lease that ran out may be renewed as long as nobody else has asked for the lock. */
 function endOrRenew(
-  turn: Turn,
+  ctx: StepContext,
   { kind, lock, token }: LeaseRequest & { kind: 'renew' | 'release' },
 ): LeaseReply {
-  const { now, state } = turn;
+  const { now, state } = ctx;
   const { disk, knobs } = state;
   const lease = lookUp(disk.leases, lock);
   if (lease?.token !== token) return { kind: 'expired' };
   if (kind === 'release') delete disk.leases[lock];
   else disk.leases[lock] = { ...lease, until: now + knobs.leaseMs };
-  save(turn);
+  save(ctx);
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
-function use(turn: Turn, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
-  const { disk, knobs, resource } = turn.state;
+function use(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
+  const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {
     if (knobs.checkTokens) {
-      mark(turn, 'abort', `${resource} refuses token ${token}: it has seen ${disk.seen}`);
+      mark(ctx, 'abort', `${resource} refuses token ${token}: it has seen ${disk.seen}`);
       return { kind: 'stale', token, seen: disk.seen };
     }
     mark(
-      turn,
+      ctx,
       'conflict',
       `${resource} takes token ${token} after ${disk.seen}: its holder has lost the lock`,
     );
@@ -137,7 +137,7 @@ function use(turn: Turn, { command, token }: LeaseRequest & { kind: 'use' }): Le
     else disk.data[command.key] = entry;
     if (token !== null) disk.writers[command.key] = token;
     disk.seen = Math.max(disk.seen, token ?? 0);
-    save(turn);
+    save(ctx);
   }
   return { kind: 'used', value, applied };
 }

@@ -1,10 +1,27 @@
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import { takeOnce, type Inbox } from '../../../data/inbox.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Ambient, Config, DataView, Input, Effects, Protocol, Shape } from '../../../sim/protocol.ts';
+import type {
+  StepEnvironment,
+  Config,
+  DataView,
+  Input,
+  Effects,
+  Protocol,
+  Shape,
+} from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf, type Command, type Effect, type Entry } from '../../common/store.ts';
 import { describeCommand, describeStored } from '../../common/store-words.ts';
-import { mark, reply, save, send, setTimer, take, type Handlers, type TurnOf } from '../../common/turn.ts';
+import {
+  mark,
+  reply,
+  save,
+  send,
+  setTimer,
+  take,
+  type Handlers,
+  type StepContextOf,
+} from '../../common/step-context.ts';
 
 export interface OutboxShape extends Shape {
   readonly knobs: OutboxKnobs;
@@ -50,7 +67,7 @@ export type OutboxMessage =
   | { readonly kind: 'event'; readonly event: OutboxEvent }
   | { readonly kind: 'confirm'; readonly number: number };
 
-type Turn = TurnOf<OutboxShape>;
+type StepContext = StepContextOf<OutboxShape>;
 
 /**
  * A transactional outbox: a change and the events that tell others of it are one write to one store. A relay sends
@@ -91,73 +108,73 @@ export const outboxStore: Protocol<OutboxShape> = {
   },
 };
 
-const handlers: Handlers<OutboxShape, Turn> = {
+const handlers: Handlers<OutboxShape, StepContext> = {
   start: keepRelaying,
   message: onMessage,
   timer: onRelayTimer,
   request: onRequest,
 };
 
-function step(state: OutboxState, input: Input<OutboxShape>, ambient: Ambient): Effects<OutboxShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+function step(state: OutboxState, input: Input<OutboxShape>, env: StepEnvironment): Effects<OutboxShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function onRequest(turn: Turn, from: NodeId, id: number, command: Command): void {
-  const { others, disk, knobs } = turn.state;
+function onRequest(ctx: StepContext, from: NodeId, id: number, command: Command): void {
+  const { others, disk, knobs } = ctx.state;
   const effect = carryOut(disk, command);
   if (isWrite(command) && effect.kind === 'done') {
     const event: OutboxEvent = { writer: disk.writer, number: ++disk.events, command };
     if (knobs.outbox) for (const peer of others) disk.outbox[peer] = [...(disk.outbox[peer] ?? []), event];
-    save(turn);
-    for (const peer of others) send(turn, peer, { kind: 'event', event });
-    keepRelaying(turn);
+    save(ctx);
+    for (const peer of others) send(ctx, peer, { kind: 'event', event });
+    keepRelaying(ctx);
   }
-  reply(turn, from, id, effect);
+  reply(ctx, from, id, effect);
 }
 
-function onMessage(turn: Turn, from: NodeId, message: OutboxShape['message']): void {
-  if (message.kind === 'confirm') onConfirm(turn, from, message.number);
-  else onEvent(turn, from, message.event);
+function onMessage(ctx: StepContext, from: NodeId, message: OutboxShape['message']): void {
+  if (message.kind === 'confirm') onConfirm(ctx, from, message.number);
+  else onEvent(ctx, from, message.event);
 }
 
-function onEvent(turn: Turn, from: NodeId, event: OutboxEvent): void {
-  const { self, disk, knobs } = turn.state;
+function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
+  const { self, disk, knobs } = ctx.state;
   const isNew = takeOnce(disk.inbox, event.writer, event.number);
   if (isNew || !knobs.deduplicate) {
     carryOut(disk, event.command);
-    if (!isNew) mark(turn, 'conflict', `${self} carries out ${describeEvent(event)} again`);
-    save(turn);
-  } else mark(turn, 'repair', `${self} knows ${describeEvent(event)} already`);
-  send(turn, from, { kind: 'confirm', number: event.number });
+    if (!isNew) mark(ctx, 'conflict', `${self} carries out ${describeEvent(event)} again`);
+    save(ctx);
+  } else mark(ctx, 'repair', `${self} knows ${describeEvent(event)} already`);
+  send(ctx, from, { kind: 'confirm', number: event.number });
 }
 
-function onConfirm(turn: Turn, from: NodeId, number: number): void {
-  const { outbox } = turn.state.disk;
+function onConfirm(ctx: StepContext, from: NodeId, number: number): void {
+  const { outbox } = ctx.state.disk;
   const waiting = lookUp(outbox, from);
   const left = waiting?.filter((event) => event.number !== number) ?? [];
   if (waiting === undefined || left.length === waiting.length) return;
   if (left.length > 0) outbox[from] = left;
   else delete outbox[from];
-  save(turn);
+  save(ctx);
 }
 
-function onRelayTimer(turn: Turn, timer: OutboxShape['timer']): void {
-  const { state } = turn;
+function onRelayTimer(ctx: StepContext, timer: OutboxShape['timer']): void {
+  const { state } = ctx;
   if (timer !== 'relay' || !state.relaying) return;
   state.relaying = false;
   for (const peer of keysOf(state.disk.outbox)) {
-    for (const event of lookUp(state.disk.outbox, peer) ?? []) send(turn, peer, { kind: 'event', event });
+    for (const event of lookUp(state.disk.outbox, peer) ?? []) send(ctx, peer, { kind: 'event', event });
   }
-  keepRelaying(turn);
+  keepRelaying(ctx);
 }
 
-function keepRelaying(turn: Turn): void {
-  const { state } = turn;
+function keepRelaying(ctx: StepContext): void {
+  const { state } = ctx;
   if (state.relaying || keysOf(state.disk.outbox).length === 0) return;
   state.relaying = true;
-  setTimer(turn, 'relay', state.knobs.retryMs);
+  setTimer(ctx, 'relay', state.knobs.retryMs);
 }
 
 /** A command that does not go with what is under its key here changes nothing. */

@@ -3,7 +3,7 @@ import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { DataView, ReplicaView } from '../../../sim/protocol.ts';
 import { valueOf, type Entry } from '../../common/store.ts';
-import { isPrimary } from './turn.ts';
+import { isPrimary } from './step-context.ts';
 import type { Message, PrimaryState, Reply, Request } from './types.ts';
 
 /** A node as it looks from outside. */

@@ -1,11 +1,11 @@
 import { unreachable } from '../../../base/assert.ts';
 import { keysOf } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { beat, follow, lags, onCatchUp, onCopy, onStand, onVote, onWatch, watch } from './roles.ts';
-import { save, send, take, type Handlers } from '../../common/turn.ts';
-import { isPrimary, mark, put, sameTerm, type Turn } from './turn.ts';
+import { save, send, take, type Handlers } from '../../common/step-context.ts';
+import { isPrimary, mark, put, sameTerm, type StepContext } from './step-context.ts';
 import type { Durable, Message, PrimaryKnobs, PrimaryShape, PrimaryState, Timer } from './types.ts';
 import { onPrepare, onPrepared, onPrepareTimeout, onRequest } from './writes.ts';
 
@@ -79,7 +79,7 @@ function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'heartbeat' || kind === 'heartbeat-ok' || kind === 'catch-up');
 }
 
-const handlers: Handlers<PrimaryShape, Turn> = {
+const handlers: Handlers<PrimaryShape, StepContext> = {
   start,
   message: onMessage,
   timer: onTimer,
@@ -87,91 +87,95 @@ const handlers: Handlers<PrimaryShape, Turn> = {
   disconnected: ({ state }, from) => delete state.replicas[from],
 };
 
-function step(state: PrimaryState, input: Input<PrimaryShape>, ambient: Ambient): Effects<PrimaryShape> {
-  const turn: Turn = { now: ambient.now, random: ambient.random, state, outputs: [], saves: false };
-  take(turn, input, handlers);
-  return turn;
+function step(state: PrimaryState, input: Input<PrimaryShape>, env: StepEnvironment): Effects<PrimaryShape> {
+  const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
+  take(ctx, input, handlers);
+  return ctx;
 }
 
-function start(turn: Turn): void {
-  const { state, now } = turn;
+function start(ctx: StepContext): void {
+  const { state, now } = ctx;
   state.heardAt = now;
   if (!isPrimary(state)) {
-    watch(turn);
+    watch(ctx);
     return;
   }
   for (const node of state.holders) if (node !== state.self) state.replicas[node] = now;
-  if (state.holders.length > 1) mark(turn, 'leader', 'is the primary');
-  beat(turn);
+  if (state.holders.length > 1) mark(ctx, 'leader', 'is the primary');
+  beat(ctx);
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
+function onTimer(ctx: StepContext, timer: Timer): void {
   if (timer === 'heartbeat') {
-    if (isPrimary(turn.state)) beat(turn);
-  } else if (timer === 'watch') onWatch(turn);
-  else if (timer.startsWith('prepare-')) onPrepareTimeout(turn, Number(timer.slice('prepare-'.length)));
+    if (isPrimary(ctx.state)) beat(ctx);
+  } else if (timer === 'watch') onWatch(ctx);
+  else if (timer.startsWith('prepare-')) onPrepareTimeout(ctx, Number(timer.slice('prepare-'.length)));
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
-  if (message.kind === 'stand') onStand(turn, from, message);
-  else if (message.kind === 'vote') onVote(turn, from, message.epoch);
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  if (message.kind === 'stand') onStand(ctx, from, message);
+  else if (message.kind === 'vote') onVote(ctx, from, message.epoch);
   else if (message.kind === 'catch-up') {
-    if (isPrimary(turn.state)) onCatchUp(turn, from);
-  } else if (message.kind === 'heartbeat-ok' || message.kind === 'prepared') onAnswer(turn, from, message);
-  else onOrder(turn, from, message);
+    if (isPrimary(ctx.state)) onCatchUp(ctx, from);
+  } else if (message.kind === 'heartbeat-ok' || message.kind === 'prepared') onAnswer(ctx, from, message);
+  else onOrder(ctx, from, message);
 }
 
 /** A replica answers its primary; or says, to one that was replaced, in which term. */
-function onAnswer(turn: Turn, from: NodeId, message: Message & { kind: 'heartbeat-ok' | 'prepared' }): void {
-  const { state } = turn;
-  follow(turn, message.term);
+function onAnswer(
+  ctx: StepContext,
+  from: NodeId,
+  message: Message & { kind: 'heartbeat-ok' | 'prepared' },
+): void {
+  const { state } = ctx;
+  follow(ctx, message.term);
   if (!isPrimary(state) || !sameTerm(message.term, state.durable.term)) return;
-  state.replicas[from] = turn.now;
-  if (message.kind === 'prepared') onPrepared(turn, from, message.id);
+  state.replicas[from] = ctx.now;
+  if (message.kind === 'prepared') onPrepared(ctx, from, message.id);
 }
 
 /** Takes a message that only a primary sends. One that was replaced is told so, and not obeyed. */
 function onOrder(
-  turn: Turn,
+  ctx: StepContext,
   from: NodeId,
   message: Message & { kind: 'heartbeat' | 'prepare' | 'abort' | 'commit' | 'copy' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const { durable } = state;
-  follow(turn, message.term);
+  follow(ctx, message.term);
   if (!sameTerm(message.term, durable.term)) {
-    send(turn, from, { kind: 'heartbeat-ok', term: durable.term });
+    send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
     return;
   }
-  state.heardAt = turn.now;
+  state.heardAt = ctx.now;
   if (!state.holders.includes(state.self)) return;
   switch (message.kind) {
     case 'heartbeat':
-      watch(turn);
-      send(turn, from, { kind: 'heartbeat-ok', term: durable.term });
+      watch(ctx);
+      send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
       if (lags(state, message.term, message.changes) || durable.latest < message.begun)
-        send(turn, from, { kind: 'catch-up' });
-      else forgetPromises(turn, message.pending);
+        send(ctx, from, { kind: 'catch-up' });
+      else forgetPromises(ctx, message.pending);
       return;
     case 'prepare':
       // A candidate is measured by its latest promise alone, so none may be missing before it.
       if (!sameTerm(durable.history, message.term) || durable.latest < message.id - 1)
-        send(turn, from, { kind: 'catch-up' });
-      else onPrepare(turn, from, message);
+        send(ctx, from, { kind: 'catch-up' });
+      else onPrepare(ctx, from, message);
       return;
     case 'abort':
       delete durable.prepared[String(message.id)];
-      save(turn);
+      save(ctx);
       return;
     case 'commit':
-      if (lags(state, message.term, message.changes - 1)) send(turn, from, { kind: 'catch-up' });
+      if (lags(state, message.term, message.changes - 1)) send(ctx, from, { kind: 'catch-up' });
       else if (durable.changes === message.changes - 1) {
         delete durable.prepared[String(message.id)];
-        put(turn, message.key, message.entry);
+        put(ctx, message.key, message.entry);
       }
       return;
     case 'copy':
-      onCopy(turn, from, message);
+      onCopy(ctx, from, message);
       return;
     default:
       unreachable(message);
@@ -179,11 +183,11 @@ function onOrder(
 }
 
 /** Writes that the primary no longer waits for were given up: it has said so, or crashed. */
-function forgetPromises(turn: Turn, pending: readonly number[]): void {
-  const { prepared } = turn.state.durable;
+function forgetPromises(ctx: StepContext, pending: readonly number[]): void {
+  const { prepared } = ctx.state.durable;
   for (const id of keysOf(prepared)) {
     if (pending.includes(Number(id))) continue;
     delete prepared[id];
-    save(turn);
+    save(ctx);
   }
 }

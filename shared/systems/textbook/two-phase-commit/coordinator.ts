@@ -1,9 +1,9 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/turn.ts';
+import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
 import { ERRORS, notAnAmount } from './errors.ts';
 import { ownerOf, participantsOf } from './shards.ts';
-import { tell, type Turn } from './turn.ts';
+import { tell, type StepContext } from './step-context.ts';
 import type {
   CrashPoint,
   Knowledge,
@@ -15,18 +15,18 @@ import type {
 
 /** Phase one: everybody whose account changes is asked to promise it. */
 export function onTransfer(
-  turn: Turn,
+  ctx: StepContext,
   to: NodeId,
   request: number,
   transfer: Request & { kind: 'transfer' },
 ): void {
-  const { state } = turn;
+  const { state } = ctx;
   const refusal = refusalOf(transfer);
   if (refusal !== null) {
-    reply(turn, to, request, { kind: 'error', error: refusal });
+    reply(ctx, to, request, { kind: 'error', error: refusal });
     return;
   }
-  if (crashesAt(turn, transfer.crash, 'before-prepare')) return;
+  if (crashesAt(ctx, transfer.crash, 'before-prepare')) return;
   const transaction: TransactionId = `${state.self}-${state.incarnation}-${++state.transactions}`;
   const moves = [
     { key: transfer.from, by: -transfer.amount },
@@ -34,69 +34,69 @@ export function onTransfer(
   ];
   const participants = participantsOf(moves, state.nodes, state.self);
   state.open[transaction] = { to, request, participants, votes: {}, crash: transfer.crash };
-  setTimer(turn, `vote-${transaction}`, state.knobs.voteTimeout);
+  setTimer(ctx, `vote-${transaction}`, state.knobs.voteTimeout);
   for (const participant of participants) {
     const own = moves.filter(({ key }) => ownerOf(key, state.nodes) === participant);
-    tell(turn, participant, { kind: 'prepare', transaction, participants, moves: own });
+    tell(ctx, participant, { kind: 'prepare', transaction, participants, moves: own });
   }
 }
 
-export function onVoteYes(turn: Turn, participant: NodeId, transaction: TransactionId): void {
-  const open = lookUp(turn.state.open, transaction);
+export function onVoteYes(ctx: StepContext, participant: NodeId, transaction: TransactionId): void {
+  const open = lookUp(ctx.state.open, transaction);
   if (open === undefined) return;
   open.votes[participant] = true;
-  if (crashesAt(turn, open.crash, 'after-one-vote')) return;
+  if (crashesAt(ctx, open.crash, 'after-one-vote')) return;
   if (!open.participants.every((each) => lookUp(open.votes, each))) return;
-  if (!crashesAt(turn, open.crash, 'before-deciding')) conclude(turn, transaction, open, null);
+  if (!crashesAt(ctx, open.crash, 'before-deciding')) conclude(ctx, transaction, open, null);
 }
 
 /** One no is enough. `voter`: null where silence counts as a no. */
 export function onVoteNo(
-  turn: Turn,
+  ctx: StepContext,
   transaction: TransactionId,
   reason: string,
   voter: NodeId | null = null,
 ): void {
-  const open = lookUp(turn.state.open, transaction);
-  if (open !== undefined) conclude(turn, transaction, open, { reason, voter });
+  const open = lookUp(ctx.state.open, transaction);
+  if (open !== undefined) conclude(ctx, transaction, open, { reason, voter });
 }
 
 /** No vote is a no. */
-export function onVoteTimeout(turn: Turn, transaction: TransactionId): void {
-  onVoteNo(turn, transaction, ERRORS.voteTimeout);
+export function onVoteTimeout(ctx: StepContext, transaction: TransactionId): void {
+  onVoteNo(ctx, transaction, ERRORS.voteTimeout);
 }
 
 /** The process of a participant died. A promise that has arrived is on its disk; none other will come. */
-export function onParticipantLost(turn: Turn, participant: NodeId): void {
-  const { open } = turn.state;
+export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
+  const { open } = ctx.state;
   for (const transaction of keysOf(open)) {
     const { participants = [], votes = {} } = lookUp(open, transaction) ?? {};
     if (!participants.includes(participant) || lookUp(votes, participant)) continue;
-    onVoteNo(turn, transaction, ERRORS.rolledBack);
+    onVoteNo(ctx, transaction, ERRORS.rolledBack);
   }
 }
 
 /** Tells those again that have not confirmed, until all have. */
-export function tellDecision(turn: Turn, transaction: TransactionId): void {
-  const { durable, knobs } = turn.state;
+export function tellDecision(ctx: StepContext, transaction: TransactionId): void {
+  const { durable, knobs } = ctx.state;
   const unconfirmed = lookUp(durable.decided, transaction);
   if (unconfirmed === undefined) return;
-  setTimer(turn, `tell-${transaction}`, knobs.retryAfter);
-  for (const participant of unconfirmed) tell(turn, participant, { kind: 'commit', transaction });
+  setTimer(ctx, `tell-${transaction}`, knobs.retryAfter);
+  for (const participant of unconfirmed) tell(ctx, participant, { kind: 'commit', transaction });
 }
 
 /** When all have confirmed, nobody is in doubt any more, and the coordinator may forget the transaction. */
-export function onAck(turn: Turn, participant: NodeId, transaction: TransactionId): void {
-  const { decided } = turn.state.durable;
+export function onAck(ctx: StepContext, participant: NodeId, transaction: TransactionId): void {
+  const { decided } = ctx.state.durable;
   const before = lookUp(decided, transaction);
   if (before?.includes(participant) !== true) return;
   const unconfirmed = before.filter((each) => each !== participant);
   if (unconfirmed.length > 0) decided[transaction] = unconfirmed;
   else {
     delete decided[transaction];
-    cancelTimer(turn, `tell-${transaction}`);
+    cancelTimer(ctx, `tell-${transaction}`);
   }
-  save(turn);
+  save(ctx);
 }
 
 /** The coordinator's knowledge. A transaction that is not in its log was never committed, or is over. */
@@ -107,51 +107,51 @@ export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: Trans
 
 /** By the rule a transaction commits unless something speaks against it. */
 function conclude(
-  turn: Turn,
+  ctx: StepContext,
   transaction: TransactionId,
   open: OpenTransaction,
   against: { readonly reason: string; readonly voter: NodeId | null } | null,
 ): void {
-  const option = choose(turn, against === null ? 'commit' : 'abort', () => {
+  const option = choose(ctx, against === null ? 'commit' : 'abort', () => {
     const yes = open.participants.filter((each) => lookUp(open.votes, each));
     const no = open.participants.filter((each) => each === against?.voter && !yes.includes(each));
     const silent = open.participants.filter((each) => !yes.includes(each) && !no.includes(each));
     const facts = { transaction, yes, no, silent };
     return { kind: 'outcome', about: transaction, options: ['commit', 'abort'], facts };
   });
-  if (option === 'commit') commit(turn, transaction, open);
-  else abort(turn, transaction, open, against?.reason ?? ERRORS.rolledBack);
+  if (option === 'commit') commit(ctx, transaction, open);
+  else abort(ctx, transaction, open, against?.reason ?? ERRORS.rolledBack);
 }
 
 /** The commit point: with this record on disk the transaction is committed, whoever crashes now. */
-function commit(turn: Turn, transaction: TransactionId, open: OpenTransaction): void {
-  const { state } = turn;
+function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransaction): void {
+  const { state } = ctx;
   const { participants, crash } = open;
-  close(turn, transaction);
+  close(ctx, transaction);
   state.durable.decided[transaction] = participants;
-  save(turn);
-  mark(turn, 'commit', `${state.self} decides to commit ${transaction}`);
-  if (crashesAt(turn, crash, 'after-deciding')) return;
+  save(ctx);
+  mark(ctx, 'commit', `${state.self} decides to commit ${transaction}`);
+  if (crashesAt(ctx, crash, 'after-deciding')) return;
   if (crash === 'after-telling-one') {
-    tell(turn, participants[0] ?? state.self, { kind: 'commit', transaction });
-    crashesAt(turn, crash, 'after-telling-one');
+    tell(ctx, participants[0] ?? state.self, { kind: 'commit', transaction });
+    crashesAt(ctx, crash, 'after-telling-one');
     return;
   }
-  reply(turn, open.to, open.request, { kind: 'done', value: null, applied: true });
-  tellDecision(turn, transaction);
+  reply(ctx, open.to, open.request, { kind: 'done', value: null, applied: true });
+  tellDecision(ctx, transaction);
 }
 
 /** Nothing is written: whoever asks later finds no record, and takes that for an abort. */
-function abort(turn: Turn, transaction: TransactionId, open: OpenTransaction, reason: string): void {
-  close(turn, transaction);
-  mark(turn, 'abort', `${turn.state.self} aborts ${transaction}: ${reason}`);
-  for (const participant of open.participants) tell(turn, participant, { kind: 'abort', transaction });
-  reply(turn, open.to, open.request, { kind: 'error', error: reason });
+function abort(ctx: StepContext, transaction: TransactionId, open: OpenTransaction, reason: string): void {
+  close(ctx, transaction);
+  mark(ctx, 'abort', `${ctx.state.self} aborts ${transaction}: ${reason}`);
+  for (const participant of open.participants) tell(ctx, participant, { kind: 'abort', transaction });
+  reply(ctx, open.to, open.request, { kind: 'error', error: reason });
 }
 
-function close(turn: Turn, transaction: TransactionId): void {
-  delete turn.state.open[transaction];
-  cancelTimer(turn, `vote-${transaction}`);
+function close(ctx: StepContext, transaction: TransactionId): void {
+  delete ctx.state.open[transaction];
+  cancelTimer(ctx, `vote-${transaction}`);
 }
 
 function refusalOf({ from, to, amount }: Request & { kind: 'transfer' }): string | null {
@@ -160,12 +160,12 @@ function refusalOf({ from, to, amount }: Request & { kind: 'transfer' }): string
 }
 
 /** Crashes if this is where the coordinator was to crash. */
-function crashesAt(turn: Turn, wanted: CrashPoint | null, here: CrashPoint): boolean {
+function crashesAt(ctx: StepContext, wanted: CrashPoint | null, here: CrashPoint): boolean {
   if (wanted !== here) return false;
-  turn.outputs.push({
+  ctx.outputs.push({
     kind: 'halt',
-    reason: `${turn.state.self} was to crash here: ${here.replaceAll('-', ' ')}`,
+    reason: `${ctx.state.self} was to crash here: ${here.replaceAll('-', ' ')}`,
   });
-  turn.isOver = true;
+  ctx.isOver = true;
   return true;
 }

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../../base/table.ts';
-import { cancelTimer, setTimer } from '../../common/turn.ts';
-import type { Turn } from './turn.ts';
+import { cancelTimer, setTimer } from '../../common/step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { TransactionId, TwoPhaseState, Work } from './types.ts';
 
 /** The transaction that has locked a key: it is prepared here, and nobody has decided it. */
@@ -16,26 +16,26 @@ export function isFree(state: TwoPhaseState, work: Work): boolean {
   return keysNeeded(work).every((key) => lockHolder(state, key) === null);
 }
 
-export function waitForLocks(turn: Turn, work: Work): void {
-  const { state } = turn;
+export function waitForLocks(ctx: StepContext, work: Work): void {
+  const { state } = ctx;
   const id = ++state.waits;
   state.waiting = [...state.waiting, { id, work }];
-  setTimer(turn, `lock-${id}`, state.knobs.lockTimeout);
+  setTimer(ctx, `lock-${id}`, state.knobs.lockTimeout);
 }
 
 /** The first that need not wait any longer; null when all must. */
-export function takeFree(turn: Turn): Work | null {
-  const next = turn.state.waiting.find(({ work }) => isFree(turn.state, work));
-  return next === undefined ? null : stopWaiting(turn, next.id);
+export function takeFree(ctx: StepContext): Work | null {
+  const next = ctx.state.waiting.find(({ work }) => isFree(ctx.state, work));
+  return next === undefined ? null : stopWaiting(ctx, next.id);
 }
 
 /** Takes one out of the line; null when it is not there. */
-export function stopWaiting(turn: Turn, id: number): Work | null {
-  const { state } = turn;
+export function stopWaiting(ctx: StepContext, id: number): Work | null {
+  const { state } = ctx;
   const found = state.waiting.find((waiting) => waiting.id === id);
   if (found === undefined) return null;
   state.waiting = state.waiting.filter((waiting) => waiting !== found);
-  cancelTimer(turn, `lock-${id}`);
+  cancelTimer(ctx, `lock-${id}`);
   return found.work;
 }
 

@@ -1,8 +1,8 @@
 import { unreachable } from '../../../base/assert.ts';
 import { keysOf } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Ambient, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
-import { take, type Handlers } from '../../common/turn.ts';
+import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
+import { take, type Handlers } from '../../common/step-context.ts';
 import {
   onAck,
   onParticipantLost,
@@ -23,7 +23,7 @@ import {
   setHeuristicTimer,
 } from './participant.ts';
 import { onDecisionRequest, onDecisionResponse, onDoubt } from './termination.ts';
-import type { Turn } from './turn.ts';
+import type { StepContext } from './step-context.ts';
 import type {
   Durable,
   Message,
@@ -77,7 +77,7 @@ function repeats({ kind, transaction }: Message, earlier: Message): boolean {
   return kind === earlier.kind && transaction === earlier.transaction;
 }
 
-const handlers: Handlers<TwoPhaseShape, Turn> = {
+const handlers: Handlers<TwoPhaseShape, StepContext> = {
   start: recover,
   message: onMessage,
   timer: onTimer,
@@ -85,74 +85,78 @@ const handlers: Handlers<TwoPhaseShape, Turn> = {
   disconnected: onParticipantLost,
 };
 
-function step(state: TwoPhaseState, input: Input<TwoPhaseShape>, ambient: Ambient): Effects<TwoPhaseShape> {
-  const turn: Turn = {
-    now: ambient.now,
-    random: ambient.random,
-    choose: ambient.choose,
+function step(
+  state: TwoPhaseState,
+  input: Input<TwoPhaseShape>,
+  env: StepEnvironment,
+): Effects<TwoPhaseShape> {
+  const ctx: StepContext = {
+    now: env.now,
+    random: env.random,
+    choose: env.choose,
     state,
     outputs: [],
     saves: false,
     isOver: false,
     local: [],
   };
-  take(turn, input, handlers);
-  for (let said = turn.local.shift(); said !== undefined && !turn.isOver; said = turn.local.shift()) {
-    onMessage(turn, state.self, said);
+  take(ctx, input, handlers);
+  for (let said = ctx.local.shift(); said !== undefined && !ctx.isOver; said = ctx.local.shift()) {
+    onMessage(ctx, state.self, said);
   }
-  return turn;
+  return ctx;
 }
 
 /** Decisions are told again, and promises asked about. All other transactions that were under way are aborted. */
-function recover(turn: Turn): void {
-  const { decided, prepared } = turn.state.durable;
-  for (const transaction of keysOf(decided)) tellDecision(turn, transaction);
+function recover(ctx: StepContext): void {
+  const { decided, prepared } = ctx.state.durable;
+  for (const transaction of keysOf(decided)) tellDecision(ctx, transaction);
   for (const transaction of keysOf(prepared)) {
-    setHeuristicTimer(turn, transaction);
-    onDoubt(turn, transaction);
+    setHeuristicTimer(ctx, transaction);
+    onDoubt(ctx, transaction);
   }
 }
 
-function onTimer(turn: Turn, timer: Timer): void {
+function onTimer(ctx: StepContext, timer: Timer): void {
   const [, name = '', id = ''] = /^([a-z]+)-(.+)$/.exec(timer) ?? [];
-  if (name === 'vote') onVoteTimeout(turn, id);
-  else if (name === 'tell') tellDecision(turn, id);
-  else if (name === 'doubt') onDoubt(turn, id);
-  else if (name === 'heuristic') onHeuristic(turn, id);
-  else if (name === 'lock') onLockTimeout(turn, Number(id));
+  if (name === 'vote') onVoteTimeout(ctx, id);
+  else if (name === 'tell') tellDecision(ctx, id);
+  else if (name === 'doubt') onDoubt(ctx, id);
+  else if (name === 'heuristic') onHeuristic(ctx, id);
+  else if (name === 'lock') onLockTimeout(ctx, Number(id));
 }
 
-function onRequest(turn: Turn, to: NodeId, request: number, asked: Request): void {
-  if (asked.kind === 'transfer') onTransfer(turn, to, request, asked);
-  else admit(turn, { kind: 'command', to, request, command: asked.command });
+function onRequest(ctx: StepContext, to: NodeId, request: number, asked: Request): void {
+  if (asked.kind === 'transfer') onTransfer(ctx, to, request, asked);
+  else admit(ctx, { kind: 'command', to, request, command: asked.command });
 }
 
-function onMessage(turn: Turn, from: NodeId, message: Message): void {
+function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { transaction } = message;
   switch (message.kind) {
     case 'prepare':
-      onPrepare(turn, from, message);
+      onPrepare(ctx, from, message);
       return;
     case 'vote-yes':
-      onVoteYes(turn, from, transaction);
+      onVoteYes(ctx, from, transaction);
       return;
     case 'vote-no':
-      onVoteNo(turn, transaction, message.reason, from);
+      onVoteNo(ctx, transaction, message.reason, from);
       return;
     case 'commit':
-      onCommit(turn, from, transaction);
+      onCommit(ctx, from, transaction);
       return;
     case 'abort':
-      onAbort(turn, transaction);
+      onAbort(ctx, transaction);
       return;
     case 'ack':
-      onAck(turn, from, transaction);
+      onAck(ctx, from, transaction);
       return;
     case 'decision-request':
-      onDecisionRequest(turn, from, message);
+      onDecisionRequest(ctx, from, message);
       return;
     case 'decision-response':
-      onDecisionResponse(turn, from, message);
+      onDecisionResponse(ctx, from, message);
       return;
     default:
       unreachable(message);

@@ -5,9 +5,9 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: who is on the way in, or takes over what another leaves behind, is not sent what is written meanwhile. */
 export const forgetsPending: Protocol<CassandraShape> = {
   ...cassandra,
-  step(state, input, ambient) {
+  step(state, input, env) {
     delete state.futures;
-    const effects = cassandra.step(state, input, ambient);
+    const effects = cassandra.step(state, input, env);
     delete state.futures;
     return effects;
   },

@@ -5,8 +5,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a replica takes what arrives last, whatever its timestamp. */
 export const keepsWhatComesLast: Protocol<CassandraShape> = {
   ...cassandra,
-  step(state, input, ambient) {
-    const effects = cassandra.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = cassandra.step(state, input, env);
     if (input.kind === 'message' && input.message.kind === 'mutate') {
       const { key, cells } = input.message;
       state.durable.rows[key] = { ...state.durable.rows[key], ...cells };

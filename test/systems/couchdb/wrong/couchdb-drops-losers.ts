@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: when branches meet, only the winner is kept, as if the last writer had won. */
 export const dropsLosers: Protocol<CouchShape> = {
   ...couchDb,
-  step(state, input, ambient) {
-    const effects = couchDb.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = couchDb.step(state, input, env);
     const { documents } = state.durable;
     for (const key of keysOf(documents)) {
       const entry = documents[key];

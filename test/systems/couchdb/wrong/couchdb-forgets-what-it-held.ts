@@ -7,8 +7,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a shard's file is removed as soon as the map names others, before they are known to have what is in it. */
 export const forgetsWhatItHeld: Protocol<CouchShape> = {
   ...couchDb,
-  step(state, input, ambient) {
-    const effects = couchDb.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = couchDb.step(state, input, env);
     const { documents } = state.durable;
     for (const key of keysOf(documents)) if (!belongsAt(state, key, state.self)) delete documents[key];
     return { ...effects, saves: true };

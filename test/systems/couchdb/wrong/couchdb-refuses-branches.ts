@@ -10,12 +10,12 @@ type Leaves = { [key: string]: readonly DocumentLeaf[] };
 /** Wrong: what is replicated goes through the front door, so a branch beside what is there is refused. */
 export const refusesBranches: Protocol<CouchShape> = {
   ...couchDb,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind !== 'message' || input.message.kind !== 'documents') {
-      return couchDb.step(state, input, ambient);
+      return couchDb.step(state, input, env);
     }
     const leaves = withoutBranches(state, input.message.leaves);
-    return couchDb.step(state, { ...input, message: { ...input.message, leaves } }, ambient);
+    return couchDb.step(state, { ...input, message: { ...input.message, leaves } }, env);
   },
 };
 

@@ -6,7 +6,7 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a stand-in's answer fills its own place and one more. */
 export const doubleCount: Protocol<QuorumShape> = {
   ...quorum,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind === 'message' && input.message.kind === 'put-ok') {
       const work = lookUp(state.work, input.message.id);
       const places = work?.kind === 'put' ? work.places : [];
@@ -14,6 +14,6 @@ export const doubleCount: Protocol<QuorumShape> = {
       const other = places.find(({ node, state: answer }) => node !== input.from && answer !== 'answered');
       if (standsIn && other !== undefined) other.state = 'answered';
     }
-    return quorum.step(state, input, ambient);
+    return quorum.step(state, input, env);
   },
 };

@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: when copies meet after a partition an owner keeps one, as if the other had been superseded. */
 export const dropsSibling: Protocol<QuorumShape> = {
   ...quorum,
-  step(state, input, ambient) {
-    const effects = quorum.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = quorum.step(state, input, env);
     if (input.kind !== 'message' || !['hand-off', 'repair', 'leaves'].includes(input.message.kind))
       return effects;
     const { data } = state.durable;

@@ -7,11 +7,11 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: what a node does not own any more, because somebody joins or leaves, is thrown away and not handed over. */
 export const forgetsHandoff: Protocol<QuorumShape> = {
   ...quorum,
-  step(state, input, ambient) {
+  step(state, input, env) {
     const { hints } = state.durable;
     const ring = ringOf(state);
     const kept = structuredClone(hints);
-    const effects = quorum.step(state, input, ambient);
+    const effects = quorum.step(state, input, env);
     if (ringOf(state).join() === ring.join()) return effects;
     for (const owner of keysOf(hints)) delete hints[owner];
     for (const owner of keysOf(kept)) hints[owner] = kept[owner] ?? {};

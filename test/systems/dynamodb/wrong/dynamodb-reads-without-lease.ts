@@ -6,13 +6,13 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: who has been leader believes to be it still, whether or not anybody has answered its heartbeats. */
 export const readsWithoutLease: Protocol<DynamoDbShape> = {
   ...dynamoDb,
-  step(state, input, ambient) {
+  step(state, input, env) {
     for (const id of keysOf(state.groups)) {
       const group = state.groups[id];
       if (group?.role !== 'leader') continue;
       group.confirmed = group.tick;
-      group.confirmedAt = ambient.now;
+      group.confirmedAt = env.now;
     }
-    return dynamoDb.step(state, input, ambient);
+    return dynamoDb.step(state, input, env);
   },
 };

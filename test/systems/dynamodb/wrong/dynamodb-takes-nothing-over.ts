@@ -5,10 +5,10 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a new leader does not look at what those who promised had accepted. */
 export const takesNothingOver: Protocol<DynamoDbShape> = {
   ...dynamoDb,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind !== 'message' || input.message.kind !== 'promise') {
-      return dynamoDb.step(state, input, ambient);
+      return dynamoDb.step(state, input, env);
     }
-    return dynamoDb.step(state, { ...input, message: { ...input.message, items: {} } }, ambient);
+    return dynamoDb.step(state, { ...input, message: { ...input.message, items: {} } }, env);
   },
 };

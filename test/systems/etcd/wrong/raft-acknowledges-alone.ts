@@ -5,9 +5,9 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a leader commits and answers as soon as it has written the entry itself. Elections are right. */
 export const acknowledgesAlone: Protocol<Raft> = {
   ...raft,
-  step(state, input, ambient) {
+  step(state, input, env) {
     const majority = Math.floor(state.nodes.length / 2) + 1;
     state.quorum = state.role === 'leader' && input.kind !== 'timer' ? 1 : majority;
-    return raft.step(state, input, ambient);
+    return raft.step(state, input, env);
   },
 };

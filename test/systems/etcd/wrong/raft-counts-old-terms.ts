@@ -5,8 +5,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: commits by counting whatever is on a majority, also entries of earlier terms (Ongaro 2014, Figure 3.7). */
 export const countsOldTerms: Protocol<Raft> = {
   ...raft,
-  step(state, input, ambient) {
-    const effects = raft.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = raft.step(state, input, env);
     const counted = state.role === 'leader' ? majorityMatch(state) : 0;
     if (counted <= state.commit) return effects;
     state.commit = counted;

@@ -5,9 +5,9 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: whoever asks gets a vote, even if another has it already in this term. */
 export const votesTwice: Protocol<Raft> = {
   ...raft,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind === 'message' && input.message.kind === 'vote') state.vote = null;
-    return { ...raft.step(state, input, ambient), saves: true };
+    return { ...raft.step(state, input, env), saves: true };
   },
 };
 

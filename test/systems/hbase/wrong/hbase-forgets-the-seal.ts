@@ -9,11 +9,11 @@ const right = createHBase(zab);
 /** Wrong: data nodes go on taking a log that the master has had sealed, so a region has two servers that write. */
 export const forgetsTheSeal: Protocol<HBase> = {
   ...right,
-  step(state, input, ambient) {
+  step(state, input, env) {
     for (const name of keysOf(state.logs)) {
       const log = state.logs[name];
       if (log !== undefined) log.sealed = false;
     }
-    return right.step(state, input, ambient);
+    return right.step(state, input, env);
   },
 };

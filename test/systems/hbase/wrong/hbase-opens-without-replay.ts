@@ -9,12 +9,12 @@ const right = createHBase(zab);
 /** Wrong: the master gives a dead server's regions away before it has read the log. */
 export const opensWithoutReplay: Protocol<HBase> = {
   ...right,
-  step(state, input, ambient) {
+  step(state, input, env) {
     const recoveries = state.master?.recoveries ?? {};
     for (const server of keysOf(recoveries)) {
       const recovery = recoveries[server];
       if (recovery?.phase === 'read') Object.assign(recovery, { phase: 'replay', regions: {} });
     }
-    return right.step(state, input, ambient);
+    return right.step(state, input, env);
   },
 };

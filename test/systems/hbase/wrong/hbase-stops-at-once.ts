@@ -9,7 +9,7 @@ const right = createHBase(zab);
 /** Wrong: nobody moves the regions of a server away that is to stop; it drops its log and goes. */
 export const stopsAtOnce: Protocol<HBase> = {
   ...right,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind === 'request' && input.request.kind === 'unload-server') {
       return {
         saves: false,
@@ -19,6 +19,6 @@ export const stopsAtOnce: Protocol<HBase> = {
     if (input.kind === 'request' && input.request.kind === 'stop-server') {
       for (const region of keysOf(state.server.regions)) delete state.server.regions[region];
     }
-    return right.step(state, input, ambient);
+    return right.step(state, input, env);
   },
 };

@@ -5,11 +5,11 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: voters do not mind whether a candidate has what they have. */
 export const electsTheStale: Protocol<MongoDb> = {
   ...replicaSet,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind !== 'message' || input.message.kind !== 'request-votes') {
-      return replicaSet.step(state, input, ambient);
+      return replicaSet.step(state, input, env);
     }
     const last = { term: Number.MAX_SAFE_INTEGER, index: 0 };
-    return replicaSet.step(state, { ...input, message: { ...input.message, last } }, ambient);
+    return replicaSet.step(state, { ...input, message: { ...input.message, last } }, env);
   },
 };

@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: nobody remembers which retryable writes have been done, so a retry does them again. */
 export const forgetsRetries: Protocol<MongoDb> = {
   ...replicaSet,
-  step(state, input, ambient) {
+  step(state, input, env) {
     for (const session of keysOf(state.data.sessions)) delete state.data.sessions[session];
-    return replicaSet.step(state, input, ambient);
+    return replicaSet.step(state, input, env);
   },
 };

@@ -5,8 +5,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: MIGRATE deletes the keys as soon as it has sent them, before the target has said that it has them. */
 export const deletesBeforeTheAnswer: Protocol<RedisShape> = {
   ...redis,
-  step(state, input, ambient) {
-    const effects = redis.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = redis.step(state, input, env);
     if (input.kind !== 'request' || input.request.kind !== 'migrate') return effects;
     for (const key of state.migration?.keys ?? []) delete state.data[key];
     return { ...effects, saves: true };

@@ -5,9 +5,9 @@ import type { Input, Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: SETSLOT NODE is told to the new owner of a slot alone, which takes no new epoch for it. */
 export const tellsOneSide: Protocol<RedisShape> = {
   ...redis,
-  step(state, input, ambient) {
+  step(state, input, env) {
     const assigned = assignedBy(input);
-    if (assigned === null) return redis.step(state, input, ambient);
+    if (assigned === null) return redis.step(state, input, env);
     if (assigned !== state.self && input.kind === 'request') {
       return {
         saves: false,
@@ -15,7 +15,7 @@ export const tellsOneSide: Protocol<RedisShape> = {
       };
     }
     const before = epochsOf(state);
-    const { outputs } = redis.step(state, input, ambient);
+    const { outputs } = redis.step(state, input, env);
     Object.assign(state.durable, { currentEpoch: before.currentEpoch });
     const self = state.durable.members[state.self];
     if (self !== undefined) self.configEpoch = before.configEpoch;

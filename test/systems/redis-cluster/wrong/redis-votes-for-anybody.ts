@@ -5,8 +5,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a master gives its vote to everyone who asks, as often as it is asked. */
 export const votesForAnybody: Protocol<RedisShape> = {
   ...redis,
-  step(state, input, ambient) {
-    const effects = redis.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = redis.step(state, input, env);
     if (input.kind !== 'message' || input.message.kind !== 'bus') return effects;
     const { head, body } = input.message;
     if (body.kind !== 'vote-request' || !state.durable.owners.includes(state.self)) return effects;

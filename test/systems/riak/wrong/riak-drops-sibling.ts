@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: when copies meet, a vnode keeps one sibling as if the others had been superseded. */
 export const dropsRiakSibling: Protocol<RiakShape> = {
   ...riakReplica,
-  step(state, input, ambient) {
-    const effects = riakReplica.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = riakReplica.step(state, input, env);
     if (input.kind !== 'message' || !['handoff', 'repair', 'leaves'].includes(input.message.kind)) {
       return effects;
     }

@@ -5,13 +5,13 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a partition that has another owner is given up without what is in it. */
 export const handsOffNothing: Protocol<RiakShape> = {
   ...riakReplica,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind === 'timer' && input.timer === 'handoff') {
       const { ring, vnodes } = state.durable;
       for (const { partition, from } of ring?.pending ?? []) {
         if (from === state.self) delete vnodes[String(partition)];
       }
     }
-    return { ...riakReplica.step(state, input, ambient), saves: true };
+    return { ...riakReplica.step(state, input, env), saves: true };
   },
 };

@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a node forgets which names it has counted under, and gives the same one to every vnode of a key. */
 export const reusesActors: Protocol<RiakShape> = {
   ...riakReplica,
-  step(state, input, ambient) {
-    const effects = riakReplica.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = riakReplica.step(state, input, env);
     for (const key of keysOf(state.durable.epochs)) delete state.durable.epochs[key];
     return { ...effects, saves: true };
   },

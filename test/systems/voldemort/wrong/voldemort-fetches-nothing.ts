@@ -5,9 +5,9 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a server says that it has fetched its partitions, and keeps nothing of them. */
 export const fetchesNothing: Protocol<VoldemortShape> = {
   ...voldemort,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind !== 'message' || input.message.kind !== 'fetched')
-      return voldemort.step(state, input, ambient);
-    return voldemort.step(state, { ...input, message: { ...input.message, entries: [] } }, ambient);
+      return voldemort.step(state, input, env);
+    return voldemort.step(state, { ...input, message: { ...input.message, entries: [] } }, env);
   },
 };

@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a donor deletes what it has given, without waiting for a repair job, though all may go back. */
 export const givesForGood: Protocol<VoldemortShape> = {
   ...voldemort,
-  step(state, input, ambient) {
-    const effects = voldemort.step(state, input, ambient);
+  step(state, input, env) {
+    const effects = voldemort.step(state, input, env);
     const given = effects.outputs.flatMap((output) =>
       output.kind === 'send' && output.message.kind === 'fetched' ? output.message.entries : [],
     );

@@ -5,9 +5,9 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 /** Wrong: a server takes whatever it is sent for the only version, older ones too. */
 export const takesOldVersions: Protocol<VoldemortShape> = {
   ...voldemort,
-  step(state, input, ambient) {
+  step(state, input, env) {
     if (input.kind === 'request' && input.request.kind === 'put')
       delete state.durable.data[input.request.key];
-    return { ...voldemort.step(state, input, ambient), saves: true };
+    return { ...voldemort.step(state, input, env), saves: true };
   },
 };

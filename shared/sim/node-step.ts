@@ -13,7 +13,7 @@ import {
   type NodeState,
 } from './node.ts';
 import type { NodeId } from './operation.ts';
-import type { Ambient, Input, Shape } from './protocol.ts';
+import type { StepEnvironment, Input, Shape } from './protocol.ts';
 
 /** Request ids carry the incarnation that asked, so that an answer to a crashed process reaches nobody. */
 const IDS_PER_INCARNATION = 1_000_000;
@@ -22,7 +22,7 @@ const IDS_PER_INCARNATION = 1_000_000;
  * One input's work at one node. Replica and driver of the same node talk to each other without loss of time; their
  * words wait until the outputs already decided are carried out, so that messages leave in the order decided.
  */
-export class Turn {
+export class NodeStep {
   readonly #definition: NodeDefinition;
   readonly #node: NodeState;
   readonly #at: number;
@@ -54,8 +54,8 @@ export class Turn {
     const definition = this.#definition;
     const outputs =
       definition.byHand === undefined
-        ? step(definition.protocol, node, input, this.#ambient()).outputs
-        : new ByHandStep(definition, node, host, this.#at).take(input, this.#ambient());
+        ? step(definition.protocol, node, input, this.#environment()).outputs
+        : new ByHandStep(definition, node, host, this.#at).take(input, this.#environment());
     for (const output of outputs) {
       switch (output.kind) {
         case 'send':
@@ -97,7 +97,7 @@ export class Turn {
     if (this.#halted) return;
     const node = this.#node;
     const host = this.#host;
-    const outputs = this.#definition.driver.step(node.driver, input, this.#ambient());
+    const outputs = this.#definition.driver.step(node.driver, input, this.#environment());
     for (const output of outputs) {
       switch (output.kind) {
         case 'request': {
@@ -164,7 +164,7 @@ export class Turn {
     else this.#local.push(work);
   }
 
-  #ambient(): Ambient {
+  #environment(): StepEnvironment {
     const step = this.#steps++;
     return { now: this.#now, random: step === 0 ? this.#random : draw(this.#random, step) };
   }

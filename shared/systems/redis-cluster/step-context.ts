@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
-import { mark as markOf, save, type TurnOf } from '../common/turn.ts';
+import { mark as markOf, save, type StepContextOf } from '../common/step-context.ts';
 import { ownersIn, rangesOwnedIn } from './owners.ts';
 import type { Member, RedisShape, RedisState } from './types.ts';
 
@@ -10,20 +10,20 @@ export const CRON = 100;
 export const REPLICATION_CRON = 1000;
 
 /** One turn of a node. */
-export interface Turn extends TurnOf<RedisShape> {
+export interface StepContext extends StepContextOf<RedisShape> {
   /** True if the cluster's state has to be looked at again. */
   isUnsettled: boolean;
 }
 
-export function mark(turn: Turn, name: MarkName, text: string): void {
-  const { self, durable } = turn.state;
-  markOf(turn, name, `${self} ${text}`, durable.currentEpoch);
+export function mark(ctx: StepContext, name: MarkName, text: string): void {
+  const { self, durable } = ctx.state;
+  markOf(ctx, name, `${self} ${text}`, durable.currentEpoch);
 }
 
 /** The configuration changed: it goes to disk, and the cluster may be able to serve more, or less. */
-export function reconfigured(turn: Turn): void {
-  save(turn);
-  turn.isUnsettled = true;
+export function reconfigured(ctx: StepContext): void {
+  save(ctx);
+  ctx.isUnsettled = true;
 }
 
 export function memberOf(state: RedisState, node: NodeId): Member {

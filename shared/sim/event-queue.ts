@@ -31,18 +31,18 @@ export type Retry = {
   readonly lane: number;
 };
 
-export type AgendaItem = Delivery | Alarm | Retry;
+export type QueuedEvent = Delivery | Alarm | Retry;
 
 /** The agenda as plain data, in its one order. */
-export type AgendaState = readonly AgendaItem[];
+export type EventQueueState = readonly QueuedEvent[];
 
 /**
  * All that will happen in a world, by virtual time and then in the order in which it was decided. A timer
  * that is replaced or cancelled stays in the calendar and is passed over when its time comes: taking it
  * out would cost more.
  */
-export class Agenda {
-  #calendar = new Calendar<AgendaItem>();
+export class EventQueue {
+  #calendar = new Calendar<QueuedEvent>();
   /** For each node the running timers of replica and driver by name: the alarm that counts. */
   readonly #running: readonly Readonly<Record<Owner, Map<string, Alarm>>>[];
 
@@ -75,7 +75,7 @@ export class Agenda {
   }
 
   /** Takes the next thing due at or before `until` off the agenda. */
-  next(until: number): AgendaItem | undefined {
+  next(until: number): QueuedEvent | undefined {
     for (let at = this.#calendar.next; at !== undefined && at <= until; at = this.#calendar.next) {
       const item = this.#calendar.take();
       if (item === undefined) return undefined;
@@ -99,11 +99,11 @@ export class Agenda {
     return this.#calendar.items().filter((item) => item.kind === 'deliver');
   }
 
-  save(): AgendaState {
+  save(): EventQueueState {
     return this.#calendar.items().filter((item) => item.kind !== 'timer' || this.#isRunning(item));
   }
 
-  load(state: AgendaState): void {
+  load(state: EventQueueState): void {
     this.#calendar = new Calendar();
     this.#running.forEach((_, node) => this.cancelAllTimers(node));
     for (const item of state) {

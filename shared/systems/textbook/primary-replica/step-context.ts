@@ -1,17 +1,17 @@
 import type { MarkName } from '../../../sim/protocol.ts';
 import type { Entry } from '../../common/store.ts';
-import { mark as markOf, save, send, type TurnOf } from '../../common/turn.ts';
+import { mark as markOf, save, send, type StepContextOf } from '../../common/step-context.ts';
 import type { Message, PrimaryShape, PrimaryState, Term } from './types.ts';
 
-export type Turn = TurnOf<PrimaryShape>;
+export type StepContext = StepContextOf<PrimaryShape>;
 
-export function sendAll(turn: Turn, message: Message): void {
-  for (const node of turn.state.holders) if (node !== turn.state.self) send(turn, node, message);
+export function sendAll(ctx: StepContext, message: Message): void {
+  for (const node of ctx.state.holders) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
-export function mark(turn: Turn, name: MarkName, text: string): void {
-  const { self, durable } = turn.state;
-  markOf(turn, name, `${self} ${text}`, durable.term.epoch);
+export function mark(ctx: StepContext, name: MarkName, text: string): void {
+  const { self, durable } = ctx.state;
+  markOf(ctx, name, `${self} ${text}`, durable.term.epoch);
 }
 
 export function isPrimary(state: PrimaryState): boolean {
@@ -29,10 +29,10 @@ export function isLater(state: PrimaryState, a: Term, b: Term): boolean {
 }
 
 /** Puts one change into the data. */
-export function put(turn: Turn, key: string, entry: Entry | null): void {
-  const { durable } = turn.state;
+export function put(ctx: StepContext, key: string, entry: Entry | null): void {
+  const { durable } = ctx.state;
   if (entry === null) delete durable.data[key];
   else durable.data[key] = entry;
   durable.changes++;
-  save(turn);
+  save(ctx);
 }

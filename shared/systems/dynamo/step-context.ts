@@ -1,8 +1,8 @@
-import { reply, send, type TurnOf } from '../common/turn.ts';
+import { reply, send, type StepContextOf } from '../common/step-context.ts';
 import type { Asker, QuorumShape, QuorumState, Reply, Work } from './types.ts';
 
 /** One step of a replica of Dynamo. */
-export type Turn = TurnOf<QuorumShape>;
+export type StepContext = StepContextOf<QuorumShape>;
 
 /** An id for new work. It carries the incarnation, so that answers to work before a crash fit nothing. */
 export function nextId(state: QuorumState): string {
@@ -10,9 +10,9 @@ export function nextId(state: QuorumState): string {
   return `${state.incarnation}.${state.started}`;
 }
 
-export function endWork(turn: Turn, work: Work): void {
-  delete turn.state.work[work.id];
-  turn.outputs.push({ kind: 'cancel-timer', timer: `wait-${work.id}` });
+export function endWork(ctx: StepContext, work: Work): void {
+  delete ctx.state.work[work.id];
+  ctx.outputs.push({ kind: 'cancel-timer', timer: `wait-${work.id}` });
 }
 
 /** The error at a node that is down, or no member. */
@@ -22,12 +22,12 @@ export const REFUSED = 'connection refused';
 export const NO_ANSWER = 'no answer from the coordinator';
 
 /** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
-export function tell(turn: Turn, asker: Asker, answer: Reply): void {
+export function tell(ctx: StepContext, asker: Asker, answer: Reply): void {
   if (asker.kind === 'node') {
-    send(turn, asker.node, { kind: 'outcome', id: asker.id, reply: answer });
+    send(ctx, asker.node, { kind: 'outcome', id: asker.id, reply: answer });
     return;
   }
   const isDoubtful = asker.doubtful && answer.kind === 'refused' && answer.class === 'fail';
   const doubted: Reply = isDoubtful ? { kind: 'refused', class: 'info', error: NO_ANSWER } : answer;
-  reply(turn, asker.node, asker.id, doubted);
+  reply(ctx, asker.node, asker.id, doubted);
 }

@@ -3,14 +3,14 @@ import { lookUp } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { placement } from '../common/ring.ts';
-import { cancelTimer, reply as answer, send as sendTo, type TurnOf } from '../common/turn.ts';
+import { cancelTimer, reply as answer, send as sendTo, type StepContextOf } from '../common/step-context.ts';
 import type { Message } from './messages.ts';
 import type { CassandraShape, CassandraState } from './types.ts';
 import type { Asker, Work } from './work.ts';
 import type { Reply } from './requests.ts';
 
 /** A coordinator is a replica itself: what it sends to itself waits in `local` and is handled in the same turn. */
-export type Turn = TurnOf<CassandraShape> & {
+export type StepContext = StepContextOf<CassandraShape> & {
   readonly local: Message[];
   /** Work that transactions of this node waited for and that has ended: they go on in the same turn. */
   readonly ended: { readonly id: string; readonly outcome: Outcome }[];
@@ -20,13 +20,13 @@ export type Turn = TurnOf<CassandraShape> & {
 /** How a part of a lightweight transaction ended: a read with the row itself, everything else with a reply. */
 export type Outcome = Reply | { readonly kind: 'cells'; readonly cells: Cells };
 
-export function send(turn: Turn, to: NodeId, message: Message): void {
-  if (to === turn.state.self) turn.local.push(message);
-  else sendTo(turn, to, message);
+export function send(ctx: StepContext, to: NodeId, message: Message): void {
+  if (to === ctx.state.self) ctx.local.push(message);
+  else sendTo(ctx, to, message);
 }
 
-export function chance(turn: Turn): number {
-  return turn.draws === 0 ? (turn.draws++, turn.random) : draw(turn.random, turn.draws++);
+export function chance(ctx: StepContext): number {
+  return ctx.draws === 0 ? (ctx.draws++, ctx.random) : draw(ctx.random, ctx.draws++);
 }
 
 /** An id for new work. It carries the incarnation, so that answers to work before a crash fit nothing. */
@@ -36,9 +36,9 @@ export function nextId(state: CassandraState): string {
 }
 
 /** The timestamp of a write that brings none: the clock in microseconds, but always later than the one before. */
-export function nextTimestamp(turn: Turn): number {
-  const { state } = turn;
-  state.timestamp = Math.max(turn.now * 1000, state.timestamp + 1);
+export function nextTimestamp(ctx: StepContext): number {
+  const { state } = ctx;
+  state.timestamp = Math.max(ctx.now * 1000, state.timestamp + 1);
   return state.timestamp;
 }
 
@@ -69,26 +69,26 @@ export function isAlive(state: CassandraState, node: NodeId): boolean {
   return lookUp(state.down, node) === undefined;
 }
 
-export function begin<W extends Work>(turn: Turn, work: W): W {
-  turn.state.work[work.id] = work;
+export function begin<W extends Work>(ctx: StepContext, work: W): W {
+  ctx.state.work[work.id] = work;
   return work;
 }
 
-export function endWork(turn: Turn, { id }: Work): void {
-  delete turn.state.work[id];
-  cancelTimer(turn, `wait-${id}`);
+export function endWork(ctx: StepContext, { id }: Work): void {
+  delete ctx.state.work[id];
+  cancelTimer(ctx, `wait-${id}`);
 }
 
 /** Tells whoever asked how it went. */
-export function tell(turn: Turn, asker: Asker, reply: Reply): void {
+export function tell(ctx: StepContext, asker: Asker, reply: Reply): void {
   switch (asker.kind) {
     case 'driver':
-      answer(turn, turn.state.self, asker.id, reply);
+      answer(ctx, ctx.state.self, asker.id, reply);
       return;
     case 'coordinator':
-      if (reply.kind === 'written') send(turn, asker.node, { kind: 'incremented', id: asker.id });
+      if (reply.kind === 'written') send(ctx, asker.node, { kind: 'incremented', id: asker.id });
       return;
     case 'transaction':
-      turn.ended.push({ id: asker.id, outcome: reply });
+      ctx.ended.push({ id: asker.id, outcome: reply });
   }
 }

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../sim/operation.ts';
-import { send, type TurnOf } from '../../common/turn.ts';
+import { send, type StepContextOf } from '../../common/step-context.ts';
 import type { Message, TwoPhaseShape } from './types.ts';
 
-export type Turn = TurnOf<TwoPhaseShape> & {
+export type StepContext = StepContextOf<TwoPhaseShape> & {
   /** The process has crashed: nothing more happens. */
   isOver: boolean;
   /** Said by this node to itself. */
@@ -10,7 +10,7 @@ export type Turn = TurnOf<TwoPhaseShape> & {
 };
 
 /** Tells another node, or the participant or coordinator in this one. */
-export function tell(turn: Turn, to: NodeId, message: Message): void {
-  if (to === turn.state.self) turn.local.push(message);
-  else send(turn, to, message);
+export function tell(ctx: StepContext, to: NodeId, message: Message): void {
+  if (to === ctx.state.self) ctx.local.push(message);
+  else send(ctx, to, message);
 }

@@ -1,0 +1,116 @@
+import { unreachable } from '../../base/assert.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { DecisionKind, FactsOf, OptionOf } from '../decisions.ts';
+import type { StepEnvironment, Effects, Input, MarkName, Output, Shape } from '../../sim/protocol.ts';
+
+/**
+ * One turn of a replica: it takes an input, changes its state, and notes here what is to be done, which is what its
+ * `step` returns. A protocol that needs more within a turn has a `Turn` of its own, which adds to this one.
+ */
+export interface StepContextOf<P extends Shape> extends StepEnvironment, Effects<P> {
+  readonly state: P['state'];
+  readonly outputs: Output<P>[];
+  /** Set by `save`, at any point of the turn. */
+  saves: boolean;
+}
+
+/** A protocol's answer to each kind of input. One that it has no handler for is nothing to it. */
+export interface Handlers<P extends Shape, T extends StepContextOf<P>> {
+  start?(ctx: T): void;
+  message?(ctx: T, from: NodeId, message: P['message']): void;
+  timer?(ctx: T, timer: P['timer']): void;
+  request?(ctx: T, from: NodeId, id: number, request: P['request']): void;
+  /** Only with `connections`. */
+  disconnected?(ctx: T, from: NodeId, only?: 'server'): void;
+  /** Only with `streams`. */
+  closed?(ctx: T, from: NodeId, lane: number): void;
+}
+
+/** Hands an input to its handler. A process that starts writes its disk: it may be a new one, or an empty one. */
+export function take<P extends Shape, T extends StepContextOf<P>>(
+  ctx: T,
+  input: Input<P>,
+  handlers: Handlers<P, T>,
+): void {
+  switch (input.kind) {
+    case 'start':
+      ctx.saves = true;
+      handlers.start?.(ctx);
+      return;
+    case 'message':
+      handlers.message?.(ctx, input.from, input.message);
+      return;
+    case 'timer':
+      handlers.timer?.(ctx, input.timer);
+      return;
+    case 'request':
+      handlers.request?.(ctx, input.from, input.id, input.request);
+      return;
+    case 'disconnected':
+      handlers.disconnected?.(ctx, input.from, input.only);
+      return;
+    case 'closed':
+      handlers.closed?.(ctx, input.from, input.lane);
+      return;
+    default:
+      unreachable(input);
+  }
+}
+
+/** Notes that the durable part of the state has changed: it is on disk before anybody hears of anything in this turn. */
+export function save<P extends Shape>(ctx: StepContextOf<P>): void {
+  ctx.saves = true;
+}
+
+/** The rest of a turn whose process gives up, as real ones do when their disk contradicts what others tell. */
+export function giveUp<P extends Shape>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
+  return { saves, outputs: [{ kind: 'halt', reason }] };
+}
+
+export function send<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, message: P['message']): void {
+  ctx.outputs.push({ kind: 'send', to, message });
+}
+
+export function reply<P extends Shape>(
+  ctx: StepContextOf<P>,
+  to: NodeId,
+  id: number,
+  answer: P['reply'],
+): void {
+  ctx.outputs.push({ kind: 'reply', to, id, reply: answer });
+}
+
+/** Closes a connection to another replica: what waits in it is lost. */
+export function close<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, lane = 0): void {
+  ctx.outputs.push({ kind: 'close', to, lane });
+}
+
+/** `term`: the term or epoch it belongs to, where the protocol has one. */
+export function mark<P extends Shape>(
+  ctx: StepContextOf<P>,
+  name: MarkName,
+  text: string,
+  term: number | null = null,
+): void {
+  ctx.outputs.push({ kind: 'mark', mark: { name, term, text } });
+}
+
+/**
+ * A branch that a person may take in place of the rule. `describe` is called only in runs with decisions by hand; the
+ * protocol's turn must carry the ambient's `choose`.
+ */
+export function choose<K extends DecisionKind>(
+  ctx: StepEnvironment,
+  rule: NoInfer<OptionOf<K>>,
+  describe: () => { kind: K; about: string; options: readonly OptionOf<K>[]; facts: FactsOf<K> },
+): OptionOf<K> {
+  return ctx.choose === undefined ? rule : (ctx.choose({ ...describe(), rule }) as OptionOf<K>);
+}
+
+export function setTimer<P extends Shape>(ctx: StepContextOf<P>, timer: P['timer'], after: number): void {
+  ctx.outputs.push({ kind: 'set-timer', timer, after });
+}
+
+export function cancelTimer<P extends Shape>(ctx: StepContextOf<P>, timer: P['timer']): void {
+  ctx.outputs.push({ kind: 'cancel-timer', timer });
+}

@@ -1,0 +1,10 @@
+import type { MarkName } from '../../sim/protocol.ts';
+import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
+import type { Raft } from './types.ts';
+
+/** A step that changes term, vote, commit or log says `save`: they are etcd's HardState and entries. */
+export type StepContext = StepContextOf<Raft>;
+
+export function mark(ctx: StepContext, name: MarkName, text: string): void {
+  markOf(ctx, name, text, ctx.state.term);
+}

@@ -1,0 +1,32 @@
+import { cancelTimer, reply, send, setTimer, type StepContextOf } from '../common/step-context.ts';
+import { REQUEST_TIMEOUT } from './constants.ts';
+import { REQUEST_TIMED_OUT } from './errors.ts';
+import type { Asker, Reply, RiakShape, RiakState, Work } from './types.ts';
+
+export type StepContext = StepContextOf<RiakShape>;
+
+/** Notes new work and how long it may take. */
+export function begin(ctx: StepContext, work: Work, limit = REQUEST_TIMEOUT): void {
+  ctx.state.work[work.id] = work;
+  setTimer(ctx, `wait-${work.id}`, limit);
+}
+
+export function endWork(ctx: StepContext, work: Work): void {
+  delete ctx.state.work[work.id];
+  cancelTimer(ctx, `wait-${work.id}`);
+}
+
+export function nextId(state: RiakState): string {
+  state.started++;
+  return String(state.started);
+}
+
+/** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
+export function tell(ctx: StepContext, asker: Asker, answer: Reply): void {
+  if (asker.kind === 'node') {
+    send(ctx, asker.node, { kind: 'outcome', id: asker.id, reply: answer });
+    return;
+  }
+  const isDoubtful = asker.doubtful && answer.kind === 'refused' && answer.class === 'fail';
+  reply(ctx, asker.node, asker.id, isDoubtful ? { ...REQUEST_TIMED_OUT, class: 'info' } : answer);
+}

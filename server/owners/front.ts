@@ -11,7 +11,7 @@ import { peekBody } from './peek-body.ts';
 /** Longest body that a request about a class can have: a lesson of one's own. */
 const BODY_MAX = 131_072;
 /** So long a request waits for a class whose owner does not answer: by then another process may have it. */
-const PATIENCE_MS = 6000;
+const TIMEOUT_MS = 6000;
 const AGAIN_AFTER_MS = 100;
 /** Codes that are remembered with their classes. A code never stands for another one. */
 const CODES_MAX = 10_000;
@@ -108,7 +108,7 @@ export class Front {
     const id = await this.#idOf(named);
     if (id === undefined) return way.here();
     const browser = addressOf(request, trustedProxies);
-    const until = clock.now() + PATIENCE_MS;
+    const until = clock.now() + TIMEOUT_MS;
     let [refusals, cuts] = [0, 0];
     while (clock.now() < until) {
       if (isOpen(id)) return way.here();

@@ -9,7 +9,7 @@ import type { ClientConnection } from './visitor.ts';
 const SOFT_PACKETS = 256;
 const SOFT_BYTES = 256 * 1024;
 const HARD_BYTES = 1024 * 1024;
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 /** Time for the last word to leave before the line is closed. */
 export const LAST_WORD_MS = 500;
 
@@ -90,11 +90,11 @@ export class SocketConnection implements ClientConnection {
   }
 
   /** Cuts off a browser that takes nothing; to be called every second or so. True when it did. */
-  checkPatience(now: number): boolean {
+  checkTimeout(now: number): boolean {
     const { packets, bytes, largest } = this.#waiting();
     if (packets <= SOFT_PACKETS && bytes <= SOFT_BYTES) this.#congestedSince = null;
     else this.#congestedSince ??= now;
-    const tooLong = this.#congestedSince !== null && now - this.#congestedSince > PATIENCE_MS;
+    const tooLong = this.#congestedSince !== null && now - this.#congestedSince > TIMEOUT_MS;
     // One packet may be large by itself: a recording of a large class.
     if (!tooLong && bytes - largest <= HARD_BYTES) return false;
     this.#ended = true;

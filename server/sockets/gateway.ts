@@ -54,7 +54,7 @@ export class Gateway {
     this.#parts = parts;
     this.#cancelChecks = parts.clock.every(CHECK_EVERY_MS, () => {
       const now = parts.clock.now();
-      for (const connection of this.#live) connection.checkPatience(now);
+      for (const connection of this.#live) connection.checkTimeout(now);
       parts.guard.sweep();
       this.#arrivals.sweep(now);
     });

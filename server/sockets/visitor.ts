@@ -22,5 +22,5 @@ export interface ClientConnection extends Connection {
   /** True when it was sent away for sending too much. */
   readonly flooded: boolean;
   /** Disconnects a client that has stopped reading. Called about once a second. */
-  checkPatience(now: number): void;
+  checkTimeout(now: number): void;
 }

@@ -51,7 +51,7 @@ export class LocalClient implements ClientConnection {
     this.close();
   }
 
-  checkPatience(): void {
+  checkTimeout(): void {
     // A message port has no backlog to watch.
   }
 

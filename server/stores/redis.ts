@@ -36,17 +36,17 @@ const DEMOTED = /^(READONLY|MASTERDOWN)\b/;
 
 /**
  * Connects to redis://… or rediss://…. Throws RedisRefusal when it does not let us in, and RedisSilence when nothing
- * has answered for `patienceMs`. `answerWithinMs`: the default timeout of a command.
+ * has answered for `timeoutMs`. `answerWithinMs`: the default timeout of a command.
  */
 export async function connectRedis(
   url: string,
-  patienceMs = 10_000,
+  timeoutMs = 10_000,
   answerWithinMs = ANSWER_WITHIN_MS,
 ): Promise<Redis> {
   // Here and not above: it takes half a second and 25 MB, and most servers keep their recordings in a folder.
   const line = new Line(await import('redis'), url, answerWithinMs);
   try {
-    await line.open(patienceMs);
+    await line.open(timeoutMs);
     return line;
   } catch (error) {
     line.close();
@@ -120,12 +120,12 @@ class Line implements Redis {
     return error instanceof this.#package.ErrorReply;
   }
 
-  async open(patienceMs: number): Promise<void> {
-    this.#patientUntil = performance.now() + patienceMs;
+  async open(timeoutMs: number): Promise<void> {
+    this.#patientUntil = performance.now() + timeoutMs;
     const connected = this.#client.connect().catch(() => {
       throw this.#failure;
     });
-    await within(connected, patienceMs + CONNECT_WITHIN_MS, () => this.#failure);
+    await within(connected, timeoutMs + CONNECT_WITHIN_MS, () => this.#failure);
     this.#patientUntil = Infinity;
     // Redis accepts a connection without a password, and refuses only its commands.
     await within(this.#client.ping(), CONNECT_WITHIN_MS, () => this.#failure).catch((error: unknown) => {

@@ -54,7 +54,7 @@ export function withBots(
     let met: Sides = [];
     return periodsOf(stretches, Math.max(from, firstFault(recorded, stretches))).map((period) => {
       if (period.sides.length > 1) met = period.sides;
-      return roundsIn(period, askersIn(period.sides, met, wrong), keys);
+      return roundsIn(period, requestersIn(period.sides, met, wrong), keys);
     });
   });
   // Runs that stood alike for some time are asked once.
@@ -103,7 +103,7 @@ function periodsOf(stretches: readonly Stretch[], since: number): Period[] {
 }
 
 /** The nodes among which bots ask, a list for each side. Once all can hear each other, it is as they were `met` last. */
-function askersIn(sides: Sides, met: Sides, wrong: readonly NodeId[]): Sides {
+function requestersIn(sides: Sides, met: Sides, wrong: readonly NodeId[]): Sides {
   if (sides.length !== 1) return sides.slice(0, SIDES_MAX);
   const running = sides[0] ?? [];
   const apart = met.map((side) => side.filter((node) => running.includes(node)));
@@ -114,15 +114,15 @@ function askersIn(sides: Sides, met: Sides, wrong: readonly NodeId[]): Sides {
 }
 
 /** Two rounds of questions, one after the other, early and late in a period. The values to write are still to come. */
-function roundsIn({ from, until }: Period, askers: Sides, keys: readonly string[]): Asked[] {
+function roundsIn({ from, until }: Period, requesters: Sides, keys: readonly string[]): Asked[] {
   const quarter = (until - from) / 4;
-  const step = Math.min(STEP_MAX, Math.floor(quarter / (askers.length * (keys.length + 2))));
+  const step = Math.min(STEP_MAX, Math.floor(quarter / (requesters.length * (keys.length + 2))));
   return [0, 1].flatMap((round) => {
     const at = (side: readonly NodeId[], turn: number) => side[(round + turn) % side.length] ?? '';
     const questions: [node: NodeId, operation: OperationRequest][] = [
-      ...askers.flatMap((side) => keys.map((key) => read(at(side, 0), key))),
-      ...askers.map((side): [NodeId, OperationRequest] => [at(side, 1), { kind: 'write', key: OWN_KEY }]),
-      ...askers.map((side) => read(at(side, 0), OWN_KEY)),
+      ...requesters.flatMap((side) => keys.map((key) => read(at(side, 0), key))),
+      ...requesters.map((side): [NodeId, OperationRequest] => [at(side, 1), { kind: 'write', key: OWN_KEY }]),
+      ...requesters.map((side) => read(at(side, 0), OWN_KEY)),
     ];
     const begin = Math.floor(from + quarter * (1 + 2 * round));
     return questions.map(([node, operation], index) => ({ at: begin + step * index, node, operation }));

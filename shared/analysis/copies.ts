@@ -67,7 +67,7 @@ function storedIn({ data, facts }: ReplicaView, key: string): readonly Stored[] 
   const [first] = queue
     .map((entry) => ({ entry, place: placeIn(entry, lookUp(data, entry)?.version ?? '') }))
     .sort((a, b) => a.place - b.place);
-  return first === undefined ? [] : (lookUp(data, first.entry)?.values ?? []).map(asker);
+  return first === undefined ? [] : (lookUp(data, first.entry)?.values ?? []).map(requester);
 }
 
 /** ZooKeeper counts the entries of a queue in their names, etcd by revision. */
@@ -76,6 +76,6 @@ function placeIn(entry: string, version: string): number {
 }
 
 /** etcd's locks hold the id of the operation that took them: the node is what people know. */
-function asker(value: Stored): Stored {
+function requester(value: Stored): Stored {
   return typeof value === 'string' ? value.replace(/^(n\d+)-\d+$/, '$1') : value;
 }

@@ -64,15 +64,15 @@ class Application {
   /** Tells the driver, and hands the answers to what a program asked back to the program. */
   #tell(input: DriverInput<DriverShape>): void {
     for (const output of this.#driver.step(this.#state.driver, input, this.#environment)) {
-      const asker = output.kind === 'finish' ? askerOf(output.id) : null;
-      if (output.kind !== 'finish' || asker === null) {
+      const requester = output.kind === 'finish' ? requesterOf(output.id) : null;
+      if (output.kind !== 'finish' || requester === null) {
         this.#outputs.push(output);
         continue;
       }
-      const open = lookUp(this.#state.open, asker);
+      const open = lookUp(this.#state.open, requester);
       assert(open !== undefined, `the driver answers ${output.id}, which no program waits for`);
       open.answers.push(output.outcome);
-      this.#goOn(asker);
+      this.#goOn(requester);
     }
   }
 
@@ -101,7 +101,7 @@ class Application {
 const STEP = '/';
 
 /** The operation whose program asked for this; null when a person did. */
-function askerOf(id: string): string | null {
+function requesterOf(id: string): string | null {
   const end = id.lastIndexOf(STEP);
   return end < 0 ? null : id.slice(0, end);
 }

@@ -4,7 +4,7 @@ import type { ClusterCommand } from '../../shared/sim/command.ts';
 import type { Protocol } from '../../shared/sim/protocol.ts';
 import { World } from '../../shared/sim/world.ts';
 import { AUDITED_INPUTS } from '../support/audit.ts';
-import { notesOf, operate, toySetup, TOY_PATIENCE } from '../support/toy.ts';
+import { notesOf, operate, toySetup, TOY_TIMEOUT_MS } from '../support/toy.ts';
 
 const crash = (node: string, disk: 'kept' | 'lost' = 'kept'): ClusterCommand => ({
   kind: 'crash',
@@ -33,9 +33,9 @@ describe('timers', () => {
   test('a cancelled timer does not go off; one of the driver has nothing to do with one of the replica', () => {
     const world = new World(toySetup({ nodes: 2, idleMs: 40 }));
     world.apply(operate('n1', 'delete'));
-    world.advance(TOY_PATIENCE);
+    world.advance(TOY_TIMEOUT_MS);
     expect(plainNotes(world, 'n1')).toEqual(['0 start', '0 n1 asks stall']);
-    expect(world.operations).toMatchObject([{ class: 'info', error: 'timed out', returned: TOY_PATIENCE }]);
+    expect(world.operations).toMatchObject([{ class: 'info', error: 'timed out', returned: TOY_TIMEOUT_MS }]);
   });
 });
 
@@ -160,10 +160,10 @@ describe('a crash of the server alone', () => {
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.apply(operate('n1', 'delete', undefined, { at: 'n2' }));
     world.apply(kill('n1'));
-    world.advance(2 * TOY_PATIENCE);
+    world.advance(2 * TOY_TIMEOUT_MS);
     expect(world.operations).toMatchObject([
       { class: 'ok', returned: 20 },
-      { class: 'info', error: 'timed out', returned: TOY_PATIENCE },
+      { class: 'info', error: 'timed out', returned: TOY_TIMEOUT_MS },
     ]);
     // The replica's own timers are over.
     expect(plainNotes(world, 'n1')).toEqual(['0 start']);
@@ -297,9 +297,9 @@ describe('a pause', () => {
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.advance(1);
     world.apply(pause('n1'));
-    world.advance(2 * TOY_PATIENCE);
+    world.advance(2 * TOY_TIMEOUT_MS);
     world.apply(resume('n1'));
-    expect(world.operations).toMatchObject([{ class: 'ok', returned: 2 * TOY_PATIENCE }]);
+    expect(world.operations).toMatchObject([{ class: 'ok', returned: 2 * TOY_TIMEOUT_MS }]);
   });
 
   test('a node that crashes while it is paused loses what waited, and refuses the operations among it', () => {

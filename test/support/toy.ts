@@ -148,7 +148,7 @@ const REQUESTS: { readonly [kind: string]: ToyShape['request']['kind'] } = {
 };
 
 /** How long a toy client waits. */
-export const TOY_PATIENCE = 500;
+export const TOY_TIMEOUT_MS = 500;
 
 /**
  * Reads and writes; `options.at` names another node to read from; a `delete` is never answered; `unlock` closes the
@@ -170,7 +170,7 @@ export const toyDriver: Driver<ToyDriverShape> = {
           value: String(value ?? ''),
         };
         return [
-          { kind: 'set-timer', timer: `${state.requests}`, after: TOY_PATIENCE },
+          { kind: 'set-timer', timer: `${state.requests}`, after: TOY_TIMEOUT_MS },
           { kind: 'request', to: at, id: state.requests, request },
         ];
       }

@@ -2,7 +2,7 @@ import { io } from 'socket.io-client';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import { serverPath } from '../ui/server-path.ts';
 
-const PATIENCE_MS = 8000;
+const TIMEOUT_MS = 8000;
 
 /** How long a question takes to the server and back, real milliseconds: the median of a few. Null: no answer. */
 export async function measureDelay(): Promise<number | null> {
@@ -32,7 +32,7 @@ export function probeTransport(transport: 'websocket' | 'polling'): Promise<bool
       reconnection: false,
       transports: [transport],
       upgrade: false,
-      timeout: PATIENCE_MS,
+      timeout: TIMEOUT_MS,
       query: { room: '' },
       auth: { wire: WIRE_VERSION, role: 'screen' },
     });

@@ -13,7 +13,7 @@ import { scheduleOf, type Moment } from './schedule.ts';
 import { Servers } from './servers.ts';
 
 /** How long after the last step answers may come. Clients give up earlier. Milliseconds. */
-const PATIENCE = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Plays a script once on a new cluster of real servers. `leader`: who must lead when it begins; null where nobody does. */
 export async function playReal(
@@ -97,7 +97,7 @@ async function follow(schedule: readonly Moment[], stage: Stage): Promise<Readon
     // A module that fails is told at the end; until then nobody listens.
     asked.catch(() => {});
   }
-  await within(PATIENCE, Promise.all(open));
+  await within(TIMEOUT_MS, Promise.all(open));
   for (const moment of schedule) {
     if (moment.do !== 'ask' || answers.has(moment.step)) continue;
     answers.set(moment.step, { ok: false, error: null, took: Date.now() - began - moment.at });

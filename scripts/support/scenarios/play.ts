@@ -35,7 +35,7 @@ const BETWEEN_CLIENTS = 600;
 const READ_FIRST = 450;
 const LASTS_AT_MOST = 400_000;
 const AFTER_HEAL = 60_000;
-const PATIENCE = 600_000;
+const TIMEOUT_MS = 600_000;
 
 /** Plays a scenario: writes before it, reads and writes soon after the fault and late, and reads after the heal. */
 export function play(subject: Subject, scenario: Scenario): Played {
@@ -48,9 +48,9 @@ export function play(subject: Subject, scenario: Scenario): Played {
   const [first] = scenario.clients;
   if (first === undefined) throw new Error(`${scenario.id}: nobody asks`);
   const before = [plan.soon, plan.late].map((key) => run.write(first, key, 'before'));
-  run.settle(PATIENCE);
+  run.settle(TIMEOUT_MS);
   for (const client of scenario.clients) run.read(client, plan.soon);
-  run.settle(PATIENCE);
+  run.settle(TIMEOUT_MS);
   if (before.some((id) => run.record(id).class !== 'ok')) throw new Error('nothing could be written before');
 
   const begun = simulation.now;
@@ -75,7 +75,7 @@ export function play(subject: Subject, scenario: Scenario): Played {
     shared: { soon: readAll(plan.soon), late: readAll(plan.late) },
     alone: own.map((keysOf) => ({ soon: readAll(keysOf.soon), late: readAll(keysOf.late) })),
   };
-  run.settle(PATIENCE + simulation.now);
+  run.settle(TIMEOUT_MS + simulation.now);
 
   const asked = (name: When, index: number): Asked => {
     const ids = (name === 'soon' ? soon : late)[index];

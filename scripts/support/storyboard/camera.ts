@@ -3,7 +3,7 @@ import type { Slide } from '../../../shared/teaching/slide.ts';
 
 const WALL = { width: 1280, height: 720 };
 const SHEET = { columns: 3, pictureWidth: 640, gap: 8 };
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 /** Text is fitted to its box in the frame after the font has loaded. As text: this file has no DOM types. */
 const DRAWN = `document.fonts.ready.then(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))`;
 
@@ -17,7 +17,7 @@ export class Camera {
     const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
     const browser = await chromium.launch({ executablePath, args });
     const context = await browser.newContext({ viewport: WALL, reducedMotion: 'reduce' });
-    context.setDefaultTimeout(PATIENCE_MS);
+    context.setDefaultTimeout(TIMEOUT_MS);
     const page = await context.newPage();
     if (isDark) await page.addInitScript(`localStorage.setItem('quorum-call:theme', 'dark')`);
     page.on('pageerror', (error) => console.error(`The wall reported an error: ${error.message}`));

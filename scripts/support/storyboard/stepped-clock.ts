@@ -3,7 +3,7 @@ import type { Clock } from '../../../server/clock.ts';
 
 export const STEP_MS = 50;
 /** How long a wait may take in real time. Only a lesson that is stuck meets it. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 type Timer = { at: number; readonly period: number | null; readonly task: () => void };
 
@@ -52,7 +52,7 @@ export class SteppedClock implements Clock {
   }
 
   async #run(what: string, condition: () => boolean, pause: () => Promise<unknown>): Promise<void> {
-    const deadline = performance.now() + PATIENCE_MS;
+    const deadline = performance.now() + TIMEOUT_MS;
     while (!condition()) {
       if (performance.now() > deadline) throw new Error(`timed out waiting for ${what}`);
       this.#step();

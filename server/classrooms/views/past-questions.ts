@@ -16,7 +16,7 @@ import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 
 /** Whoever asks what a class was asked: anybody with the code, one of its students, or the instructor. */
-export type Asker =
+export type Requester =
   | { readonly is: 'anybody' }
   | { readonly is: 'student'; readonly person: PersonId }
   | { readonly is: 'instructor'; readonly names: boolean };
@@ -27,13 +27,16 @@ type Sections = Pick<StoredClassroom, 'questions' | 'roster' | 'history'>;
  * What a class was asked, and what came true. Students see their own answers, and only the instructor sees those of
  * others. Questions that are still open are left out.
  */
-export function pastQuestions({ questions, roster, history }: Sections, asker: Asker): PastQuestion[] {
-  const person = asker.is === 'student' ? asker.person : null;
+export function pastQuestions(
+  { questions, roster, history }: Sections,
+  requester: Requester,
+): PastQuestion[] {
+  const person = requester.is === 'student' ? requester.person : null;
   const clusters = person === null ? [] : roster.clustersOf(person);
   return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
     const last = person === null ? null : answerOf(asked, person);
     const isDecided = Object.keys(asked.grades).length > 0;
-    if (asked.is === 'open' || !(asker.is === 'instructor' || isDecided || last !== null)) return [];
+    if (asked.is === 'open' || !(requester.is === 'instructor' || isDecided || last !== null)) return [];
     const { question, votes } = asked;
     return [
       {
@@ -45,7 +48,7 @@ export function pastQuestions({ questions, roster, history }: Sections, asker: A
         ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),
         mine: person === null ? null : standingVotes(votes).map((round) => round[person] ?? null),
         isRight: isAnswerRight(asked, last, clusters),
-        votes: asker.is === 'instructor' ? votesOf(asked, roster, asker.names) : null,
+        votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,
       },
     ];
   });

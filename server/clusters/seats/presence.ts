@@ -54,10 +54,10 @@ export class Presence {
     this.#bringBack(node);
   }
 
-  departed(node: NodeId, patienceMs = 0): void {
+  departed(node: NodeId, timeoutMs = 0): void {
     this.#settle(node);
     this.#goneSince.set(node, this.#clock.now());
-    this.#wait(node, this.#times.awayAfterMs + patienceMs, () => {
+    this.#wait(node, this.#times.awayAfterMs + timeoutMs, () => {
       if (!this.#isTaken(node)) return;
       if (this.#simulation.class.seats[node]?.is === 'here') {
         this.#record({ kind: 'presence', node, is: 'away' }, null);

@@ -1,7 +1,7 @@
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { endingView } from '../../classrooms/views/ending-view.ts';
 import { gradebookOf } from '../../classrooms/views/gradebook.ts';
-import { pastQuestions, type Asker } from '../../classrooms/views/past-questions.ts';
+import { pastQuestions, type Requester } from '../../classrooms/views/past-questions.ts';
 import type { ApiRoute } from '../context.ts';
 import { noSuchRoom } from '../errors.ts';
 import { classByCode, wrongProof } from '../find-class.ts';
@@ -28,8 +28,8 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) return ok({ questions: [] });
-      const asker = askerOf(stored, request.bearer, request.query.has('names'));
-      if (asker !== null) return ok({ questions: pastQuestions(stored, asker) });
+      const requester = requesterOf(stored, request.bearer, request.query.has('names'));
+      if (requester !== null) return ok({ questions: pastQuestions(stored, requester) });
       throw await wrongProof(context, request, 'This secret or seat token does not belong to this class.');
     },
   },
@@ -67,7 +67,11 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
 ];
 
 /** Null if the proof is not from this class. */
-function askerOf({ keys, roster }: StoredClassroom, proof: string | null, names: boolean): Asker | null {
+function requesterOf(
+  { keys, roster }: StoredClassroom,
+  proof: string | null,
+  names: boolean,
+): Requester | null {
   if (proof === null) return { is: 'anybody' };
   if (keys.isInstructor(proof)) return { is: 'instructor', names };
   const person = roster.find(proof);

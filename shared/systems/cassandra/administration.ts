@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { BROKEN_PIPE } from '../common/errand.ts';
+import { BROKEN_PIPE } from '../common/admin-task.ts';
 import { endLastResorts, forceRemovals, startAssassination } from './last-resorts.ts';
 import type { MovementMessage } from './messages.ts';
 import { endMovement, onStreamed, startMovement } from './movement.ts';

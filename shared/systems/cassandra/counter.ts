@@ -15,7 +15,7 @@ import {
   type StepContext,
 } from './step-context.ts';
 import type { Request } from './requests.ts';
-import type { Asker, IncrementWork } from './work.ts';
+import type { Requester, IncrementWork } from './work.ts';
 import { startWrite } from './write.ts';
 
 /**
@@ -25,7 +25,7 @@ import { startWrite } from './write.ts';
  */
 export function startIncrement(
   ctx: StepContext,
-  asker: Asker,
+  requester: Requester,
   request: Request & { kind: 'increment' },
 ): void {
   const { state } = ctx;
@@ -34,17 +34,17 @@ export function startIncrement(
   const up = replicasOf(state, key).filter((node) => isAlive(state, node));
   const leader = up[0];
   if (leader === undefined || up.length < required) {
-    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive: up.length });
+    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive: up.length });
     return;
   }
   if (leader === state.self) {
-    leadIncrement(ctx, asker, key, by, consistency);
+    leadIncrement(ctx, requester, key, by, consistency);
     return;
   }
   const work: IncrementWork = begin(ctx, {
     kind: 'increment',
     id: nextId(state),
-    asker,
+    asker: requester,
     consistency,
     required,
   });
@@ -55,7 +55,7 @@ export function startIncrement(
 /** Adds to this replica's shard, which nobody else writes, and replicates it like any other cell. */
 export function leadIncrement(
   ctx: StepContext,
-  asker: Asker,
+  requester: Requester,
   key: string,
   by: number,
   consistency: Consistency,
@@ -64,7 +64,7 @@ export function leadIncrement(
   const name = shardName(state.durable.id);
   const shard = lookUp(rowOf(state, key), name);
   const at = Math.max(nextTimestamp(ctx), (shard?.at ?? 0) + 1);
-  startWrite(ctx, asker, {
+  startWrite(ctx, requester, {
     key,
     cells: { [name]: { at, value: Number(shard?.value ?? 0) + by, deleted: null } },
     type: 'COUNTER',

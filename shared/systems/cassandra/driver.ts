@@ -4,14 +4,14 @@ import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/d
 import type { NodeId, Operation, Outcome, Result, Value } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import {
-  errandAt,
-  errandOf,
-  ERRAND_PAUSE,
+  adminTaskAt,
+  adminTaskOf,
+  ADMIN_POLL_MS,
   isHopeless,
   silenceOf,
-  type Errand,
-  type Errands,
-} from '../common/errand.ts';
+  type AdminTask,
+  type AdminTasks,
+} from '../common/admin-task.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { CONSISTENCY_LEVELS, type Consistency, isSerial } from './consistency.ts';
 import { describeReply, describeRequest, describeTime } from './describe.ts';
@@ -35,7 +35,7 @@ export type CassandraDriverState = {
   readonly pending: Table<Operation>;
   requests: number;
   /** Nodes that an administrator at this one has asked to join or to leave. */
-  errands?: Errands;
+  errands?: AdminTasks;
 };
 
 type Output = DriverOutput<CassandraDriverShape>;
@@ -62,7 +62,7 @@ function step(
   switch (input.kind) {
     case 'operation': {
       const { kind } = input.operation;
-      if (kind === 'join' || kind === 'leave') return startErrand(state, input.operation, now);
+      if (kind === 'join' || kind === 'leave') return startAdminTask(state, input.operation, now);
       const id = ++state.requests;
       state.pending[String(id)] = input.operation;
       return [
@@ -70,15 +70,15 @@ function step(
       ];
     }
     case 'reply': {
-      const errand = errandOf(state.errands, input.id);
-      if (errand !== undefined) return onErrandReply(state, errand, input.reply, now);
+      const task = adminTaskOf(state.errands, input.id);
+      if (task !== undefined) return onAdminTaskReply(state, task, input.reply, now);
       const operation = lookUp(state.pending, String(input.id));
       if (operation === undefined) return [];
       delete state.pending[String(input.id)];
       return [{ kind: 'finish', id: operation.id, outcome: outcomeOf(operation, input.reply) }];
     }
     case 'timer':
-      return onErrandTimer(state, input.timer, now);
+      return onAdminTaskTimer(state, input.timer, now);
     case 'disconnected':
       return takeUnanswered(state.pending, input, state.self, cassandraDriver).map(
         ({ pending: { id }, outcome }) => ({ kind: 'finish', id, outcome }),
@@ -91,19 +91,19 @@ function step(
 }
 
 /** The machine is started, or `nodetool decommission` is run at it, from here; or another command is run here. */
-function startErrand(state: CassandraDriverState, operation: Operation, now: number): Output[] {
+function startAdminTask(state: CassandraDriverState, operation: Operation, now: number): Output[] {
   const request = ++state.requests;
   const to = removalOf(operation) === null ? operation.key : state.self;
-  const errand: Errand = { operation, to, request, heardAt: now, isHeard: false };
-  (state.errands ??= {})[operation.id] = errand;
-  return ask(errand);
+  const task: AdminTask = { operation, to, request, heardAt: now, isHeard: false };
+  (state.errands ??= {})[operation.id] = task;
+  return ask(task);
 }
 
-function ask({ operation, to, request: id, isHeard: again }: Errand): Output[] {
+function ask({ operation, to, request: id, isHeard: again }: AdminTask): Output[] {
   const atMachine = { kind: operation.kind === 'join' ? 'join' : 'leave' } as const;
   const request: Request = { ...(removalOf(operation) ?? atMachine), again };
   return [
-    { kind: 'set-timer', timer: `errand-${operation.id}`, after: ERRAND_PAUSE },
+    { kind: 'set-timer', timer: `errand-${operation.id}`, after: ADMIN_POLL_MS },
     { kind: 'request', to, id, request },
   ];
 }
@@ -123,20 +123,24 @@ function removalOf(operation: Operation) {
   }
 }
 
-function onErrandReply(state: CassandraDriverState, errand: Errand, reply: Reply, now: number): Output[] {
-  errand.heardAt = now;
-  errand.isHeard = true;
+function onAdminTaskReply(state: CassandraDriverState, task: AdminTask, reply: Reply, now: number): Output[] {
+  task.heardAt = now;
+  task.isHeard = true;
   if (reply.kind === 'moving') return [];
-  return endErrand(state, errand, outcomeOf(errand.operation, reply));
+  return endAdminTask(state, task, outcomeOf(task.operation, reply));
 }
 
-function onErrandTimer(state: CassandraDriverState, timer: string, now: number): Output[] {
-  const errand = errandAt(state.errands, timer);
-  if (errand === undefined) return [];
-  return isHopeless(errand, now) ? endErrand(state, errand, silenceOf(errand)) : ask(errand);
+function onAdminTaskTimer(state: CassandraDriverState, timer: string, now: number): Output[] {
+  const task = adminTaskAt(state.errands, timer);
+  if (task === undefined) return [];
+  return isHopeless(task, now) ? endAdminTask(state, task, silenceOf(task)) : ask(task);
 }
 
-function endErrand(state: CassandraDriverState, { operation: { id } }: Errand, outcome: Outcome): Output[] {
+function endAdminTask(
+  state: CassandraDriverState,
+  { operation: { id } }: AdminTask,
+  outcome: Outcome,
+): Output[] {
   delete state.errands?.[id];
   return [
     { kind: 'cancel-timer', timer: `errand-${id}` },

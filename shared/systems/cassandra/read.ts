@@ -7,7 +7,7 @@ import { startReadRepair } from './read-repair.ts';
 import { digestOf } from './storage.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import { begin, endWork, isAlive, nextId, replicasOf, send, tell, type StepContext } from './step-context.ts';
-import type { ReadWork, Asker } from './work.ts';
+import type { ReadWork, Requester } from './work.ts';
 
 /**
  * Coordinates a read (service/reads/AbstractReadExecutor.java): asks as many replicas as the level demands, one
@@ -16,26 +16,26 @@ import type { ReadWork, Asker } from './work.ts';
  */
 export function startRead(
   ctx: StepContext,
-  asker: Asker,
+  requester: Requester,
   key: string,
   column: string | null,
   consistency: Consistency,
 ): void {
   const { state } = ctx;
   if (consistency === 'ANY') {
-    tell(ctx, asker, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
+    tell(ctx, requester, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
     return;
   }
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const replicas = replicasOf(state, key).filter((node) => isAlive(state, node));
   if (replicas.length < required) {
-    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive: replicas.length });
+    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive: replicas.length });
     return;
   }
   const work: ReadWork = begin(ctx, {
     kind: 'read',
     id: nextId(state),
-    asker,
+    asker: requester,
     key,
     column,
     consistency,
@@ -83,9 +83,10 @@ export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
 
 /** Answers with a row that is as it should be. */
 export function answer(ctx: StepContext, work: ReadWork, cells: Cells): void {
-  const { asker, column } = work;
-  if (asker.kind === 'transaction') ctx.ended.push({ id: asker.id, outcome: { kind: 'cells', cells } });
-  else tell(ctx, asker, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
+  const { asker: requester, column } = work;
+  if (requester.kind === 'transaction')
+    ctx.ended.push({ id: requester.id, outcome: { kind: 'cells', cells } });
+  else tell(ctx, requester, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
   end(ctx, work);
 }
 

@@ -19,25 +19,25 @@ import {
   type StepContext,
 } from './step-context.ts';
 import type { CassandraState } from './types.ts';
-import type { Asker, RepairWork } from './work.ts';
+import type { Requester, RepairWork } from './work.ts';
 
 /**
  * `nodetool repair` at this node (repair/RepairJob.java): the only anti-entropy there is, and an operator has to
  * run it. Every neighbour that shares keys sends a Merkle tree of them; rows in the leaves that differ are fetched,
  * merged and sent back. Two round trips, and a neighbour that is down stops it before it begins.
  */
-export function startRepair(ctx: StepContext, asker: Asker): void {
+export function startRepair(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
   const neighbours = neighboursOf(state);
   const dead = neighbours.find((node) => !isAlive(state, node));
   if (dead !== undefined) {
-    tell(ctx, asker, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
+    tell(ctx, requester, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
     return;
   }
   const work: RepairWork = begin(ctx, {
     kind: 'repair',
     id: nextId(state),
-    asker,
+    asker: requester,
     neighbours,
     stage: 'trees',
     differing: {},

@@ -26,7 +26,7 @@ import { tell, type StepContext } from './step-context.ts';
 import type { ToolRequest } from './membership.ts';
 import type { CassandraKnobs, CassandraShape, CassandraState, Durable, Timer } from './types.ts';
 import { view } from './view.ts';
-import type { Asker } from './work.ts';
+import type { Requester } from './work.ts';
 import { onWriteTimeout, startPlainWrite } from './write.ts';
 import type { Request } from './requests.ts';
 
@@ -129,36 +129,36 @@ function onStart(ctx: StepContext): void {
 }
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
-  const asker = { kind: 'driver', id } as const;
+  const requester = { kind: 'driver', id } as const;
   if ('again' in request) onToolRequest(ctx, { node: from, id }, request);
-  else if (isServing(ctx.state)) onStatement(ctx, asker, request);
-  else tell(ctx, asker, { kind: 'not-serving' });
+  else if (isServing(ctx.state)) onStatement(ctx, requester, request);
+  else tell(ctx, requester, { kind: 'not-serving' });
 }
 
-function onStatement(ctx: StepContext, asker: Asker, request: Exclude<Request, ToolRequest>): void {
+function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Request, ToolRequest>): void {
   switch (request.kind) {
     case 'read': {
       const { key, column, consistency } = request;
       if (isSerial(consistency)) {
-        startTransaction(ctx, asker, { key, write: null, column, serial: consistency, commit: 'QUORUM' });
-      } else startRead(ctx, asker, key, column, consistency);
+        startTransaction(ctx, requester, { key, write: null, column, serial: consistency, commit: 'QUORUM' });
+      } else startRead(ctx, requester, key, column, consistency);
       return;
     }
     case 'write': {
       const { key, change, condition } = request;
-      if (condition === null) startPlainWrite(ctx, asker, request);
+      if (condition === null) startPlainWrite(ctx, requester, request);
       else {
         const column = condition.kind === 'equals' ? condition.column : null;
         const { serial, consistency: commit } = request;
-        startTransaction(ctx, asker, { key, write: { change, condition }, column, serial, commit });
+        startTransaction(ctx, requester, { key, write: { change, condition }, column, serial, commit });
       }
       return;
     }
     case 'increment':
-      startIncrement(ctx, asker, request);
+      startIncrement(ctx, requester, request);
       return;
     case 'repair':
-      startRepair(ctx, asker);
+      startRepair(ctx, requester);
       return;
     default:
       unreachable(request);

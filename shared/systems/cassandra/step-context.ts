@@ -6,7 +6,7 @@ import { placement } from '../common/ring.ts';
 import { cancelTimer, reply as answer, send as sendTo, type StepContextOf } from '../common/step-context.ts';
 import type { Message } from './messages.ts';
 import type { CassandraShape, CassandraState } from './types.ts';
-import type { Asker, Work } from './work.ts';
+import type { Requester, Work } from './work.ts';
 import type { Reply } from './requests.ts';
 
 /** A coordinator is a replica itself: what it sends to itself waits in `local` and is handled in the same turn. */
@@ -80,15 +80,15 @@ export function endWork(ctx: StepContext, { id }: Work): void {
 }
 
 /** Tells whoever asked how it went. */
-export function tell(ctx: StepContext, asker: Asker, reply: Reply): void {
-  switch (asker.kind) {
+export function tell(ctx: StepContext, requester: Requester, reply: Reply): void {
+  switch (requester.kind) {
     case 'driver':
-      answer(ctx, ctx.state.self, asker.id, reply);
+      answer(ctx, ctx.state.self, requester.id, reply);
       return;
     case 'coordinator':
-      if (reply.kind === 'written') send(ctx, asker.node, { kind: 'incremented', id: asker.id });
+      if (reply.kind === 'written') send(ctx, requester.node, { kind: 'incremented', id: requester.id });
       return;
     case 'transaction':
-      ctx.ended.push({ id: asker.id, outcome: reply });
+      ctx.ended.push({ id: requester.id, outcome: reply });
   }
 }

@@ -22,7 +22,7 @@ import {
   type StepContext,
 } from './step-context.ts';
 import type { Change, Condition, Reply } from './requests.ts';
-import type { Asker, TransactionWork } from './work.ts';
+import type { Requester, TransactionWork } from './work.ts';
 import { startCommit } from './write.ts';
 import type { Ballot, PaxosState } from './messages.ts';
 
@@ -34,7 +34,7 @@ import type { Ballot, PaxosState } from './messages.ts';
  */
 export function startTransaction(
   ctx: StepContext,
-  asker: Asker,
+  requester: Requester,
   statement: {
     key: string;
     write: { change: Change; condition: Condition } | null;
@@ -47,14 +47,14 @@ export function startTransaction(
   const pending = pendingOf(state, statement.key);
   if (pending.length > 1) {
     const error = `Cannot perform LWT operation as there is more than one (${pending.length}) pending range movement`;
-    tell(ctx, asker, { kind: 'invalid', error });
+    tell(ctx, requester, { kind: 'invalid', error });
     return;
   }
   const participants = [...replicasOf(state, statement.key), ...pending];
   const replicas = participants.filter((node) => isAlive(state, node));
   const required = quorumOf(participants.length);
   if (replicas.length < required) {
-    tell(ctx, asker, {
+    tell(ctx, requester, {
       kind: 'unavailable',
       consistency: statement.serial,
       required,
@@ -65,7 +65,7 @@ export function startTransaction(
   const work: TransactionWork = begin(ctx, {
     kind: 'transaction',
     id: nextId(state),
-    asker,
+    asker: requester,
     ...statement,
     replicas,
     ...(pending.length === 0 ? {} : { participants: participants.length }),
@@ -191,7 +191,7 @@ function propose(ctx: StepContext, work: TransactionWork, cells: Cells, finishin
 
 /** A quorum has accepted: it is decided, and becomes visible when replicas hear of the commit. */
 function onAccepted(ctx: StepContext, work: TransactionWork): void {
-  const { asker, found, proposal } = work;
+  const { asker: requester, found, proposal } = work;
   if (work.finishing && proposal !== null) {
     work.stage = 'commit';
     const success: Reply = { kind: 'written', timestamp: work.ballot.at };
@@ -201,10 +201,10 @@ function onAccepted(ctx: StepContext, work: TransactionWork): void {
   endWork(ctx, work);
   const value = read(found, work.column);
   if (work.applies && proposal !== null) {
-    startCommit(ctx, asker, work, proposal, { kind: 'conditional', applied: true, value });
+    startCommit(ctx, requester, work, proposal, { kind: 'conditional', applied: true, value });
   } else if (work.write === null) {
-    tell(ctx, asker, { kind: 'row', value, timestamp: newestTimestamp(found) });
-  } else tell(ctx, asker, { kind: 'conditional', applied: false, value });
+    tell(ctx, requester, { kind: 'row', value, timestamp: newestTimestamp(found) });
+  } else tell(ctx, requester, { kind: 'conditional', applied: false, value });
 }
 
 /** Somebody else has a higher ballot: give them time to finish. */

@@ -6,7 +6,7 @@ import type { Change, Condition, Reply, WriteType } from './requests.ts';
 import type { Ballot, Proposal } from './messages.ts';
 
 /** The one that the outcome of a piece of work goes to. */
-export type Asker =
+export type Requester =
   | { readonly kind: 'driver'; readonly id: number }
   /** The coordinator of an increment that this replica leads: it is told of success only. */
   | { readonly kind: 'coordinator'; readonly node: NodeId; readonly id: string }
@@ -19,7 +19,7 @@ export type Work = WriteWork | IncrementWork | ReadWork | TransactionWork | Repa
 export type WriteWork = {
   readonly kind: 'write';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly cells: Cells;
   /** For a lightweight transaction that was decided: replicas are told of the commit. */
@@ -39,7 +39,7 @@ export type WriteWork = {
 export type IncrementWork = {
   readonly kind: 'increment';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly consistency: Consistency;
   readonly required: number;
 };
@@ -47,7 +47,7 @@ export type IncrementWork = {
 export type ReadWork = {
   readonly kind: 'read';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly column: string | null;
   readonly consistency: Consistency;
@@ -68,7 +68,7 @@ export type ReadWork = {
 export type TransactionWork = {
   readonly kind: 'transaction';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   /** Null: a serial read. */
   readonly write: { readonly change: Change; readonly condition: Condition } | null;
@@ -103,7 +103,7 @@ export type Answer = {
 export type RepairWork = {
   readonly kind: 'repair';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly neighbours: readonly NodeId[];
   stage: 'trees' | 'streams' | 'pushes';
   /** Buckets in which a neighbour's rows differ from this node's. */

@@ -17,19 +17,26 @@ import {
   type StepContext,
 } from './step-context.ts';
 import type { CassandraState } from './types.ts';
-import type { Asker, WriteWork } from './work.ts';
+import type { Requester, WriteWork } from './work.ts';
 import type { Proposal } from './messages.ts';
 import type { Reply, Request, WriteType } from './requests.ts';
 
 /** A plain write: the coordinator gives it its timestamp, unless the statement does. */
-export function startPlainWrite(ctx: StepContext, asker: Asker, request: Request & { kind: 'write' }): void {
+export function startPlainWrite(
+  ctx: StepContext,
+  requester: Requester,
+  request: Request & { kind: 'write' },
+): void {
   const { key, change, consistency } = request;
   if (isSerial(consistency)) {
-    tell(ctx, asker, { kind: 'invalid', error: 'You must use conditional updates for serializable writes' });
+    tell(ctx, requester, {
+      kind: 'invalid',
+      error: 'You must use conditional updates for serializable writes',
+    });
     return;
   }
   const timestamp = request.timestamp ?? nextTimestamp(ctx);
-  startWrite(ctx, asker, {
+  startWrite(ctx, requester, {
     key,
     cells: cellsOf(change, timestamp, ctx.now, ctx.state.self),
     type: 'SIMPLE',
@@ -43,27 +50,27 @@ export function startPlainWrite(ctx: StepContext, asker: Asker, request: Request
  * and success once as many have answered as the level asks for. If too few are up it refuses before it sends
  * anything. A write that times out is not taken back: where it has arrived it stays.
  */
-export function startWrite(ctx: StepContext, asker: Asker, write: Write): void {
+export function startWrite(ctx: StepContext, requester: Requester, write: Write): void {
   const { state } = ctx;
   const { key, consistency } = write;
   const required = requiredFor(state, key, consistency);
   const alive = targetsOf(state, key).filter((node) => isAlive(state, node)).length;
   if (alive < required && consistency !== 'ANY') {
-    tell(ctx, asker, { kind: 'unavailable', consistency, required, alive });
+    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive });
     return;
   }
-  sendWrite(ctx, asker, { ...write, proposal: null });
+  sendWrite(ctx, requester, { ...write, proposal: null });
 }
 
 /** Has a decided proposal of a lightweight transaction written: too late to refuse, whoever is up. */
 export function startCommit(
   ctx: StepContext,
-  asker: Asker,
+  requester: Requester,
   { key, commit }: { key: string; commit: Consistency },
   proposal: Proposal,
   success: Reply,
 ): void {
-  sendWrite(ctx, asker, {
+  sendWrite(ctx, requester, {
     key,
     cells: proposal.cells,
     proposal,
@@ -75,7 +82,11 @@ export function startCommit(
 
 type Write = { key: string; cells: Cells; type: WriteType; consistency: Consistency; success: Reply };
 
-function sendWrite(ctx: StepContext, asker: Asker, write: Write & { proposal: Proposal | null }): void {
+function sendWrite(
+  ctx: StepContext,
+  requester: Requester,
+  write: Write & { proposal: Proposal | null },
+): void {
   const { state } = ctx;
   const { key, cells, consistency, proposal } = write;
   const replicas = targetsOf(state, key);
@@ -85,7 +96,7 @@ function sendWrite(ctx: StepContext, asker: Asker, write: Write & { proposal: Pr
   const work: WriteWork = begin(ctx, {
     kind: 'write',
     id,
-    asker,
+    asker: requester,
     ...write,
     required,
     waiting: up,
@@ -119,9 +130,9 @@ export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void
 
 /** Time is up: whoever has not answered gets a hint, even if the write was a success. */
 export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
-  const { asker, type, consistency, required, received } = work;
+  const { asker: requester, type, consistency, required, received } = work;
   for (const node of work.waiting) keepHint(ctx, node, work.key, work.cells);
-  if (!work.told) tell(ctx, asker, { kind: 'write-timeout', type, consistency, required, received });
+  if (!work.told) tell(ctx, requester, { kind: 'write-timeout', type, consistency, required, received });
   endWork(ctx, work);
 }
 

@@ -10,10 +10,10 @@ import { rearrangeJobs, startJobs } from './jobs.ts';
 import { startLiveness } from './liveness.ts';
 import { foundedCluster, isRunning, keepersOf, leftOf, membersOf, targetsOf } from './membership.ts';
 import { clusterOf, editMap, editNode } from './system-databases.ts';
-import type { AdminRequest, Asker, Reply, Status, StepContext } from './types.ts';
+import type { AdminRequest, Requester, Reply, Status, StepContext } from './types.ts';
 
 /** The answer to an administrator; at a machine where CouchDB does not run only a start is possible. */
-export function onAdminRequest(ctx: StepContext, { node, id }: Asker, request: AdminRequest): void {
+export function onAdminRequest(ctx: StepContext, { node, id }: Requester, request: AdminRequest): void {
   const isDeaf = !isRunning(ctx.state) && request.kind !== 'start' && request.kind !== 'stop';
   reply(ctx, node, id, isDeaf ? { kind: 'error', class: 'fail', error: REFUSED } : answer(ctx, request));
 }

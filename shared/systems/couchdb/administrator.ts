@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import { type Change, type Errand, type Step, timesDone } from './change.ts';
+import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { nextClusterStep } from './cluster-plan.ts';
 import { NOT_IN_SYNC, REFUSED, SSH_TIMED_OUT, TIMED_OUT } from './errors.ts';
 import { nextPeersStep } from './peers-plan.ts';
@@ -24,7 +24,7 @@ type Output = DriverOutput<AdministratorShape>;
 
 /** How often the script looks, and for how long it tries to get on. Milliseconds. */
 const PAUSE = 1000;
-const PATIENCE = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** Requests that cannot be taken for not done. */
 const EDITS = ['edit-node', 'edit-map', 'edit-targets'] as const;
@@ -37,7 +37,7 @@ const EDITS = ['edit-node', 'edit-map', 'edit-targets'] as const;
 export function startChange(state: AdministratorState, operation: Operation, now: number): Output[] {
   const change: Change = {
     operation,
-    until: now + PATIENCE,
+    until: now + TIMEOUT_MS,
     errands: [],
     asked: {},
     seen: {},
@@ -63,11 +63,11 @@ export function onChangeReply(
   if (change === undefined) return undefined;
   const node = lookUp(change.asked, String(id));
   delete change.asked[String(id)];
-  const errand = change.errands.find(({ to }) => to === node);
-  if (errand === undefined) return [];
+  const task = change.errands.find(({ to }) => to === node);
+  if (task === undefined) return [];
   change.errands = change.errands.filter(({ to }) => to !== node);
-  if (errand.request.kind === 'status') {
-    change.seen[errand.to] = reply.kind === 'status' ? reply.status : null;
+  if (task.request.kind === 'status') {
+    change.seen[task.to] = reply.kind === 'status' ? reply.status : null;
     return goOn(state, change);
   }
   if (reply.kind === 'error') {
@@ -75,10 +75,10 @@ export function onChangeReply(
     change.asked = {};
     return [];
   }
-  if (errand.request.kind === 'maintenance') change.silenced = errand.request.on ? errand.to : null;
+  if (task.request.kind === 'maintenance') change.silenced = task.request.on ? task.to : null;
   if (change.errands.length > 0) return [];
-  change.done[errand.request.kind] = timesDone(change, errand.request.kind) + 1;
-  change.until = now + PATIENCE;
+  change.done[task.request.kind] = timesDone(change, task.request.kind) + 1;
+  change.until = now + TIMEOUT_MS;
   return lookAnew(state, change, keysOf(change.seen));
 }
 
@@ -93,7 +93,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
     delete change.seen[state.self];
     change.errands = [lookAt(state.self), ...change.errands.filter(({ to }) => to !== state.self)];
   }
-  return [alarm(change), ...change.errands.map((errand) => request(state, change, errand))];
+  return [alarm(change), ...change.errands.map((task) => request(state, change, task))];
 }
 
 function goOn(state: AdministratorState, change: Change): Output[] {
@@ -102,7 +102,7 @@ function goOn(state: AdministratorState, change: Change): Output[] {
     case 'do': {
       change.errands = step.errands;
       change.asked = {};
-      const outputs = change.errands.map((errand) => request(state, change, errand));
+      const outputs = change.errands.map((task) => request(state, change, task));
       return [alarm(change), ...outputs, ...(step.also === undefined ? [] : [aside(state, step.also)])];
     }
     case 'look': {
@@ -140,24 +140,24 @@ function lookAnew(state: AdministratorState, change: Change, nodes: readonly Nod
   change.asked = {};
   change.waited = 0;
   change.errands = [...new Set([state.self, ...nodes])].map(lookAt);
-  return [alarm(change), ...change.errands.map((errand) => request(state, change, errand))];
+  return [alarm(change), ...change.errands.map((task) => request(state, change, task))];
 }
 
-function lookAt(to: NodeId): Errand {
+function lookAt(to: NodeId): AdminTask {
   return { to, request: { kind: 'status' } };
 }
 
-function isLook({ errands }: Change): boolean {
-  return errands.every(({ request }) => request.kind === 'status');
+function isLook({ errands: tasks }: Change): boolean {
+  return tasks.every(({ request }) => request.kind === 'status');
 }
 
-function request(state: AdministratorState, change: Change, { to, request }: Errand): Output {
+function request(state: AdministratorState, change: Change, { to, request }: AdminTask): Output {
   const id = ++state.requests;
   change.asked[String(id)] = to;
   return { kind: 'request', to, id, request };
 }
 
-function aside(state: AdministratorState, { to, request }: Errand): Output {
+function aside(state: AdministratorState, { to, request }: AdminTask): Output {
   return { kind: 'request', to, id: ++state.requests, request };
 }
 
@@ -166,8 +166,8 @@ function alarm({ operation }: Change): Output {
 }
 
 /** The last words of the script when it does not get on. */
-function givenUp({ errands }: Change): Outcome {
-  const [silent] = errands;
+function givenUp({ errands: tasks }: Change): Outcome {
+  const [silent] = tasks;
   if (silent === undefined) return { class: 'fail', error: NOT_IN_SYNC };
   const error = silent.request.kind === 'start' ? SSH_TIMED_OUT(silent.to) : TIMED_OUT;
   return { class: 'fail', error };

@@ -8,7 +8,7 @@ export type Change = {
   /** When the script gives up, by the clock of this node: later with every step that is done. */
   until: number;
   /** Errands without an answer yet: things to do, or else looks. One for each node at most. */
-  errands: readonly Errand[];
+  errands: readonly AdminTask[];
   /** The node that each request went to, by the number of the request. */
   asked: Table<NodeId>;
   /** The status of each node that has answered; null where CouchDB does not run. */
@@ -21,11 +21,11 @@ export type Change = {
   readonly done: Table<number>;
 };
 
-export type Errand = { readonly to: NodeId; readonly request: Request };
+export type AdminTask = { readonly to: NodeId; readonly request: Request };
 
 /** `also`: what nobody waits for. */
 export type Step =
-  | { readonly kind: 'do'; readonly errands: readonly Errand[]; readonly also?: Errand }
+  | { readonly kind: 'do'; readonly errands: readonly AdminTask[]; readonly also?: AdminTask }
   | { readonly kind: 'look'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'end'; readonly outcome: Outcome };
 

@@ -8,7 +8,7 @@ import { CONFLICT, NO_DATABASE, NO_SHARDS, NOBODY_READ, NOBODY_WROTE, READ_TIMED
 import { wakeJobs } from './jobs.ts';
 import { callLost, isConnected } from './liveness.ts';
 import { copiesAt, copyCountOf, keepersOf, mapOf, serves } from './membership.ts';
-import type { Asker, Document, DocumentLeaf, Edit, Reply, Request, StepContext, Work } from './types.ts';
+import type { Requester, Document, DocumentLeaf, Edit, Reply, Request, StepContext, Work } from './types.ts';
 
 /** fabric.ini: request_timeout. */
 const REQUEST_TIMEOUT = 60_000;
@@ -20,12 +20,20 @@ type Open = Extract<Work, { readonly kind: 'open' }>;
  * A write at any node of a cluster (fabric_doc_update.erl): all copies are asked. Enough of them the same: 201. Fewer,
  * but one at least: 202, and the copies settle it later. 409 only if no copy that answered has taken it.
  */
-export function startUpdate(ctx: StepContext, asker: Asker, edit: Edit, w: number | null): void {
+export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, w: number | null): void {
   const { key } = edit;
-  if (!canOpenShards(ctx, asker)) return;
+  if (!canOpenShards(ctx, requester)) return;
   const waiting = reachable(ctx, key);
   const work: Update = {
-    ...{ kind: 'update', id: ++ctx.state.numbers, asker, key, waiting, refused: 0, doubtful: false },
+    ...{
+      kind: 'update',
+      id: ++ctx.state.numbers,
+      asker: requester,
+      key,
+      waiting,
+      refused: 0,
+      doubtful: false,
+    },
     ...{ quorum: w ?? majority(ctx), taken: [] },
   };
   begin(ctx, work);
@@ -41,12 +49,21 @@ export function startUpdate(ctx: StepContext, asker: Asker, edit: Edit, w: numbe
 type Get = Extract<Request, { readonly kind: 'get' }>;
 
 /** A read at any node (fabric_doc_open.erl): all copies are asked, `r` that agree are enough. */
-export function startOpen(ctx: StepContext, asker: Asker, { key, r, branches = false }: Get): void {
+export function startOpen(ctx: StepContext, requester: Requester, { key, r, branches = false }: Get): void {
   const { state } = ctx;
-  if (!canOpenShards(ctx, asker)) return;
+  if (!canOpenShards(ctx, requester)) return;
   const waiting = reachable(ctx, key);
   const quorum = Math.min(r ?? majority(ctx), copyCountOf(state));
-  const work: Open = { kind: 'open', id: ++state.numbers, asker, key, quorum, branches, waiting, found: [] };
+  const work: Open = {
+    kind: 'open',
+    id: ++state.numbers,
+    asker: requester,
+    key,
+    quorum,
+    branches,
+    waiting,
+    found: [],
+  };
   begin(ctx, work);
   for (const node of waiting) if (node !== state.self) send(ctx, node, { kind: 'get', id: work.id, key });
   if (waiting.includes(state.self)) onGot(ctx, state.self, work.id, documentAt(state, key));
@@ -164,7 +181,7 @@ function end(ctx: StepContext, work: Work, answer: Reply): void {
 }
 
 /** Before anything else a request looks at the database's settings, which any shard can tell. */
-function canOpenShards(ctx: StepContext, { node, id }: Asker): boolean {
+function canOpenShards(ctx: StepContext, { node, id }: Requester): boolean {
   const { state } = ctx;
   if (keepersOf(state).some((keeper) => isConnected(state, keeper))) return true;
   const error = mapOf(state) === null ? NO_DATABASE : NO_SHARDS;

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { type Change, type Errand, type Step, timesDone } from './change.ts';
+import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { CONFLICT, MISSING } from './errors.ts';
 import type { Status } from './types.ts';
 
@@ -26,12 +26,12 @@ function join(self: NodeId, change: Change, { knobs, targets }: Status): Step {
   const others = [self, ...targets].filter((other) => other !== node).slice(0, knobs.neighbours);
   const unseen = [node, ...others].filter((other) => lookUp(seen, other) === undefined);
   if (unseen.length > 0) return { kind: 'look', nodes: unseen };
-  const errands = [node, ...others].flatMap((from) => {
+  const tasks = [node, ...others].flatMap((from) => {
     const wanted = from === node ? others : [node];
     const missing = wanted.filter((to) => lookUp(seen, from)?.targets.includes(to) === false);
     return missing.length === 0 ? [] : [edit(from, missing, [])];
   });
-  if (errands.length > 0) return { kind: 'do', errands };
+  if (tasks.length > 0) return { kind: 'do', errands: tasks };
   return timesDone(change, 'edit-targets') > 0 ? succeed(201) : fail(CONFLICT);
 }
 
@@ -50,9 +50,10 @@ function leave(change: Change, { nodes }: Status): Step {
   }
   const unseen = nodes.filter((other) => lookUp(seen, other) === undefined);
   if (unseen.length > 0 && change.waited < WAITED_MAX) return { kind: 'look', nodes: unseen };
-  const errands = keysOf(seen).flatMap((other) => withoutTarget(other, node, lookUp(seen, other), found));
-  const stop: Errand = { to: node, request: { kind: 'stop', force: isHasty } };
-  if (errands.length > 0) return isHasty ? { kind: 'do', errands, also: stop } : { kind: 'do', errands };
+  const tasks = keysOf(seen).flatMap((other) => withoutTarget(other, node, lookUp(seen, other), found));
+  const stop: AdminTask = { to: node, request: { kind: 'stop', force: isHasty } };
+  if (tasks.length > 0)
+    return isHasty ? { kind: 'do', errands: tasks, also: stop } : { kind: 'do', errands: tasks };
   if (!isHasty) return { kind: 'do', errands: [stop] };
   return timesDone(change, 'edit-targets') > 0 ? succeed(200) : fail(MISSING);
 }
@@ -63,13 +64,13 @@ function withoutTarget(
   node: NodeId,
   status: Status | null | undefined,
   leaving: Status | undefined,
-): Errand[] {
+): AdminTask[] {
   if (!status?.targets.includes(node)) return [];
   const next = leaving?.targets.find((target) => target !== other && !status.targets.includes(target));
   return [edit(other, next === undefined ? [] : [next], [node])];
 }
 
-function edit(to: NodeId, add: readonly NodeId[], remove: readonly NodeId[]): Errand {
+function edit(to: NodeId, add: readonly NodeId[], remove: readonly NodeId[]): AdminTask {
   return { to, request: { kind: 'edit-targets', add, remove } };
 }
 

@@ -28,7 +28,7 @@ import { isRunning } from './membership.ts';
 import { pauseBeforeAll } from './pauses.ts';
 import { onListenerLost, onSystemTimer, tellNext, tellNextSoon } from './system-databases.ts';
 import type {
-  Asker,
+  Requester,
   CouchKnobs,
   CouchShape,
   CouchState,
@@ -120,25 +120,29 @@ function start(ctx: StepContext): void {
   tellNext(ctx);
 }
 
-function onRequest(ctx: StepContext, asker: Asker, request: Request): void {
+function onRequest(ctx: StepContext, requester: Requester, request: Request): void {
   const { state } = ctx;
   const isCluster = state.knobs.mode === 'cluster';
   const isData = request.kind === 'get' || request.kind === 'put' || request.kind === 'replicate';
-  if (!isData) return onAdminRequest(ctx, asker, request);
+  if (!isData) return onAdminRequest(ctx, requester, request);
   if (!isRunning(state)) {
-    return reply(ctx, asker.node, asker.id, { kind: 'error', class: 'fail', error: REFUSED });
+    return reply(ctx, requester.node, requester.id, { kind: 'error', class: 'fail', error: REFUSED });
   }
   switch (request.kind) {
     case 'get':
-      if (isCluster) startOpen(ctx, asker, request);
-      else reply(ctx, asker.node, asker.id, { kind: 'document', revisions: documentAt(state, request.key) });
+      if (isCluster) startOpen(ctx, requester, request);
+      else
+        reply(ctx, requester.node, requester.id, {
+          kind: 'document',
+          revisions: documentAt(state, request.key),
+        });
       return;
     case 'put':
-      if (isCluster) startUpdate(ctx, asker, request.edit, request.w);
-      else putHere(ctx, asker, request.edit);
+      if (isCluster) startUpdate(ctx, requester, request.edit, request.w);
+      else putHere(ctx, requester, request.edit);
       return;
     case 'replicate':
-      replicate(ctx, asker);
+      replicate(ctx, requester);
       return;
     default:
       unreachable(request);
@@ -146,27 +150,27 @@ function onRequest(ctx: StepContext, asker: Asker, request: Request): void {
 }
 
 /** A server of its own knows what it knows: only its own newer revisions are a conflict. */
-function putHere(ctx: StepContext, asker: Asker, edit: Edit): void {
+function putHere(ctx: StepContext, requester: Requester, edit: Edit): void {
   const leaf = update(ctx, edit);
   if (leaf === null) {
-    reply(ctx, asker.node, asker.id, { kind: 'error', class: 'fail', error: CONFLICT });
+    reply(ctx, requester.node, requester.id, { kind: 'error', class: 'fail', error: CONFLICT });
     return;
   }
-  reply(ctx, asker.node, asker.id, { kind: 'stored', status: leaf.deleted ? 200 : 201, leaf });
+  reply(ctx, requester.node, requester.id, { kind: 'stored', status: leaf.deleted ? 200 : 201, leaf });
   wakeJobs(ctx);
 }
 
 /** `_replicate` to everybody that this peer replicates to; in a cluster `_sync_shards`, which does not wait. */
-function replicate(ctx: StepContext, asker: Asker): void {
+function replicate(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
   const waiting = keysOf(state.jobs);
   if (state.knobs.mode === 'cluster') {
-    reply(ctx, asker.node, asker.id, { kind: 'replicated', status: 202 });
+    reply(ctx, requester.node, requester.id, { kind: 'replicated', status: 202 });
     runJobs(ctx, waiting);
     return;
   }
   const id = ++state.numbers;
-  state.work[String(id)] = { kind: 'replicate', id, asker, key: '', waiting };
+  state.work[String(id)] = { kind: 'replicate', id, asker: requester, key: '', waiting };
   setTimer(ctx, `wait-${id}`, pauseBeforeAll(ctx.random, waiting.length));
 }
 

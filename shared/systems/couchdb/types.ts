@@ -120,12 +120,12 @@ export type Job = {
   map?: string;
 };
 
-export type Asker = { readonly node: NodeId; readonly id: number };
+export type Requester = { readonly node: NodeId; readonly id: number };
 
 /** Work that a coordinator has under way. */
 export type Work = {
   readonly id: number;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   /** Copies that have not answered. */
   waiting: readonly NodeId[];

@@ -5,7 +5,7 @@ import { placesOf } from './places.ts';
 import { startPut } from './put.ts';
 import { send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, NO_ANSWER, tell, type StepContext } from './step-context.ts';
-import type { Asker, ForwardWork, PutRequest, Reply } from './types.ts';
+import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
  * Finds the coordinator of a write: one of the first N healthy nodes of its key, this one if it is among them
@@ -13,15 +13,15 @@ import type { Asker, ForwardWork, PutRequest, Reply } from './types.ts';
  * one is asked. The silent one may have carried it out all the same, its answer lost on the way: then the value
  * exists in two versions, and until somebody merges them one can outlive the other's successor.
  */
-export function routePut(ctx: StepContext, asker: Asker & { kind: 'driver' }, put: PutRequest): void {
+export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const places = placesOf(ctx.state, put.key);
   const coordinator = places[0]?.node;
   if (coordinator === undefined || places.some(({ node }) => node === ctx.state.self)) {
-    startPut(ctx, asker, put);
+    startPut(ctx, requester, put);
     return;
   }
   const id = nextId(ctx.state);
-  const work: ForwardWork = { kind: 'forward', id, asker, put, asked: [], taken: false };
+  const work: ForwardWork = { kind: 'forward', id, asker: requester, put, asked: [], taken: false };
   ctx.state.work[id] = work;
   forward(ctx, work, coordinator);
 }

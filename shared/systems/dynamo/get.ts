@@ -7,25 +7,25 @@ import { answers, isWaiting, ownersOf, placesOf, refill } from './places.ts';
 import { held, keep, resolve } from './storage.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Asker, Copies, GetWork, Place } from './types.ts';
+import type { Requester, Copies, GetWork, Place } from './types.ts';
 
 /**
  * Coordinates a read (DeCandia et al. 2007 §4.5): asks the N places of the key, answers at R with every version
  * that none of the others supersedes, then waits a little for the rest and repairs who was behind (§5). Any
  * node coordinates reads: only writes need one of the first N, for the version that it makes (§6.4).
  */
-export function startGet(ctx: StepContext, asker: Asker, key: string): void {
+export function startGet(ctx: StepContext, requester: Requester, key: string): void {
   const { state } = ctx;
   const places = placesOf(state, key);
   if (places.length < state.knobs.r) {
     const error = `quorum not reached: R=${state.knobs.r}, healthy=${places.length}`;
-    tell(ctx, asker, { kind: 'refused', class: 'fail', error });
+    tell(ctx, requester, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: GetWork = {
     kind: 'get',
     id: nextId(state),
-    asker,
+    asker: requester,
     key,
     places,
     found: {},

@@ -8,26 +8,26 @@ import { copiesMade, isWaiting, placesOf, refill } from './places.ts';
 import { dropHint, keep } from './storage.ts';
 import { save, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Asker, Copy, Place, PutRequest, PutWork } from './types.ts';
+import type { Requester, Copy, Place, PutRequest, PutWork } from './types.ts';
 
 /**
  * Coordinates a write (DeCandia et al. 2007 §4.5): makes the version, has it kept in the N places of its key,
  * and reports success once W of them have it. Nothing is ever taken back: a write that misses W stays wherever
  * it has arrived and may turn up later.
  */
-export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void {
+export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
   const places = placesOf(state, put.key);
   if (places.length < state.knobs.w) {
     // Refused before anything is kept or sent: certainly not done.
     const error = `quorum not reached: W=${state.knobs.w}, healthy=${places.length}`;
-    tell(ctx, asker, { kind: 'refused', class: 'fail', error });
+    tell(ctx, requester, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: PutWork = {
     kind: 'put',
     id: nextId(state),
-    asker,
+    asker: requester,
     key: put.key,
     version: createVersion(ctx, put),
     places,

@@ -101,11 +101,11 @@ function hear(ctx: StepContext, from: NodeId, message: Message): void {
 }
 
 function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
-  const asker = { kind: 'driver', node, id, doubtful: false } as const;
-  if (!isMember(ctx.state)) tell(ctx, asker, { kind: 'refused', class: 'fail', error: REFUSED });
-  else if (request.kind === 'change') tell(ctx, asker, changeMembers(ctx, request.node, request.joins));
-  else if (request.kind === 'get') startGet(ctx, asker, request.key);
-  else routePut(ctx, asker, request);
+  const requester = { kind: 'driver', node, id, doubtful: false } as const;
+  if (!isMember(ctx.state)) tell(ctx, requester, { kind: 'refused', class: 'fail', error: REFUSED });
+  else if (request.kind === 'change') tell(ctx, requester, changeMembers(ctx, request.node, request.joins));
+  else if (request.kind === 'get') startGet(ctx, requester, request.key);
+  else routePut(ctx, requester, request);
 }
 
 function onTimer(ctx: StepContext, timer: Timer): void {

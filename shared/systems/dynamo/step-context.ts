@@ -1,5 +1,5 @@
 import { reply, send, type StepContextOf } from '../common/step-context.ts';
-import type { Asker, QuorumShape, QuorumState, Reply, Work } from './types.ts';
+import type { Requester, QuorumShape, QuorumState, Reply, Work } from './types.ts';
 
 /** One step of a replica of Dynamo. */
 export type StepContext = StepContextOf<QuorumShape>;
@@ -22,12 +22,12 @@ export const REFUSED = 'connection refused';
 export const NO_ANSWER = 'no answer from the coordinator';
 
 /** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
-export function tell(ctx: StepContext, asker: Asker, answer: Reply): void {
-  if (asker.kind === 'node') {
-    send(ctx, asker.node, { kind: 'outcome', id: asker.id, reply: answer });
+export function tell(ctx: StepContext, requester: Requester, answer: Reply): void {
+  if (requester.kind === 'node') {
+    send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });
     return;
   }
-  const isDoubtful = asker.doubtful && answer.kind === 'refused' && answer.class === 'fail';
+  const isDoubtful = requester.doubtful && answer.kind === 'refused' && answer.class === 'fail';
   const doubted: Reply = isDoubtful ? { kind: 'refused', class: 'info', error: NO_ANSWER } : answer;
-  reply(ctx, asker.node, asker.id, doubted);
+  reply(ctx, requester.node, requester.id, doubted);
 }

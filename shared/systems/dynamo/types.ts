@@ -82,7 +82,7 @@ export type Durable = {
 };
 
 /** The one that the outcome of a piece of work goes to. */
-export type Asker =
+export type Requester =
   /** `doubtful`: another coordinator may have carried the write out already, so nothing is certainly undone. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
@@ -98,7 +98,7 @@ export type Work = PutWork | GetWork | ForwardWork;
 export type PutWork = {
   readonly kind: 'put';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly version: Copy;
   readonly places: Place[];
@@ -109,7 +109,7 @@ export type PutWork = {
 export type GetWork = {
   readonly kind: 'get';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly places: Place[];
   /** The copies that each node that answered holds. */
@@ -120,7 +120,7 @@ export type GetWork = {
 export type ForwardWork = {
   readonly kind: 'forward';
   readonly id: string;
-  readonly asker: Asker & { readonly kind: 'driver' };
+  readonly asker: Requester & { readonly kind: 'driver' };
   readonly put: PutRequest;
   /** Everybody asked to coordinate so far; the last one is being waited for. */
   readonly asked: NodeId[];

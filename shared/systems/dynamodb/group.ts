@@ -45,7 +45,7 @@ export function faithfulTicks({ knobs }: DynamoDbState): number {
 }
 
 /** So that replicas do not ask to lead at the same time. */
-export function drawPatience(ctx: StepContext, group: Group): void {
+export function drawTimeout(ctx: StepContext, group: Group): void {
   const own = draw(ctx.random, group.members.indexOf(ctx.state.self));
   group.patience = faithfulTicks(ctx.state) + below(own, faithfulTicks(ctx.state));
   group.silent = 0;
@@ -80,7 +80,7 @@ export function stepDown(ctx: StepContext, group: Group, reason: string): void {
   group.confirmed = 0;
   clear(group.missing);
   clear(group.unshipped);
-  drawPatience(ctx, group);
+  drawTimeout(ctx, group);
 }
 
 /** Up to which sequence of its ballot everything is on a majority. */

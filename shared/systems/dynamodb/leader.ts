@@ -2,7 +2,7 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save, send } from '../common/step-context.ts';
 import { adopt, diskOf, isLater, keep, learn, majorityOf, stepDown, tellOthers, throughOf } from './group.ts';
-import type { Asker, Group, Item, Message, StepContext } from './types.ts';
+import type { Requester, Group, Item, Message, StepContext } from './types.ts';
 
 /** A round of heartbeats. One that a majority answers keeps the lease for some ticks from when it was sent. */
 export function heartbeat(ctx: StepContext, group: Group): void {
@@ -80,14 +80,20 @@ export function onLeader(ctx: StepContext, from: NodeId, group: Group, message: 
 }
 
 /** Gives an item the next number, keeps it here and sends it to the others. */
-export function propose(ctx: StepContext, group: Group, key: string, item: Item, asker: Asker | null): void {
+export function propose(
+  ctx: StepContext,
+  group: Group,
+  key: string,
+  item: Item,
+  requester: Requester | null,
+): void {
   const { state } = ctx;
   const { ballot, items } = diskOf(state, group);
   const sequence = ++group.sequence;
   const accepted = { ...item, ballot, sequence };
   items[key] = { accepted, committed: lookUp(items, key)?.committed ?? null };
   save(ctx);
-  group.pending = [...group.pending, { sequence, key, item: accepted, acks: [state.self], asker }];
+  group.pending = [...group.pending, { sequence, key, item: accepted, acks: [state.self], asker: requester }];
   for (const member of group.members) {
     if (member !== state.self) (group.missing[member] ??= {})[key] = sequence;
   }

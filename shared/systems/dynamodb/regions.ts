@@ -58,15 +58,15 @@ export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: s
   if (!hasLease(ctx, group)) return;
   const { self } = ctx.state;
   const before = lookUp(diskOf(ctx.state, group).items, key)?.accepted;
-  const asker = { kind: 'region', node: from, at: item.at, region: item.region } as const;
+  const requester = { kind: 'region', node: from, at: item.at, region: item.region } as const;
   if (winsOver(item, before)) {
-    propose(ctx, group, key, item, asker);
+    propose(ctx, group, key, item, requester);
     return;
   }
   if (before !== undefined && before.region !== item.region) {
     mark(ctx, 'conflict', `${self} drops ${key} of Region ${item.region + 1}: what it has is later`);
   }
-  confirmReplica(ctx, group, key, asker);
+  confirmReplica(ctx, group, key, requester);
 }
 
 /** Tells the other Region that its write, or a later one, is on a majority here. */

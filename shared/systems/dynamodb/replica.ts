@@ -7,7 +7,7 @@ import { save, setTimer, take, type Handlers } from '../common/step-context.ts';
 import { streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { onGoAhead, onMayI, onPrepare, onPromise, tickFollower } from './election.ts';
-import { adopt, createGroup, drawPatience, groupAt } from './group.ts';
+import { adopt, createGroup, drawTimeout, groupAt } from './group.ts';
 import { heartbeat, onAccepted, onHeartbeatOk, onLeader, tickLeader } from './leader.ts';
 import { groupsOf } from './placement.ts';
 import { onReplicate, onReplicated, shipAgain } from './regions.ts';
@@ -110,7 +110,7 @@ function onStart(ctx: StepContext): void {
   for (const id of groups) {
     const group = lookUp(state.groups, id);
     if (group === undefined) continue;
-    drawPatience(ctx, group);
+    drawTimeout(ctx, group);
     state.durable.groups[id] ??= { ballot: 0, items: {} };
     if (group.role === 'leader') heartbeat(ctx, group);
   }

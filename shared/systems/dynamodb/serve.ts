@@ -35,15 +35,15 @@ export function onAsk(ctx: StepContext, from: NodeId, { id, group: name, region,
 
 /** A proposal is on a majority: whoever asked is told, and other Regions hear of it. */
 export function onCommitted(ctx: StepContext, { group, pending }: Committed): void {
-  const { asker, item, key } = pending;
-  if (asker === null) return;
-  if (asker.kind === 'region') {
-    confirmReplica(ctx, group, key, asker);
+  const { asker: requester, item, key } = pending;
+  if (requester === null) return;
+  if (requester.kind === 'region') {
+    confirmReplica(ctx, group, key, requester);
     return;
   }
   mark(ctx, 'commit', `${ctx.state.self}: ${key} is on a majority of ${group.id}`);
   const reply = { kind: 'done', value: valueOf(item) } as const;
-  post(ctx, asker.node, { kind: 'answer', group: group.id, id: asker.id, reply });
+  post(ctx, requester.node, { kind: 'answer', group: group.id, id: requester.id, reply });
   ship(ctx, group, key, item);
 }
 
@@ -59,7 +59,8 @@ function update(
   const { key, condition } = request;
   // In a table that is one for all Regions: two of them write the same item at once.
   const isContended = group.pending.some(
-    ({ key: busy, asker }) => busy === key && asker?.kind === 'router' && asker.region !== region,
+    ({ key: busy, asker: requester }) =>
+      busy === key && requester?.kind === 'router' && requester.region !== region,
   );
   if (isContended) return { kind: 'write-conflict' };
   const before = lookUp(diskOf(ctx.state, group).items, key)?.accepted;

@@ -107,11 +107,11 @@ export type Pending = {
   readonly key: string;
   readonly item: Item;
   readonly acks: readonly NodeId[];
-  readonly asker: Asker | null;
+  readonly asker: Requester | null;
 };
 
 /** The one that waits for a proposal: a router, or the leader of the same partition in another Region. */
-export type Asker =
+export type Requester =
   | { readonly kind: 'router'; readonly node: NodeId; readonly id: number; readonly region: number }
   | { readonly kind: 'region'; readonly node: NodeId; readonly at: number; readonly region: number };
 

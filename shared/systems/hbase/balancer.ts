@@ -48,25 +48,25 @@ export function onBalancerTimer(ctx: StepContext): void {
 }
 
 /** The region mover asks that a node's region server gives all its regions away. */
-export function onUnload(ctx: StepContext, asker: NodeId, id: number, node: NodeId): void {
+export function onUnload(ctx: StepContext, requester: NodeId, id: number, node: NodeId): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers === null) {
-    reply(ctx, asker, id, { kind: 'exception', error: 'PleaseHoldException' });
+    reply(ctx, requester, id, { kind: 'exception', error: 'PleaseHoldException' });
     return;
   }
   const server = master.servers.filter((name) => nodeOf(name) === node).at(-1);
   if (server === undefined) {
-    reply(ctx, asker, id, { kind: 'refused', why: 'unknown' });
+    reply(ctx, requester, id, { kind: 'refused', why: 'unknown' });
     return;
   }
   if (isAlone(master, server)) {
-    reply(ctx, asker, id, { kind: 'refused', why: 'alone' });
+    reply(ctx, requester, id, { kind: 'refused', why: 'alone' });
     return;
   }
   const others = (master.unloads ?? []).filter(
-    (unload) => unload.server !== server || unload.asker !== asker,
+    (unload) => unload.server !== server || unload.asker !== requester,
   );
-  master.unloads = [...others, { server, asker, id }];
+  master.unloads = [...others, { server, asker: requester, id }];
   goOn(ctx, master);
 }
 
@@ -119,17 +119,17 @@ export function tellMoved(ctx: StepContext, region: string, from: string): void 
 
 /** One region after the other (graceful_stop.sh: maxthreads=1). */
 function unloadOne(ctx: StepContext, master: Master, unload: Unload): void {
-  const { server, asker, id } = unload;
+  const { server, asker: requester, id } = unload;
   const isMoving = keysOf(master.moves ?? {}).some((region) => master.moves?.[region]?.from === server);
   if (isMoving) return;
   const [region] = regionsOf(master, server);
   const isOpening = keysOf(master.openings).some((name) => master.openings[name]?.target === server);
   if (master.servers?.includes(server) !== true || (region === undefined && !isOpening)) {
     endUnload(master, unload);
-    reply(ctx, asker, id, { kind: 'done' });
+    reply(ctx, requester, id, { kind: 'done' });
   } else if (isAlone(master, server)) {
     endUnload(master, unload);
-    reply(ctx, asker, id, { kind: 'refused', why: 'alone' });
+    reply(ctx, requester, id, { kind: 'refused', why: 'alone' });
   } else if (region !== undefined && lookUp(master.openings, region) === undefined) {
     move(ctx, master, region, server, leastLoaded(ctx, master, master.servers));
   }

@@ -91,8 +91,8 @@ function call(step: Step, open: OpenOperation, server: string): void {
 }
 
 /** The tool goes to the machine whose region server it starts or stops. */
-function goTo(step: Step, open: OpenOperation, errand: 'start' | 'stop'): void {
-  const kind = errand === 'start' ? 'start-server' : 'stop-server';
+function goTo(step: Step, open: OpenOperation, task: 'start' | 'stop'): void {
+  const kind = task === 'start' ? 'start-server' : 'stop-server';
   request(step, open, open.operation.key, { kind }, SSH_TIMEOUT);
 }
 

@@ -116,7 +116,7 @@ function onReply(
     return;
   }
   if (reply.kind === 'done') {
-    onErrandDone(step, open);
+    onAdminTaskDone(step, open);
     return;
   }
   if (reply.kind === 'refused') {
@@ -147,7 +147,7 @@ function onReply(
 }
 
 /** graceful_stop.sh: what is unloaded is stopped. */
-function onErrandDone(step: Step, open: OpenOperation): void {
+function onAdminTaskDone(step: Step, open: OpenOperation): void {
   if (open.errand !== 'unload') {
     finish(step, open, { class: 'ok', result: {} });
     return;

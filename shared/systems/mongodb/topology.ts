@@ -33,7 +33,7 @@ export function check(state: MongoDriverState, node: NodeId, now: number): Drive
   server.request = ++state.requests;
   server.silence = 0;
   server.askedAt = now;
-  return ask(node, server, patience(server) + pauseOf(server));
+  return ask(node, server, timeoutOf(server) + pauseOf(server));
 }
 
 /** A monitor's time: for the next check, to ask again, or to give the member up. True: it is given up. */
@@ -152,7 +152,7 @@ function pauseOf({ silence, version }: Server): number {
 }
 
 /** How long a member may let a `hello` wait. */
-function patience({ version }: Server): number {
+function timeoutOf({ version }: Server): number {
   return version === null ? 0 : FREQUENCY_MS;
 }
 

@@ -32,9 +32,9 @@ export function considerFailover(ctx: StepContext): void {
   const { state, now } = ctx;
   const master = failedMaster(state);
   if (master === null || !isFresh(state, now)) return;
-  const patience = Math.max(VOTE_TIME_MIN, VOTE_TIMEOUTS * state.knobs.nodeTimeout);
+  const timeoutMs = Math.max(VOTE_TIME_MIN, VOTE_TIMEOUTS * state.knobs.nodeTimeout);
   const { election } = state;
-  if (election === null || now - election.startAt > 2 * patience) {
+  if (election === null || now - election.startAt > 2 * timeoutMs) {
     schedule(ctx, master);
     return;
   }
@@ -45,7 +45,7 @@ export function considerFailover(ctx: StepContext): void {
       election.rank = rank;
     }
   }
-  if (now < election.startAt || now - election.startAt > patience) return;
+  if (now < election.startAt || now - election.startAt > timeoutMs) return;
   if (election.epoch === null) stand(ctx, election);
   else if (keysOf(election.votes).length >= quorumOf(state)) replaceMaster(ctx, master);
 }

@@ -13,7 +13,7 @@ const CONNECT_TIMEOUT = 127_000;
 const ANSWER_TIMEOUT = 924_600;
 
 /** For how long a node's answer is waited for. Milliseconds. */
-export function patienceOf({ stage }: ToolState): number {
+export function timeoutOf({ stage }: ToolState): number {
   return stage === 'look' ? CONNECT_TIMEOUT : ANSWER_TIMEOUT;
 }
 
@@ -34,7 +34,7 @@ export function askAgain(tool: ToolState, env: StepEnvironment): JedisOutput[] {
 function send(tool: ToolState, { now }: StepEnvironment): JedisOutput[] {
   const [call] = tool.calls;
   assert(call !== undefined, 'a tool without anything to do is still at work');
-  const left = tool.since + patienceOf(tool) - now;
+  const left = tool.since + timeoutOf(tool) - now;
   const after = Math.max(1, Math.min(tool.resendAfter, left));
   return [
     { kind: 'set-timer', timer: `tool-${tool.operation.id}`, after },

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
-import { ask, askAgain, finish, patienceOf, toolAsking } from './redis-cli-calls.ts';
+import { ask, askAgain, finish, timeoutOf, toolAsking } from './redis-cli-calls.ts';
 import type { ToolState } from './redis-cli-types.ts';
 import { brokenRanges, mastersIn } from './redis-cli-check.ts';
 import type { Call } from './redis-cli-moves.ts';
@@ -91,7 +91,7 @@ export function onToolReply(
 export function onToolTimer(state: JedisDriverState, timer: string, env: StepEnvironment): JedisOutput[] {
   const tool = lookUp(state.tools ?? {}, timer.slice('tool-'.length));
   if (tool === undefined) return [];
-  if (env.now - tool.since >= patienceOf(tool)) {
+  if (env.now - tool.since >= timeoutOf(tool)) {
     const error = tool.stage === 'look' ? TOOL_ERRORS.timedOut(tool.calls[0]?.to ?? '') : TOOL_ERRORS.silent;
     return giveUp(state, tool, error, env);
   }

@@ -18,19 +18,19 @@ import {
 } from './ring-state.ts';
 import { tell, type StepContext } from './step-context.ts';
 import type { AdminRequest, Call, ClaimantCall, Staged } from './admin-types.ts';
-import type { Asker, CallWork, Message, Reply } from './types.ts';
+import type { Requester, CallWork, Message, Reply } from './types.ts';
 
 /** The commands that an administrator runs at this node: `riak admin cluster` or `riak admin down`. */
-export function onAdminRequest(ctx: StepContext, asker: Asker, request: AdminRequest): void {
+export function onAdminRequest(ctx: StepContext, requester: Requester, request: AdminRequest): void {
   const { state } = ctx;
   const ring = ringOf(state);
-  if (request.kind === 'join') startJoin(ctx, asker, request.to);
-  else if (ring === null) tell(ctx, asker, certain(ADMIN_ERRORS.notRunning));
-  else if (request.kind === 'ping') ping(ctx, asker, request.node);
-  else if (request.kind === 'down') tell(ctx, asker, markAsDown(ctx, ring, request.node));
-  else if (ring.claimant === state.self) tell(ctx, asker, claim(ctx, ring, request.call));
-  else if (!isUp(state, ring.claimant)) tell(ctx, asker, lost(ctx, ring.claimant, request.call));
-  else callNode(ctx, asker, ring.claimant, request.call);
+  if (request.kind === 'join') startJoin(ctx, requester, request.to);
+  else if (ring === null) tell(ctx, requester, certain(ADMIN_ERRORS.notRunning));
+  else if (request.kind === 'ping') ping(ctx, requester, request.node);
+  else if (request.kind === 'down') tell(ctx, requester, markAsDown(ctx, ring, request.node));
+  else if (ring.claimant === state.self) tell(ctx, requester, claim(ctx, ring, request.call));
+  else if (!isUp(state, ring.claimant)) tell(ctx, requester, lost(ctx, ring.claimant, request.call));
+  else callNode(ctx, requester, ring.claimant, request.call);
 }
 
 export function onCall(ctx: StepContext, from: NodeId, id: string, call: Call): void {
@@ -54,13 +54,13 @@ export function onCalled(
  * Riak is started at a spare machine, and joins the cluster of another node. It stays `joining` until a plan is
  * committed; to ask again goes on from there.
  */
-function startJoin(ctx: StepContext, asker: Asker, to: NodeId): void {
+function startJoin(ctx: StepContext, requester: Requester, to: NodeId): void {
   const { state } = ctx;
   const ring = ringOf(state);
-  if (to === state.self) tell(ctx, asker, certain(ADMIN_ERRORS.selfJoin));
-  else if (ring === null) callNode(ctx, asker, to, { kind: 'ring' });
-  else if (statusOf(ring, state.self) === 'joining') tell(ctx, asker, { kind: 'done' });
-  else tell(ctx, asker, certain(ADMIN_ERRORS.alreadyMember));
+  if (to === state.self) tell(ctx, requester, certain(ADMIN_ERRORS.selfJoin));
+  else if (ring === null) callNode(ctx, requester, to, { kind: 'ring' });
+  else if (statusOf(ring, state.self) === 'joining') tell(ctx, requester, { kind: 'done' });
+  else tell(ctx, requester, certain(ADMIN_ERRORS.alreadyMember));
 }
 
 /** The new node adds itself to the other's ring, and gossip tells everybody (riak_core.erl, `standard_join`). */
@@ -73,11 +73,11 @@ function join(ctx: StepContext, ring: Ring): Reply {
 }
 
 /** `net_adm:ping`: a node that this one has not given up yet is waited for. */
-function ping(ctx: StepContext, asker: Asker, node: NodeId): void {
+function ping(ctx: StepContext, requester: Requester, node: NodeId): void {
   const { self, nodes } = ctx.state;
-  if (node === self) tell(ctx, asker, { kind: 'done' });
-  else if (nodes.includes(node)) callNode(ctx, asker, node, { kind: 'ping' });
-  else tell(ctx, asker, unreachable(node));
+  if (node === self) tell(ctx, requester, { kind: 'done' });
+  else if (nodes.includes(node)) callNode(ctx, requester, node, { kind: 'ping' });
+  else tell(ctx, requester, unreachable(node));
 }
 
 /** Nothing waits any more for a member that is marked as down (riak_core.erl, `down`). It keeps its partitions. */

@@ -1,7 +1,14 @@
 import { lookUp, type Table } from '../../base/table.ts';
 import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import { type Errand, ERRAND_PAUSE, errandAt, errandOf, isHopeless, silenceOf } from '../common/errand.ts';
+import {
+  type AdminTask,
+  ADMIN_POLL_MS,
+  adminTaskAt,
+  adminTaskOf,
+  isHopeless,
+  silenceOf,
+} from '../common/admin-task.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import type { Reply, Request } from './types.ts';
 
@@ -18,7 +25,7 @@ interface AdministratorShape extends DriverShape {
 }
 
 /** A change of the members on its way: staged at a node, then planned and committed from here. */
-type Change = Errand & {
+type Change = AdminTask & {
   readonly stage: 'stage' | 'plan' | 'commit';
   /** How long the administrator tries, by the clock of this node. */
   readonly until: number;
@@ -29,7 +36,7 @@ type Change = Errand & {
 type Output = DriverOutput<AdministratorShape>;
 
 /** For how long an administrator asks again for a plan while the ring has not converged. Milliseconds. */
-const PATIENCE = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /**
  * An administrator at this node, who does in one go what Riak's documentation says is to be done step by step:
@@ -48,7 +55,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
     heardAt: now,
     isHeard: false,
     stage: 'stage',
-    until: now + PATIENCE,
+    until: now + TIMEOUT_MS,
     refusal: null,
   });
 }
@@ -60,14 +67,14 @@ export function onChangeReply(
   reply: Reply,
   now: number,
 ): Output[] | undefined {
-  const change = errandOf(state.errands, request);
+  const change = adminTaskOf(state.errands, request);
   if (change === undefined) return undefined;
   const next = { ...change, to: state.self, heardAt: now, isHeard: true, refusal: null };
   if (commandOf(change.operation) === 'down') return onDownReply(state, next, reply);
   switch (change.stage) {
     case 'stage':
       if (reply.kind === 'refused') return end(state, change, refusalOf(change, reply, now));
-      return ask(state, { ...next, stage: 'plan', until: now + PATIENCE, request: ++state.requests });
+      return ask(state, { ...next, stage: 'plan', until: now + TIMEOUT_MS, request: ++state.requests });
     case 'plan':
       if (reply.kind !== 'planned') return retry(state, change, reply);
       return isIn(change.operation, reply.changes)
@@ -95,7 +102,7 @@ function onDownReply(state: AdministratorState, change: Change, reply: Reply): O
 }
 
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
-  const change = errandAt(state.errands, timer);
+  const change = adminTaskAt(state.errands, timer);
   if (change === undefined) return [];
   if (change.refusal !== null) {
     if (now >= change.until) return end(state, change, { class: 'info', error: change.refusal });
@@ -111,7 +118,7 @@ function refusalOf(
   { class: kind, error }: Reply & { kind: 'refused' },
   now: number,
 ): Outcome {
-  const mayHaveJoined = change.operation.kind === 'join' && now - change.heardAt > ERRAND_PAUSE;
+  const mayHaveJoined = change.operation.kind === 'join' && now - change.heardAt > ADMIN_POLL_MS;
   return { class: mayHaveJoined ? 'info' : kind, error };
 }
 
@@ -131,13 +138,13 @@ function retry(state: AdministratorState, change: Change, reply: Reply): Output[
   ].some((text) => text === reply.error);
   if (!isPassing) return end(state, change, { class: 'info', error: reply.error });
   note(state, { ...change, refusal: reply.error });
-  return [{ kind: 'set-timer', timer: timerOf(change), after: ERRAND_PAUSE }];
+  return [{ kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS }];
 }
 
 function ask(state: AdministratorState, change: Change): Output[] {
   note(state, change);
   return [
-    { kind: 'set-timer', timer: timerOf(change), after: ERRAND_PAUSE },
+    { kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS },
     { kind: 'request', to: change.to, id: change.request, request: requestOf(state, change) },
   ];
 }

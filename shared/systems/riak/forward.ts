@@ -8,23 +8,23 @@ import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { startPut } from './put.ts';
 import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Asker, ForwardWork, PutRequest, Reply } from './types.ts';
+import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
  * Finds the coordinator of a write (riak_kv_put_fsm.erl): this node if it has a vnode of the key, else any node
  * of the preference list, drawn by chance. One that does not take the write within three seconds may have done
  * it all the same; another is asked.
  */
-export function routePut(ctx: StepContext, asker: Asker & { kind: 'driver' }, put: PutRequest): void {
+export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const candidates = coordinators(ctx, put.key, []);
   if (candidates.length === 0 || candidates.includes(ctx.state.self)) {
-    startPut(ctx, asker, put);
+    startPut(ctx, requester, put);
     return;
   }
   const work: ForwardWork = {
     kind: 'forward',
     id: nextId(ctx.state),
-    asker,
+    asker: requester,
     put,
     asked: [],
     taken: false,

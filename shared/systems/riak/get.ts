@@ -7,7 +7,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Asker, Asked, GetRequest, GetWork, Needs, Reply } from './types.ts';
+import type { Requester, Asked, GetRequest, GetWork, Needs, Reply } from './types.ts';
 import { absorb, heldAt } from './vnode.ts';
 
 /**
@@ -15,18 +15,18 @@ import { absorb, heldAt } from './vnode.ts';
  * and repairs who was behind once all have answered or time is up. A vnode that has nothing counts as an answer
  * (`notfound_ok`).
  */
-export function startGet(ctx: StepContext, asker: Asker, { key, wanted }: GetRequest): void {
+export function startGet(ctx: StepContext, requester: Requester, { key, wanted }: GetRequest): void {
   const { state } = ctx;
   const list = preferenceList(key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
   const places = list.map((place): Asked => ({ ...place, answered: false }));
   const needs = readNeeds(wanted, state.knobs.n);
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   if (needs === null || refusal !== null) {
-    tell(ctx, asker, refusal ?? REQUEST_TIMED_OUT);
+    tell(ctx, requester, refusal ?? REQUEST_TIMED_OUT);
     return;
   }
   const id = nextId(state);
-  const work: GetWork = { kind: 'get', id, asker, key, places, needs, found: {}, told: false };
+  const work: GetWork = { kind: 'get', id, asker: requester, key, places, needs, found: {}, told: false };
   begin(ctx, work);
   for (const place of places) {
     if (place.node === state.self) note(work, place, heldAt(state, place.partition, key)?.entry ?? null);

@@ -14,7 +14,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Asker, Asked, Needs, PutRequest, PutWork, Reply } from './types.ts';
+import type { Requester, Asked, Needs, PutRequest, PutWork, Reply } from './types.ts';
 import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 
 /**
@@ -22,7 +22,7 @@ import { actorFor, heldAt, keep, replicate } from './vnode.ts';
  * then the others get it. Nothing is ever taken back: a write that misses what was demanded stays wherever it
  * has arrived.
  */
-export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void {
+export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
   const list = preferenceList(put.key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
   const places = list.map((place): Asked => ({ ...place, answered: false }));
@@ -30,13 +30,13 @@ export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void 
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   const own = places.find(({ node }) => node === state.self);
   if (needs === null || refusal !== null || own === undefined) {
-    tell(ctx, asker, refusal ?? insufficientVnodes(0, 1));
+    tell(ctx, requester, refusal ?? insufficientVnodes(0, 1));
     return;
   }
   const held = heldAt(state, own.partition, put.key);
   const absent = missing(held?.entry ?? EMPTY, put.update);
   if (absent !== null) {
-    tell(ctx, asker, notPresent(absent));
+    tell(ctx, requester, notPresent(absent));
     return;
   }
   const actor = actorFor(ctx, put.key, held);
@@ -44,12 +44,20 @@ export function startPut(ctx: StepContext, asker: Asker, put: PutRequest): void 
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
     save(ctx);
-    tell(ctx, asker, tooManySiblings(siblings));
+    tell(ctx, requester, tooManySiblings(siblings));
     return;
   }
   keep(ctx, own.partition, put.key, { entry, actor });
   own.answered = true;
-  const work: PutWork = { kind: 'put', id: nextId(state), asker, key: put.key, entry, places, needs };
+  const work: PutWork = {
+    kind: 'put',
+    id: nextId(state),
+    asker: requester,
+    key: put.key,
+    entry,
+    places,
+    needs,
+  };
   begin(ctx, work);
   askOthers(ctx, work);
   proceed(ctx, work);

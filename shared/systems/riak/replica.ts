@@ -108,11 +108,11 @@ function onStart(ctx: StepContext): void {
 }
 
 function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
-  const asker = { kind: 'driver', node, id, doubtful: false } as const;
-  if (request.kind !== 'get' && request.kind !== 'put') onAdminRequest(ctx, asker, request);
-  else if (isSpare(ctx.state)) tell(ctx, asker, CONNECTION_REFUSED);
-  else if (request.kind === 'get') startGet(ctx, asker, request);
-  else routePut(ctx, asker, request);
+  const requester = { kind: 'driver', node, id, doubtful: false } as const;
+  if (request.kind !== 'get' && request.kind !== 'put') onAdminRequest(ctx, requester, request);
+  else if (isSpare(ctx.state)) tell(ctx, requester, CONNECTION_REFUSED);
+  else if (request.kind === 'get') startGet(ctx, requester, request);
+  else routePut(ctx, requester, request);
 }
 
 function onTimer(ctx: StepContext, timer: Timer): void {
@@ -225,10 +225,10 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
 }
 
 /** A vnode of this node is asked to store or to read; whoever asked may be this node, when it was passed on. */
-function onCommand(ctx: StepContext, asker: NodeId, message: PutMessage | GetMessage): void {
+function onCommand(ctx: StepContext, requester: NodeId, message: PutMessage | GetMessage): void {
   const answer = carryOut(ctx, message);
-  if (asker === ctx.state.self) onAnswer(ctx, asker, answer);
-  else send(ctx, asker, answer);
+  if (requester === ctx.state.self) onAnswer(ctx, requester, answer);
+  else send(ctx, requester, answer);
 }
 
 type Answer = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' | 'called' }>;

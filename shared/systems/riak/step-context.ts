@@ -1,7 +1,7 @@
 import { cancelTimer, reply, send, setTimer, type StepContextOf } from '../common/step-context.ts';
 import { REQUEST_TIMEOUT } from './constants.ts';
 import { REQUEST_TIMED_OUT } from './errors.ts';
-import type { Asker, Reply, RiakShape, RiakState, Work } from './types.ts';
+import type { Requester, Reply, RiakShape, RiakState, Work } from './types.ts';
 
 export type StepContext = StepContextOf<RiakShape>;
 
@@ -22,11 +22,11 @@ export function nextId(state: RiakState): string {
 }
 
 /** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
-export function tell(ctx: StepContext, asker: Asker, answer: Reply): void {
-  if (asker.kind === 'node') {
-    send(ctx, asker.node, { kind: 'outcome', id: asker.id, reply: answer });
+export function tell(ctx: StepContext, requester: Requester, answer: Reply): void {
+  if (requester.kind === 'node') {
+    send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });
     return;
   }
-  const isDoubtful = asker.doubtful && answer.kind === 'refused' && answer.class === 'fail';
-  reply(ctx, asker.node, asker.id, isDoubtful ? { ...REQUEST_TIMED_OUT, class: 'info' } : answer);
+  const isDoubtful = requester.doubtful && answer.kind === 'refused' && answer.class === 'fail';
+  reply(ctx, requester.node, requester.id, isDoubtful ? { ...REQUEST_TIMED_OUT, class: 'info' } : answer);
 }

@@ -87,7 +87,7 @@ export type Held = {
 /** The quorum options of a request as they were given: numbers, or `one`, `quorum`, `all`. */
 export type Wanted = Readonly<Table<OptionValue>>;
 
-export type Asker =
+export type Requester =
   /** `doubtful`: another coordinator may have carried the write out already. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
@@ -108,7 +108,7 @@ export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
   readonly kind: 'put';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly entry: Entry;
   readonly places: Asked[];
@@ -117,7 +117,7 @@ export type PutWork = {
 export type GetWork = {
   readonly kind: 'get';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly key: string;
   readonly places: Asked[];
   readonly needs: Needs;
@@ -128,7 +128,7 @@ export type GetWork = {
 export type ForwardWork = {
   readonly kind: 'forward';
   readonly id: string;
-  readonly asker: Asker & { readonly kind: 'driver' };
+  readonly asker: Requester & { readonly kind: 'driver' };
   readonly put: PutRequest;
   /** Everybody asked to coordinate so far; the last one is being waited for. */
   readonly asked: NodeId[];
@@ -139,7 +139,7 @@ export type ForwardWork = {
 export type CallWork = {
   readonly kind: 'call';
   readonly id: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly to: NodeId;
   readonly call: Call;
 };

@@ -7,7 +7,7 @@ import { type Cluster, preferenceList } from './cluster.ts';
 import {
   type Detector,
   isAvailable,
-  patienceFor,
+  timeoutFor,
   PROBE,
   recordFailure,
   recordSuccess,
@@ -79,7 +79,7 @@ export type ClientContext = {
 /** Asks a server. An answer, a reset connection or the timeout ends the call. */
 export function call(ctx: ClientContext, call: Call, request: Request): void {
   const { detector, knobs } = ctx.state;
-  callPatiently(ctx, call, request, patienceFor(detector, call.node, knobs.routingTimeout));
+  callPatiently(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
 }
 
 /** Asks as a tool does: it has no failure detector, and waits for `patience` milliseconds. */
@@ -87,11 +87,11 @@ export function callPatiently(
   { state, outputs }: ClientContext,
   call: Call,
   request: Request,
-  patience: number,
+  timeoutMs: number,
 ): void {
   const id = ++state.requests;
   state.calls[String(id)] = call;
-  outputs.push({ kind: 'set-timer', timer: `call-${id}`, after: patience });
+  outputs.push({ kind: 'set-timer', timer: `call-${id}`, after: timeoutMs });
   outputs.push({ kind: 'request', to: call.node, id, request });
 }
 

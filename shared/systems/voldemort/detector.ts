@@ -27,7 +27,7 @@ export function isAvailable({ servers }: Detector, node: NodeId): boolean {
 }
 
 /** How long a request may take: less when a connection has to be opened first. */
-export function patienceFor({ servers }: Detector, node: NodeId, socketTimeout: number): number {
+export function timeoutFor({ servers }: Detector, node: NodeId, socketTimeout: number): number {
   return (lookUp(servers, node)?.connected ?? true) ? socketTimeout : CONNECTION_TIMEOUT;
 }
 

@@ -6,7 +6,7 @@ import { accept, closed, openEnd, ping, push, type Frame } from './connection.ts
 import {
   CALL_AGAIN,
   callAgain,
-  patienceOf,
+  timeoutOf,
   schedulePing,
   sendFrame,
   type ClientOutput,
@@ -115,7 +115,7 @@ export function onServerFrame(step: ClientStep, from: NodeId, id: number, frame:
     link.phase = 'connecting';
     step.outputs.push({ kind: 'cancel-timer', timer: 'zk-ping' });
   }
-  step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: patienceOf(state, link) });
+  step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
   const { body, answers } = accept(link.end, frame);
   for (const answer of answers) sendFrame(step, link.server, answer, id);
   if (body !== null) onServerBody(step, link, body);
@@ -166,7 +166,7 @@ function connect(step: ClientStep): void {
   state.link = link;
   const { session, timeout, zxid, readOnly } = state;
   const body: ClientBody = { kind: 'connect', xid: 0, session, timeout, zxid, readOnly };
-  step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: patienceOf(state, link) });
+  step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
   sendFrame(step, server, push(link.end, body), link.end.connection);
   if (server !== state.servers[0])
     step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CALL_AGAIN });
@@ -182,7 +182,7 @@ function onServerBody(step: ClientStep, link: Link, body: ServerBody): void {
       state.tries = 1;
       state.session = body.session;
       state.granted = body.timeout;
-      step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: patienceOf(state, link) });
+      step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
       events.push({ kind: 'connected' });
       const waiting = state.waiting;
       state.waiting = [];

@@ -40,7 +40,7 @@ const UNANSWERED_PING = 840;
 export const CALL_AGAIN = 1000;
 
 /** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once there is a session. */
-export function patienceOf({ granted, servers }: Caller['state'], { phase }: Link): number {
+export function timeoutOf({ granted, servers }: Caller['state'], { phase }: Link): number {
   return phase === 'connected' ? Math.floor((2 * granted) / 3) : Math.floor(granted / servers.length);
 }
 

@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { monotonicMs } from '../measure.ts';
 import type { Orders, Sighting } from './crowd-process.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Socket.IO clients in another process. It takes one order at a time. */
 export class Crowd {
@@ -28,7 +28,7 @@ export class Crowd {
     await this.do('watch');
     const begin = monotonicMs();
     await cause();
-    const times = await this.do('sightings', kind, count, PATIENCE_MS);
+    const times = await this.do('sightings', kind, count, TIMEOUT_MS);
     if (times.length < count) throw new Error(`only ${times.length} of ${count} clients saw a "${kind}"`);
     return times.map((at) => at - begin);
   }

@@ -28,13 +28,13 @@ export class DynamoDbCluster extends RingCluster {
   }
 
   /** The replicas of a key as a node's Region has them. */
-  replicas(key: string, asker: NodeId = 'n1'): readonly NodeId[] {
-    return groupsOf(this.#layout)[this.#group(key, asker)] ?? [];
+  replicas(key: string, requester: NodeId = 'n1'): readonly NodeId[] {
+    return groupsOf(this.#layout)[this.#group(key, requester)] ?? [];
   }
 
-  leaders(key: string, asker: NodeId = 'n1'): NodeId[] {
-    const group = this.#group(key, asker);
-    return this.replicas(key, asker).filter((node) => {
+  leaders(key: string, requester: NodeId = 'n1'): NodeId[] {
+    const group = this.#group(key, requester);
+    return this.replicas(key, requester).filter((node) => {
       const { up, replica } = this.world.node(node);
       return up && (replica as DynamoDbState).groups[group]?.role === 'leader';
     });
@@ -45,7 +45,7 @@ export class DynamoDbCluster extends RingCluster {
     return { nodes, knobs: knobs as DynamoDbKnobs };
   }
 
-  #group(key: string, asker: NodeId): string {
-    return groupOf(key, regionOf(asker, this.#layout), this.#layout);
+  #group(key: string, requester: NodeId): string {
+    return groupOf(key, regionOf(requester, this.#layout), this.#layout);
   }
 }

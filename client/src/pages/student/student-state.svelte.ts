@@ -17,7 +17,7 @@ type StudentPhase = 'resuming' | 'door' | 'seated' | 'gone';
 
 /** A server that knows the token answers with the seat at once; silence means that the seat is no more. */
 const SEAT_MS = 4000;
-const PATIENCE_MS = 8000;
+const TIMEOUT_MS = 8000;
 /** How often somebody who waits for a free node asks for one, real milliseconds. */
 const WAIT_MS = 3000;
 
@@ -192,7 +192,7 @@ export class StudentState {
 
   /** Waits for the connection: Join, pressed right after the page came, need not be pressed again. */
   async #comesOnline(): Promise<boolean> {
-    const until = Date.now() + PATIENCE_MS;
+    const until = Date.now() + TIMEOUT_MS;
     while (!this.connection.online && Date.now() < until) {
       const { kind } = this.connection.status;
       if (kind === 'refused' || kind === 'gone') return false;

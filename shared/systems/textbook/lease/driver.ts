@@ -11,7 +11,7 @@ type Output = DriverOutput<LeaseDriverShape>;
 
 /** How often a client asks again, and how long it does so without any answer. Milliseconds. */
 const ASK_EVERY = 1000;
-const PATIENCE = 5000;
+const TIMEOUT_MS = 5000;
 
 export const LEASE_ERRORS = {
   noAnswer: 'no answer for 5000 ms',
@@ -80,7 +80,11 @@ function ask(state: LeaseDriverState, open: OpenUse): Output[] {
   const to = request.kind === 'use' ? state.resource : state.service;
   return [
     { kind: 'request', to, id: open.id, request },
-    { kind: 'set-timer', timer: `ask-${operation.id}`, after: request.kind === 'use' ? PATIENCE : ASK_EVERY },
+    {
+      kind: 'set-timer',
+      timer: `ask-${operation.id}`,
+      after: request.kind === 'use' ? TIMEOUT_MS : ASK_EVERY,
+    },
   ];
 }
 
@@ -131,8 +135,8 @@ function onTimer(state: LeaseDriverState, timer: string): Output[] {
   }
   const open = lookUp(state.open, name);
   if (open === undefined) return [];
-  open.silence += open.request.kind === 'use' ? PATIENCE : ASK_EVERY;
-  if (open.silence < PATIENCE) return ask(state, open);
+  open.silence += open.request.kind === 'use' ? TIMEOUT_MS : ASK_EVERY;
+  if (open.silence < TIMEOUT_MS) return ask(state, open);
   const outcome = open.operation.kind === 'read' ? 'fail' : 'info';
   return finish(state, name, { class: outcome, error: LEASE_ERRORS.noAnswer });
 }

@@ -26,7 +26,7 @@ type Open = {
 };
 
 /** How long a client waits for an answer, and how often it lets itself be sent on. */
-const PATIENCE = 5000;
+const TIMEOUT_MS = 5000;
 const REDIRECTS_MAX = 3;
 
 /** The client's errors. Textbooks have none for these; they are ours. */
@@ -83,7 +83,7 @@ function begin(state: PrimaryDriverState, operation: Operation): Output[] {
   const open: Open = { operation, command, request: 0, asked: state.self, redirects: 0 };
   state.open[operation.id] = open;
   return [
-    { kind: 'set-timer', timer: `wait-${operation.id}`, after: PATIENCE },
+    { kind: 'set-timer', timer: `wait-${operation.id}`, after: TIMEOUT_MS },
     ask(state, open, state.self),
   ];
 }

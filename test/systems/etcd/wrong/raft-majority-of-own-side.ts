@@ -6,8 +6,8 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 export const majorityOfOwnSide: Protocol<Raft> = {
   ...raft,
   step(state, input, env) {
-    const patience = 2 * state.electionTicks * state.heartbeatMs;
-    const heard = state.others.filter((node) => env.now - (state.peers[node]?.heardAt ?? 0) < patience);
+    const timeoutMs = 2 * state.electionTicks * state.heartbeatMs;
+    const heard = state.others.filter((node) => env.now - (state.peers[node]?.heardAt ?? 0) < timeoutMs);
     state.quorum = Math.floor((heard.length + 1) / 2) + 1;
     return raft.step(state, input, env);
   },

@@ -1,4 +1,4 @@
-import { AskAgain } from './registry/not-now.ts';
+import { RetryableError } from './registry/not-now.ts';
 import { describeError } from './log.ts';
 import { Retention, type RetentionParts } from './retention.ts';
 
@@ -37,7 +37,7 @@ export class Housekeeping {
 
   #safely(task: () => Promise<void>): void {
     task().catch((error: unknown) => {
-      if (error instanceof AskAgain) return;
+      if (error instanceof RetryableError) return;
       this.#parts.log.error(describeError(error), 'housekeeping failed');
     });
   }

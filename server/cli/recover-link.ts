@@ -35,7 +35,7 @@ const Link = v.object({ code: v.string(), id: v.string(), secret: v.string(), co
 
 await runProgram(MANUAL, (args) => {
   const { values, wanted } = readArguments(args);
-  if (values.server !== undefined) return askServer(values.server.replace(/\/$/, ''), wanted);
+  if (values.server !== undefined) return requestLink(values.server.replace(/\/$/, ''), wanted);
   const use = { role: 'source', folderAccess: wanted === undefined ? 'unlocked' : 'locked' } as const;
   return reportingStoreErrors(() =>
     withPlace(storeLocation(values), use, (place) => changeStore(place, wanted)),
@@ -81,7 +81,7 @@ async function changeStore(place: Place, wanted: string | undefined): Promise<ob
   return withOrigin(process.env['PUBLIC_URL']?.replace(/\/$/, '') ?? '', link);
 }
 
-async function askServer(server: string, wanted: string | undefined): Promise<object> {
+async function requestLink(server: string, wanted: string | undefined): Promise<object> {
   if (!/^https?:\/\/[^@]+$/.test(server))
     throw new ProgramError(2, '--server must be a URL such as https://class.example');
   const password = process.env['INSTRUCTOR_PASSWORD'] ?? '';

@@ -9,7 +9,7 @@ import { DecisionGate } from './decision-gate.ts';
 import type { Opened } from './opening.ts';
 import { Pacer } from './pacer.ts';
 import { Pulse } from './pulse.ts';
-import type { Answer } from './recording/answer.ts';
+import type { RequestResult } from './recording/request-result.ts';
 import { createScribe } from './recording/create-scribe.ts';
 import { OperationNames } from './recording/operation-names.ts';
 import { Sequencer } from './recording/sequencer.ts';
@@ -58,7 +58,7 @@ export class Cluster {
     this.sequencer = new Sequencer({
       simulation,
       scribe,
-      references: opened.references,
+      requestIds: opened.requestIds,
       clock,
       listener: {
         betweenBatches: () => this.#pacer.pass(),
@@ -84,7 +84,7 @@ export class Cluster {
       newsOf: (person, node) => host.newsOf(person, node),
     });
     this.presence = new Presence(simulation, clock, settings, opened.stopped, (command, ref) => {
-      this.sequencer.ask(command, { ref, durable: false }).catch(() => undefined);
+      this.sequencer.submit(command, { ref, durable: false }).catch(() => undefined);
     });
     const read = () => readText(store, this.id);
     this.#operationNames = new OperationNames(simulation, read);
@@ -153,8 +153,8 @@ export class Cluster {
     this.watchers.detach(connection);
   }
 
-  ask(command: Command, ref: string, durable: boolean): Promise<Answer<{ seq: number }>> {
-    return this.sequencer.ask(command, { ref, durable });
+  submit(command: Command, ref: string, durable: boolean): Promise<RequestResult<{ seq: number }>> {
+    return this.sequencer.submit(command, { ref, durable });
   }
 
   /** Asks an operation for a student. `id`: the one it became; null when it was recorded too long ago to tell. */
@@ -162,8 +162,8 @@ export class Cluster {
     node: NodeId,
     ref: string,
     request: OperationRequest,
-  ): Promise<Answer<{ id: string | null }>> {
-    const answer = await this.ask({ kind: 'operate', node, operation: request }, ref, false);
+  ): Promise<RequestResult<{ id: string | null }>> {
+    const answer = await this.submit({ kind: 'operate', node, operation: request }, ref, false);
     return answer.ok ? { ok: true, id: await this.#operationNames.find(ref) } : answer;
   }
 

@@ -12,7 +12,7 @@ import type { OpenedRecording, Pause, RecordingLog, Store } from '../stores/stor
 import { noteHeard, type HeardTable } from './seats/feeds.ts';
 import { BookmarkError, type Bookmark } from './recording/bookmark.ts';
 import { noteStopped } from './seats/presence.ts';
-import { References } from './recording/references.ts';
+import { RequestIds } from './recording/request-ids.ts';
 
 /** A recording with everything that is needed to go on with it. */
 export type Opened = {
@@ -21,7 +21,7 @@ export type Opened = {
   readonly chain: string;
   readonly checkpointer: Checkpointer;
   readonly lastCheckpoint: number;
-  readonly references: References;
+  readonly requestIds: RequestIds;
   readonly heard: HeardTable;
   readonly stopped: Map<NodeId, 'pause' | 'crash'>;
   /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
@@ -80,7 +80,7 @@ export async function createRecording(
     chain,
     checkpointer,
     lastCheckpoint: 0,
-    references: new References(),
+    requestIds: new RequestIds(),
     heard: new Map(),
     stopped: new Map(),
     bookmarked: 0,
@@ -111,11 +111,11 @@ export async function continueRecording(
       `the file contains the recording ${id}: restore the original file names`,
     );
   }
-  const references = new References(bookmark?.references);
+  const requestIds = new RequestIds(bookmark?.references);
   const stopped: Opened['stopped'] = new Map(bookmark?.stopped);
   for (const { command, ref, seq } of recording.entries) {
     noteStopped(stopped, command, ref);
-    if (ref !== null) references.recorded(ref, seq);
+    if (ref !== null) requestIds.recorded(ref, seq);
   }
   const heard: HeardTable = bookmark?.heard ?? new Map<NodeId, Map<NodeId, number>>();
   const replay = await refold(recording, bookmark, heard, pause);
@@ -125,7 +125,7 @@ export async function continueRecording(
     chain,
     checkpointer: bookmark === null ? checkpointerAfter(replay) : checkpointerFrom(bookmark, recording),
     lastCheckpoint: recording.checkpoints.at(-1)?.at ?? 0,
-    references,
+    requestIds,
     heard,
     stopped,
     bookmarked: bookmark?.place.bytes ?? null,

@@ -173,7 +173,7 @@ export class Pacer {
     if (until <= this.#sequencer.simulation.class.horizon) return true;
     this.#asking = true;
     try {
-      const answer = await this.#sequencer.ask({ kind: 'horizon', until }, { ref: null, durable: false });
+      const answer = await this.#sequencer.submit({ kind: 'horizon', until }, { ref: null, durable: false });
       return answer.ok;
     } catch {
       return false;

@@ -5,7 +5,7 @@ import type { Simulation } from '../../shared/engine/api.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import { sleep, type Clock } from '../clock.ts';
-import { refusal, type Answer } from './recording/answer.ts';
+import { refusal, type RequestResult } from './recording/request-result.ts';
 import type { Connection } from './seats/audience.ts';
 import { noteHeard, seatOf, type HeardTable } from './seats/feeds.ts';
 import type { Seats } from './seats/seats.ts';
@@ -54,7 +54,7 @@ export class Showing {
   }
 
   /** Shows a moment, virtual milliseconds; null: everybody is back in the present. */
-  async show(at: number | null): Promise<Answer<object>> {
+  async show(at: number | null): Promise<RequestResult<object>> {
     const asked = ++this.#asked;
     if (at === null) {
       this.end();

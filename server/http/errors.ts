@@ -1,5 +1,5 @@
 import { describeError, type Log } from '../log.ts';
-import { AskAgain } from '../registry/not-now.ts';
+import { RetryableError } from '../registry/not-now.ts';
 import { StoreError } from '../stores/store.ts';
 import { ApiError } from './route.ts';
 
@@ -44,7 +44,7 @@ export const malformed = (status: number): ApiError =>
 /** Turns anything that a handler threw into a refusal, and logs failures that are the server's. */
 export function toApiError(error: unknown, log: Log): ApiError {
   if (error instanceof ApiError) return error;
-  if (error instanceof AskAgain) return new ApiError(503, 'draining', error.message);
+  if (error instanceof RetryableError) return new ApiError(503, 'draining', error.message);
   if (error instanceof StoreError) {
     log.error({ reason: error.message }, 'request failed: storage error');
     return new ApiError(503, 'cannot-record', error.message);

@@ -2,7 +2,7 @@ import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { ActResult } from '../../shared/wire/act-result.ts';
 import type { Obstacle } from '../../shared/wire/obstacle.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import { AskAgain } from '../registry/not-now.ts';
+import { RetryableError } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
 import { StoreError, StoreUnavailable } from '../stores/store.ts';
 
@@ -16,7 +16,7 @@ export type Found = {
   readonly acts: readonly (readonly ActResult[])[];
 };
 
-/** The class that a code stands for, opened if need be; null when it stands for nothing. Throws TooManyClassrooms, AskAgain. */
+/** The class that a code stands for, opened if need be; null when it stands for nothing. Throws TooManyClassrooms, RetryableError. */
 export async function lookUp(registry: Registry, code: RoomCode): Promise<Found | null> {
   try {
     const classroom = await registry.find(code);
@@ -28,7 +28,7 @@ export async function lookUp(registry: Registry, code: RoomCode): Promise<Found 
     const acts = stored?.history.results ?? [];
     return { classroom, recording, obstacle: classroom === null ? damaged?.obstacle : undefined, acts };
   } catch (error) {
-    if (error instanceof StoreUnavailable) throw new AskAgain(error.message);
+    if (error instanceof StoreUnavailable) throw new RetryableError(error.message);
     if (!(error instanceof StoreError)) throw error;
     return { classroom: null, recording: null, obstacle: { kind: 'unwritable' }, acts: [] };
   }

@@ -55,10 +55,10 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
   const files = new BuiltFiles(path.join(root, 'dist/client'), (html) => movedBelow(base, html));
   const earlier = new BuiltFiles(path.join(root, 'dist/earlier'));
   const router = Router();
-  const [assets, others] = [files.serve(FOR_EVER), files.serve(ASK_AGAIN)];
+  const [assets, others] = [files.serve(FOR_EVER), files.serve(REVALIDATE)];
   const page = (file: string): RequestHandler => {
     // Never from a cache: a page older than the last build would ask for assets that are gone.
-    return (_request, response, next) => void (files.send(response, file, ASK_AGAIN) || next());
+    return (_request, response, next) => void (files.send(response, file, REVALIDATE) || next());
   };
   router.get(/^\/pane\.html$/, allowOwnFrames);
   router.use((request, response, next) => {
@@ -93,7 +93,7 @@ function movedBelow(base: string, html: string): string {
 
 /** The names of assets change with their content. */
 const FOR_EVER = 'public,max-age=31536000,immutable';
-const ASK_AGAIN = 'no-cache';
+const REVALIDATE = 'no-cache';
 
 /** The pages straight from their sources, for development; changes arrive by themselves. */
 export async function sourcePages(root: string, http: Server): Promise<Pages> {

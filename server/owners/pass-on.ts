@@ -1,4 +1,4 @@
-import { request as ask, type IncomingMessage, type ServerResponse } from 'node:http';
+import { request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import type { Owner } from './owners.ts';
 
@@ -60,7 +60,7 @@ export class Pipes {
     return new Promise((resolve) => {
       const { host, port } = placeOf(owner.address);
       const { method, url: path } = request;
-      const asked = ask({ host, port, method, path, headers, agent: false, setHost: false });
+      const asked = httpRequest({ host, port, method, path, headers, agent: false, setHost: false });
       const done = this.#note({ ...passed, cut: () => asked.destroy() });
       const timer = setTimeout(() => asked.destroy(), CONNECT_WITHIN_MS);
       let isConnected = false;

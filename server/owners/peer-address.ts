@@ -43,7 +43,7 @@ export async function choosePeerAddress(candidates: readonly string[], name: str
     const timedOut: string[] = [];
     for (const address of pending) {
       try {
-        if ((await askReadiness(address)).includes(JSON.stringify(name))) return address;
+        if ((await fetchReadiness(address)).includes(JSON.stringify(name))) return address;
         failures.set(address, 'another program answers');
       } catch (error) {
         const isTimeout = (error as Error).name === 'AbortError';
@@ -93,7 +93,7 @@ async function localHostTowards(host: string): Promise<string | undefined> {
   }
 }
 
-function askReadiness(address: string): Promise<string> {
+function fetchReadiness(address: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
     // Forwarded requests keep the browser's Host header, so the peer address need not be an allowed host name.

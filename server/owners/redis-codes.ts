@@ -24,14 +24,14 @@ export class RedisCodes implements Codes {
     for (;;) {
       const code = drawRoomCode(drawBelow);
       // In one step, so that two processes cannot give out the same one.
-      if ((await this.#ask(['HSETNX', CODES, code, id])) === 1) return code;
+      if ((await this.#request(['HSETNX', CODES, code, id])) === 1) return code;
       // The answer to the first attempt may have been lost.
-      if (String(await this.#ask(['HGET', CODES, code])) === id) return code;
+      if (String(await this.#request(['HGET', CODES, code])) === id) return code;
     }
   }
 
   async find(code: RoomCode): Promise<Known | undefined> {
-    const found = await this.#ask(['HGET', CODES, code]);
+    const found = await this.#request(['HGET', CODES, code]);
     if (found === null) return undefined;
     const id = String(found);
     return (await ClassroomFile.codeOf(this.#store, id)) === code ? { id, lastUsed: Infinity } : undefined;
@@ -49,7 +49,7 @@ export class RedisCodes implements Codes {
     return Promise.resolve();
   }
 
-  async #ask(command: readonly string[]): Promise<Reply> {
+  async #request(command: readonly string[]): Promise<Reply> {
     try {
       return await this.#redis.send(command);
     } catch (error) {

@@ -4,12 +4,12 @@ export class TooManyClassrooms extends Error {
 }
 
 /** Whoever asks again in a moment is answered. */
-export class AskAgain extends Error {
-  override readonly name: string = 'AskAgain';
+export class RetryableError extends Error {
+  override readonly name: string = 'RetryableError';
 }
 
 /** The server is about to stop: its classrooms are opened by the next one. */
-export class Draining extends AskAgain {
+export class Draining extends RetryableError {
   override readonly name = 'Draining';
   constructor() {
     super('the server is shutting down: try again in a moment');
@@ -17,7 +17,7 @@ export class Draining extends AskAgain {
 }
 
 /** Another process took the class a moment ago. */
-export class ServedElsewhere extends AskAgain {
+export class ServedElsewhere extends RetryableError {
   override readonly name = 'ServedElsewhere';
   constructor() {
     super('another server has just opened this class: try again in a moment');

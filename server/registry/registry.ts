@@ -99,7 +99,7 @@ export class Registry {
 
   /**
    * The classroom of a code, from memory or from the disk; ended ones only as long as somebody is there. Throws
-   * TooManyClassrooms, AskAgain.
+   * TooManyClassrooms, RetryableError.
    */
   async find(code: RoomCode): Promise<Classroom | null> {
     this.#refuseWhenDraining();
@@ -143,7 +143,7 @@ export class Registry {
 
   /**
    * Removes a recording and whatever belongs to it, also while its cluster goes on: its people are sent away. The last
-   * recording of a classroom takes the list of people along. `take` does it on the disk. Throws AskAgain.
+   * recording of a classroom takes the list of people along. `take` does it on the disk. Throws RetryableError.
    */
   async remove(
     recording: string,
@@ -166,7 +166,7 @@ export class Registry {
     this.#parts.log.info({ recording }, 'deleted a recording');
   }
 
-  /** Deletes all of a class, and sends away whoever is in it. Throws AskAgain and StoreError. */
+  /** Deletes all of a class, and sends away whoever is in it. Throws RetryableError and StoreError. */
   async removeClass(id: string): Promise<void> {
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
@@ -189,7 +189,7 @@ export class Registry {
     this.#parts.log.info({ classroom: id }, 'deleted a class');
   }
 
-  /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws AskAgain. */
+  /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws RetryableError. */
   edit<T>(id: string, change: (stored: StoredClassroom) => Promise<T>): Promise<T | null> {
     return this.#asOwner(id, async () => {
       const stored = this.classroomOf(id)?.stored ?? (await StoredClassroom.load(this.store, id));
@@ -247,7 +247,7 @@ export class Registry {
 
   /**
    * Does something to a class when it is its turn and no other process has it. Unless the class is in memory then,
-   * everybody may have it. Throws AskAgain.
+   * everybody may have it. Throws RetryableError.
    */
   #asOwner<T>(id: string, task: () => Promise<T>): Promise<T> {
     return this.#turns.take(id, async () => {

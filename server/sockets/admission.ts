@@ -7,7 +7,7 @@ import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import { mayLookUp } from '../access/class-access.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/audience.ts';
-import { AskAgain, TooManyClassrooms } from '../registry/not-now.ts';
+import { RetryableError, TooManyClassrooms } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { CodeGuard } from '../guard.ts';
 import { StoreError, StoreUnavailable } from '../stores/store.ts';
@@ -92,7 +92,7 @@ async function findClassroom(
     if ((await registry.idOf(code)) !== undefined) return 'ended';
   } catch (error) {
     if (error instanceof TooManyClassrooms) return 'crowded';
-    if (error instanceof AskAgain || error instanceof StoreUnavailable) return 'draining';
+    if (error instanceof RetryableError || error instanceof StoreUnavailable) return 'draining';
     // Pages ask over HTTP why, and come back.
     if (error instanceof StoreError) return 'ended';
     throw error;

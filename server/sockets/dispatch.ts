@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { complaint } from '../../shared/base/complaint.ts';
 import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
 import type { Refusal } from '../../shared/wire/refusals.ts';
-import { refusal } from '../clusters/recording/answer.ts';
+import { refusal } from '../clusters/recording/request-result.ts';
 import { OutcomeUnknown } from '../clusters/recording/health.ts';
 import type { Clock } from '../clock.ts';
 import { describeError, type Log } from '../log.ts';

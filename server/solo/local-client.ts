@@ -37,7 +37,7 @@ export class LocalClient implements ClientConnection {
   }
 
   /** Sends an event to the service, and resolves to its acknowledgement. */
-  ask(event: string, payload: unknown): Promise<unknown> {
+  request(event: string, payload: unknown): Promise<unknown> {
     return new Promise((resolve) => this.#session?.receive(event, [payload, resolve]));
   }
 
@@ -75,7 +75,7 @@ export async function servePort(
     const message = JSON.parse(data as string) as PageMessage;
     if (message.kind === 'event') {
       const { id, event, payload } = message;
-      void client.ask(event, payload).then((answer) => post({ kind: 'ack', id, answer }));
+      void client.request(event, payload).then((answer) => post({ kind: 'ack', id, answer }));
       return;
     }
     client.close();

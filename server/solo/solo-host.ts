@@ -165,7 +165,10 @@ async function demand<E extends ClientEventName>(
   event: E,
   payload: ClientPayload<E>,
 ): Promise<Extract<ClientReply<E>, { ok: true }>> {
-  const answer = (await client.ask(event, payload)) as { readonly ok: boolean; readonly message?: string };
+  const answer = (await client.request(event, payload)) as {
+    readonly ok: boolean;
+    readonly message?: string;
+  };
   if (!answer.ok) throw new Error(`${event}: ${answer.message}`);
   return answer as Extract<ClientReply<E>, { ok: true }>;
 }

@@ -23,11 +23,11 @@ export function storeErrorOf(kind: StoreError['kind'], what: string, cause: unkn
 }
 
 /** Asks again while Redis is silent or starts. Throws its last RedisSilence or RedisRefusal. */
-async function patiently<T>(clock: Clock, ask: () => Promise<T>): Promise<T> {
+async function patiently<T>(clock: Clock, attempt: () => Promise<T>): Promise<T> {
   const until = clock.now() + GIVE_UP_AFTER_MS;
   for (;;) {
     try {
-      return await ask();
+      return await attempt();
     } catch (error) {
       if (!isOutage(error) || clock.now() + AGAIN_AFTER_MS >= until) throw error;
       await sleep(clock, AGAIN_AFTER_MS);

@@ -5,7 +5,7 @@ import { isAdministration, type NodeId, type OperationRequest } from '../sim/ope
 
 type Sides = readonly (readonly NodeId[])[];
 type Period = { readonly from: number; readonly until: number; readonly sides: Sides };
-type Asked = { readonly at: number; readonly node: NodeId; readonly operation: OperationRequest };
+type TimedRequest = { readonly at: number; readonly node: NodeId; readonly operation: OperationRequest };
 
 /** The key that bots write: what a class has written stays as it is. */
 const OWN_KEY = 'bots';
@@ -114,7 +114,7 @@ function requestersIn(sides: Sides, met: Sides, wrong: readonly NodeId[]): Sides
 }
 
 /** Two rounds of questions, one after the other, early and late in a period. The values to write are still to come. */
-function roundsIn({ from, until }: Period, requesters: Sides, keys: readonly string[]): Asked[] {
+function roundsIn({ from, until }: Period, requesters: Sides, keys: readonly string[]): TimedRequest[] {
   const quarter = (until - from) / 4;
   const step = Math.min(STEP_MAX, Math.floor(quarter / (requesters.length * (keys.length + 2))));
   return [0, 1].flatMap((round) => {

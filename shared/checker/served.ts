@@ -6,7 +6,7 @@ type Watched = {
 };
 
 /** An operation as far as it says whether its node served it. Times are virtual milliseconds. */
-export type Asked = {
+export type ServedRequest = {
   readonly node: string;
   readonly invoked: number;
   /** Null while nothing has come back. */
@@ -35,7 +35,7 @@ export const ANSWER_MAX = 10_000;
 const SEEN_LATE_MAX = 1000;
 
 /** How each operation counts, in the order given. `stretches`: the cluster as far as it was watched; before, all nodes ran. */
-export function servedAs(operations: readonly Asked[], stretches: readonly Watched[]): Served[] {
+export function servedAs(operations: readonly ServedRequest[], stretches: readonly Watched[]): Served[] {
   const end = operations.reduce(
     (time, { invoked, returned }) => Math.max(time, returned ?? invoked),
     stretches.at(-1)?.until ?? 0,
@@ -54,12 +54,12 @@ export function servedAs(operations: readonly Asked[], stretches: readonly Watch
   });
 }
 
-function isServed({ invoked, returned, class: outcome, isPatient }: Asked): boolean {
+function isServed({ invoked, returned, class: outcome, isPatient }: ServedRequest): boolean {
   return outcome === 'ok' && returned !== null && (isPatient || returned - invoked <= ANSWER_MAX);
 }
 
 /** Until when a stop of the node explains that an operation was not served. */
-function triedUntil({ invoked, returned, class: outcome }: Asked): number {
+function triedUntil({ invoked, returned, class: outcome }: ServedRequest): number {
   const until = Math.min(returned ?? Infinity, invoked + ANSWER_MAX);
   // A node that is down refuses at once, and one that stops leaves nobody knowing: both at the very instant.
   const isSudden = outcome === 'info' ? returned === until : returned === invoked;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { ClusterCommand } from '../sim/command.ts';
 import { Name } from '../sim/operation.ts';
-import { Reference } from './reference.ts';
+import { RequestId } from './request-id.ts';
 
 const Instant = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -51,6 +51,6 @@ export const Entry = v.strictObject({
   at: Instant,
   command: Command,
   /** The asker's own id for it. A command asked again after a lost answer has no second effect. */
-  ref: v.nullable(Reference),
+  ref: v.nullable(RequestId),
 });
 export type Entry = v.InferOutput<typeof Entry>;

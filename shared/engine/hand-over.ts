@@ -1,6 +1,6 @@
 import type { OperationRecord, OperationRequest } from '../sim/operation.ts';
 import type { WorldState } from '../sim/state.ts';
-import { asAsked } from './as-asked.ts';
+import { withSupportedOptions } from './supported-options.ts';
 import type { Simulation as AnySimulation, Replaced } from './api.ts';
 import { Simulation, type SimulationState } from './simulation.ts';
 import type { Header } from './header.ts';
@@ -18,7 +18,7 @@ export function handOver(old: AnySimulation, header: Header): Replaced {
     .sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
   for (const operation of acknowledged) {
     fresh.advance(operation.returned ?? 0);
-    const command = asAsked(fresh, {
+    const command = withSupportedOptions(fresh, {
       kind: 'operate',
       node: operation.node,
       operation: requestOf(operation),

@@ -1,7 +1,7 @@
 import type { TimelineEvent } from '../sim/timeline.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { Command, Entry } from '../engine/command.ts';
-import { asAsked } from '../engine/as-asked.ts';
+import { withSupportedOptions } from '../engine/supported-options.ts';
 
 /** An entry that the changed run refused, and why. */
 export type Skipped = { readonly seq: number; readonly at: number; readonly reason: string };
@@ -41,7 +41,7 @@ export class Run {
 
   /** Carries an entry out, or notes why it cannot be. */
   take(entry: Entry): void {
-    const command = asAsked(this.simulation, this.#translate(entry.command));
+    const command = withSupportedOptions(this.simulation, this.#translate(entry.command));
     const reason = this.simulation.refuse(command);
     if (reason !== null) {
       this.skipped.push({ seq: entry.seq, at: entry.at, reason });

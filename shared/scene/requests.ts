@@ -112,7 +112,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
 }
 
 function plannedRequests(subject: Subject): Sent[] {
-  const before: Asked[] = [...subject.history];
+  const before: NodeRequest[] = [...subject.history];
   let isAfterHeal = false;
   return subject.options.planned.flatMap((command, i): Sent[] => {
     if (command.kind === 'heal') isAfterHeal = true;
@@ -167,7 +167,7 @@ function outcomeText(
 }
 
 type AnyRequest = OperationRequest | OperationRecord;
-type Asked = AnyRequest & { readonly node: NodeId };
+type NodeRequest = AnyRequest & { readonly node: NodeId };
 
 function isSameRequest(one: AnyRequest, other: AnyRequest): boolean {
   return (
@@ -184,7 +184,7 @@ function storyLabelOf(
   { options }: Subject,
   node: NodeId,
   request: AnyRequest,
-  before: readonly Asked[],
+  before: readonly NodeRequest[],
 ): { label: string; isRepeat: boolean } | undefined {
   const labels = options.requests.filter(
     (named) => named.node === node && isSameRequest(named.request, request),

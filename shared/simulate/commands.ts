@@ -9,7 +9,7 @@ import { refuseRequest } from '../workloads/request.ts';
 import { offerOf, type Workload } from '../workloads/workload.ts';
 import { CAUSES_BETWEEN, commandsOfCause } from './causes.ts';
 import { nodesOf, toolFor, type Standing } from './membership.ts';
-import { ScriptError, type AskedStep, type Selector, type Step } from './script.ts';
+import { ScriptError, type RequestStep, type Selector, type Step } from './script.ts';
 
 /** The cluster of a script: everything that its steps may name. */
 export type ScriptedCluster = {
@@ -49,7 +49,7 @@ function commandOf(
   place: string,
   cluster: ScriptedCluster,
 ): ClusterCommand {
-  if (isAsked(step)) {
+  if (isRequestStep(step)) {
     const node = nodeOf(step.node, place, cluster);
     return { kind: 'operate', node, operation: requestOf(step, place, cluster) };
   }
@@ -116,7 +116,7 @@ function commandOf(
   }
 }
 
-function isAsked(step: Step): step is AskedStep {
+function isRequestStep(step: Step): step is RequestStep {
   return 'key' in step;
 }
 
@@ -133,7 +133,7 @@ function changeOf(
   return { kind: 'operate', node: via ?? toolFor(key, cluster.standingBefore(step)), operation };
 }
 
-function requestOf(step: AskedStep, place: string, cluster: ScriptedCluster): OperationRequest {
+function requestOf(step: RequestStep, place: string, cluster: ScriptedCluster): OperationRequest {
   const { do: kind, at: _, node: __, ...request } = step;
   const operation = { kind, ...request };
   demandRequest(operation, place, cluster);

@@ -50,7 +50,7 @@ const Links = {
 };
 
 /** An operation on data: the fields each kind needs are looked at when it is compiled. */
-const AskedStep = v.strictObject({
+const RequestStep = v.strictObject({
   do: v.picklist(OPERATION_KINDS.filter((kind) => !isAboutNode(kind))),
   at: Instant,
   node: Name,
@@ -60,7 +60,7 @@ const AskedStep = v.strictObject({
   to: v.optional(Name),
   options: v.optional(Options),
 });
-export type AskedStep = v.InferOutput<typeof AskedStep>;
+export type RequestStep = v.InferOutput<typeof RequestStep>;
 
 const done = <D extends string>(name: D) => ({ do: v.literal(name), at: Instant });
 
@@ -72,7 +72,7 @@ const Change = { node: Name, via: v.optional(Name), options: v.optional(Options)
 
 /** The steps of a script, by the word after `do`. */
 export const Step = v.variant('do', [
-  AskedStep,
+  RequestStep,
   v.strictObject({ ...done('decide'), node: Name, decision: v.optional(DecisionId), option: Name }),
   v.strictObject({ ...done('cut'), ...Links, traffic: v.optional(Traffic), flap: v.optional(Flap) }),
   v.strictObject({ ...done('heal'), ...Links }),

@@ -12,7 +12,7 @@ const oneOrMore = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unkn
   v.lazy((given) => (Array.isArray(given) ? v.array(schema) : schema));
 
 /** Which operations a fact is about: first what somebody asked, and then what became of it. */
-const ASKED = {
+const REQUEST_FILTER = {
   /** Groups or nodes where it was asked. */
   at: v.optional(oneOrMore(Name)),
   /** Before the first fault after the question was closed, until the last one ended, and after that. */
@@ -39,8 +39,8 @@ const BECAME = {
 };
 
 const Became = v.strictObject(BECAME);
-export const Which = v.strictObject({ ...ASKED, ...BECAME });
-export type Asked = Omit<Which, keyof Became>;
+export const Which = v.strictObject({ ...REQUEST_FILTER, ...BECAME });
+export type RequestFilter = Omit<Which, keyof Became>;
 export type Became = v.InferOutput<typeof Became>;
 export type Which = v.InferOutput<typeof Which>;
 

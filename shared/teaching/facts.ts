@@ -3,7 +3,7 @@ import { canonical } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import { CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import type { Asked, Became, Fact, SimpleFact, Span, Which } from './fact.ts';
+import type { RequestFilter, Became, Fact, SimpleFact, Span, Which } from './fact.ts';
 import type { Examination, Verdict } from '../analysis/judge.ts';
 
 /** True, false, or null: nobody has tried it. */
@@ -168,7 +168,7 @@ function join(findings: readonly Finding[], decisive: boolean): Finding {
 }
 
 /** The operations that were asked as a fact says, whatever became of them. */
-export function select({ operations, groups, faults }: Evidence, asked: Asked): OperationRecord[] {
+export function select({ operations, groups, faults }: Evidence, asked: RequestFilter): OperationRecord[] {
   const { at, phase, kind, key, value } = asked;
   const nodes = at === undefined ? null : [at].flat().flatMap((name) => lookUp(groups, name) ?? [name]);
   const kinds = kind === undefined ? null : [kind].flat();

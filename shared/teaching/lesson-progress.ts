@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { keysOf, type Table } from '../base/table.ts';
-import type { ClusterGrade, ClusterMoment, QuestionRole, Questions } from './asked.ts';
+import type { ClusterGrade, ClusterMoment, QuestionRole, Questions } from './asked-question.ts';
 import { applyQuestionOf, predictionOf } from './lesson-questions.ts';
 import { Lesson } from './lesson.ts';
 import { planOf, type PlannedSlide } from './plan.ts';

@@ -1,7 +1,7 @@
 import { unreachable } from '../base/assert.ts';
 import { keysOf, type Table } from '../base/table.ts';
 import { isAnswer } from './answers.ts';
-import type { Asked, ClusterGrade, QuestionRole, Questions } from './asked.ts';
+import type { AskedQuestion, ClusterGrade, QuestionRole, Questions } from './asked-question.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
 const POLLS_MAX = 100;
@@ -11,7 +11,7 @@ export type Vote = { readonly person: string; readonly answer: number };
 
 /** `index` names a question. Events without one concern the question on the screens. */
 export type QuestionEvent =
-  | ({ readonly kind: 'ask' } & Pick<Asked, 'question' | 'ref' | 'role' | 'askedAt'>)
+  | ({ readonly kind: 'ask' } & Pick<AskedQuestion, 'question' | 'ref' | 'role' | 'askedAt'>)
   /** Votes that `checkVote` refuses are ignored, so that one bad vote does not affect the others. */
   | { readonly kind: 'votes'; readonly index: number; readonly votes: readonly Vote[] }
   | { readonly kind: 'close' | 'reveal' | 'again'; readonly index: number }
@@ -50,7 +50,7 @@ export function applyQuestionEvent(
 }
 
 /** Why a question does not accept this answer; null if it does. */
-export function checkVote(asked: Asked | undefined, answer: number): Refused | null {
+export function checkVote(asked: AskedQuestion | undefined, answer: number): Refused | null {
   if (asked === undefined) return NO_SUCH_QUESTION;
   if (asked.is !== 'open') return { refusal: 'question: the vote is closed' };
   return isAnswer(asked.question, answer) ? null : { refusal: 'choice: there is no such choice' };
@@ -70,7 +70,7 @@ export function latestOfLesson(questions: Questions, act: number): number | null
 }
 
 /** The votes that count. Someone who leaves during a vote may join again under another ID, and must not count twice. */
-export function countedVotes({ is, votes }: Asked, isPresent: IsPresent): Asked['votes'] {
+export function countedVotes({ is, votes }: AskedQuestion, isPresent: IsPresent): AskedQuestion['votes'] {
   if (is !== 'open') return votes;
   return votes.map((round) => {
     const counted: Table<number> = {};
@@ -93,7 +93,7 @@ function ask(
   const { asked } = covers ? questions : showQuestion(questions, null, isPresent);
   // Nobody votes on a goal.
   const is = question.goal === undefined ? 'open' : 'closed';
-  const added: Asked = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
+  const added: AskedQuestion = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
   return { asked: [...asked, added], shown: asked.length };
 }
 
@@ -109,10 +109,10 @@ export function showQuestion(questions: Questions, index: number | null, isPrese
 }
 
 function change(
-  asked: Asked,
+  asked: AskedQuestion,
   event: Exclude<QuestionEvent, { kind: 'ask' | 'show' }>,
   isPresent: IsPresent,
-): Asked | Refused {
+): AskedQuestion | Refused {
   const isGoal = asked.question.goal !== undefined;
   switch (event.kind) {
     case 'votes': {
@@ -143,11 +143,11 @@ function change(
   }
 }
 
-function close(asked: Asked, isPresent: IsPresent): Asked {
+function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {
   return asked.is === 'open' ? { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) } : asked;
 }
 
-function replace(questions: Questions, index: number, asked: Asked): Questions {
+function replace(questions: Questions, index: number, asked: AskedQuestion): Questions {
   if (questions.asked[index] === asked) return questions;
   return { ...questions, asked: questions.asked.map((other, i) => (i === index ? asked : other)) };
 }

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
-import type { Asked, ClusterGrade } from './asked.ts';
+import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { Deciding } from './deciding.ts';
 import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from './slide.ts';
@@ -19,7 +19,7 @@ export type Findings = {
 };
 
 /** A question as screens present it. */
-export function describeQuestion({ question, role }: Pick<Asked, 'question' | 'role'>): {
+export function describeQuestion({ question, role }: Pick<AskedQuestion, 'question' | 'role'>): {
   text: string;
   kind: 'choice' | 'number' | 'goal';
   choices: string[];
@@ -34,12 +34,12 @@ export function describeQuestion({ question, role }: Pick<Asked, 'question' | 'r
   };
 }
 
-export function allGrades({ grades }: Asked): ClusterGrade[] {
+export function allGrades({ grades }: AskedQuestion): ClusterGrade[] {
   return keysOf(grades).flatMap((cluster) => lookUp(grades, cluster) ?? []);
 }
 
 /** The grade that applies to someone who sat in these clusters. */
-export function gradeFor(asked: Asked, clusters: readonly string[]): ClusterGrade | undefined {
+export function gradeFor(asked: AskedQuestion, clusters: readonly string[]): ClusterGrade | undefined {
   const own = clusters.findLast((cluster) => cluster in asked.grades);
   if (own !== undefined) return asked.grades[own];
   if (asked.question.goal !== undefined) return undefined;
@@ -49,13 +49,13 @@ export function gradeFor(asked: Asked, clusters: readonly string[]): ClusterGrad
 }
 
 /** A person's latest answer; null if they gave none. */
-export function answerOf({ votes }: Asked, person: string): number | null {
+export function answerOf({ votes }: AskedQuestion, person: string): number | null {
   return votes.map((round) => lookUp(round, person)).findLast((answer) => answer !== undefined) ?? null;
 }
 
 /** Null where nothing has said what is right. */
 export function isAnswerRight(
-  asked: Asked,
+  asked: AskedQuestion,
   answer: number | null,
   clusters: readonly string[],
 ): boolean | null {
@@ -63,7 +63,7 @@ export function isAnswerRight(
   return answer === null || found === null ? null : isRight(asked.question, answer, found);
 }
 
-export function findingsOf(asked: Asked, grades: readonly (ClusterGrade | undefined)[]): Findings {
+export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade | undefined)[]): Findings {
   const { question, role } = asked;
   const decided = grades.flatMap((grade) => {
     return grade === undefined || grade.right === null ? [] : [{ ...grade, right: grade.right }];
@@ -82,12 +82,12 @@ export function findingsOf(asked: Asked, grades: readonly (ClusterGrade | undefi
 }
 
 /** The answers of each round. Someone who keeps their answer after the discussion need not tap again. */
-export function standingVotes([alone = {}, discussed]: Asked['votes']): Asked['votes'] {
+export function standingVotes([alone = {}, discussed]: AskedQuestion['votes']): AskedQuestion['votes'] {
   return discussed === undefined ? [alone] : [alone, { ...alone, ...discussed }];
 }
 
 /** How often each choice was taken, round by round. */
-export function countsOf(question: Question, votes: Asked['votes']): number[][] {
+export function countsOf(question: Question, votes: AskedQuestion['votes']): number[][] {
   const options = optionsOf(question);
   return standingVotes(votes).map((round) => {
     const chosen = keysOf(round).map((person) => optionAt(question, round[person] ?? 0));
@@ -96,7 +96,7 @@ export function countsOf(question: Question, votes: Asked['votes']): number[][] 
 }
 
 /** Each round's result. `voters` counts those whose answer could be graded. */
-export function voteResults(asked: Asked, clustersOf: ClustersOf): VoteResult[] {
+export function voteResults(asked: AskedQuestion, clustersOf: ClustersOf): VoteResult[] {
   const counts = countsOf(asked.question, asked.votes);
   return standingVotes(asked.votes).map((round, i) => {
     const marks = keysOf(round).flatMap((person) => {

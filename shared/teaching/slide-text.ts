@@ -4,7 +4,7 @@ import { outcomeOf } from '../describe/outcome.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isRight } from './answers.ts';
-import type { Asked } from './asked.ts';
+import type { AskedQuestion } from './asked-question.ts';
 import { describeOperation, storedOutcomeKind, type Deciding } from './deciding.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './plan.ts';
@@ -32,14 +32,14 @@ export function runLabelIfSeveral(lesson: Lesson, run: string): string | null {
 }
 
 /** The right choice or number of a graded question; for a goal, 0 if some cluster has reached it. */
-export function rightAnswer(asked: Asked): number | null {
+export function rightAnswer(asked: AskedQuestion): number | null {
   return allGrades(asked).find(({ right }) => right !== null)?.right ?? null;
 }
 
 /** The answer to one of a lesson's graded questions, as a sentence. */
 export function headlineOf(
   { words }: { readonly words: Pick<Lesson['words'], 'headline'> },
-  asked: Asked,
+  asked: AskedQuestion,
   right = rightAnswer(asked),
 ): string {
   const { question, role } = asked;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { Question } from '../teaching/question.ts';
 import type { Headline } from '../analysis/situation.ts';
-import { Reference } from '../engine/reference.ts';
+import { RequestId } from '../engine/request-id.ts';
 import { OpeningForm } from '../recording/opening-form.ts';
 import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
@@ -102,14 +102,14 @@ const CLASSROOM_EVENTS = {
   client: {
     cue: {
       roles: ['instructor'],
-      schema: v.strictObject({ ref: Reference, cue: Cue }),
+      schema: v.strictObject({ ref: RequestId, cue: Cue }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
       text: 'An instruction for the whole class: its acts, questions, lesson, decisions or wall.',
     },
     everywhere: {
       roles: ['instructor'],
-      schema: v.strictObject({ ref: Reference, command: InstructorCommand }),
+      schema: v.strictObject({ ref: RequestId, command: InstructorCommand }),
       reply: v.variant('ok', [
         v.strictObject({
           ok: v.literal(true),

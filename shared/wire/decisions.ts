@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Reference } from '../engine/reference.ts';
+import { RequestId } from '../engine/request-id.ts';
 import { DecisionId } from '../sim/decision.ts';
 import { Name } from '../sim/operation.ts';
 import type { OwnRound, Turn } from '../teaching/decision-view.ts';
@@ -11,7 +11,7 @@ export const DECISION_EVENTS = {
   client: {
     decide: {
       roles: ['student'],
-      schema: v.strictObject({ ref: Reference, decision: DecisionId, option: Name }),
+      schema: v.strictObject({ ref: RequestId, decision: DecisionId, option: Name }),
       reply: Reply({}),
       limit: { perSecond: 5, burst: 15 },
       text: "Makes the open decision of the student's node. Refused if it is over, already made, or has no such option.",

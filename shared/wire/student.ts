@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { Name, Request } from '../sim/operation.ts';
-import { Reference } from '../engine/reference.ts';
+import { RequestId } from '../engine/request-id.ts';
 import { KnobValues, Stores } from '../engine/stores.ts';
 import { DECISION_EVENTS } from './decisions.ts';
 import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
@@ -26,7 +26,7 @@ export const STUDENT_EVENTS = {
   client: {
     join: {
       roles: ['student'],
-      schema: v.strictObject({ ref: Reference, name: v.nullable(PersonName) }),
+      schema: v.strictObject({ ref: RequestId, name: v.nullable(PersonName) }),
       reply: Reply({ token: Token, node: Name, name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
       text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat.",
@@ -40,7 +40,7 @@ export const STUDENT_EVENTS = {
     },
     operate: {
       roles: ['student'],
-      schema: v.strictObject({ ref: Reference, request: Request }),
+      schema: v.strictObject({ ref: RequestId, request: Request }),
       reply: Recorded,
       limit: STUDENT,
       text: "Sends a request to the student's own node. An `operation` event with its id precedes the reply; the outcome arrives with the node's inputs. `seq` is always 0, so that students cannot see how many requests the class sends.",
@@ -113,7 +113,7 @@ export const STUDENT_EVENTS = {
     },
     operation: {
       roles: ['student'],
-      schema: v.strictObject({ ref: Reference, id: v.string() }),
+      schema: v.strictObject({ ref: RequestId, id: v.string() }),
       text: "Identifies the operation that an `operate` started at the student's node. A paused node receives it when it resumes.",
     },
     moment: {

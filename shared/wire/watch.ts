@@ -4,7 +4,7 @@ import { ClusterCommand } from '../sim/command.ts';
 import { Name } from '../sim/operation.ts';
 import { Entry, LossPolicy, Promised } from '../engine/command.ts';
 import { Header } from '../engine/header.ts';
-import { Reference } from '../engine/reference.ts';
+import { RequestId } from '../engine/request-id.ts';
 import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
 import { Recorded, Reply } from './refusals.ts';
 
@@ -70,7 +70,7 @@ export const WATCH_EVENTS = {
   client: {
     command: {
       roles: ['instructor'],
-      schema: v.strictObject({ ref: Reference, command: InstructorCommand }),
+      schema: v.strictObject({ ref: RequestId, command: InstructorCommand }),
       reply: Recorded,
       limit: INSTRUCTOR,
       text: 'Sends a command to the cluster or the class.',

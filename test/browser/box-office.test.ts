@@ -12,7 +12,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   const wall = await room.wall();
   const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
   const view = () => teacher.all('slide').at(-1);
-  const cue = (cue: object) => teacher.ask('cue', { ref: newRef(), cue } as never);
+  const cue = (cue: object) => teacher.request('cue', { ref: newRef(), cue } as never);
   const button = (name: string) => phone.getByRole('button', { name });
 
   async function next() {

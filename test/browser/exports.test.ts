@@ -18,11 +18,11 @@ test('the CSV files of a live class name the right students and keep their text'
   const { origin, room } = opened;
   const write = (value: string) => ({ ref: newRef(), request: { kind: 'write', key: 'रंग', value } as const });
   const ana = await stage.clock.during('Ana to join', join(origin, room.code, 'Ana'));
-  expect(await ana.line.ask('operate', write('first'))).toMatchObject({ ok: true });
-  await ana.line.ask('leave', {});
+  expect(await ana.line.request('operate', write('first'))).toMatchObject({ ok: true });
+  await ana.line.request('leave', {});
   const newcomer = await stage.clock.during('007 to join', join(origin, room.code, '007'));
   expect(newcomer.node).toBe(ana.node);
-  await newcomer.line.ask('operate', write('second'));
+  await newcomer.line.request('operate', write('second'));
 
   const desk = await opened.console();
   await desk.getByRole('tab', { name: 'Judge' }).click();
@@ -38,11 +38,11 @@ test('the CSV files of a live class name the right students and keep their text'
     text: 'How much of the cluster can write?',
     choices: [{ text: '2/3' }, { text: '1:1' }],
   };
-  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'ask', question } });
-  await newcomer.line.ask('answer', { question: 1, choice: 0 });
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+  await newcomer.line.request('answer', { question: 1, choice: 0 });
   await questions.click();
   await desk.getByText('Voting is still open').first().waitFor();
-  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'reveal' } });
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
   const [, chosen] = await download(desk, 'Questions (CSV)');
   expect(chosen).toMatch(/"'2\/3","1",.*"'007"/);
   expect(opened.complaints).toEqual([]);

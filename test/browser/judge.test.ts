@@ -139,7 +139,7 @@ describe('the judge', () => {
     const { room, origin } = await stage.open({ system: 'cassandra', nodes: 5 });
     const line = await connectInstructor(origin, room.code, room.secret);
     const give = async (command: Command): Promise<void> => {
-      expect(await line.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+      expect(await line.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
       if (command.kind !== 'end') await stage.clock.during('300 ms in the cluster', line.timePasses(300));
     };
     const write = (node: string, value: string): Command => {

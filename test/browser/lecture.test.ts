@@ -35,7 +35,9 @@ describe('a lecture in several clusters', () => {
 
     const forms = Array.from({ length: 4 }, () => ({ system: 'cassandra', nodes: 4 }));
     const act = { kind: 'act', forms, overflow: 'refuse' } as const;
-    expect(await (await teacher()).ask('cue', { ref: newRef(), cue: act } as never)).toEqual({ ok: true });
+    expect(await (await teacher()).request('cue', { ref: newRef(), cue: act } as never)).toEqual({
+      ok: true,
+    });
     await phone.getByText('Now: Cassandra').waitFor();
     await wall.getByRole('heading', { name: 'Cassandra' }).waitFor();
     await late.getByRole('region', { name: 'Your node', exact: true }).waitFor();
@@ -46,7 +48,7 @@ describe('a lecture in several clusters', () => {
     const line = await teacher();
     await wall.getByRole('button', { name: /^Cluster 4:/ }).waitFor();
     await expectAccessible(wall);
-    await line.ask('everywhere', {
+    await line.request('everywhere', {
       ref: newRef(),
       command: { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false },
     });
@@ -66,18 +68,18 @@ describe('a lecture in several clusters', () => {
   test('a goal has the wall until somebody tries, and then stays below the clusters', async () => {
     const line = await teacher();
     const question = { text: 'Read green.', goal: { ops: { kind: 'read', got: 'green' } } };
-    await line.ask('cue', { ref: newRef(), cue: { kind: 'ask', question } } as never);
+    await line.request('cue', { ref: newRef(), cue: { kind: 'ask', question } } as never);
     await wall.getByRole('heading', { name: 'Read green.' }).waitFor();
     await operate(phone, 'Write', 'blue');
     await wall.getByText('Make this happen: Read green.').waitFor();
     await wall.getByRole('button', { name: /^Cluster 3:/ }).waitFor();
     await expectAccessible(wall);
-    await line.ask('cue', { ref: newRef(), cue: { kind: 'dismiss' } } as never);
+    await line.request('cue', { ref: newRef(), cue: { kind: 'dismiss' } } as never);
     await wall.getByText('Make this happen').waitFor({ state: 'detached' });
   });
 
   test('at the end wall and phones say how each act went, and lead to the replays', async () => {
-    await (await teacher()).ask('everywhere', { ref: newRef(), command: { kind: 'end' } });
+    await (await teacher()).request('everywhere', { ref: newRef(), command: { kind: 'end' } });
     await wall.getByRole('heading', { name: 'This class is over' }).waitFor();
     for (const page of [wall, phone]) {
       const results = page.getByRole('region', { name: 'What happened to the writes' });

@@ -11,7 +11,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   const phone = await room.student('Ada', { ...PHONE, viewport: { width: 320, height: 568 } });
   const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
   const view = () => teacher.all('slide').at(-1);
-  const cue = (cue: object) => teacher.ask('cue', { ref: newRef(), cue } as never);
+  const cue = (cue: object) => teacher.request('cue', { ref: newRef(), cue } as never);
   const button = (name: string | RegExp) => phone.getByRole('button', { name });
   const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button');
 

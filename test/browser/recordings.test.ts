@@ -14,7 +14,7 @@ describe('the pages around a class', () => {
     const opened = await stage.open({ system: 'etcd', nodes: 3 });
     const { id, code, secret, consoleUrl } = opened.room;
     const line = await connectInstructor(opened.origin, code, secret);
-    await line.ask('command', { ref: newRef(), command: { kind: 'end' } });
+    await line.request('command', { ref: newRef(), command: { kind: 'end' } });
 
     // A browser that has taught many other classes.
     const teacher = await opened.page(consoleUrl, DESK, (context) =>

@@ -39,7 +39,7 @@ describe('a reload', () => {
 
   async function give(line: BrowserLine, commands: readonly Command[]): Promise<void> {
     for (const command of commands) {
-      expect(await line.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+      expect(await line.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
     }
   }
 

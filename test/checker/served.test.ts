@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Stretch } from '../../shared/checker/scorecard.ts';
-import { ANSWER_MAX, servedAs, type Asked } from '../../shared/checker/served.ts';
+import { ANSWER_MAX, servedAs, type ServedRequest } from '../../shared/checker/served.ts';
 import { judge, type RunJudgement } from '../../shared/analysis/judge.ts';
 import { heldBy, observe } from '../../shared/analysis/observation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
@@ -13,7 +13,12 @@ function stretch(from: number, until: number, nodes: readonly string[]): Stretch
   return { from, until, sides, isSplit: false, diverged: 0, conflicts: 0 };
 }
 
-function asked(invoked: number, took: number | null, outcome: Asked['class'], isPatient = false): Asked {
+function asked(
+  invoked: number,
+  took: number | null,
+  outcome: ServedRequest['class'],
+  isPatient = false,
+): ServedRequest {
   return {
     node: 'n1',
     invoked,
@@ -32,7 +37,7 @@ describe('how an operation counts for availability', () => {
     stretch(90_000, 100_000, []),
   ];
 
-  test.each<[what: string, operation: Asked, as: string]>([
+  test.each<[what: string, operation: ServedRequest, as: string]>([
     ['answered', asked(1000, 20, 'ok'), 'ok'],
     ['refused', asked(1000, 20, 'fail'), 'fail'],
     ['without a known end', asked(1000, 7000, 'info'), 'info'],

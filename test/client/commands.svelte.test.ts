@@ -1,17 +1,17 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Answer, Connection } from '../../client/src/net/connection.ts';
+import type { RequestResult, Connection } from '../../client/src/net/connection.ts';
 import type { ConnectionStatus } from '../../client/src/net/status.ts';
 import { Commands } from '../../client/src/pages/console/state/commands.svelte.ts';
 
 /** A connection whose answers the test writes. */
-class Script implements Pick<Connection, 'ask' | 'status' | 'on' | 'onStatus'> {
+class Script implements Pick<Connection, 'request' | 'status' | 'on' | 'onStatus'> {
   status: ConnectionStatus = { kind: 'online' };
   readonly asked: { event: string; payload: unknown }[] = [];
-  answers: Answer<'command'>[] = [];
+  answers: RequestResult<'command'>[] = [];
   #listeners = new Set<(status: ConnectionStatus) => void>();
   #onRecording = new Set<(payload: { header: { id: string } }) => void>();
 
-  ask: Connection['ask'] = (event, payload) => {
+  request: Connection['request'] = (event, payload) => {
     this.asked.push({ event, payload });
     return Promise.resolve((this.answers.shift() ?? { ok: true, seq: 1 }) as never);
   };
@@ -131,12 +131,12 @@ describe('commands of a console', () => {
   });
 
   test('an old refusal does not cover up what the same control asked since', async () => {
-    let refuse: (answer: Answer<'command'>) => void = () => undefined;
-    const slow = new Promise<Answer<'command'>>((resolve) => (refuse = resolve));
-    const usual = script.ask;
-    script.ask = () => slow;
+    let refuse: (answer: RequestResult<'command'>) => void = () => undefined;
+    const slow = new Promise<RequestResult<'command'>>((resolve) => (refuse = resolve));
+    const usual = script.request;
+    script.request = () => slow;
     const first = commands.give('cut', HEAL);
-    script.ask = usual;
+    script.request = usual;
     expect(await commands.give('cut', HEAL)).toBe(true);
     refuse({ ok: false, code: 'internal', message: '' });
     expect(await first).toBe(false);

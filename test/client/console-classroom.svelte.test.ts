@@ -22,7 +22,7 @@ class Line implements Connection {
     return () => set.delete(handler);
   };
   onStatus = () => () => undefined;
-  ask: Connection['ask'] = (event, payload) => {
+  request: Connection['request'] = (event, payload) => {
     this.asked.push({ event, payload });
     return Promise.resolve((this.answers.shift() ?? { ok: true }) as never);
   };

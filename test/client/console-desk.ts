@@ -20,7 +20,7 @@ export class LocalDesk {
       status: { kind: 'online' },
       on: () => () => undefined,
       onStatus: () => () => undefined,
-      ask: ask as Connection['ask'],
+      request: ask as Connection['request'],
       reconnect: () => undefined,
       close: () => undefined,
     };

@@ -47,7 +47,7 @@ test('what was asked in one act is put away with it, also when the act began whi
   connection.become({ kind: 'lost', because: null });
   connection.become({ kind: 'online' });
   connection.say('part', part({ act: 2 }));
-  expect(student.seat.asks.list).toEqual([]);
+  expect(student.seat.pendingRequests.list).toEqual([]);
   expect(await done).toBeNull();
   // Until the new node is here there is none to press a button at.
   expect(student.seat.picture).toBeNull();

@@ -87,13 +87,13 @@ describe('a card', () => {
 
 describe('a request whose acknowledgement was lost', () => {
   beforeEach(async () => {
-    phone.student.seat.asks.press(write);
+    phone.student.seat.pendingRequests.press(write);
     await answerLast('operate', NO_ANSWER);
   });
 
   test('is retried under its ID even if the connection stays up, and a second tap adds nothing', async () => {
     await wait(600);
-    phone.student.seat.asks.press(write);
+    phone.student.seat.pendingRequests.press(write);
     await wait(400);
     const [first, ...retries] = payloads('operate');
     expect(retries).toEqual([first]);
@@ -103,12 +103,12 @@ describe('a request whose acknowledgement was lost', () => {
     await wait(1000);
     await answerLast('operate', { ok: false, code: 'too-fast', message: '' });
     await wait(1000);
-    expect(phone.student.seat.asks.list).toMatchObject([{ refused: null }]);
+    expect(phone.student.seat.pendingRequests.list).toMatchObject([{ refused: null }]);
     expect(payloads('operate')).toHaveLength(3);
   });
 
   test('is not retried once the server has named its operation', async () => {
-    phone.connection.say('operation', { ref: phone.student.seat.asks.list[0].ref, id: 'n2-1' });
+    phone.connection.say('operation', { ref: phone.student.seat.pendingRequests.list[0].ref, id: 'n2-1' });
     await wait(5000);
     expect(payloads('operate')).toHaveLength(1);
   });

@@ -33,7 +33,7 @@ class Sitting {
       this.#connection.say('frame', this.cluster.frame(this.#now + 200));
   }
 
-  ask(operation: OperationRequest): void {
+  request(operation: OperationRequest): void {
     this.cluster.command({ kind: 'operate', node: this.cluster.node, operation });
   }
 
@@ -62,7 +62,7 @@ test('a write without a majority says how many answer and how many are needed, a
   sitting.go(3000);
   sitting.cut();
   sitting.go(6000);
-  sitting.ask(write);
+  sitting.request(write);
   sitting.go(2000);
   expect(sitting.latest.reason).toBe('2 of 5 nodes answer, but 3 are needed.');
   sitting.go(20_000);
@@ -86,12 +86,12 @@ test('a read of the own copy says that it may be old while others are silent, an
   const sitting = await Sitting.at('n1');
   const read = { kind: 'read', key: 'colour', options: { consistency: 'serializable' } } as const;
   sitting.go(3000);
-  sitting.ask(read);
+  sitting.request(read);
   sitting.go(1000);
   expect(sitting.latest).toMatchObject({ class: 'ok', reason: '' });
   sitting.cut();
   sitting.go(6000);
-  sitting.ask(read);
+  sitting.request(read);
   sitting.go(1000);
   expect(sitting.latest).toMatchObject({
     class: 'ok',

@@ -55,12 +55,12 @@ test('an operation is shown while it waits, and ends with the record of the real
   const { connection, seat, cluster } = sit();
   connection.say('frame', cluster.frame(3000));
   const done = seat.perform(write);
-  expect(seat.asks.list.map(({ request }) => request)).toEqual([write]);
+  expect(seat.pendingRequests.list.map(({ request }) => request)).toEqual([write]);
 
   cluster.command({ kind: 'operate', node: 'n2', operation: write });
   await record(connection, 'n2-1');
   connection.say('frame', cluster.frame(3001));
-  expect(seat.asks.list).toEqual([]);
+  expect(seat.pendingRequests.list).toEqual([]);
   expect(seat.picture?.operations[0]).toMatchObject({ kind: 'write', returned: null });
 
   connection.say('frame', cluster.frame(3500));
@@ -79,10 +79,10 @@ test('a paused node keeps what is asked of it: it is under way until the node go
   await record(connection, 'n2-1');
   vi.advanceTimersByTime(60_000);
   connection.say('frame', cluster.frame(60_000));
-  expect(seat.asks.list).toMatchObject([{ request: write, recorded: true, refused: null }]);
+  expect(seat.pendingRequests.list).toMatchObject([{ request: write, recorded: true, refused: null }]);
   cluster.command({ kind: 'resume', node: 'n2' });
   connection.say('frame', cluster.frame(63_000));
-  expect(seat.asks.list).toEqual([]);
+  expect(seat.pendingRequests.list).toEqual([]);
   expect(await done).toMatchObject({ id: 'n2-1', class: 'ok' });
 });
 
@@ -98,12 +98,12 @@ test('a page that is loaded anew while its node is paused finds what it had aske
   const back = new Seat(again);
   opened.push(back);
   again.say('seat', cluster.seat());
-  expect(back.asks.list).toMatchObject([{ request: write, recorded: true, refused: null }]);
+  expect(back.pendingRequests.list).toMatchObject([{ request: write, recorded: true, refused: null }]);
   expect(again.asked[0]).toMatchObject({ event: 'operate', payload: connection.asked[0]?.payload });
   await record(again, 'n2-1');
   cluster.command({ kind: 'resume', node: 'n2' });
   again.say('frame', cluster.frame(5000));
-  expect(back.asks.list).toEqual([]);
+  expect(back.pendingRequests.list).toEqual([]);
   expect(back.picture?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
   expect(sessionStorage).toHaveLength(0);
 });
@@ -116,7 +116,7 @@ test('two who ask the same of a node at once each see their own outcome', async 
   cluster.command({ kind: 'operate', node: 'n2', operation: write });
   connection.say('frame', cluster.frame(3500));
   expect(seat.picture?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
-  expect(seat.asks.list).toHaveLength(1);
+  expect(seat.pendingRequests.list).toHaveLength(1);
   cluster.command({ kind: 'operate', node: 'n2', operation: write });
   await record(connection, 'n2-2');
   connection.say('frame', cluster.frame(4000));
@@ -159,10 +159,10 @@ test('a refused ask says why and waits to be put away', async () => {
   const done = seat.perform(write);
   await connection.asked[0]?.answer({ ok: false, code: 'cannot-record', message: '' });
   expect(await done).toBeNull();
-  const ask = seat.asks.list[0];
+  const ask = seat.pendingRequests.list[0];
   expect(ask?.refused).toBe('cannot-record');
-  seat.asks.dismiss(ask?.ref ?? '');
-  expect(seat.asks.list).toEqual([]);
+  seat.pendingRequests.dismiss(ask?.ref ?? '');
+  expect(seat.pendingRequests.list).toEqual([]);
 });
 
 test('a gap in the frames makes it connect again from where it is', () => {

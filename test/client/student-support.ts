@@ -9,7 +9,7 @@ import { Ledger } from '../../shared/sim/ledger.ts';
 import { findSystem } from '../../shared/systems/index.ts';
 import { resolveKnobs } from '../../shared/systems/system.ts';
 import { clone } from '../../shared/base/json.ts';
-import type { Answer, Connection } from '../../client/src/net/connection.ts';
+import type { RequestResult, Connection } from '../../client/src/net/connection.ts';
 import type { ConnectionStatus } from '../../client/src/net/status.ts';
 
 type Asked = {
@@ -37,10 +37,10 @@ export class FakeConnection implements Connection {
     return () => this.#listeners.delete(listener);
   }
 
-  ask<E extends ClientEventName>(event: E, payload: unknown): Promise<Answer<E>> {
+  request<E extends ClientEventName>(event: E, payload: unknown): Promise<RequestResult<E>> {
     return new Promise((resolve) => {
       const answer = async (reply: unknown): Promise<void> => {
-        resolve(reply as Answer<E>);
+        resolve(reply as RequestResult<E>);
         await Promise.resolve();
         await Promise.resolve();
       };

@@ -21,7 +21,7 @@ export class Played {
     return this;
   }
 
-  ask(node: NodeId, operation: OperationRequest, then = 1000): this {
+  request(node: NodeId, operation: OperationRequest, then = 1000): this {
     return this.give({ kind: 'operate', node, operation }, then);
   }
 

@@ -101,13 +101,13 @@ describe('what each side holds', () => {
       { alice: '75', bob: '125', dave: '100' },
     ],
   ])('%s with %s', (system, workload, operation, before, after) => {
-    const played = new Played(system, workload).cut().ask('n4', operation, 3000);
+    const played = new Played(system, workload).cut().request('n4', operation, 3000);
     expect(held(played, SIDES.A)).toMatchObject(before);
     expect(held(played, SIDES.B)).toMatchObject(after);
   });
 
   test('two values that meet stand side by side, and the same value has one colour everywhere', () => {
-    const played = new Played('vector-clock').cut().ask('n1', write('red')).ask('n4', write('blue'));
+    const played = new Played('vector-clock').cut().request('n1', write('red')).request('n4', write('blue'));
     expect([held(played, SIDES.A), held(played, SIDES.B)]).toEqual([{ colour: 'red' }, { colour: 'blue' }]);
     played.heal();
     expect(held(played, SIDES.A)['colour']?.split(' | ').sort()).toEqual(['blue', 'red']);
@@ -125,7 +125,7 @@ describe('what each side holds', () => {
     const owners = system.placement?.('cart', played.simulation.header.nodes, knobs) ?? [];
     const others = played.simulation.header.nodes.filter((node) => !owners.includes(node));
     played.give({ kind: 'cut', from: { nodes: others }, to: { nodes: [...owners] }, oneWay: false }, 20_000);
-    played.ask(others[0] ?? '', add('figs'), 3000);
+    played.request(others[0] ?? '', add('figs'), 3000);
     expect(held(played, others)).toEqual({ cart: 'figs' });
     expect(asked(played, others)).toEqual([`${others[0]} Add figs: OK`]);
   });
@@ -147,7 +147,7 @@ describe('who can write', () => {
   test('sides that both write, and values that met, say so', () => {
     const played = new Played('vector-clock').cut();
     expect(said(played)).toBe('A and B accept writes independently.');
-    played.ask('n1', write('red')).ask('n4', write('blue')).heal(130_000);
+    played.request('n1', write('red')).request('n4', write('blue')).heal(130_000);
     expect(standing(played).term).toBe('CONFLICTS 1');
   });
 
@@ -190,9 +190,9 @@ describe('what became of what was asked', () => {
   test('waiting is counted, answers are told, and people come before bots', () => {
     const played = new Played('etcd')
       .cut()
-      .ask('n4', write('green'))
-      .ask('n3', { kind: 'read', key: 'colour' });
-    played.ask('n1', write('blue'), 4200);
+      .request('n4', write('green'))
+      .request('n3', { kind: 'read', key: 'colour' });
+    played.request('n1', write('blue'), 4200);
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: waiting 4 s']);
     expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 Write green: OK', 'n3 Read colour: green']);
     played.simulation.advance(played.simulation.now + 8000);
@@ -200,24 +200,27 @@ describe('what became of what was asked', () => {
   });
 
   test('a read that times out is not called refused, and an increment says its amount', () => {
-    const cut = new Played('etcd').cut().ask('n1', { kind: 'read', key: 'colour' }, 15_000);
+    const cut = new Played('etcd').cut().request('n1', { kind: 'read', key: 'colour' }, 15_000);
     expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: failed: timed out']);
-    const paid = new Played('single-copy').ask('n1', { kind: 'increment', key: 'bill', value: 20 });
+    const paid = new Played('single-copy').request('n1', { kind: 'increment', key: 'bill', value: 20 });
     expect(asked(paid, SIDES.A)).toEqual(['n1 Increment bill by 20: OK']);
   });
 
   test('a long value in a small picture ends with an ellipsis', () => {
-    const { simulation } = new Played('etcd').ask('n1', write('apples, bread, cheese'));
+    const { simulation } = new Played('etcd').request('n1', write('apples, bread, cheese'));
     expect(summarize(simulation).sides[0]?.holds).toBe('apples, bread, …');
   });
 
   test('a write that was saved and is in no replica any more is lost; one that was written over is replaced', () => {
     const add = (value: string): OperationRequest => ({ kind: 'add', key: 'cart', value });
-    const carts = new Played('last-write-wins', 'cart').cut().ask('n1', add('figs')).ask('n4', add('eggs'));
+    const carts = new Played('last-write-wins', 'cart')
+      .cut()
+      .request('n1', add('figs'))
+      .request('n4', add('eggs'));
     expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: OK']);
     carts.heal();
     expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: lost']);
-    const values = new Played('last-write-wins').ask('n1', write('red')).ask('n4', write('blue'));
+    const values = new Played('last-write-wins').request('n1', write('red')).request('n4', write('blue'));
     expect(asked(values, SIDES.A)).toEqual(['n1 Write red: replaced']);
   });
 });
@@ -274,7 +277,7 @@ test('a changed address is marked for a while, the first one is not', () => {
 });
 
 test('a part of the cluster says its people’s names, and an old leader that it only thinks it leads', () => {
-  const played = new Played('etcd').cut().ask('n1', write('blue'), 3000);
+  const played = new Played('etcd').cut().request('n1', write('blue'), 3000);
   const { blocs } = blocsOf(groupsIn(played), assess(played.simulation).sides);
   const [bloc] = blocs;
   if (bloc === undefined) throw new Error('there is no part');

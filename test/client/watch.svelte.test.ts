@@ -28,7 +28,7 @@ function entry(seq: number, at: number, command: Command): Entry {
 
 function watching(): { watch: Watch; asked: () => number; run: (from: number, until: number) => void } {
   let asked = 0;
-  const watch = new Watch({ askAnew: () => asked++, clock: () => 0 });
+  const watch = new Watch({ resync: () => asked++, clock: () => 0 });
   watch.takeRecording({ run: 'r1', header: HEADER, state: null, entries: [], now: 0 });
   const run = (from: number, until: number): void => {
     for (let now = from; now <= until; now += 16) watch.tick(now);
@@ -37,7 +37,7 @@ function watching(): { watch: Watch; asked: () => number; run: (from: number, un
 }
 
 test('it shows nothing before the recording has come', () => {
-  const watch = new Watch({ askAnew: () => undefined });
+  const watch = new Watch({ resync: () => undefined });
   watch.tick(0);
   watch.takeClock({ now: 1000, digest: null });
   watch.tick(16);
@@ -124,7 +124,7 @@ test('after a hidden tab it asks for the state of now instead of folding what it
 
 test('folding a long past is spread over frames', () => {
   let work = 0;
-  const watch = new Watch({ askAnew: () => undefined, clock: () => (work += 3) });
+  const watch = new Watch({ resync: () => undefined, clock: () => (work += 3) });
   watch.takeRecording({ run: 'r1', header: HEADER, state: null, entries: [], now: 10_000 });
   watch.tick(0);
   expect(watch.simulation?.now).toBeLessThan(200);
@@ -146,7 +146,7 @@ test('what does not change in the picture stays the same object', () => {
 });
 
 test('a recording of a system that this page does not know is a failure in words', () => {
-  const watch = new Watch({ askAnew: () => undefined });
+  const watch = new Watch({ resync: () => undefined });
   watch.takeRecording({
     run: 'r1',
     header: { ...HEADER, system: 'no-such-system' },

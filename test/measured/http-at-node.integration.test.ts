@@ -21,15 +21,15 @@ test.runIf(process.platform === 'linux')(
     const address = `http://127.0.0.1:${server.address().port}`;
     const client = new HttpAtNode({ place: [] });
     const answers = await Promise.all([
-      client.ask('PUT', `${address}/db/k`, { value: 'café' }),
-      client.ask('GET', `${address}/gone`),
+      client.request('PUT', `${address}/db/k`, { value: 'café' }),
+      client.request('GET', `${address}/gone`),
     ]);
     expect(answers).toEqual([
       { status: 201, body: 'PUT /db/k {"value":"café"}' },
       { status: null, error: 'socket hang up' },
     ]);
     await new Promise((resolve) => server.close(resolve));
-    expect(await client.ask('GET', address)).toEqual({
+    expect(await client.request('GET', address)).toEqual({
       status: null,
       error: expect.stringMatching(/^connect ECONNREFUSED /),
     });

@@ -110,7 +110,7 @@ describe('who can do what', () => {
     const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
     const room = await openSignedIn(url);
     const kill = async (payload) =>
-      (await connectInstructor(url, room.code, room.secret)).ask('kill', payload);
+      (await connectInstructor(url, room.code, room.secret)).request('kill', payload);
     expect(await kill({})).toMatchObject({ code: 'not-allowed' });
     expect(await kill({ signIn: room.secret })).toMatchObject({ code: 'not-allowed' });
     expect(await (await join(url, room.code)).line.raw('kill', { signIn: token })).toMatchObject({

@@ -30,7 +30,7 @@ test('a server that is killed while an act begins goes on with the old one or wi
     { system: 'etcd', nodes: 2 },
   ];
   const cue = { kind: 'act', forms, overflow: 'refuse' } as never;
-  expect(await teacher.ask('cue', { ref: newRef(), cue })).toEqual({ ok: true });
+  expect(await teacher.request('cue', { ref: newRef(), cue })).toEqual({ ok: true });
   isAcknowledged = true;
   await until(
     'the act before has its results',

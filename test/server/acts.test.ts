@@ -34,10 +34,10 @@ test('the next act: the same people at their nodes of another system, on every s
   const wall = await connectScreen(first.url, room.code);
   const students = [];
   for (const name of ['Ana', 'Ben', 'Cem']) students.push(await join(first.url, room.code, name));
-  await teacher.ask('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'pause' } });
+  await teacher.request('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'pause' } });
   const cue = act([{ system: 'dynamo', nodes: 6, workload: 'cart' }]);
-  expect(await teacher.ask('cue', cue)).toEqual({ ok: true });
-  expect(await teacher.ask('cue', cue)).toEqual({ ok: true });
+  expect(await teacher.request('cue', cue)).toEqual({ ok: true });
+  expect(await teacher.request('cue', cue)).toEqual({ ok: true });
   const next = `${room.id}-2-1`;
   for (const { line, node } of students) {
     const seat = await line.next('seat', ({ system }) => system === 'dynamo');
@@ -46,9 +46,10 @@ test('the next act: the same people at their nodes of another system, on every s
     expect(line.heard.findLastIndex(({ event }) => event === 'part')).toBeLessThan(
       line.heard.findLastIndex(({ event }) => event === 'seat'),
     );
-    expect((await line.ask('operate', { ref: newRef(), request: { ...write, key: 'Ana' } })).ok, node).toBe(
-      true,
-    );
+    expect(
+      (await line.request('operate', { ref: newRef(), request: { ...write, key: 'Ana' } })).ok,
+      node,
+    ).toBe(true);
   }
   for (const line of [teacher, wall]) {
     const { header } = await line.next('recording', ({ header }) => header.system === 'dynamo');
@@ -73,7 +74,7 @@ test('the next act: the same people at their nodes of another system, on every s
   expect((await back.next('seat')).system).toBe('dynamo');
   const again = await connectInstructor(second.url, room.code, room.secret);
   expect((await again.next('classroom')).act).toBe(2);
-  await again.ask('everywhere', { ref: newRef(), command: { kind: 'end' } });
+  await again.request('everywhere', { ref: newRef(), command: { kind: 'end' } });
   expect((await back.next('gone')).reason).toBe('ended');
   expect((await again.next('classroom', ({ ended, past }) => ended && past.length === 2)).past).toHaveLength(
     2,
@@ -90,21 +91,21 @@ test('an act that cannot be written down does not begin, and the class goes on w
   const teacher = await connectInstructor(url, room.code, room.secret);
   const ana = await join(url, room.code, 'Ana');
   faulty.failing.set('write', 'ENOSPC');
-  expect(await teacher.ask('cue', act([{ system: 'dynamo' }]))).toMatchObject({
+  expect(await teacher.request('cue', act([{ system: 'dynamo' }]))).toMatchObject({
     ok: false,
     code: 'cannot-record',
   });
   faulty.failing.clear();
-  expect(await teacher.ask('cue', act([{ system: 'dynamo', nodes: 2, groups: 3 }]))).toMatchObject({
+  expect(await teacher.request('cue', act([{ system: 'dynamo', nodes: 2, groups: 3 }]))).toMatchObject({
     code: 'refused',
     message: 'groups: 3 groups need at least as many nodes, but there are 2',
   });
   await until(
     'it goes on',
-    async () => (await ana.line.ask('operate', { ref: newRef(), request: write })).ok,
+    async () => (await ana.line.request('operate', { ref: newRef(), request: write })).ok,
   );
   expect((await readdir(folder)).filter((name) => name.endsWith('.jsonl'))).toHaveLength(1);
-  expect((await teacher.ask('cue', act([{ system: 'dynamo' }]))).ok).toBe(true);
+  expect((await teacher.request('cue', act([{ system: 'dynamo' }]))).ok).toBe(true);
   expect((await ana.line.next('seat', ({ system }) => system === 'dynamo')).nodes).toHaveLength(12);
 });
 
@@ -114,10 +115,13 @@ test('whoever finds no free node is counted, and shares one as soon as the instr
   const teacher = await connectInstructor(url, room.code, room.secret);
   const [ana, ben] = [await join(url, room.code, 'Ana'), await join(url, room.code, 'Ben')];
   const cem = await connectStudent(url, room.code);
-  expect(await cem.ask('join', { ref: newRef(), name: 'Cem' })).toMatchObject({ code: 'full' });
+  expect(await cem.request('join', { ref: newRef(), name: 'Cem' })).toMatchObject({ code: 'full' });
   expect(await teacher.next('classroom', ({ waiting }) => waiting === 1)).toMatchObject({ sharing: [] });
-  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'overflow', overflow: 'share' } });
-  expect(await cem.ask('join', { ref: newRef(), name: 'Cem' })).toMatchObject({ ok: true, node: ana.node });
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'overflow', overflow: 'share' } });
+  expect(await cem.request('join', { ref: newRef(), name: 'Cem' })).toMatchObject({
+    ok: true,
+    node: ana.node,
+  });
   const news = await teacher.next('classroom', ({ sharing }) => sharing.length === 2);
   expect(news).toMatchObject({ waiting: 0, students: 3 });
   expect(news.sharing.map(({ name, node }) => [name, node])).toEqual([
@@ -132,12 +136,12 @@ test('whoever finds no free node is counted, and shares one as soon as the instr
   // The node is a bot's again when both have left, and not before.
   const person = news.sharing[0]?.person;
   const remove = { kind: 'remove', node: ana.node, ...(person === undefined ? {} : { person }) } as const;
-  expect(await teacher.ask('people', remove)).toEqual({ ok: true });
+  expect(await teacher.request('people', remove)).toEqual({ ok: true });
   expect((await ana.line.next('gone')).reason).toBe('removed');
   await teacher.next('people', ({ people }) => people[0]?.name === 'Cem' && people[0].presence === 'here');
-  await cem.ask('leave', {});
+  await cem.request('leave', {});
   await teacher.next('people', ({ people }) => people[0]?.presence === 'bot');
-  expect((await ben.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+  expect((await ben.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
 });
 
 test('further clusters begin for a lecture, and one command reaches all of them', async () => {
@@ -152,12 +156,12 @@ test('further clusters begin for a lecture, and one command reaches all of them'
   ]);
   expect(new Set(students.map(({ line }) => line.all('part').at(-1)?.cluster))).toEqual(new Set([1, 2]));
   const hold = { ref: newRef(), command: { kind: 'hold', held: true } } as const;
-  expect(await teacher.ask('everywhere', hold)).toEqual({ ok: true, refused: [] });
+  expect(await teacher.request('everywhere', hold)).toEqual({ ok: true, refused: [] });
   for (const { line } of students) await line.next('class', ({ held }) => held);
   const second = `${room.id}-1-2`;
-  expect(await teacher.ask('look', { cluster: second })).toEqual({ ok: true });
+  expect(await teacher.request('look', { cluster: second })).toEqual({ ok: true });
   await teacher.next('recording', ({ header }) => header.id === second);
-  expect(await teacher.ask('look', { cluster: 'elsewhere' })).toMatchObject({ code: 'refused' });
+  expect(await teacher.request('look', { cluster: 'elsewhere' })).toMatchObject({ code: 'refused' });
   await teacher.next('classroom', ({ clusters }) =>
     clusters.every(({ summary }) => summary?.sides.length === 1 && summary.writes.lost === 0),
   );
@@ -170,7 +174,7 @@ test('neighbours play different systems side by side, and the wall shows both', 
   const students = [];
   for (let i = 0; i < 6; i++) students.push(await join(url, room.code));
   expect(
-    await teacher.ask(
+    await teacher.request(
       'cue',
       act([
         { system: 'etcd', nodes: 3 },
@@ -192,6 +196,6 @@ test('neighbours play different systems side by side, and the wall shows both', 
   const { clusters } = await teacher.next('classroom', ({ act: number }) => number === 2);
   const wall = await connectScreen(url, room.code);
   await wall.next('recording', ({ header }) => header.system === 'etcd');
-  await teacher.ask('cue', { ref: newRef(), cue: { kind: 'wall', clusters: [clusters[1]?.id ?? ''] } });
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'wall', clusters: [clusters[1]?.id ?? ''] } });
   await wall.next('recording', ({ header }) => header.system === 'cassandra');
 });

@@ -30,7 +30,7 @@ test('screens that come again and again are refused after a while, and the class
   const wall = { wire: WIRE_VERSION, role: 'screen' };
   for (let i = 0; i < 40; i++) (await connectScreen(url, room.code)).close();
   expect(await new BrowserLine(url, room.code, wall).refused()).toBe('crowded');
-  expect(await ana.line.ask('operate', { ref: newRef(), request: write })).toMatchObject({ ok: true });
+  expect(await ana.line.request('operate', { ref: newRef(), request: write })).toMatchObject({ ok: true });
   expect((await join(url, room.code)).node).toBeDefined();
   // Another class is another door.
   (await connectScreen(url, (await openClass(url)).code)).close();
@@ -73,10 +73,10 @@ describe('a flood over ever new connections gains nothing', () => {
     let taken = 0;
     for (let i = 0; i < 4; i++) {
       const { line } = await join(url, room.code);
-      const ask = () => line.ask('operate', { ref: newRef(), request: write });
+      const ask = () => line.request('operate', { ref: newRef(), request: write });
       const answers = await Promise.all(Array.from({ length: 25 }, ask));
       taken += answers.filter(({ ok }) => ok).length;
-      expect(await line.ask('leave', {})).toEqual({ ok: true });
+      expect(await line.request('leave', {})).toEqual({ ok: true });
       line.close();
     }
     expect(taken).toBeGreaterThanOrEqual(25);

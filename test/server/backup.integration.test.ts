@@ -105,11 +105,11 @@ async function playUntil(section, teacher, phones) {
   while (!isThere()) {
     for (const phone of phones) {
       const card = latest(phone, 'activity')?.activity.card ?? null;
-      if (card !== null) await phone.ask('operate', { ref: card.ref, request: card.request });
+      if (card !== null) await phone.request('operate', { ref: card.ref, request: card.request });
     }
     const { slide, notes } = latest(teacher, 'slide');
     if (notes.next.does === 'slide' && !isThere())
-      await teacher.ask('cue', {
+      await teacher.request('cue', {
         ref: newRef(),
         cue: { kind: 'slide', move: 'next', act: notes.act, from: slide.index },
       });
@@ -135,7 +135,7 @@ test.each([
   });
   const before = await enter(first);
   await playUntil('predict', before.teacher, before.phones);
-  const vote = (phone, choice) => phone.ask('answer', { question: 1, choice });
+  const vote = (phone, choice) => phone.request('answer', { question: 1, choice });
   expect(await vote(before.phones[0], 1)).toMatchObject({ ok: true });
 
   const backup = path.join(await temporaryFolder(), 'backups/today');

@@ -43,7 +43,7 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
     expect(quick.chain).toBe(whole.chain);
     expect(quick.heard).toEqual(whole.heard);
     expect(quick.stopped).toEqual(whole.stopped);
-    expect(quick.references.latest()).toEqual(whole.references.latest());
+    expect(quick.requestIds.latest()).toEqual(whole.requestIds.latest());
     // The next checkpoint follows from the last one, whichever way the class came back.
     const [next, expected] = [quick, whole].map(({ checkpointer, simulation }) =>
       checkpointer.take(simulation),
@@ -256,7 +256,7 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     await join(first.url, other.code);
     const ref = newRef();
     const request = { kind: 'write', key: 'colour', value: 'red' } as const;
-    const answer = await ana.line.ask('operate', { ref, request });
+    const answer = await ana.line.request('operate', { ref, request });
     await ana.line.next('frame', ({ now }) => now > 200);
     await first.stop();
     await spoil(first.folder, room.id, other.id);
@@ -264,7 +264,7 @@ describe('a bookmark that cannot be used is passed over, and the class goes on',
     const second = await startApp({ folder: first.folder });
     const back = await connectStudent(second.url, room.code, ana.token);
     expect((await back.next('seat')).mirror.ledger.operations).toHaveLength(1);
-    expect(await back.ask('operate', { ref, request })).toEqual(answer);
+    expect(await back.request('operate', { ref, request })).toEqual(answer);
     const said = second.journal.filter((line) => line.includes('restart snapshot'));
     expect(said).toHaveLength(expected === null ? 0 : 1);
     if (expected !== null) expect(said[0]).toContain(expected);

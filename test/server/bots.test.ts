@@ -38,10 +38,10 @@ class Small {
       this.give(command);
       return Promise.resolve({ ok: true as const, seq: this.simulation.seq });
     };
-    const sequencer: Pick<Sequencer, 'simulation' | 'health' | 'ask'> = {
+    const sequencer: Pick<Sequencer, 'simulation' | 'health' | 'submit'> = {
       simulation: this.simulation,
       health: { kind: 'well' },
-      ask,
+      submit: ask,
     };
     this.bots = new Bots(sequencer, this.clock, () => undefined);
   }
@@ -98,7 +98,7 @@ test('the instructor lets bots play; what they ask is recorded and everybody wit
   const instructor = await connectInstructor(url, room.code, room.secret);
   const ana = await join(url, room.code, 'Ana');
   expect(await ana.line.raw('bots', { load: 'busy' })).toMatchObject({ ok: false, code: 'not-allowed' });
-  expect(await instructor.ask('bots', { load: 'busy' })).toEqual({ ok: true });
+  expect(await instructor.request('bots', { load: 'busy' })).toEqual({ ok: true });
   await instructor.next('people', ({ bots }) => bots === 'busy');
   const operations = (): Command[] =>
     instructor
@@ -107,7 +107,7 @@ test('the instructor lets bots play; what they ask is recorded and everybody wit
   await until('bots have asked three operations', () => operations().length >= 3);
   expect(operations().every((command) => 'node' in command && command.node !== ana.node)).toBe(true);
   const end = { kind: 'end' } as const;
-  expect(await instructor.ask('command', { ref: newRef(), command: end })).toMatchObject({ ok: true });
+  expect(await instructor.request('command', { ref: newRef(), command: end })).toMatchObject({ ok: true });
 });
 
 function isOperation(command: Command): boolean {

@@ -69,12 +69,12 @@ describe('a class', () => {
       expect([ana.name, ben.name]).toEqual(['Ana', 'Ana 2']);
       // The smaller group first, then in turn where fewest sit.
       expect([ana.node, ben.node]).toEqual(['n1', 'n3']);
-      const answer = await ana.line.ask('operate', { ref: newRef(), request: write('red') });
+      const answer = await ana.line.request('operate', { ref: newRef(), request: write('red') });
       expect(answer.ok).toBe(true);
       await until('the write has its outcome', () => mirrorOf(ana).operations[0]?.class === 'ok');
       const asked = await ana.line.next('frame', ({ report }) => report);
       const mirror = mirrorOf({ line: cutAfter(ana.line, asked) });
-      const reply = await ana.line.ask('digest', { inputs: mirror.node.inputs, digest: mirror.digest() });
+      const reply = await ana.line.request('digest', { inputs: mirror.node.inputs, digest: mirror.digest() });
       expect(reply).toEqual({ ok: true, agrees: true });
       for (const { event, payload } of ana.line.heard) {
         if (Object.hasOwn(SERVER_EVENTS, event))
@@ -89,7 +89,7 @@ describe('a class', () => {
     const ana = await join(url, room.code);
     const asked = await ana.line.next('frame', ({ report }) => report);
     const inputs = mirrorOf({ line: cutAfter(ana.line, asked) }).node.inputs;
-    const answer = await ana.line.ask('digest', { inputs, digest: '0'.repeat(16) });
+    const answer = await ana.line.request('digest', { inputs, digest: '0'.repeat(16) });
     expect(answer).toEqual({ ok: true, agrees: false });
     await until('a second seat', () => ana.line.all('seat').length === 2);
     expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/digests_disagreeing_total 1\b/);
@@ -100,8 +100,8 @@ describe('a class', () => {
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code);
-    await ana.line.ask('operate', { ref: newRef(), request: write('red') });
-    expect((await teacher.ask('command', { ref: newRef(), command: cutAB })).ok).toBe(true);
+    await ana.line.request('operate', { ref: newRef(), request: write('red') });
+    expect((await teacher.request('command', { ref: newRef(), command: cutAB })).ok).toBe(true);
     // Comes when the cut stands already.
     const late = await connectScreen(url, room.code);
     const shown = teacher.all('clock').length;
@@ -130,7 +130,7 @@ describe('a class', () => {
     const { url } = await startApp();
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
-    await teacher.ask('command', { ref: newRef(), command: cutAB });
+    await teacher.request('command', { ref: newRef(), command: cutAB });
     const ana = await join(url, room.code);
     expect(ana.node).toBe('n1');
     await until('n1 tries to be elected', () => mirrorOf(ana).view.role !== 'follower');
@@ -141,13 +141,13 @@ describe('a class', () => {
     const { url } = await startApp();
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
-    expect(await teacher.ask('step', { by: 'frame' })).toMatchObject({ ok: false, code: 'refused' });
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'hold', held: true } });
-    const first = await teacher.ask('step', { by: 'frame' });
-    const second = await teacher.ask('step', { by: 'frame' });
+    expect(await teacher.request('step', { by: 'frame' })).toMatchObject({ ok: false, code: 'refused' });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'hold', held: true } });
+    const first = await teacher.request('step', { by: 'frame' });
+    const second = await teacher.request('step', { by: 'frame' });
     if (!first.ok || !second.ok) throw new Error('a step was refused');
     expect(second.now).toBe(first.now + 100);
-    const third = await teacher.ask('step', { by: 'event' });
+    const third = await teacher.request('step', { by: 'event' });
     if (!third.ok) throw new Error('a step was refused');
     expect(third.now).toBeGreaterThan(second.now);
     expect(third.now).toBeLessThan(second.now + 2000);
@@ -162,7 +162,7 @@ describe('a class', () => {
     const ana = await join(url, room.code);
     const ref = newRef();
     const answers = await Promise.all(
-      [1, 2, 3].map(() => ana.line.ask('operate', { ref, request: write('once') })),
+      [1, 2, 3].map(() => ana.line.request('operate', { ref, request: write('once') })),
     );
     expect(new Set(answers.map((answer) => JSON.stringify(answer))).size).toBe(1);
     const text = await (await fetch(`${url}/api/recordings/${room.id}`)).text();
@@ -177,15 +177,18 @@ describe('a class', () => {
     const ana = await join(url, room.code, 'Ana');
     const ben = await join(url, room.code, 'Ben');
     const third = await connectStudent(url, room.code);
-    expect(await third.ask('join', { ref: newRef(), name: null })).toMatchObject({ ok: false, code: 'full' });
-    expect(await ben.line.ask('rename', { name: ' ana\u202e ' })).toEqual({ ok: true, name: 'ana 2' });
+    expect(await third.request('join', { ref: newRef(), name: null })).toMatchObject({
+      ok: false,
+      code: 'full',
+    });
+    expect(await ben.line.request('rename', { name: ' ana\u202e ' })).toEqual({ ok: true, name: 'ana 2' });
     await ben.line.next('class', ({ name }) => name === 'ana 2');
     await teacher.next('people', ({ people }) => people.some(({ name }) => name === 'ana 2'));
     expect(screen.all('names').every(({ names }) => Object.keys(names).length === 0)).toBe(true);
-    await teacher.ask('people', { kind: 'names', shown: true });
+    await teacher.request('people', { kind: 'names', shown: true });
     await screen.next('names', ({ names }) => names[ben.node] === 'ana 2');
 
-    expect(await teacher.ask('people', { kind: 'remove', node: ana.node })).toEqual({ ok: true });
+    expect(await teacher.request('people', { kind: 'remove', node: ana.node })).toEqual({ ok: true });
     expect((await ana.line.next('gone')).reason).toBe('removed');
     const stale = new BrowserLine(url, room.code, {
       wire: WIRE_VERSION,
@@ -194,27 +197,27 @@ describe('a class', () => {
       resume: null,
     });
     expect(await stale.refused()).toBe('not-allowed');
-    expect(await third.ask('join', { ref: newRef(), name: 'Cleo' })).toMatchObject({
+    expect(await third.request('join', { ref: newRef(), name: 'Cleo' })).toMatchObject({
       ok: true,
       node: ana.node,
     });
 
-    expect(await teacher.ask('people', { kind: 'block', node: ben.node })).toEqual({ ok: true });
+    expect(await teacher.request('people', { kind: 'block', node: ben.node })).toEqual({ ok: true });
     const blocked = new BrowserLine(url, room.code, studentHello(ben.token));
     expect((await blocked.next('gone')).reason).toBe('blocked');
     await teacher.next('readiness', ({ blocked }) => blocked === 1);
-    expect(await teacher.ask('people', { kind: 'admit' })).toEqual({ ok: true });
+    expect(await teacher.request('people', { kind: 'admit' })).toEqual({ ok: true });
     await teacher.next('readiness', ({ blocked }) => blocked === 0);
     // Their seat is gone, and they are asked to join anew.
     expect(await new BrowserLine(url, room.code, studentHello(ben.token)).refused()).toBe('not-allowed');
 
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
     const newcomer = await connectStudent(url, room.code);
-    expect(await newcomer.ask('join', { ref: newRef(), name: null })).toMatchObject({
+    expect(await newcomer.request('join', { ref: newRef(), name: null })).toMatchObject({
       ok: false,
       code: 'locked',
     });
-    expect(await third.ask('leave', {})).toEqual({ ok: true });
+    expect(await third.request('leave', {})).toEqual({ ok: true });
     await teacher.next('people', ({ people }) => people.every(({ presence }) => presence === 'bot'));
   });
 
@@ -223,7 +226,7 @@ describe('a class', () => {
     const room = await openClass(url);
     const first = await connectInstructor(url, room.code, room.secret);
     const second = await connectInstructor(url, room.code, room.secret);
-    const rotated = await second.ask('rotate', {});
+    const rotated = await second.request('rotate', {});
     if (!rotated.ok) throw new Error('refused');
     const third = await connectInstructor(url, room.code, rotated.secret);
     expect((await first.next('gone')).reason).toBe('rotated');
@@ -235,7 +238,7 @@ describe('a class', () => {
     expect(await old.refused()).toBe('not-allowed');
     await connectInstructor(url, room.code, rotated.secret);
     for (const line of [second, third]) {
-      expect(await line.ask('step', { by: 'event' })).toMatchObject({ code: 'refused' });
+      expect(await line.request('step', { by: 'event' })).toMatchObject({ code: 'refused' });
     }
     expect([...second.all('gone'), ...third.all('gone')]).toEqual([]);
   });
@@ -245,11 +248,11 @@ describe('a class', () => {
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code);
-    expect((await teacher.ask('command', { ref: newRef(), command: { kind: 'end' } })).ok).toBe(true);
+    expect((await teacher.request('command', { ref: newRef(), command: { kind: 'end' } })).ok).toBe(true);
     expect((await ana.line.next('gone')).reason).toBe('ended');
     const later = new BrowserLine(url, room.code, { wire: WIRE_VERSION, role: 'screen' });
     expect(await later.refused()).toBe('ended');
-    expect(await teacher.ask('command', { ref: newRef(), command: cutAB })).toMatchObject({
+    expect(await teacher.request('command', { ref: newRef(), command: cutAB })).toMatchObject({
       ok: false,
       code: 'ended',
     });

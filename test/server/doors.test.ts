@@ -73,9 +73,9 @@ describe('who may say what', () => {
         student: (await join(url, room.code)).line,
         seatless: await connectStudent(url, room.code),
       };
-      await lines.instructor.ask('command', { ref: newRef(), command: { kind: 'hold', held: true } });
+      await lines.instructor.request('command', { ref: newRef(), command: { kind: 'hold', held: true } });
       const question = { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] };
-      await lines.instructor.ask('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+      await lines.instructor.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
       for (const [who, line] of Object.entries(lines)) {
         const role: Role = who === 'seatless' ? 'student' : (who as Role);
         const allowed = (CLIENT_EVENTS[event].roles as readonly Role[]).includes(role);
@@ -114,7 +114,7 @@ describe('who may say what', () => {
         await ana.line.raw('operate', { ref: newRef(), request: { ...write, ...forged } }),
       ).toMatchObject({ code: 'malformed' });
     }
-    await ana.line.ask('operate', { ref: newRef(), request: write });
+    await ana.line.request('operate', { ref: newRef(), request: write });
     const text = await (await fetch(`${url}/api/recordings/${room.id}`)).text();
     expect(text).toContain('"kind":"operate","node":"n1"');
     expect(text.split('"operate"').length).toBe(2);
@@ -224,8 +224,8 @@ describe('who may say what', () => {
     const screen = await connectScreen(url, room.code);
     const ana = await join(url, room.code, 'Canary Ana');
     const ben = await join(url, room.code, 'Canary Ben');
-    await ben.line.ask('operate', { ref: 'canary-ref-of-ben', request: write });
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'isolate', node: 'n2' } });
+    await ben.line.request('operate', { ref: 'canary-ref-of-ben', request: write });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'isolate', node: 'n2' } });
     await until('frames', () => ana.line.all('frame').length > 8 && screen.all('entries').length > 0);
     const [toAna, toScreen] = [ana.line, screen].map(({ heard }) => JSON.stringify(heard)) as [
       string,
@@ -265,7 +265,7 @@ describe('one browser cannot harm the others', () => {
     expect(await ana.line.raw('rename', { name: 'x' })).toMatchObject({ ok: false, code: 'internal' });
     how = 'rejects';
     expect(await ana.line.raw('rename', { name: 'x' })).toMatchObject({ ok: false, code: 'internal' });
-    expect((await ana.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await ana.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
     expect(journal.filter((line) => line.includes('a handler failed'))).toHaveLength(2);
   });
 
@@ -275,7 +275,7 @@ describe('one browser cannot harm the others', () => {
     const [mallory, ana] = [await join(url, room.code), await join(url, room.code)];
     for (let i = 0; i < 5000; i++) mallory.line.socket.emit('operate', { ref: newRef(), request: write });
     const began = performance.now();
-    expect((await ana.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await ana.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
     expect((await mallory.line.next('gone')).reason).toBe('flooding');
     expect(performance.now() - began).toBeLessThan(10_000);
     const text = await (await fetch(`${url}/api/recordings/${room.id}`)).text();
@@ -290,7 +290,9 @@ describe('one browser cannot harm the others', () => {
     const room = await openClass(url);
     const ana = await join(url, room.code);
     const send = (line: BrowserLine) =>
-      Promise.all(Array.from({ length: 35 }, () => line.ask('operate', { ref: newRef(), request: write })));
+      Promise.all(
+        Array.from({ length: 35 }, () => line.request('operate', { ref: newRef(), request: write })),
+      );
     const first = await send(ana.line);
     expect(first.filter(({ ok }) => ok).length).toBeGreaterThanOrEqual(30);
     const again = await send(await connectStudent(url, room.code, ana.token));
@@ -303,9 +305,9 @@ describe('one browser cannot harm the others', () => {
     const [mallory, ana] = [await join(url, room.code), await join(url, room.code)];
     mallory.line.socket.emit('operate', { ref: newRef(), request: { ...write, value: 'x'.repeat(20_000) } });
     await mallory.line.disconnected();
-    expect((await ana.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await ana.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
     const back = await connectStudent(url, room.code, mallory.token);
-    expect((await back.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await back.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
   });
 
   test('[I8, I9] unknown and odd events, missing and doubled answers', async () => {
@@ -332,7 +334,7 @@ describe('one browser cannot harm the others', () => {
     ana.line.socket.emit('operate', { ref: newRef(), request: write });
     ana.line.socket.emit('operate');
     ana.line.socket.emit('operate', null, undefined);
-    expect((await ana.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await ana.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
     expect({}).not.toHaveProperty('polluted');
   });
 
@@ -398,7 +400,7 @@ describe('one browser cannot harm the others', () => {
     const before = await rawLine(url, { room: room.code });
     for (const packet of packets) before.send(packet);
     before.end();
-    expect((await ana.line.ask('operate', { ref: newRef(), request: write })).ok).toBe(true);
+    expect((await ana.line.request('operate', { ref: newRef(), request: write })).ok).toBe(true);
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined();
   });
 

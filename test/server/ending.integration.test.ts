@@ -54,8 +54,8 @@ test('the ending counts a lesson once, and has names only while the teacher show
   expect(await wall.next('ending')).toEqual({ lessons, podium: null });
 
   const cue = (shown: boolean) => ({ ref: newRef(), cue: { kind: 'podium', shown } }) as const;
-  expect(await wall.ask('cue', cue(true))).toMatchObject({ ok: false });
-  expect(await teacher.ask('cue', cue(true))).toEqual({ ok: true });
+  expect(await wall.request('cue', cue(true))).toMatchObject({ ok: false });
+  expect(await teacher.request('cue', cue(true))).toEqual({ ok: true });
   const { podium } = await wall.next('ending', (ending) => ending.podium !== null);
   expect(podium?.map(({ right, names }) => [right, names.length])).toEqual([
     [2, 1],
@@ -64,6 +64,6 @@ test('the ending counts a lesson once, and has names only while the teacher show
   expect(podium?.[0]?.names[0]).toMatch(/^Student \d$/);
   expect(await fetchEnding()).toEqual({ lessons, podium: null });
   const hidden = new Promise((resolve) => wall.socket.once('ending', resolve));
-  await teacher.ask('cue', cue(false));
+  await teacher.request('cue', cue(false));
   expect(await hidden).toEqual({ lessons, podium: null });
 });

@@ -100,7 +100,7 @@ describe('one server at a folder', () => {
     const room = await openClass(server.url);
     const teacher = await connectInstructor(server.url, room.code, room.secret);
     const pace = (perMille: number) =>
-      teacher.ask('command', { ref: newRef(), command: { kind: 'pace', perMille } });
+      teacher.request('command', { ref: newRef(), command: { kind: 'pace', perMille } });
     const recording = () => readFile(path.join(folder, `${room.id}.jsonl`), 'utf8');
     expect((await pace(500)).ok).toBe(true);
     // The clock's permission to go on follows at once. A write that is under way while the process freezes

@@ -182,7 +182,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
   expect(classroom.act.first.cluster.sequencer.health).toEqual({ kind: 'well' });
   expect(taken).toBeGreaterThan(200);
   // The end stands still, so that the file and the fold can be compared.
-  await classroom.act.first.cluster.ask({ kind: 'end' }, 'the-end-of-it', true);
+  await classroom.act.first.cluster.submit({ kind: 'end' }, 'the-end-of-it', true);
   const digest = classroom.act.first.cluster.sequencer.simulation.digest();
   const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());
   expect(damage).toBeNull();

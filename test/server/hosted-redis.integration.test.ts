@@ -25,7 +25,7 @@ async function listening(server) {
 }
 
 const write = (line, value) =>
-  line.ask('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value } });
+  line.request('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value } });
 
 async function expectClassRuns(redisUrl) {
   const { url } = await startAppOnRedis(redisUrl);

@@ -147,7 +147,7 @@ describe('opening and finding a classroom', () => {
       (error: Error) => error.message,
     );
     expect(teacher).toBe('refused: not-allowed');
-    expect((await ana.line.ask('rename', { name: 'still here' })).ok).toBe(true);
+    expect((await ana.line.request('rename', { name: 'still here' })).ok).toBe(true);
     await openClass(url);
     await expect(openClass(url)).rejects.toThrow(/^429/);
   });
@@ -159,7 +159,7 @@ describe('recordings and what is beside them', () => {
     const [room, other] = [await openClass(url), await openClass(url)];
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code, 'Ana');
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
     const remove = (secret: string | null) =>
       fetch(`${url}/api/recordings/${room.id}`, {
         method: 'DELETE',
@@ -211,7 +211,7 @@ describe('recordings and what is beside them', () => {
     const room = await openClass(url);
     await join(url, room.code, 'Canary');
     const teacher = await connectInstructor(url, room.code, room.secret);
-    await teacher.ask('people', { kind: 'rename', node: 'n1', name: 'Canary bird' });
+    await teacher.request('people', { kind: 'rename', node: 'n1', name: 'Canary bird' });
     for (const name of await readdir(folder)) {
       const text = await readFile(path.join(folder, name), 'utf8');
       expect(text.includes('Canary'), name).toBe(name.endsWith('.people.json'));

@@ -31,7 +31,7 @@ test('the address that the instructor chooses comes first on every screen, also 
   const { joinUrls } = await wall.next('names');
   const [first = '', second = ''] = joinUrls;
   expect(first).toContain('class.example');
-  const choose = (url: string) => teacher.ask('people', { kind: 'address', url });
+  const choose = (url: string) => teacher.request('people', { kind: 'address', url });
   expect(await choose('http://elsewhere.example/')).toMatchObject({ ok: false, code: 'refused' });
   expect(await choose(second)).toEqual({ ok: true });
   await wall.next('names', (news) => news.joinUrls[0] === second && news.joinUrls.includes(first));

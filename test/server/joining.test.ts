@@ -33,7 +33,7 @@ function presenceOf(app: TestApp['app'], node: string): string | undefined {
 }
 
 async function taken(line: BrowserLine, ref: string): Promise<{ token: string; node: string; name: string }> {
-  const answer = await line.ask('join', { ref, name: 'Ana' });
+  const answer = await line.request('join', { ref, name: 'Ana' });
   if (!answer.ok) throw new Error(answer.message);
   return answer;
 }
@@ -62,7 +62,7 @@ describe('the line breaks while somebody joins', () => {
     expect(students()).toEqual([ana.node]);
     expect(ana.name).toBe('Ana');
     await again.next('seat');
-    await again.ask('confirm', {});
+    await again.request('confirm', {});
     again.close();
     await until('it is seen that she is away', () => presenceOf(app, ana.node) === 'away');
     const back = await connectStudent(url, room.code, ana.token);
@@ -99,7 +99,10 @@ describe('the line breaks while somebody joins', () => {
     await taken(line, ref);
     line.close();
     const other = await connectStudent(url, room.code);
-    expect(await other.ask('join', { ref: newRef(), name: null })).toMatchObject({ ok: false, code: 'full' });
+    expect(await other.request('join', { ref: newRef(), name: null })).toMatchObject({
+      ok: false,
+      code: 'full',
+    });
     expect((await taken(other, ref)).node).toBe('n1');
   });
 });
@@ -159,11 +162,11 @@ test('a browser that never says that it holds its token is shown to the instruct
   const { forgets } = await teacher.next('readiness', (told) => told.forgets.length > 0);
   expect(forgets).toEqual([ana.node]);
   const cue = { kind: 'act', forms: [{ system: 'etcd', nodes: 4 }], overflow: 'share' };
-  expect(await teacher.ask('cue', { ref: newRef(), cue } as never)).toEqual({ ok: true });
+  expect(await teacher.request('cue', { ref: newRef(), cue } as never)).toEqual({ ok: true });
   const latest = () => teacher.all('readiness').at(-1)?.forgets.length;
   await until('the new act has begun', () => latest() === 0);
   await until('it is seen there, too', () => latest() === 1);
-  await line.ask('confirm', {});
+  await line.request('confirm', {});
   await teacher.next('readiness', (told) => told.forgets.length === 0);
 });
 
@@ -173,9 +176,9 @@ describe('a student who leaves', () => {
     const ref = newRef();
     const line = await connectStudent(url, room.code);
     const ana = await taken(line, ref);
-    expect(await line.ask('leave', {})).toEqual({ ok: true });
+    expect(await line.request('leave', {})).toEqual({ ok: true });
     expect(students()).toEqual([]);
-    expect(await line.ask('confirm', {})).toMatchObject({ ok: false, code: 'no-seat' });
+    expect(await line.request('confirm', {})).toMatchObject({ ok: false, code: 'no-seat' });
     expect(await new BrowserLine(url, room.code, studentHello(ana.token)).refused()).toBe('not-allowed');
     expect((await taken(line, ref)).token).not.toBe(ana.token);
   });
@@ -186,10 +189,10 @@ describe('a student who leaves', () => {
     const ref = newRef();
     const line = await connectStudent(url, room.code);
     const ana = await taken(line, ref);
-    expect(await teacher.ask('people', { kind: 'remove', node: ana.node })).toEqual({ ok: true });
+    expect(await teacher.request('people', { kind: 'remove', node: ana.node })).toEqual({ ok: true });
     const ben = await join(url, room.code, 'Ben');
     expect(students()).toEqual([ben.node]);
     const back = await connectStudent(url, room.code);
-    expect(await back.ask('join', { ref, name: 'Ana' })).toMatchObject({ ok: false, code: 'full' });
+    expect(await back.request('join', { ref, name: 'Ana' })).toMatchObject({ ok: false, code: 'full' });
   });
 });

@@ -46,7 +46,7 @@ async function classOfOne() {
 
 async function mayJoin(url: string, room: OpenedClass): Promise<boolean> {
   const line = await connectStudent(url, room.code);
-  const { ok } = await line.ask('join', { ref: newRef(), name: 'Ben' });
+  const { ok } = await line.request('join', { ref: newRef(), name: 'Ben' });
   line.close();
   return ok;
 }
@@ -56,13 +56,13 @@ describe('a server that is killed at any moment of a join', () => {
     const { url, room, killedDuring } = await classOfOne();
     const ref = newRef();
     const line = await connectStudent(url, room.code);
-    const folders = await killedDuring(() => line.ask('join', { ref, name: 'Ana' }));
+    const folders = await killedDuring(() => line.request('join', { ref, name: 'Ana' }));
     for (const folder of folders) {
       const second = await startApp({ folder, env: PATIENT });
       const again = await connectStudent(second.url, room.code);
-      const answer = await again.ask('join', { ref, name: 'Ana' });
+      const answer = await again.request('join', { ref, name: 'Ana' });
       expect(answer).toMatchObject({ ok: true, node: 'n1', name: 'Ana' });
-      await again.ask('confirm', {});
+      await again.request('confirm', {});
       await second.stop();
       const third = await startApp({ folder, env: IMPATIENT });
       const token = answer.ok ? answer.token : '';
@@ -74,7 +74,7 @@ describe('a server that is killed at any moment of a join', () => {
   test('gives the seat to somebody else when nobody asks again', async () => {
     const { url, room, killedDuring } = await classOfOne();
     const line = await connectStudent(url, room.code);
-    const folders = await killedDuring(() => line.ask('join', { ref: newRef(), name: 'Ana' }));
+    const folders = await killedDuring(() => line.request('join', { ref: newRef(), name: 'Ana' }));
     for (const folder of folders) {
       const second = await startApp({ folder, env: IMPATIENT });
       await until('the seat is free', () => mayJoin(second.url, room));
@@ -91,7 +91,9 @@ describe('a server that is killed while a seat is taken away', () => {
       const ana = await join(url, room.code, 'Ana');
       const teacher = await connectInstructor(url, room.code, room.secret);
       const folders = await killedDuring(() =>
-        how === 'leave' ? ana.line.ask('leave', {}) : teacher.ask('people', { kind: how, node: ana.node }),
+        how === 'leave'
+          ? ana.line.request('leave', {})
+          : teacher.request('people', { kind: how, node: ana.node }),
       );
       const ends = new Set<string>();
       for (const folder of folders) {

@@ -59,7 +59,7 @@ describe('a checkpoint that is made while the class goes on', () => {
       ];
       expect(quick.bookmarked).toBeGreaterThan(0);
       expect(quick.simulation.digest()).toBe(whole.simulation.digest());
-      expect(quick.references.latest()).toEqual(whole.references.latest());
+      expect(quick.requestIds.latest()).toEqual(whole.requestIds.latest());
       expect(quick.stopped).toEqual(whole.stopped);
     },
   );

@@ -35,12 +35,12 @@ test('a lesson goes on at another server when its own is killed during the vote 
     while (!isThere()) {
       for (const phone of phones) {
         const card = cardOf(phone);
-        if (card !== null) await phone.ask('operate', { ref: card.ref, request: card.request });
+        if (card !== null) await phone.request('operate', { ref: card.ref, request: card.request });
       }
       const { slide, notes } = latest(teacher, 'slide');
       if (notes.next.does === 'slide' && !isThere()) {
         const cue = { kind: 'slide', move: 'next', act: notes.act, from: slide.index };
-        await teacher.ask('cue', { ref: newRef(), cue });
+        await teacher.request('cue', { ref: newRef(), cue });
       }
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
@@ -49,9 +49,9 @@ test('a lesson goes on at another server when its own is killed during the vote 
 
   await teacher.next('slide');
   await playUntil(isAt('predict'));
-  expect(await phones[0].ask('answer', { question: 1, choice: 1 })).toMatchObject({ ok: true });
+  expect(await phones[0].request('answer', { question: 1, choice: 1 })).toMatchObject({ ok: true });
   await failOver();
-  expect(await phones[1].ask('answer', { question: 1, choice: 0 })).toMatchObject({ ok: true });
+  expect(await phones[1].request('answer', { question: 1, choice: 0 })).toMatchObject({ ok: true });
   await playUntil(() => phones.some((phone) => cardOf(phone) !== null));
   await failOver();
   await playUntil(isAt('result'));

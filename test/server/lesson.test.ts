@@ -39,18 +39,18 @@ test('a lesson is given by pressing one button: people act on their cards, bots 
   const idle = (number: number) =>
     teacher.next('lesson', (news) => news.lesson?.point === number && news.lesson.done === null);
 
-  expect(await teacher.ask('cue', point(0))).toEqual({ ok: true });
+  expect(await teacher.request('cue', point(0))).toEqual({ ok: true });
   await idle(0);
-  await teacher.ask('cue', point(1));
+  await teacher.request('cue', point(1));
   const ana = students[0]?.line;
   await ana?.next('question', ({ question }) => question !== null);
   for (const [i, { line }] of students.entries())
-    await line.ask('answer', { question: 1, choice: i === 0 ? 3 : 0 });
-  await teacher.ask('cue', point(2));
+    await line.request('answer', { question: 1, choice: i === 0 ? 3 : 0 });
+  await teacher.request('cue', point(2));
   await idle(2);
-  await teacher.ask('cue', point(3));
+  await teacher.request('cue', point(3));
   await idle(3);
-  await teacher.ask('cue', point(4));
+  await teacher.request('cue', point(4));
   const graded = await ana?.next('question', ({ question }) => question?.is === 'graded');
   expect(graded?.question).toMatchObject({ mine: 3, right: [0, 0, 0, 1] });
 });
@@ -70,9 +70,9 @@ test('the same people are given one lesson after the other, and an act of the in
   const teacher = await connectInstructor(url, code, secret);
   const ana = await join(url, code, 'Ana');
   obey(ana.line);
-  await teacher.ask('cue', point(0));
+  await teacher.request('cue', point(0));
   await teacher.next('lesson', (news) => news.lesson?.point === 0 && news.lesson.done === null);
-  await teacher.ask('cue', point(1));
+  await teacher.request('cue', point(1));
   expect((await ana.line.next('question', ({ question }) => question !== null)).question?.text).toContain(
     'blue',
   );
@@ -88,11 +88,11 @@ test('the same people are given one lesson after the other, and an act of the in
   await ana.line.next('question', ({ question }) => question === null);
   const { act } = await ana.line.next('part', (part) => part.act > 1);
   expect(act).toBe(2);
-  expect((await teacher.ask('cue', point(0))).ok).toBe(true);
+  expect((await teacher.request('cue', point(0))).ok).toBe(true);
 
   const form = { system: 'etcd', workload: 'key-value', nodes: 3, groups: 1 };
   const cue = { kind: 'act', forms: [form], overflow: 'refuse' } as never;
-  expect((await teacher.ask('cue', { ref: newRef(), cue })).ok).toBe(true);
+  expect((await teacher.request('cue', { ref: newRef(), cue })).ok).toBe(true);
   await teacher.next('lesson', (news) => news.lesson === null);
 });
 
@@ -114,20 +114,23 @@ test('a scene that is begun twice at once is played once, and a disk that fails 
   const teacher = await connectInstructor(url, code, secret);
   const idle = (number: number) =>
     teacher.next('lesson', (news) => news.lesson?.point === number && news.lesson.done === null);
-  const [first, second] = await Promise.all([teacher.ask('cue', point(0)), teacher.ask('cue', point(0))]);
+  const [first, second] = await Promise.all([
+    teacher.request('cue', point(0)),
+    teacher.request('cue', point(0)),
+  ]);
   expect([first, second]).toEqual([{ ok: true }, { ok: true }]);
   await idle(0);
   const [name = ''] = (await readdir(folder)).filter((one) => one.endsWith('.jsonl'));
   const writes = (await readFile(path.join(folder, name), 'utf8')).match(/"kind":"write"/g);
   expect(writes).toHaveLength(1);
 
-  await teacher.ask('cue', point(1));
+  await teacher.request('cue', point(1));
   const people = path.join(folder, name.replace('.jsonl', '.people.json'));
   const reached = () => parseClassroomFile(readFileSync(people, 'utf8'), name).lesson.reached;
   const asked = reached();
   disk.onCall = () => {
     if (reached() > asked) disk.failing.set('rename', 'ENOSPC');
   };
-  expect(await teacher.ask('cue', point(2))).toEqual({ ok: true });
+  expect(await teacher.request('cue', point(2))).toEqual({ ok: true });
   await idle(2);
 });

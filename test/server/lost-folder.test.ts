@@ -19,7 +19,7 @@ async function busyClass() {
   const write = async () => {
     const ref = newRef();
     const request = { kind: 'write' as const, key: 'colour', value: 'red' };
-    const answer = await ana.line.ask('operate', { ref, request });
+    const answer = await ana.line.request('operate', { ref, request });
     if (answer.ok) acknowledged.push(ref);
     return answer;
   };
@@ -37,7 +37,7 @@ async function busyClass() {
 
 test('a folder that is deleted in mid-class: nothing is acknowledged, all say so, and nothing is lost when it is there again', async () => {
   const { app, folder, url, room, teacher, ana, acknowledged, write, healthz, recorded } = await busyClass();
-  await teacher.ask('command', { ref: newRef(), command: { kind: 'hold', held: true } });
+  await teacher.request('command', { ref: newRef(), command: { kind: 'hold', held: true } });
   await rm(folder, { recursive: true });
   expect(await write()).toMatchObject({ ok: false, code: 'cannot-record' });
   const { trouble } = await teacher.next('people', (people) => people.trouble !== null);
@@ -58,7 +58,7 @@ test('a folder that is deleted in mid-class: nothing is acknowledged, all say so
 
 test('a held class hears it without writing, and a folder that was moved away is waited for', async () => {
   const { folder, teacher, acknowledged, write, healthz, recorded } = await busyClass();
-  await teacher.ask('command', { ref: newRef(), command: { kind: 'hold', held: true } });
+  await teacher.request('command', { ref: newRef(), command: { kind: 'hold', held: true } });
   await rename(folder, `${folder}.away`);
   await teacher.next('people', (people) => people.trouble !== null);
   await mkdir(folder);

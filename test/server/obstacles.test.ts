@@ -27,7 +27,7 @@ beforeEach(async () => {
   rooms = [await openClass(first.url), await openClass(first.url)];
   for (const room of rooms) {
     const teacher = await connectInstructor(first.url, room.code, room.secret);
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'lock', locked: true } });
   }
   await first.stop();
 });
@@ -147,7 +147,7 @@ test('a class whose people file is missing is named in the log and the list, and
 test('a class that has ended and has no people file is nobody’s trouble', async () => {
   const first = await startApp({ folder });
   const teacher = await connectInstructor(first.url, one().code, one().secret);
-  await teacher.ask('command', { ref: newRef(), command: { kind: 'end' } });
+  await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
   await first.stop();
   await rm(people(one()));
   const app = await startApp({ folder });
@@ -184,5 +184,5 @@ test('a folder that cannot be written to is named once, and the class goes on wh
   disk.failing.clear();
   const teacher = await connectInstructor(app.url, one().code, one().secret);
   const command = { kind: 'lock', locked: false } as const;
-  expect(await teacher.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+  expect(await teacher.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
 });

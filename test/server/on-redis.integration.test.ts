@@ -14,7 +14,7 @@ test('a server on Redis that is killed comes back with its class, and with what 
   const room = await openClass(first.url);
   const ana = await join(first.url, room.code);
   const ref = newRef();
-  const asked = await ana.line.ask('operate', { ref, request: write('red') });
+  const asked = await ana.line.request('operate', { ref, request: write('red') });
   expect(asked.ok).toBe(true);
   const seat = await ana.line.next('seat');
   await first.kill('SIGKILL');
@@ -23,7 +23,7 @@ test('a server on Redis that is killed comes back with its class, and with what 
   const back = await connectStudent(second.url, room.code, ana.token);
   const again = await back.next('seat');
   expect([again.node, again.mirror.ledger.operations.length]).toEqual([seat.node, 1]);
-  expect(await back.ask('operate', { ref, request: write('red') })).toEqual(asked);
+  expect(await back.request('operate', { ref, request: write('red') })).toEqual(asked);
   const teacher = await connectInstructor(second.url, room.code, room.secret);
   expect((await teacher.next('people')).people.map(({ name }) => name)).toContain(ana.name);
   expect(await second.kill('SIGTERM')).toBe(0);

@@ -47,7 +47,7 @@ test('a planned stop on a slow disk: people are sent away when all is written, a
   const second = await startApp({ folder: first.folder });
   const returned = await connectStudent(second.url, room.code, ana.token);
   expect(((await returned.next('seat')).mirror as SeatMirror).ledger.operations).toHaveLength(1);
-  expect(await returned.ask('operate', late)).toMatchObject({ ok: true });
+  expect(await returned.request('operate', late)).toMatchObject({ ok: true });
   expect((await recordingOf(second.url, room.id)).damage).toBeNull();
 });
 
@@ -72,7 +72,7 @@ test('a class that leaves memory over a slow disk is opened again only when all 
   await swept;
   expect((await found)?.id).toBe(room.id);
   expect(((await back.next('seat')).mirror as SeatMirror).ledger.operations).toHaveLength(1);
-  expect(await back.ask('operate', write('next'))).toMatchObject({ ok: true });
+  expect(await back.request('operate', write('next'))).toMatchObject({ ok: true });
   expect((await recordingOf(url, room.id)).damage).toBeNull();
 });
 
@@ -83,7 +83,7 @@ test('a class that is deleted while somebody comes is gone as a whole', async ()
   const release = slow.hold();
   const asked = app.registry
     .classroomOf(room.id)
-    ?.act.first.cluster.ask({ kind: 'lock', locked: true }, newRef(), false);
+    ?.act.first.cluster.submit({ kind: 'lock', locked: true }, newRef(), false);
   const removed = app.registry.remove(room.id);
   await until('it is let go', () => app.registry.classrooms.length === 0);
   const found = app.registry.find(parseRoomCode(room.code) ?? '');

@@ -24,7 +24,7 @@ test('a student hears which operation an ask became: at a paused node, again, an
   await command({ kind: 'operate', node, operation: write('before') });
   await command({ kind: 'pause', node });
   const refs = [newRef(), newRef()];
-  const asks = refs.map((ref, i) => ana.line.ask('operate', { ref, request: write(`asked ${i}`) }));
+  const asks = refs.map((ref, i) => ana.line.request('operate', { ref, request: write(`asked ${i}`) }));
   // How much the whole class has asked is not a student's to know.
   expect(await Promise.all(asks)).toEqual([
     { ok: true, seq: 0 },
@@ -38,10 +38,10 @@ test('a student hears which operation an ask became: at a paused node, again, an
 
   const second = await startApp({ folder: first.folder });
   const back = await connectStudent(second.url, room.code, ana.token);
-  for (const ref of refs.toReversed()) await back.ask('operate', { ref, request: write('again') });
+  for (const ref of refs.toReversed()) await back.request('operate', { ref, request: write('again') });
   expect(back.all('operation')).toEqual(names.toReversed());
   const again = await connectInstructor(second.url, room.code, room.secret);
-  await again.ask('command', { ref: newRef(), command: { kind: 'resume', node } });
+  await again.request('command', { ref: newRef(), command: { kind: 'resume', node } });
   await until('the node has taken them', () => valueOf(second, names[1]?.id) !== undefined);
   expect(names.map(({ id }) => valueOf(second, id))).toEqual(['asked 0', 'asked 1']);
 });

@@ -70,11 +70,11 @@ test.each([
   const [first, second] = apps as [TestApp, TestApp];
   const room = await openClassAt(first.url);
   const line = await connectStudent(second.url, room.code, null, null, { transports });
-  const joined = await line.ask('join', { ref: newRef(), name: 'Ana' });
+  const joined = await line.request('join', { ref: newRef(), name: 'Ana' });
   expect(joined).toMatchObject({ ok: true, name: 'Ana' });
-  await line.ask('confirm', {});
+  await line.request('confirm', {});
   await line.next('seat');
-  expect(await line.ask('operate', write('red'))).toMatchObject({ ok: true });
+  expect(await line.request('operate', write('red'))).toMatchObject({ ok: true });
   expect(second.app.registry.classrooms).toEqual([]);
   expect(first.app.registry.classroomOf(room.id)?.act.studentsConnected).toBe(1);
 
@@ -109,7 +109,7 @@ test('a server that stops hands its class to the one that people come to', async
   const ana = await join(second.url, room.code);
   const teacher = await connectInstructor(second.url, room.code, room.secret);
   expect(await teacher.next('owner')).toEqual({ name: 'server 1', killable: false });
-  expect(await ana.line.ask('operate', write('red'))).toMatchObject({ ok: true });
+  expect(await ana.line.request('operate', write('red'))).toMatchObject({ ok: true });
   const stopped = first.stop();
   expect(await ana.line.next('gone')).toMatchObject({ reason: 'draining' });
   const back = await connectStudent(second.url, room.code, ana.token);
@@ -130,7 +130,7 @@ test('two servers that are asked for a class at once: one has it, and everybody 
   const people = await Promise.all(
     [second, third, second, third, second, third].map(({ url }) => connectStudent(url, room.code)),
   );
-  const joined = await Promise.all(people.map((line) => line.ask('join', { ref: newRef(), name: null })));
+  const joined = await Promise.all(people.map((line) => line.request('join', { ref: newRef(), name: null })));
   expect(joined.filter(({ ok }) => ok)).toHaveLength(5);
   const open = [second, third].map(({ app }) => app.registry.classrooms.length);
   expect(open.sort()).toEqual([0, 1]);

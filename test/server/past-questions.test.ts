@@ -33,20 +33,20 @@ test('after class students are told their own answers, the instructor both votes
     explains: 'Each node accepts it by itself.',
     expected: 1,
   };
-  await teacher.ask('cue', cue('ask', { question }));
-  await ana.line.ask('answer', { question: 1, choice: 0 });
-  await ben.line.ask('answer', { question: 1, choice: 0 });
+  await teacher.request('cue', cue('ask', { question }));
+  await ana.line.request('answer', { question: 1, choice: 0 });
+  await ben.line.request('answer', { question: 1, choice: 0 });
   expect((await ask(url, room.code, ana.token)).questions).toEqual([]);
-  await teacher.ask('cue', cue('close'));
+  await teacher.request('cue', cue('close'));
   expect((await ask(url, room.code)).questions).toEqual([]);
-  await teacher.ask('cue', cue('again'));
-  await ana.line.ask('answer', { question: 1, choice: 1 });
-  await teacher.ask('cue', cue('close'));
-  await ana.line.ask('operate', write('red'));
+  await teacher.request('cue', cue('again'));
+  await ana.line.request('answer', { question: 1, choice: 1 });
+  await teacher.request('cue', cue('close'));
+  await ana.line.request('operate', write('red'));
   await teacher.timePasses(300);
-  await teacher.ask('cue', cue('grade'));
-  await teacher.ask('cue', cue('dismiss'));
-  await teacher.ask('command', { ref: newRef(), command: { kind: 'end' } });
+  await teacher.request('cue', cue('grade'));
+  await teacher.request('cue', cue('dismiss'));
+  await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
   await stop();
 
   const again = await startApp({ folder });
@@ -96,17 +96,17 @@ test('a number is right within its range, and a goal is reached when the class h
   const ana = await join(url, room.code, 'Ana');
   const ben = await join(url, room.code, 'Ben');
   const number = { min: 0, max: 20, within: 1, unit: 'writes', of: { ops: { kind: 'write', class: 'ok' } } };
-  await teacher.ask('cue', cue('ask', { question: { text: 'How many writes will succeed?', number } }));
+  await teacher.request('cue', cue('ask', { question: { text: 'How many writes will succeed?', number } }));
   const { question: asked } = await ana.line.next('question', ({ question }) => question !== null);
   expect(asked).toMatchObject({ kind: 'number', span: { min: 0, max: 20, unit: 'writes', found: null } });
   expect(asked?.choices).toEqual(['0–3', '4–7', '8–11', '12–15', '16–19', '20']);
-  expect(await ana.line.ask('answer', { question: 1, choice: 21 })).toMatchObject({ code: 'refused' });
-  await ana.line.ask('answer', { question: 1, choice: 3 });
-  await ben.line.ask('answer', { question: 1, choice: 9 });
-  await teacher.ask('cue', cue('close'));
-  for (const value of ['red', 'green']) await ana.line.ask('operate', write(value));
+  expect(await ana.line.request('answer', { question: 1, choice: 21 })).toMatchObject({ code: 'refused' });
+  await ana.line.request('answer', { question: 1, choice: 3 });
+  await ben.line.request('answer', { question: 1, choice: 9 });
+  await teacher.request('cue', cue('close'));
+  for (const value of ['red', 'green']) await ana.line.request('operate', write(value));
   await teacher.timePasses(300);
-  await teacher.ask('cue', cue('grade'));
+  await teacher.request('cue', cue('grade'));
   const graded = await ana.line.next('question', (news) => news.question?.is === 'graded');
   expect(graded.question).toMatchObject({
     mine: 3,
@@ -118,17 +118,17 @@ test('a number is right within its range, and a goal is reached when the class h
   expect(wrong.question).toMatchObject({ mine: 9, isRight: false, counts: [[1, 0, 1, 0, 0, 0]] });
 
   const read = { ref: newRef(), request: { kind: 'read', key: 'colour' } } as const;
-  expect((await ana.line.ask('operate', read)).ok).toBe(true);
+  expect((await ana.line.request('operate', read)).ok).toBe(true);
   await teacher.timePasses(300);
   // What has happened before is not what the class makes happen.
   const goal = { ops: { kind: 'read', got: 'green' } };
-  await teacher.ask('cue', cue('ask', { question: { text: 'Read green.', goal } }));
+  await teacher.request('cue', cue('ask', { question: { text: 'Read green.', goal } }));
   const { question: wanted } = await ana.line.next('question', (news) => news.question?.number === 2);
   expect(wanted).toMatchObject({ kind: 'goal', is: 'closed', right: null, by: null });
-  expect(await ana.line.ask('answer', { question: 2, choice: 0 })).toMatchObject({ code: 'refused' });
+  expect(await ana.line.request('answer', { question: 2, choice: 0 })).toMatchObject({ code: 'refused' });
   await new Promise((resolve) => setTimeout(resolve, 1500));
   expect(ana.line.all('question').at(-1)?.question?.is).toBe('closed');
-  expect((await ana.line.ask('operate', { ...read, ref: newRef() })).ok).toBe(true);
+  expect((await ana.line.request('operate', { ...read, ref: newRef() })).ok).toBe(true);
   const reached = await ben.line.next(
     'question',
     (news) => news.question?.is === 'graded' && news.question.number === 2,

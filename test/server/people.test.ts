@@ -78,11 +78,11 @@ test('on a full disk nothing about people changes, and afterwards everything can
   const newcomer = await connectStudent(url, room.code);
   await teacher.next('people', ({ people }) => people[0]?.name === 'Ana');
   const deeds = [
-    () => ana.line.ask('rename', { name: 'Bea' }),
-    () => teacher.ask('people', { kind: 'names', shown: true }),
-    () => teacher.ask('people', { kind: 'block', node: ana.node }),
-    () => teacher.ask('rotate', {}),
-    () => newcomer.ask('join', { ref: newRef(), name: 'Cem' }),
+    () => ana.line.request('rename', { name: 'Bea' }),
+    () => teacher.request('people', { kind: 'names', shown: true }),
+    () => teacher.request('people', { kind: 'block', node: ana.node }),
+    () => teacher.request('rotate', {}),
+    () => newcomer.request('join', { ref: newRef(), name: 'Cem' }),
   ];
   faulty.failing.set('write', 'ENOSPC');
   for (const deed of deeds) expect(await deed()).toMatchObject({ ok: false, code: 'cannot-record' });
@@ -90,7 +90,7 @@ test('on a full disk nothing about people changes, and afterwards everything can
   const lock = { kind: 'lock', locked: false } as const;
   await until(
     'there is space',
-    async () => (await teacher.ask('command', { ref: newRef(), command: lock })).ok,
+    async () => (await teacher.request('command', { ref: newRef(), command: lock })).ok,
   );
   const { people, namesShown } = await (await connectInstructor(url, room.code, room.secret)).next('people');
   expect([namesShown, people[0]?.name, people[1]?.name]).toEqual([false, 'Ana', null]);
@@ -114,7 +114,7 @@ describe('a new instructor secret', () => {
       await connectInstructor(url, room.code, room.secret),
       await connectInstructor(url, room.code, room.secret),
     ];
-    const rotated = await back.ask('rotate', {});
+    const rotated = await back.request('rotate', {});
     const fresh = rotated.ok ? rotated.secret : '';
     await connectInstructor(url, room.code, fresh);
     expect((await other.next('gone')).reason).toBe('rotated');
@@ -128,7 +128,7 @@ describe('a new instructor secret', () => {
     const teacher = await connectInstructor(url, room.code, room.secret);
     const secrets: string[] = [];
     for (let i = 0; i < 2; i++) {
-      const rotated = await teacher.ask('rotate', {});
+      const rotated = await teacher.request('rotate', {});
       secrets.push(rotated.ok ? rotated.secret : '');
     }
     const [earlier = '', latest = ''] = secrets;
@@ -148,7 +148,7 @@ describe('a new instructor secret', () => {
       await connectInstructor(url, room.code, room.secret),
       await connectInstructor(url, room.code, room.secret),
     ];
-    const rotated = await teacher.ask('rotate', {});
+    const rotated = await teacher.request('rotate', {});
     const fresh = rotated.ok ? rotated.secret : '';
     faulty.failing.set('write', 'ENOSPC');
     const back = await connectInstructor(url, room.code, fresh);

@@ -115,7 +115,10 @@ test('[K1, P1, P5] SIGTERM in the middle of a lesson: written down, browsers tol
   const room = await openClass(server.url);
   const teacher = await connectInstructor(server.url, room.code, room.secret);
   const ana = await join(server.url, room.code, 'Canary Ana');
-  await ana.line.ask('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value: 'red' } });
+  await ana.line.request('operate', {
+    ref: newRef(),
+    request: { kind: 'write', key: 'colour', value: 'red' },
+  });
   await ana.line.raw('operate', { name: 'Canary' });
   const began = performance.now();
   server.child.kill('SIGTERM');

@@ -33,7 +33,7 @@ test('a class predicts, cannot see what others chose, lives through the cut, and
   const wall = await connectScreen(url, room.code);
   const students = [await join(url, room.code, 'Ana'), await join(url, room.code, 'Ben')];
   const [ana, ben] = students.map(({ line }) => line) as [typeof wall, typeof wall];
-  expect(await teacher.ask('cue', cue('ask', { question: QUESTION }))).toEqual({ ok: true });
+  expect(await teacher.request('cue', cue('ask', { question: QUESTION }))).toEqual({ ok: true });
   const { question: asked } = await ana.next('question', ({ question }) => question !== null);
   expect(asked).toMatchObject({
     number: 1,
@@ -45,28 +45,28 @@ test('a class predicts, cannot see what others chose, lives through the cut, and
     right: null,
   });
 
-  expect(await ana.ask('answer', { question: 1, choice: 0 })).toEqual({ ok: true });
+  expect(await ana.request('answer', { question: 1, choice: 0 })).toEqual({ ok: true });
   expect((await ana.next('question', ({ question }) => question?.mine === 0)).question?.counts).toBeNull();
   const heard = ana.all('question').length;
-  expect(await ben.ask('answer', { question: 1, choice: 1 })).toEqual({ ok: true });
-  expect(await ben.ask('answer', { question: 1, choice: 2 })).toMatchObject({ code: 'refused' });
-  expect(await ben.ask('answer', { question: 2, choice: 1 })).toMatchObject({ code: 'refused' });
+  expect(await ben.request('answer', { question: 1, choice: 1 })).toEqual({ ok: true });
+  expect(await ben.request('answer', { question: 1, choice: 2 })).toMatchObject({ code: 'refused' });
+  expect(await ben.request('answer', { question: 2, choice: 1 })).toMatchObject({ code: 'refused' });
   const { question: seen } = await wall.next('question', ({ question }) => question?.answered?.count === 2);
   expect(seen).toMatchObject({ counts: null, answered: { count: 2, of: 2 } });
   await teacher.next('question', ({ question }) => JSON.stringify(question?.counts) === '[[1,1]]');
   expect(ana.all('question')).toHaveLength(heard);
 
-  await teacher.ask('cue', cue('close'));
-  await teacher.ask('cue', cue('again'));
+  await teacher.request('cue', cue('close'));
+  await teacher.request('cue', cue('again'));
   await ana.next('question', ({ question }) => question?.vote === 2 && question.mine === 0);
-  expect(await ana.ask('answer', { question: 1, choice: 1 })).toEqual({ ok: true });
+  expect(await ana.request('answer', { question: 1, choice: 1 })).toEqual({ ok: true });
   const cut = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false } as const;
-  await until('a leader', async () => (await ben.ask('operate', write('red'))).ok);
-  await teacher.ask('everywhere', { ref: newRef(), command: cut });
-  expect(await ben.ask('answer', { question: 1, choice: 0 })).toMatchObject({ code: 'refused' });
+  await until('a leader', async () => (await ben.request('operate', write('red'))).ok);
+  await teacher.request('everywhere', { ref: newRef(), command: cut });
+  expect(await ben.request('answer', { question: 1, choice: 0 })).toMatchObject({ code: 'refused' });
 
-  await teacher.ask('everywhere', { ref: newRef(), command: { kind: 'pace', perMille: 10_000 } });
-  expect(await teacher.ask('cue', cue('grade'))).toEqual({ ok: true });
+  await teacher.request('everywhere', { ref: newRef(), command: { kind: 'pace', perMille: 10_000 } });
+  expect(await teacher.request('cue', cue('grade'))).toEqual({ ok: true });
   const untried = await ana.next('question', ({ question }) => question?.is === 'graded');
   expect(untried.question).toMatchObject({
     right: [0, 0],
@@ -80,9 +80,9 @@ test('a class predicts, cannot see what others chose, lives through the cut, and
 
   // The leader may sit on either side, and the larger one has to find a new one.
   await teacher.timePasses(6000);
-  for (const { line, node } of students) expect((await line.ask('operate', write(node))).ok).toBe(true);
+  for (const { line, node } of students) expect((await line.request('operate', write(node))).ok).toBe(true);
   await teacher.timePasses(15_000);
-  await teacher.ask('cue', cue('grade'));
+  await teacher.request('cue', cue('grade'));
   const { question: graded } = await ana.next(
     'question',
     ({ question }) => question?.by !== null && question?.is === 'graded',
@@ -104,11 +104,11 @@ test('an opinion has no right answer, and a question that is put away is gone fr
   const teacher = await connectInstructor(url, room.code, room.secret);
   const { line } = await join(url, room.code);
   const question = { text: 'Shall we go on?', choices: [{ text: 'Yes' }, { text: 'No' }] };
-  await teacher.ask('cue', cue('ask', { question }));
+  await teacher.request('cue', cue('ask', { question }));
   expect((await line.next('question', ({ question }) => question !== null)).question?.gradable).toBe(false);
-  expect(await teacher.ask('cue', cue('grade'))).toMatchObject({ code: 'refused' });
-  await teacher.ask('cue', cue('dismiss'));
+  expect(await teacher.request('cue', cue('grade'))).toMatchObject({ code: 'refused' });
+  await teacher.request('cue', cue('dismiss'));
   await line.next('question', (news) => news.question === null);
   const wrong = { text: 'x', choices: [{ text: 'a', when: { opps: {} } }, { text: 'b' }] };
-  expect(await teacher.ask('cue', cue('ask', { question: wrong }))).toMatchObject({ code: 'malformed' });
+  expect(await teacher.request('cue', cue('ask', { question: wrong }))).toMatchObject({ code: 'malformed' });
 });

@@ -75,7 +75,7 @@ describe('coming back', () => {
     );
     expect((await ana.line.next('gone')).reason).toBe('superseded');
     const winner = tabs.find(({ socket }) => socket.connected);
-    expect((await winner?.ask('operate', { ref: newRef(), request: write('x') }))?.ok).toBe(true);
+    expect((await winner?.request('operate', { ref: newRef(), request: write('x') }))?.ok).toBe(true);
     for (const tab of tabs) {
       if (tab === winner) continue;
       expect((await tab.next('gone')).reason).toBe('superseded');
@@ -89,12 +89,12 @@ describe('coming back', () => {
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code);
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'pause' } });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'pause' } });
     ana.line.close();
     const reloaded = await connectStudent(url, room.code, ana.token);
     const kinds = () =>
       teacher.all('entries').flatMap(({ entries }) => entries.map(({ command }) => command.kind));
-    await reloaded.ask('operate', { ref: newRef(), request: write('fence') });
+    await reloaded.request('operate', { ref: newRef(), request: write('fence') });
     await until('the fence', () => kinds().includes('operate'));
     expect(kinds().filter((kind) => kind === 'presence')).toEqual([]);
     reloaded.close();
@@ -104,7 +104,7 @@ describe('coming back', () => {
     const back = await connectStudent(url, room.code, ana.token);
     await until('the node goes on', () => kinds().includes('resume'));
     expect(kinds().filter((kind) => kind === 'presence')).toHaveLength(2);
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'crash' } });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'policy', onLoss: 'crash' } });
     back.close();
     await until('the node has crashed', () => kinds().includes('crash'));
     // By a restart in between it is not forgotten why.
@@ -120,8 +120,8 @@ describe('the server comes back', () => {
     const teacher = await connectInstructor(first.url, room.code, room.secret);
     const ana = await join(first.url, room.code);
     const ref = newRef();
-    const asked = await ana.line.ask('operate', { ref, request: write('red') });
-    const cut = await teacher.ask('command', { ref: newRef(), command: cutAB });
+    const asked = await ana.line.request('operate', { ref, request: write('red') });
+    const cut = await teacher.request('command', { ref: newRef(), command: cutAB });
     const shown = teacher.all('clock').at(-1)?.now ?? 0;
     // What a kill leaves behind is what is on the disk at that moment.
     const folder = await temporaryFolder();
@@ -129,7 +129,7 @@ describe('the server comes back', () => {
     await first.stop();
     const second = await startApp({ folder });
     const back = await connectStudent(second.url, room.code, ana.token);
-    expect(await back.ask('operate', { ref, request: write('red') })).toEqual(asked);
+    expect(await back.request('operate', { ref, request: write('red') })).toEqual(asked);
     const watcher = await connectInstructor(second.url, room.code, room.secret);
     const { header, state, entries, now } = await watcher.next('recording');
     expect(now).toBeGreaterThanOrEqual(shown);
@@ -146,7 +146,7 @@ describe('the server comes back', () => {
     for (const room of [torn, flipped]) {
       const teacher = await connectInstructor(first.url, room.code, room.secret);
       for (let i = 0; i < 3; i++)
-        await teacher.ask('command', { ref: newRef(), command: { kind: 'pace', perMille: 100 + i } });
+        await teacher.request('command', { ref: newRef(), command: { kind: 'pace', perMille: 100 + i } });
     }
     await first.stop();
     const tornFile = path.join(first.folder, `${torn.id}.jsonl`);
@@ -181,7 +181,7 @@ describe('the server comes back', () => {
     const { url, app } = await startApp({ env: { UNLOAD_AFTER_MS: '0' } });
     const room = await openClass(url);
     const ana = await join(url, room.code);
-    await ana.line.ask('operate', { ref: newRef(), request: write('red') });
+    await ana.line.request('operate', { ref: newRef(), request: write('red') });
     await app.registry.sweep();
     expect(app.registry.classrooms).toHaveLength(1);
     ana.line.close();
@@ -202,19 +202,19 @@ describe('what cannot be recorded does not happen', () => {
     const teacher = await connectInstructor(url, room.code, room.secret);
     const ana = await join(url, room.code);
     faulty.failing.set('write', 'short');
-    const refused = await teacher.ask('command', { ref: newRef(), command: cutAB });
+    const refused = await teacher.request('command', { ref: newRef(), command: cutAB });
     expect(refused).toMatchObject({ ok: false, code: 'cannot-record' });
     await teacher.next('people', ({ trouble }) => trouble !== null);
     const now = () => app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.now;
     const stood = now();
-    expect(await ana.line.ask('operate', { ref: newRef(), request: write('x') })).toMatchObject({
+    expect(await ana.line.request('operate', { ref: newRef(), request: write('x') })).toMatchObject({
       code: 'cannot-record',
     });
     expect(now()).toBe(stood);
     faulty.failing.clear();
     const heard = teacher.heard.length;
     await teacher.next('people', ({ trouble }) => trouble === null, heard);
-    expect((await teacher.ask('command', { ref: newRef(), command: cutAB })).ok).toBe(true);
+    expect((await teacher.request('command', { ref: newRef(), command: cutAB })).ok).toBe(true);
     expect(readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text()).damage).toBeNull();
   });
 
@@ -233,7 +233,7 @@ describe('what cannot be recorded does not happen', () => {
     );
     await teacher.next('people', ({ trouble }) => trouble !== null);
     expect((await fetch(`${url}/healthz`)).status).toBe(503);
-    expect(await teacher.ask('command', { ref: newRef(), command: cutAB })).toMatchObject({
+    expect(await teacher.request('command', { ref: newRef(), command: cutAB })).toMatchObject({
       ok: false,
       code: 'internal',
     });
@@ -245,7 +245,7 @@ describe('what cannot be recorded does not happen', () => {
     expect(described).toMatchObject({ obstacle: { kind: 'unwritable' } });
     faulty.failing.clear();
     const back = await connectInstructor(url, room.code, room.secret);
-    expect(await back.ask('command', { ref: newRef(), command: cutAB })).toMatchObject({ ok: true });
+    expect(await back.request('command', { ref: newRef(), command: cutAB })).toMatchObject({ ok: true });
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
     expect(answered).toBeNull();
     // The other class does not notice.
@@ -269,7 +269,7 @@ describe('what cannot be recorded does not happen', () => {
     );
     await teacher.next('people', ({ trouble }) => trouble?.includes('by the test') === true);
     expect(
-      await teacher.ask('command', { ref: newRef(), command: { kind: 'lock', locked: true } }),
+      await teacher.request('command', { ref: newRef(), command: { kind: 'lock', locked: true } }),
     ).toMatchObject({ code: 'internal' });
     expect(answered).toBeNull();
     expect((await join(url, other.code)).node).toBe('n1');
@@ -310,8 +310,8 @@ describe('what cannot be recorded does not happen', () => {
       (given: unknown) => (answer = given),
     );
     // A fence that goes round the recording: names are none of its business.
-    await teacher.ask('people', { kind: 'names', shown: true });
-    await ana.line.ask('rename', { name: 'Fence' });
+    await teacher.request('people', { kind: 'names', shown: true });
+    await ana.line.request('rename', { name: 'Fence' });
     const everything = JSON.stringify([teacher.heard, ana.line.heard]);
     expect(everything).not.toContain(cut);
     expect(everything).not.toContain('too soon');

@@ -19,7 +19,7 @@ async function begin() {
   const written: string[] = [];
   let line = ana.line;
   const ask = (ref: string, value: string) =>
-    line.ask('operate', { ref, request: { kind: 'write', key: 'colour', value } });
+    line.request('operate', { ref, request: { kind: 'write', key: 'colour', value } });
   /** Comes back, as a browser does by itself. */
   const comeBack = async () => {
     line.close();
@@ -44,7 +44,7 @@ async function begin() {
     app,
     room,
     ana,
-    ask,
+    request: ask,
     /** Writes values, each when the one before was answered. What is refused is asked again, as a person does. */
     async write(count: number) {
       let ref = newRef();
@@ -87,7 +87,7 @@ const pause = async (server: RedisServer, ms: number) => {
 };
 
 test('a Redis that pauses for a moment holds the class up, and no longer', async () => {
-  const { server, ask, write, kept } = await begin();
+  const { server, request: ask, write, kept } = await begin();
   await write(3);
   const paused = pause(server, 1200);
   const during = ask(newRef(), 'during the pause');
@@ -130,7 +130,7 @@ test('a Redis that comes back without its file has lost the class, and the serve
 });
 
 test('a full Redis takes no commands, and the class goes on by itself when there is room', async () => {
-  const { redis, app, ask, write, kept } = await begin();
+  const { redis, app, request: ask, write, kept } = await begin();
   await write(3);
   await redis.send(['CONFIG', 'SET', 'maxmemory', '1']);
   const refused = await ask(newRef(), 'too much');

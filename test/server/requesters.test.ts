@@ -44,12 +44,12 @@ test('the recording of an act shows that a node is shared from the start', async
   const students = [];
   for (const name of ['Ana', 'Ben', 'Cem', 'Dev']) students.push(await join(url, room.code, name));
   const cue = { kind: 'act', forms: [{ system: 'etcd', nodes: 3 }], overflow: 'share' };
-  expect(await teacher.ask('cue', { ref: newRef(), cue } as never)).toEqual({ ok: true });
+  expect(await teacher.request('cue', { ref: newRef(), cue } as never)).toEqual({ ok: true });
   for (const { line } of students) {
     await line.next('seat', ({ nodes }) => nodes.length === 3);
-    await line.ask('operate', { ref: newRef(), request });
+    await line.request('operate', { ref: newRef(), request });
   }
-  await teacher.ask('everywhere', { ref: newRef(), command: { kind: 'end' } });
+  await teacher.request('everywhere', { ref: newRef(), command: { kind: 'end' } });
   const { recording } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}-2-1`)).text());
   const names = requesterNames(recording?.entries ?? [], { n1: 'Dev', n2: 'Ben', n3: 'Cem' });
   expect(names).toEqual({ 'n2-1': 'Ben', 'n3-1': 'Cem' });

@@ -39,9 +39,9 @@ async function taughtClass(url: string) {
   const room = await openSignedIn(url);
   const ana = await join(url, room.code, 'Ana');
   const teacher = await connectInstructor(url, room.code, room.secret);
-  const cue = (given) => teacher.ask('cue', { ref: newRef(), cue: given });
+  const cue = (given) => teacher.request('cue', { ref: newRef(), cue: given });
   await cue({ kind: 'ask', question: { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] } });
-  await ana.line.ask('answer', { question: 1, choice: 1 });
+  await ana.line.request('answer', { question: 1, choice: 1 });
   await cue({ kind: 'reveal' });
   expect(await cue({ kind: 'act', forms: [FORM, FORM], overflow: 'share' })).toEqual({ ok: true });
   return { ...room, ana, teacher, at: `/api/classes/${room.id}` };
@@ -141,7 +141,7 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     const { start } = await storage(kind);
     const first = await start();
     const [kept, plain] = [await taughtClass(first.url), await openSignedIn(first.url)];
-    await kept.teacher.ask('everywhere', { ref: newRef(), command: { kind: 'end' } });
+    await kept.teacher.request('everywhere', { ref: newRef(), command: { kind: 'end' } });
     await first.stop();
 
     const server = await start();
@@ -173,7 +173,7 @@ describe.each(['a folder', 'Redis'])('in %s', (kind) => {
     const back = await connectStudent(url, room.code, ana.token);
     await back.next('seat');
     const write = { kind: 'write', key: 'colour', value: 'red' };
-    expect(await back.ask('operate', { ref: newRef(), request: write })).toMatchObject({ ok: true });
+    expect(await back.request('operate', { ref: newRef(), request: write })).toMatchObject({ ok: true });
   });
 
   test("the operator's command recovers a link without a password, once no server has the class", async () => {

@@ -12,7 +12,7 @@ test('an instructor kills the real server, where its settings say so, and the cl
   const teacher = await connectInstructor(fleet.url, room.code, room.secret);
   const ana = await join(fleet.url, room.code);
   const write = { ref: newRef(), request: { kind: 'write', key: 'colour', value: 'red' } };
-  expect(await ana.line.ask('operate', write)).toMatchObject({ ok: true });
+  expect(await ana.line.request('operate', write)).toMatchObject({ ok: true });
   const { name, killable } = await teacher.next('owner');
   expect(killable).toBe(true);
   const owner = await fleet.owner();
@@ -39,7 +39,7 @@ test('a server that is not set to be killable refuses that', async () => {
   const { url } = await startApp();
   const room = await openClass(url);
   const teacher = await connectInstructor(url, room.code, room.secret);
-  expect(await teacher.ask('kill', {})).toMatchObject({ ok: false, code: 'refused' });
+  expect(await teacher.request('kill', {})).toMatchObject({ ok: false, code: 'refused' });
 });
 
 test('classes go on whatever happens to their owner, with all that was acknowledged, once', async () => {

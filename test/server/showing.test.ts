@@ -23,11 +23,11 @@ async function heldClass() {
   const screen = await connectScreen(url, room.code);
   const [ana, ben] = [await join(url, room.code, 'Ana'), await join(url, room.code, 'Ben')];
   const reached = () => teacher.all('clock').at(-1)?.now ?? 0;
-  await ana.line.ask('operate', write('first'));
+  await ana.line.request('operate', write('first'));
   const start = reached();
   await until('time has passed', () => reached() > start + 600);
   const at = reached() - 200;
-  await ben.line.ask('operate', write('second'));
+  await ben.line.request('operate', write('second'));
   await until('more has passed', () => reached() > at + 700);
   return { url, room, teacher, screen, ana, ben, at };
 }
@@ -35,9 +35,9 @@ async function heldClass() {
 describe('a moment that everybody is shown', () => {
   test('each student sees the own node as it was, screens the whole class, and all come back', async () => {
     const { url, room, teacher, screen, ana, ben, at } = await heldClass();
-    expect(await teacher.ask('show', { at })).toMatchObject({ ok: false, code: 'refused' });
-    await teacher.ask('command', hold(true));
-    expect(await teacher.ask('show', { at })).toEqual({ ok: true });
+    expect(await teacher.request('show', { at })).toMatchObject({ ok: false, code: 'refused' });
+    await teacher.request('command', hold(true));
+    expect(await teacher.request('show', { at })).toEqual({ ok: true });
 
     const text = await (await fetch(`${url}/api/recordings/${room.id}`)).text();
     const { recording } = readRecording(text);
@@ -58,15 +58,15 @@ describe('a moment that everybody is shown', () => {
       if (state === null) throw new Error('nothing is shown');
       expect(unpackSimulation(recording.header, state).digest()).toBe(then.digest());
     }
-    expect(await teacher.ask('show', { at: null })).toEqual({ ok: true });
+    expect(await teacher.request('show', { at: null })).toEqual({ ok: true });
     await ana.line.next('moment', (told) => told.at === null);
     await screen.next('scene', (told) => told.at === null);
   });
 
   test('whoever comes, or comes back, is where everybody is; letting go ends it', async () => {
     const { url, room, teacher, ana, at } = await heldClass();
-    await teacher.ask('command', hold(true));
-    await teacher.ask('show', { at });
+    await teacher.request('command', hold(true));
+    await teacher.request('show', { at });
     ana.line.close();
     const back = await connectStudent(url, room.code, ana.token);
     expect((await back.next('moment')).at).toBe(at);
@@ -74,25 +74,25 @@ describe('a moment that everybody is shown', () => {
     expect((await late.line.next('moment')).at).toBe(at);
     const wall = await connectScreen(url, room.code);
     expect((await wall.next('scene')).at).toBe(at);
-    await teacher.ask('command', hold(false));
+    await teacher.request('command', hold(false));
     for (const line of [back, late.line]) await line.next('moment', (told) => told.at === null);
     await wall.next('scene', (told) => told.at === null);
   });
 
   test('when the class is over the wall still goes to a moment', async () => {
     const { teacher, screen, at } = await heldClass();
-    await teacher.ask('command', { ref: newRef(), command: { kind: 'end' } });
-    expect(await teacher.ask('show', { at })).toEqual({ ok: true });
+    await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
+    expect(await teacher.request('show', { at })).toEqual({ ok: true });
     expect((await screen.next('scene')).at).toBe(at);
   });
 
   test('only the instructor sends people anywhere, and to nothing that has not happened', async () => {
     const { teacher, ana, screen, at } = await heldClass();
-    await teacher.ask('command', hold(true));
+    await teacher.request('command', hold(true));
     for (const line of [ana.line, screen]) {
       expect(await line.raw('show', { at })).toMatchObject({ ok: false });
     }
-    expect(await teacher.ask('show', { at: at + 1e9 })).toMatchObject({ ok: false, code: 'refused' });
+    expect(await teacher.request('show', { at: at + 1e9 })).toMatchObject({ ok: false, code: 'refused' });
     expect(ana.line.all('moment')).toEqual([]);
   });
 });

@@ -29,13 +29,15 @@ test('[J2] a browser that reads nothing but still answers pings is cut off, and 
   await until(
     'it is cut off',
     async () => {
-      const more = Array.from({ length: 50 }, () => classroom.act.first.cluster.ask(bulk, newRef(), false));
+      const more = Array.from({ length: 50 }, () =>
+        classroom.act.first.cluster.submit(bulk, newRef(), false),
+      );
       await Promise.all(more);
       return classroom.act.connected === 2;
     },
     50_000,
   );
-  await ana.line.ask('rename', { name: 'here' });
+  await ana.line.request('rename', { name: 'here' });
   clearInterval(pongs);
   expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/slow_browsers_cut_total 1\b/);
   expect(ana.line.socket.connected && teacher.socket.connected).toBe(true);

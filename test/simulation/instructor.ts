@@ -81,7 +81,7 @@ export class Instructor extends Screen {
   }
 
   async skipDecisions(): Promise<void> {
-    await this.ask('cue', { ref: this.newRef(), cue: { kind: 'skip-decisions' } });
+    await this.request('cue', { ref: this.newRef(), cue: { kind: 'skip-decisions' } });
   }
 
   /** The presenter view's large button. */
@@ -89,7 +89,7 @@ export class Instructor extends Screen {
     const { slide, notes } = this.#slide;
     if (slide === null || notes === null) return;
     const move = notes.next.does === 'skip-cards' ? 'skip-cards' : 'next';
-    await this.ask('cue', {
+    await this.request('cue', {
       ref: this.newRef(),
       cue: { kind: 'slide', move, act: notes.act, from: slide.index },
     });
@@ -113,7 +113,7 @@ export class Instructor extends Screen {
       case 3:
         return this.#moveSomebody();
       case 4:
-        await this.ask('bots', { load: pick(['off', 'slow', 'busy'] as const, chance) });
+        await this.request('bots', { load: pick(['off', 'slow', 'busy'] as const, chance) });
         return;
       case 5:
         return this.line?.freeze(500 + chance(30_000));
@@ -143,8 +143,8 @@ export class Instructor extends Screen {
   async #hold(): Promise<void> {
     const { chance } = this.world;
     await this.command({ kind: 'hold', held: true });
-    if (chance(2) === 0) await this.ask('step', { by: pick(['event', 'frame'] as const, chance) });
-    if (chance(2) === 0) await this.ask('show', { at: chance(this.shownTo + 1) });
+    if (chance(2) === 0) await this.request('step', { by: pick(['event', 'frame'] as const, chance) });
+    if (chance(2) === 0) await this.request('show', { at: chance(this.shownTo + 1) });
     await this.command({ kind: 'hold', held: false });
   }
 
@@ -152,17 +152,17 @@ export class Instructor extends Screen {
   async #lead(): Promise<void> {
     const { chance } = this.world;
     const command = { kind: 'heal', between: null } as const;
-    await this.ask('everywhere', { ref: this.newRef(), command });
-    if (chance(2) === 0) await this.ask('look', { cluster: null });
+    await this.request('everywhere', { ref: this.newRef(), command });
+    if (chance(2) === 0) await this.request('look', { cluster: null });
     // As buttons offer it, but also when it is not its turn.
     if (this.#point !== null && chance(3) !== 0) return chance(4) === 0 ? this.#press() : this.next();
-    await this.ask('cue', { ref: this.newRef(), cue: pick(CUES, chance) });
+    await this.request('cue', { ref: this.newRef(), cue: pick(CUES, chance) });
   }
 
   /** The one button of a lesson on an older console. */
   async #press(): Promise<void> {
     if (this.#point === null) return;
-    await this.ask('cue', { ref: this.newRef(), cue: { kind: 'point', point: this.#point } });
+    await this.request('cue', { ref: this.newRef(), cue: { kind: 'point', point: this.#point } });
   }
 
   async #moveSomebody(): Promise<void> {
@@ -181,12 +181,12 @@ export class Instructor extends Screen {
     if (action.kind === 'remove' || action.kind === 'block') {
       this.room.askedAway.set(node, this.world.machine.now);
     }
-    await this.ask('people', action);
+    await this.request('people', action);
   }
 
   async #rotate(): Promise<void> {
     this.room.hasNewSecret = true;
-    const answer = await this.ask('rotate', {});
+    const answer = await this.request('rotate', {});
     if (answer?.ok === true) this.#secret = answer['secret'] as string;
   }
 

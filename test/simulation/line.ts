@@ -104,7 +104,7 @@ export class Line {
   }
 
   /** A browser says something; the answer comes back as text, or never. */
-  ask(event: string, payload: unknown, onAnswer: (text: string) => void): void {
+  request(event: string, payload: unknown, onAnswer: (text: string) => void): void {
     const text = JSON.stringify(payload);
     const reply = (answer: unknown) => {
       if (!this.#life.acts('answer') || this.#isOver) return;

@@ -129,12 +129,12 @@ export abstract class Person {
   }
 
   /** Null when no answer came in time, or the line broke meanwhile. */
-  protected ask<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<Answer | null> {
+  protected request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<Answer | null> {
     const line = this.#line;
     if (line === null || !this.#isOnline) return Promise.resolve(null);
     this.world.machine.saw(`said ${event}`);
     return new Promise((resolve) => {
-      line.ask(event, payload, (text) => resolve(JSON.parse(text) as Answer));
+      line.request(event, payload, (text) => resolve(JSON.parse(text) as Answer));
       this.world.machine.at(ANSWER_MS, () => resolve(null));
     });
   }
@@ -146,7 +146,7 @@ export abstract class Person {
   ): Promise<Answer | null> {
     const { machine, chance } = this.world;
     for (let attempt = 0; attempt < 6 && !this.isDone; attempt++) {
-      const answer = await this.ask(event, payload);
+      const answer = await this.request(event, payload);
       if (answer?.ok === true) {
         // Students are not told how much the whole class asks.
         const seq = event === 'command' ? (answer['seq'] as number) : null;

@@ -65,7 +65,7 @@ export class Stranger {
     const [event, payload, refusal] = pick(WORDS, chance);
     const times = chance(4) === 0 ? FLOOD : 1;
     for (let i = 0; i < times; i++) {
-      line.ask(event, payload, (text) => {
+      line.request(event, payload, (text) => {
         const answer = JSON.parse(text) as Answer;
         if (answer.ok || ![refusal, 'too-fast'].includes(answer.code as string))
           promises.break('P10', `a stranger said ${event} and heard ${text}`);

@@ -82,7 +82,7 @@ export class Student extends Person {
         if (chance(4) === 0) await this.#leave();
         return;
       case 5:
-        await this.ask('rename', { name: `Name ${chance(100)}` });
+        await this.request('rename', { name: `Name ${chance(100)}` });
         return;
       default:
         await this.operate();
@@ -99,15 +99,15 @@ export class Student extends Person {
   async #answer({ question }: ServerPayload<'question'>): Promise<void> {
     if (question?.is !== 'open' || question.mine !== null) return;
     const choice = this.world.chance(question.choices.length);
-    await this.ask('answer', { question: question.number, choice });
+    await this.request('answer', { question: question.number, choice });
   }
 
   async #decide({ turn: { open, isSittingOut } }: ServerPayload<'turn'>): Promise<void> {
     const { chance } = this.world;
     // Somebody who is not sitting out may tap that button too, on a page that is behind.
-    if (isSittingOut || chance(20) === 0) await this.ask('rejoin', {});
+    if (isSittingOut || chance(20) === 0) await this.request('rejoin', {});
     if (open === null || chance(4) === 0) return;
-    await this.ask('decide', {
+    await this.request('decide', {
       ref: this.newRef(),
       decision: open.id,
       option: open.options[chance(open.options.length)],
@@ -126,11 +126,11 @@ export class Student extends Person {
 
   async #join(): Promise<void> {
     const { line } = this;
-    const answer = await this.ask('join', { ref: this.#joinRef, name: null });
+    const answer = await this.request('join', { ref: this.#joinRef, name: null });
     if (answer?.ok === true) {
       this.#token = answer['token'] as string;
       this.#node = answer['node'] as string;
-      if ((await this.ask('confirm', {}))?.ok === true) this.#sureSince = this.world.machine.now;
+      if ((await this.request('confirm', {}))?.ok === true) this.#sureSince = this.world.machine.now;
       return;
     }
     // A line that froze may be back without the answer. Who is refused, as by a class that is full, tries again too.
@@ -140,7 +140,7 @@ export class Student extends Person {
 
   async #leave(): Promise<void> {
     this.#isLeaving = true;
-    if ((await this.ask('leave', {}))?.ok !== true) return;
+    if ((await this.request('leave', {}))?.ok !== true) return;
     this.#forget();
     this.reload();
   }
@@ -189,7 +189,7 @@ export class Student extends Person {
   }
 
   async #report(inputs: number, digest: string): Promise<void> {
-    const answer = await this.ask('digest', { inputs, digest });
+    const answer = await this.request('digest', { inputs, digest });
     this.world.machine.saw('a node compared');
     if (answer?.['agrees'] === false)
       this.world.promises.break('P7', `${this.name} computed another ${this.#node}`);

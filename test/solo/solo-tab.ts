@@ -90,10 +90,10 @@ export class SoloTab {
           question.kind === 'number'
             ? Math.max(answer, question.span.min)
             : Math.min(answer, question.choices.length - 1);
-        this.phones[0].ask('answer', { question: question.number, choice });
+        this.phones[0].request('answer', { question: question.number, choice });
       } else if (this.notes.next.does === 'slide') {
         const cue = { kind: 'slide', move: 'next', act: this.notes.act, from: this.slide.index };
-        this.teacher.ask('cue', { ref: `reference${refs++}`, cue });
+        this.teacher.request('cue', { ref: `reference${refs++}`, cue });
       }
       await this.clock.pass(300);
     }
@@ -130,6 +130,6 @@ export class SoloTab {
     void this.#host.receive(request, far);
     const ask = (event, payload) =>
       near.postMessage(JSON.stringify({ kind: 'event', id: 1, event, payload }));
-    return { latest, ask };
+    return { latest, request: ask };
   }
 }

@@ -67,7 +67,7 @@ export class BookmarkedClass {
 
   /** Carries commands out at their times, each once it is written, as the server does. */
   async live(commands: readonly { readonly at: number; readonly command: Command }[]): Promise<void> {
-    const { simulation, references } = this.opened;
+    const { simulation, requestIds } = this.opened;
     for (const { at, command } of commands) {
       simulation.advance(at);
       if (simulation.refuse(command) !== null) continue;
@@ -75,7 +75,7 @@ export class BookmarkedClass {
       const entry = { seq, at, command, ref: `ref-${String(seq).padStart(8, '0')}` };
       await this.#scribe.write(simulation, [entry]);
       simulation.apply(entry);
-      references.recorded(entry.ref, seq);
+      requestIds.recorded(entry.ref, seq);
       this.#bookmarker.applied([entry]);
       await this.#bookmarker.settled();
     }

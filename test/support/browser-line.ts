@@ -88,7 +88,7 @@ export class BrowserLine {
     return this;
   }
 
-  async ask<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<ClientReply<E>> {
+  async request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<ClientReply<E>> {
     return (await this.raw(event, payload)) as ClientReply<E>;
   }
 
@@ -175,9 +175,9 @@ export type Seated = {
 /** Somebody who has come in, sits, and remembers where. */
 export async function join(url: string, room: string, name: string | null = null): Promise<Seated> {
   const line = await connectStudent(url, room);
-  const answer = await line.ask('join', { ref: newRef(), name });
+  const answer = await line.request('join', { ref: newRef(), name });
   if (!answer.ok) throw new Error(`${answer.code}: ${answer.message}`);
-  await line.ask('confirm', {});
+  await line.request('confirm', {});
   await line.next('seat');
   return { line, token: answer.token, node: answer.node, name: answer.name };
 }

@@ -33,7 +33,7 @@ export async function goOn(name: string): Promise<void> {
   const students = [...(await Promise.all(known)), await join(url, room.code, 'Barbara')];
   await Promise.all(students.map(({ line }) => takesPart(line, given.header.engine)));
   const command = { kind: 'isolate', node: 'n5' } as const;
-  expect(await teacher.ask('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+  expect(await teacher.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
 
   // A wall folds the same, by a digest of the server's that came after all this.
   const from = wall.heard.length;
@@ -59,7 +59,7 @@ export async function goOn(name: string): Promise<void> {
 /** A student reads something, is answered, and has the same node as the server. */
 async function takesPart(line: BrowserLine, engine: number): Promise<void> {
   const request = { kind: 'read', key: 'colour' } as const;
-  expect(await line.ask('operate', { ref: newRef(), request })).toMatchObject({ ok: true });
+  expect(await line.request('operate', { ref: newRef(), request })).toMatchObject({ ok: true });
   await until('the read is answered', async () => {
     return (await mirrorOf(line, engine)).operations.at(-1)?.class === 'ok';
   });
@@ -94,6 +94,6 @@ async function reportDigest(line: BrowserLine, engine: number): Promise<void> {
       index >= from && event === 'frame' && (payload as ServerPayload<'frame'>).report,
   );
   const node = await mirrorOf({ heard: line.heard.slice(0, asked + 1) }, engine);
-  const answer = await line.ask('digest', { inputs: node.node.inputs, digest: node.digest() });
+  const answer = await line.request('digest', { inputs: node.node.inputs, digest: node.digest() });
   expect(answer).toEqual({ ok: true, agrees: true });
 }

@@ -26,7 +26,7 @@ export class QuorumCluster {
   }
 
   /** Asks, lets time pass until the answer is there (two and a half seconds at most) and returns it. */
-  ask(node: NodeId, kind: OperationRequest['kind'], key: string, value?: string): OperationRecord {
+  request(node: NodeId, kind: OperationRequest['kind'], key: string, value?: string): OperationRecord {
     const record = this.begin(node, kind, key, value);
     for (let i = 0; i < 250 && record.returned === null; i++) this.pass(10);
     return record;

@@ -33,7 +33,7 @@ export class RingCluster {
   }
 
   /** Asks, lets time pass until the answer is there or the limit is reached, and returns it. */
-  ask(
+  request(
     node: NodeId,
     kind: OperationRequest['kind'],
     key: string,

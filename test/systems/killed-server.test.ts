@@ -66,7 +66,7 @@ describe('etcd', () => {
   test('a watch goes on where it was, and misses nothing that came in between', () => {
     const cluster = new EtcdCluster(3, 1, { deadlineMs: 60_000 });
     cluster.elect();
-    const watch = cluster.ask('n3', { kind: 'watch', key: 'x' });
+    const watch = cluster.request('n3', { kind: 'watch', key: 'x' });
     cluster.wait(100);
     cluster.world.apply(kill('n3'));
     cluster.write('n1', 'x', 'red');
@@ -81,7 +81,7 @@ describe('etcd', () => {
 test('a ZooKeeper client whose server is killed goes to another one, with its session and its ephemeral znodes', () => {
   const cluster = new ZooKeeperCluster(3);
   cluster.elect();
-  cluster.ask('n1', { kind: 'create', key: 'here', value: 'yes', options: { ephemeral: true } });
+  cluster.request('n1', { kind: 'create', key: 'here', value: 'yes', options: { ephemeral: true } });
   cluster.world.apply(kill('n1'));
   cluster.pass(4000);
   expect(cluster.write('n1', 'colour', 'red').class).toBe('ok');

@@ -279,7 +279,7 @@ class UnrulyClass {
     const { clusters } = room.classroom.act;
     const held = clusters.filter(({ sequencer }) => !sequencer.simulation.class.held);
     await room.settle(
-      Promise.all(held.map((cluster) => cluster.ask({ kind: 'hold', held: true }, newRef(), false))),
+      Promise.all(held.map((cluster) => cluster.submit({ kind: 'hold', held: true }, newRef(), false))),
     );
     await room.pass(600);
     const screens = [room.teacher, room.wall, ...room.students.filter(({ connection }) => connection.open)];
@@ -290,7 +290,7 @@ class UnrulyClass {
     const before = screens.map(viewOf);
     expect(screens.map((screen) => viewOf(room.reload(screen)))).toEqual(before);
     await room.settle(
-      Promise.all(held.map((cluster) => cluster.ask({ kind: 'hold', held: false }, newRef(), false))),
+      Promise.all(held.map((cluster) => cluster.submit({ kind: 'hold', held: false }, newRef(), false))),
     );
   }
 

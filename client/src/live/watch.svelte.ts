@@ -32,7 +32,7 @@ interface Onlooker {
 /** The page around a watch, as far as the watch needs it. */
 interface WatchHost {
   /** Asks the server for the recording anew, by connecting again. */
-  readonly askAnew: () => void;
+  readonly resync: () => void;
   readonly onlooker?: Onlooker;
   /** Real milliseconds. */
   readonly clock?: () => number;
@@ -43,7 +43,7 @@ const LAG_MAX_MS = 4000;
 /** A view this close is a live one again. */
 const LAG_LIVE_MS = 700;
 /** It never asks more often than this: a server that sends wrong recordings must not be flooded. */
-const ASK_EVERY_MS = 8000;
+const RESYNC_EVERY_MS = 8000;
 /** The situation looks at every replica's data, so it is judged less often than pictures are drawn. */
 const SITUATION_EVERY_MS = 250;
 
@@ -87,7 +87,7 @@ export class Watch {
   #lastTick: number | null = null;
   #lastNews = -Infinity;
   #lastSituation = -Infinity;
-  #lastAsk = -Infinity;
+  #lastResync = -Infinity;
   #entriesKnown = -1;
 
   constructor(host: WatchHost) {
@@ -180,7 +180,7 @@ export class Watch {
       this.#arriving.payload = { ...payload, entries: [...payload.entries, ...entries] };
       return;
     }
-    if (this.#live !== null && !this.#live.add(entries)) this.#askAnew();
+    if (this.#live !== null && !this.#live.add(entries)) this.#resync();
   }
 
   takeClock({ now, digest }: ServerPayload<'clock'>): void {
@@ -219,7 +219,7 @@ export class Watch {
     if (live === null || this.failure !== null) return;
     const lag = lagOf(this.#following(live));
     // Somebody was away: the server's state of now costs less than folding all that was missed.
-    if (!this.catchingUp && lag > LAG_MAX_MS) this.#askAnew();
+    if (!this.catchingUp && lag > LAG_MAX_MS) this.#resync();
     this.#setCatchingUp(live, this.catchingUp ? lag > LAG_LIVE_MS : lag > LAG_MAX_MS);
     try {
       this.#advance(live, elapsed);
@@ -227,10 +227,10 @@ export class Watch {
       // A fold that breaks a rule of its own is worth nothing any more; the server's may still be right.
       this.#live = null;
       this.failure = error instanceof Error ? error.message : String(error);
-      this.#askAnew();
+      this.#resync();
       return;
     }
-    if (live.disagrees) this.#askAnew();
+    if (live.disagrees) this.#resync();
     this.#publish(live, realNow);
   }
 
@@ -285,10 +285,10 @@ export class Watch {
     this.#entriesKnown = simulation.seq;
   }
 
-  #askAnew(): void {
+  #resync(): void {
     const now = this.#lastTick ?? 0;
-    if (now - this.#lastAsk < ASK_EVERY_MS) return;
-    this.#lastAsk = now;
-    this.#host.askAnew();
+    if (now - this.#lastResync < RESYNC_EVERY_MS) return;
+    this.#lastResync = now;
+    this.#host.resync();
   }
 }

@@ -20,7 +20,7 @@ export async function fetchActs(code: string, pause = wait): Promise<readonly (r
   let acts: readonly (readonly ActResult[])[] = [];
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     if (attempt > 1) await pause(AGAIN_MS);
-    const ended = await ask(code);
+    const ended = await fetchEnded(code);
     if (ended === null) continue;
     acts = ended.acts;
     if (acts.at(-1)?.some(({ recording }) => recording === ended.recording) === true) break;
@@ -28,7 +28,7 @@ export async function fetchActs(code: string, pause = wait): Promise<readonly (r
   return acts;
 }
 
-async function ask(code: string): Promise<v.InferOutput<typeof Ended> | null> {
+async function fetchEnded(code: string): Promise<v.InferOutput<typeof Ended> | null> {
   try {
     const response = await apiFetch(`/api/classrooms/${encodeURIComponent(code)}`);
     const parsed = v.safeParse(Ended, await response.json());

@@ -16,7 +16,7 @@ import { LastingSocket } from './socket.ts';
 import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';
 
 /** The server's answer, or why there is none. `no-answer` alone leaves open whether something was done. */
-export type Answer<E extends ClientEventName> =
+export type RequestResult<E extends ClientEventName> =
   ClientReply<E> | { readonly ok: false; readonly code: 'offline' | 'no-answer' | 'too-large' };
 
 /** One classroom's socket, typed by the contract: what the state classes need, and all that they get. */
@@ -25,7 +25,7 @@ export interface Connection {
   /** Each returns the function that ends it. */
   on<E extends ServerEventName>(event: E, handler: (payload: ServerPayload<E>) => void): () => void;
   onStatus(handler: (status: ConnectionStatus) => void): () => void;
-  ask<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<Answer<E>>;
+  request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<RequestResult<E>>;
   /** Leaves and connects anew at once, with a new hello; also after having been sent away. */
   reconnect(): void;
   close(): void;
@@ -76,7 +76,7 @@ export function openConnection(
       return () => set.delete(handler as (payload: unknown) => void);
     },
     onStatus: (handler) => socket.onStatus(handler),
-    ask: (event, payload) => ask(socket, contract, event, payload),
+    request: (event, payload) => sendRequest(socket, contract, event, payload),
     reconnect: () => socket.reconnect(),
     close: () => socket.close(),
   };
@@ -87,12 +87,12 @@ function createSocket(...parts: Parameters<LocalTransport['createSocket']>): Cla
 }
 
 /** Asks once. Nothing is kept for later: a cut that arrives a minute late would be worse than none. */
-async function ask<E extends ClientEventName>(
+async function sendRequest<E extends ClientEventName>(
   socket: ClassSocket,
   contract: Contract,
   event: E,
   payload: ClientPayload<E>,
-): Promise<Answer<E>> {
+): Promise<RequestResult<E>> {
   if (socket.status.kind !== 'online') return { ok: false, code: 'offline' };
   if (new TextEncoder().encode(JSON.stringify(payload)).length > PAYLOAD_MAX) {
     return { ok: false, code: 'too-large' };

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { call } from './http.ts';
-import { newReference } from './reference.ts';
+import { newRequestId } from './request-id.ts';
 
 const Opened = v.object({ code: v.string(), consoleUrl: v.string() });
 
@@ -18,6 +18,6 @@ export async function giveLesson(code: string, secret: string, lesson: unknown):
   await call(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',
     headers: { 'content-type': 'application/json', Authorization: `Bearer ${secret}` },
-    body: JSON.stringify({ lesson, ref: newReference() }),
+    body: JSON.stringify({ lesson, ref: newRequestId() }),
   });
 }

@@ -1,10 +1,10 @@
 import type { ClientEventName } from '../../../shared/wire/events.ts';
-import type { Answer } from './connection.ts';
+import type { RequestResult } from './connection.ts';
 import type { SyncState } from './sync-state.svelte.ts';
 
 const RETRY_DELAY_MS = 1000;
 
-export type SendFailure = Extract<Answer<ClientEventName>, { ok: false }>;
+export type SendFailure = Extract<RequestResult<ClientEventName>, { ok: false }>;
 
 type RetryOptions = {
   /** Checked after each failure, and again just before the next attempt. */

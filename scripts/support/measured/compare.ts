@@ -1,5 +1,5 @@
 import { canonical } from '../../../shared/base/json.ts';
-import { clientOf, isAsked, type Answer, type MeasuredStep, type Measurement } from './measurement.ts';
+import { clientOf, isRequestStep, type Answer, type MeasuredStep, type Measurement } from './measurement.ts';
 import { simulate } from './simulated.ts';
 
 /**
@@ -36,7 +36,7 @@ export function compare(measurement: Measurement): Comparison {
 /** The baseline for the score: the same comparison, with a simulator that is told the requests and none of the faults. */
 export function compareIgnoringFaults(measurement: Measurement): Comparison {
   const { script } = measurement;
-  return compare({ ...measurement, script: { ...script, steps: script.steps.filter(isAsked) } });
+  return compare({ ...measurement, script: { ...script, steps: script.steps.filter(isRequestStep) } });
 }
 
 /**

@@ -47,13 +47,13 @@ const MeasuredFile = v.strictObject({
 });
 
 /** An operation of a script. */
-export type Asked = Extract<
+export type RequestStep = Extract<
   Step,
   { readonly node: string; readonly key: string } | { do: 'join' | 'leave' | 'lead' }
 >;
 
 export type MeasuredStep = {
-  readonly step: Asked;
+  readonly step: RequestStep;
   /** One of each real run, in the order of the runs. */
   readonly answers: readonly Answer[];
 };
@@ -74,7 +74,7 @@ export function parseMeasurement(text: string): Measurement {
   const steps = parsed.steps.flatMap((step, index): MeasuredStep[] => {
     const { answers } = script.steps[index] ?? {};
     if (answers === undefined) return [];
-    if (!isAsked(step))
+    if (!isRequestStep(step))
       throw new MeasurementError(`steps[${index}].answers: a ${step.do} step has no response`);
     return [{ step, answers }];
   });
@@ -82,13 +82,13 @@ export function parseMeasurement(text: string): Measurement {
 }
 
 /** True if somebody asks this step, and hears an answer; the others are faults. */
-export function isAsked(step: Step): step is Asked {
+export function isRequestStep(step: Step): step is RequestStep {
   const kinds: readonly string[] = OPERATION_KINDS;
   return kinds.includes(step.do);
 }
 
 /** The node whose client hears the answer. */
-export function clientOf(step: Asked): string {
+export function clientOf(step: RequestStep): string {
   return isAboutNode(step.do) && 'via' in step && step.via !== undefined ? step.via : step.node;
 }
 

@@ -1,12 +1,12 @@
 import { isAboutNode, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { runScript } from '../../../shared/simulate/run.ts';
 import type { Script } from '../../../shared/simulate/script.ts';
-import { clientOf, type Answer, type Asked } from './measurement.ts';
+import { clientOf, type Answer, type RequestStep } from './measurement.ts';
 
 /** The answers that the simulator's clients got to a script. */
 export type SimulatedRun = {
   /** The answer to a step; null if nothing came back before the end. Each step is asked for once, in their order. */
-  readonly answerTo: (step: Asked) => Answer | null;
+  readonly answerTo: (step: RequestStep) => Answer | null;
   /** The node that led when the first step came; null: none did, or the system has no leader. */
   readonly leader: string | null;
 };
@@ -14,7 +14,7 @@ export type SimulatedRun = {
 export function simulate(script: Script): SimulatedRun {
   const { world } = runScript(script);
   const untold = [...world.operations];
-  const answerTo = (step: Asked): Answer | null => {
+  const answerTo = (step: RequestStep): Answer | null => {
     // Found by order, not by time: what stood still with its node was invoked later than it was asked.
     const place = untold.findIndex((operation) => isOf(operation, step));
     const operation = place < 0 ? undefined : untold.splice(place, 1)[0];
@@ -32,7 +32,7 @@ function leaderOf(
   return leaders.findLast(({ at }) => at < first)?.node ?? null;
 }
 
-function isOf(operation: OperationRecord, step: Asked): boolean {
+function isOf(operation: OperationRecord, step: RequestStep): boolean {
   const key = 'key' in step ? step.key : step.node;
   const value = 'value' in step ? (step.value ?? null) : null;
   return (
@@ -43,7 +43,10 @@ function isOf(operation: OperationRecord, step: Asked): boolean {
   );
 }
 
-function answerOf({ class: outcome, returned, result, error }: OperationRecord, step: Asked): Answer | null {
+function answerOf(
+  { class: outcome, returned, result, error }: OperationRecord,
+  step: RequestStep,
+): Answer | null {
   if (returned === null) return null;
   const took = returned - step.at;
   if (outcome !== 'ok') return { ok: false, took, error };

@@ -25,7 +25,7 @@ export class ClientProgram {
   }
 
   /** `request`: one line. Resolves with the answer's. */
-  ask(request: string): Promise<string> {
+  request(request: string): Promise<string> {
     const id = String(++this.#count);
     this.#program.stdin?.write(`${id} ${request}\n`);
     return new Promise((resolve) => this.#open.set(id, resolve));

@@ -71,7 +71,7 @@ class CouchCluster implements RealCluster {
     await this.#must(first, 'PUT', `_node/_local/_dbs/${DATABASE}`, map);
     for (const node of members) {
       await until(`${node.name} has the database`, async () =>
-        (await this.#ask(node, 'GET', `${DATABASE}/_all_docs`)).status === 200 ? true : null,
+        (await this.#request(node, 'GET', `${DATABASE}/_all_docs`)).status === 200 ? true : null,
       );
     }
   }
@@ -113,22 +113,22 @@ class CouchCluster implements RealCluster {
   }
 
   /** As the simulator's client: whoever names no revision gets the document first, and puts over what is there. */
-  async ask(node: RealNode, operation: OperationRequest): Promise<Reply> {
+  async request(node: RealNode, operation: OperationRequest): Promise<Reply> {
     const { kind, key, value, options = {} } = operation;
     if (kind === 'sync') return this.#replicate(node);
     const document = `${DATABASE}/${encodeURIComponent(key)}`;
     const { r, w, rev } = options;
     let parent = rev;
     if (kind === 'read' || rev === undefined) {
-      const found = await this.#ask(node, 'GET', `${document}${query({ conflicts: true, r, rev })}`);
+      const found = await this.#request(node, 'GET', `${document}${query({ conflicts: true, r, rev })}`);
       if (kind === 'read') return readReply(found, rev !== undefined);
       if (found.status === 200) parent = documentIn(found.body)._rev;
       else if (found.status !== 404 || kind === 'delete') return refusal(found);
     }
     const target = `${document}${query({ w, rev: parent })}`;
     const answer = await (kind === 'delete'
-      ? this.#ask(node, 'DELETE', target)
-      : this.#ask(node, 'PUT', target, { value }));
+      ? this.#request(node, 'DELETE', target)
+      : this.#request(node, 'PUT', target, { value }));
     return answer.status !== null && answer.status < 300
       ? { ok: true, status: answer.status }
       : refusal(answer);
@@ -153,12 +153,12 @@ class CouchCluster implements RealCluster {
     return { ok: false, error: this.#site.nodes.reduce(named, refusal(failed).error) };
   }
 
-  #ask(node: RealNode, method: string, resource: string, body?: unknown): Promise<Answered> {
-    return this.#clientAt(node).ask(method, `${addressOf(node)}/${resource}`, body);
+  #request(node: RealNode, method: string, resource: string, body?: unknown): Promise<Answered> {
+    return this.#clientAt(node).request(method, `${addressOf(node)}/${resource}`, body);
   }
 
   #administer(node: RealNode, method: string, resource: string, body?: unknown): Promise<Answered> {
-    return this.#clientAt(node).ask(method, `${addressOf(node, 'administrator')}/${resource}`, body);
+    return this.#clientAt(node).request(method, `${addressOf(node, 'administrator')}/${resource}`, body);
   }
 
   #clientAt({ name }: RealNode): HttpAtNode {

@@ -78,7 +78,7 @@ class EtcdCluster implements RealCluster {
     await until(`${leader.name} leads`, async () => ((await this.#leading()) === leader ? leader : null));
   }
 
-  async ask(node: RealNode, operation: OperationRequest): Promise<Reply> {
+  async request(node: RealNode, operation: OperationRequest): Promise<Reply> {
     const { kind, key, value, options = {} } = operation;
     switch (kind) {
       case 'read': {

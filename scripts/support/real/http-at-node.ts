@@ -10,8 +10,8 @@ export class HttpAtNode {
     this.#program = new ClientProgram(place, clientIn('http-client.ts'));
   }
 
-  async ask(method: string, url: string, body?: unknown): Promise<Answered> {
+  async request(method: string, url: string, body?: unknown): Promise<Answered> {
     const question: Question = { method, url, ...(body === undefined ? {} : { body: JSON.stringify(body) }) };
-    return JSON.parse(await this.#program.ask(JSON.stringify(question))) as Answered;
+    return JSON.parse(await this.#program.request(JSON.stringify(question))) as Answered;
   }
 }

@@ -8,9 +8,9 @@ export type Answered =
   { readonly status: number; readonly body: string } | { readonly status: null; readonly error: string };
 
 /** An HTTP client that runs at a node, as a program of its own. */
-await answerRequests(ask);
+await answerRequests(sendRequest);
 
-function ask({ method, url, body }: Question): Promise<Answered> {
+function sendRequest({ method, url, body }: Question): Promise<Answered> {
   return new Promise((resolve) => {
     const fail = ({ message }: Error) => resolve({ status: null, error: message });
     // A connection for each question: one that was kept open may have died with a cut or a crash that is over.

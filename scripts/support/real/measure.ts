@@ -4,7 +4,7 @@ import { planOf } from '../../../shared/engine/engines.ts';
 import { keysOf } from '../../../shared/base/table.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
 import type { Script, Step } from '../../../shared/simulate/script.ts';
-import { isAsked, MeasurementError, type Answer, type Measurement } from '../measured/measurement.ts';
+import { isRequestStep, MeasurementError, type Answer, type Measurement } from '../measured/measurement.ts';
 import { simulate } from '../measured/simulated.ts';
 import { couchdb } from './couchdb.ts';
 import { etcd } from './etcd.ts';
@@ -41,7 +41,7 @@ export async function measure(
   demandMachine(system);
   demandScript(system, script);
   const { leader } = simulate(script);
-  const asked = script.steps.filter(isAsked);
+  const asked = script.steps.filter(isRequestStep);
   const played: ReadonlyMap<Step, Answer>[] = [];
   for (let run = 1; run <= runs; run++) {
     tell(run);
@@ -96,7 +96,7 @@ function demandScript({ id, kinds, knobs }: RealSystem, script: Script): void {
   if (header.stores !== undefined || planOf(header).workload.id !== 'key-value') {
     throw new MeasurementError('only the workload key-value in a single store can be measured');
   }
-  const step = script.steps.find((one) => isAsked(one) && !kinds.includes(one.do));
+  const step = script.steps.find((one) => isRequestStep(one) && !kinds.includes(one.do));
   if (step !== undefined) {
     throw new MeasurementError(
       `${step.do} of ${id} cannot be measured; operations that can: ${kinds.join(', ')}`,

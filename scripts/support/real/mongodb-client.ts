@@ -12,9 +12,9 @@ import { answerRequests } from './client-program.ts';
 
 /** A request to the client at one node: an operation on data, or a command of an administrator. */
 export type ClientRequest =
-  { readonly ask: AskedOperation } | { readonly command: Readonly<Record<string, unknown>> };
+  { readonly ask: MongoOperation } | { readonly command: Readonly<Record<string, unknown>> };
 
-type AskedOperation = {
+type MongoOperation = {
   readonly kind: string;
   readonly key: string;
   readonly value?: Value;
@@ -48,7 +48,11 @@ function serve(client: MongoClient): Promise<void> {
     const answer =
       'command' in request
         ? client.db('admin').command(request.command)
-        : ask(documents, request.ask, request.ask.options?.['session'] === 'causal' ? { session } : {});
+        : sendRequest(
+            documents,
+            request.ask,
+            request.ask.options?.['session'] === 'causal' ? { session } : {},
+          );
     return answer.then(
       (found: unknown) => ({ ok: true, found }),
       (error: unknown) => ({ ok: false, ...wordsOf(error) }),
@@ -57,9 +61,9 @@ function serve(client: MongoClient): Promise<void> {
 }
 
 /** A document has the key as its `_id` and one field, `value`. Resolves with what a read found. */
-async function ask(
+async function sendRequest(
   documents: Collection<Document>,
-  { kind, key, value = null, expected = null, options = {} }: AskedOperation,
+  { kind, key, value = null, expected = null, options = {} }: MongoOperation,
   session: object,
 ): Promise<unknown> {
   const one = { _id: key };

@@ -63,19 +63,19 @@ class MongoCluster implements RealCluster {
       `mongodb://${hostOf(first)}/?directConnection=true&serverSelectionTimeoutMS=2000`,
     );
     await until('the replica set is there', async () => {
-      const reply = await administrator.ask({ command: { replSetInitiate: this.#configuration() } });
+      const reply = await administrator.request({ command: { replSetInitiate: this.#configuration() } });
       // Its members are still starting.
       if (!reply.ok && !/quorum check failed|Server selection timed out/i.test(reply.error))
         throw new Error(reply.error);
       return reply.ok ? true : null;
     });
     await until(`${first.name} is primary, and the others follow`, async () => {
-      const status = await administrator.ask({ command: { replSetGetStatus: 1 } });
+      const status = await administrator.request({ command: { replSetGetStatus: 1 } });
       const states = status.ok ? statesIn(status.found) : [];
       if (states.filter((state) => state === 'SECONDARY' || state === 'ARBITER').length < members.length - 1)
         return null;
       if (states.includes('PRIMARY') && (await administrator.isPrimary())) return true;
-      await administrator.ask({ command: { replSetStepUp: 1 } });
+      await administrator.request({ command: { replSetStepUp: 1 } });
       return null;
     });
     administrator.close();
@@ -86,15 +86,15 @@ class MongoCluster implements RealCluster {
     for (const node of nodes) this.#clients.set(node, new Client(node.place, uri, node.name));
     // Each has found its servers before the first fault, as an application that has been running.
     for (const client of this.#clients.values()) {
-      const reply = await client.ask({ ask: { kind: 'read', key: 'nothing' } });
+      const reply = await client.request({ ask: { kind: 'read', key: 'nothing' } });
       if (!reply.ok) throw new Error(reply.error);
     }
   }
 
-  async ask(node: RealNode, { kind, key, value, expected, options }: OperationRequest): Promise<Reply> {
+  async request(node: RealNode, { kind, key, value, expected, options }: OperationRequest): Promise<Reply> {
     const client = this.#clients.get(node);
     if (client === undefined) throw new Error(`there is no client at ${node.name}`);
-    const reply = await client.ask({
+    const reply = await client.request({
       ask: {
         kind,
         key,
@@ -157,13 +157,13 @@ class Client {
     this.#program = new ClientProgram(place, [...PROGRAM, ...args]);
   }
 
-  async ask(request: ClientRequest): Promise<ClientReply> {
-    return JSON.parse(await this.#program.ask(JSON.stringify(request))) as ClientReply;
+  async request(request: ClientRequest): Promise<ClientReply> {
+    return JSON.parse(await this.#program.request(JSON.stringify(request))) as ClientReply;
   }
 
   /** True if the server takes writes: a new primary has to catch up before. */
   async isPrimary(): Promise<boolean> {
-    const reply = await this.ask({ command: { hello: 1 } });
+    const reply = await this.request({ command: { hello: 1 } });
     return reply.ok && (reply.found as { isWritablePrimary?: boolean }).isWritablePrimary === true;
   }
 

@@ -90,7 +90,7 @@ async function follow(schedule: readonly Moment[], stage: Stage): Promise<Readon
       continue;
     }
     const { command, step } = moment;
-    const asked = stage.cluster.ask(nodeOf(command.node, stage), command.operation).then((reply) => {
+    const asked = stage.cluster.request(nodeOf(command.node, stage), command.operation).then((reply) => {
       answers.set(step, { ...reply, took: Date.now() - began - moment.at });
     });
     open.push(asked);

@@ -73,9 +73,9 @@ export async function within(limit: number, work: Promise<unknown>): Promise<voi
 }
 
 /** Asks again every 200 ms until the answer is not null. Throws when it takes longer than two minutes. */
-export async function until<T>(what: string, ask: () => Promise<T | null>): Promise<T> {
+export async function until<T>(what: string, attempt: () => Promise<T | null>): Promise<T> {
   for (const end = Date.now() + 120_000; Date.now() < end; await pause(200)) {
-    const answer = await ask();
+    const answer = await attempt();
     if (answer !== null) return answer;
   }
   throw new Error(`${what}: timed out after two minutes`);

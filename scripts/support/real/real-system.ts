@@ -61,5 +61,5 @@ export type RealCluster = {
    */
   form(leader: RealNode | null): Promise<void>;
   /** Asks as the client at a node. Resolves when that client has an answer or gives up. */
-  ask(node: RealNode, operation: OperationRequest): Promise<Reply>;
+  request(node: RealNode, operation: OperationRequest): Promise<Reply>;
 };

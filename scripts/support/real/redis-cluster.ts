@@ -106,10 +106,10 @@ class RedisCluster implements RealCluster {
       });
     }
     await this.#configureReplication(5, 10);
-    await Promise.all([...this.#clients.values()].map((client) => client.ask('"refresh"')));
+    await Promise.all([...this.#clients.values()].map((client) => client.request('"refresh"')));
   }
 
-  async ask(node: RealNode, { kind, key, value, options = {} }: OperationRequest): Promise<Reply> {
+  async request(node: RealNode, { kind, key, value, options = {} }: OperationRequest): Promise<Reply> {
     const client = this.#clients.get(node);
     if (client === undefined) throw new Error(`there is no client at ${node.name}`);
     const command = {
@@ -127,7 +127,7 @@ class RedisCluster implements RealCluster {
         ? { wait: { replicas: Number(wait['replicas']), timeout: Number(wait['timeout']) } }
         : {}),
     };
-    const reply = JSON.parse(await client.ask(JSON.stringify(request))) as Reply;
+    const reply = JSON.parse(await client.request(JSON.stringify(request))) as Reply;
     return reply.ok && kind !== 'read' ? { ok: true } : reply;
   }
 

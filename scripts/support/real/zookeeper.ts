@@ -85,18 +85,18 @@ class ZooKeeperCluster implements RealCluster {
         ]),
       );
     }
-    await Promise.all([...this.#clients.values()].map((client) => ask(client, 'ready', '/', null)));
+    await Promise.all([...this.#clients.values()].map((client) => sendRequest(client, 'ready', '/', null)));
   }
 
-  async ask(node: RealNode, { kind, key, value, options = {} }: OperationRequest): Promise<Reply> {
+  async request(node: RealNode, { kind, key, value, options = {} }: OperationRequest): Promise<Reply> {
     const client = this.#clients.get(node.name);
     if (client === undefined) throw new Error(`there is no client at ${node.name}`);
     const znode = `/${key}`;
     if (options['sync'] === true) {
-      const synced = await ask(client, 'sync', znode, null);
+      const synced = await sendRequest(client, 'sync', znode, null);
       if (!synced.ok) return synced;
     }
-    const reply = await ask(
+    const reply = await sendRequest(
       client,
       options['ephemeral'] === true ? `${kind}-ephemeral` : kind,
       znode,
@@ -117,9 +117,9 @@ class ZooKeeperCluster implements RealCluster {
 }
 
 /** Asks ZooKeeperClient.java, which says what the words mean. */
-async function ask(client: ClientProgram, kind: string, znode: string, value: Value): Promise<Reply> {
+async function sendRequest(client: ClientProgram, kind: string, znode: string, value: Value): Promise<Reply> {
   const words = [kind, encodeURIComponent(znode), value === null ? '=' : encodeURIComponent(String(value))];
-  const [outcome, word = '='] = (await client.ask(words.join(' '))).split(' ');
+  const [outcome, word = '='] = (await client.request(words.join(' '))).split(' ');
   const text = word === '=' ? null : decodeURIComponent(word.replaceAll('+', ' '));
   return outcome === 'ok' ? { ok: true, value: text } : { ok: false, error: text };
 }

@@ -1,5 +1,5 @@
 import type { OperationRecord, Stored } from '../../../shared/sim/operation.ts';
-import type { Asked, Played, When, Witness, Written } from './play.ts';
+import type { Probe, Played, When, Witness, Written } from './play.ts';
 
 /** The fate of a write, as seen by everybody after the heal. docs/reference/scenarios.md explains the words. */
 export type Fate =
@@ -11,7 +11,7 @@ export function fateAlone({ write, after }: Written): Fate {
 }
 
 /** The fate of a client's write of the key that all clients write. */
-export function fateShared(played: Played, { shared }: Asked, when: When): Fate {
+export function fateShared(played: Played, { shared }: Probe, when: When): Fate {
   const others = played.witnesses
     .map((witness) => witness[when])
     .filter((asked) => asked.shared.write.id !== shared.write.id)
@@ -26,7 +26,7 @@ export function fateShared(played: Played, { shared }: Asked, when: When): Fate 
 type Rival = { readonly write: OperationRecord; readonly wasBlind: boolean };
 
 /** True if the client read a value although another client's later write had been acknowledged. */
-export function isOld({ witnesses }: Played, { read }: Asked, when: When): boolean {
+export function isOld({ witnesses }: Played, { read }: Probe, when: When): boolean {
   if (read.class !== 'ok' || read.returned === null) return false;
   const seen = valuesOf(read);
   const writes = witnesses.map((witness: Witness) => witness[when].shared.write);

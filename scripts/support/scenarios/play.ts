@@ -6,7 +6,7 @@ import { openStage } from './stage.ts';
 import type { Subject } from './subjects.ts';
 
 /** Operations of a client soon after the fault, or late, and everybody's reads of the same keys after the heal. */
-export type Asked = {
+export type Probe = {
   readonly read: OperationRecord;
   /** Under a key that only this client writes, and under one that all clients write. */
   readonly alone: Written;
@@ -16,7 +16,7 @@ export type Asked = {
 export type Written = { readonly write: OperationRecord; readonly after: readonly OperationRecord[] };
 
 /** A client and its operations, soon after the fault and late. */
-export type Witness = { readonly client: Client; readonly soon: Asked; readonly late: Asked };
+export type Witness = { readonly client: Client; readonly soon: Probe; readonly late: Probe };
 
 export type When = 'soon' | 'late';
 
@@ -77,7 +77,7 @@ export function play(subject: Subject, scenario: Scenario): Played {
   };
   run.settle(TIMEOUT_MS + simulation.now);
 
-  const asked = (name: When, index: number): Asked => {
+  const asked = (name: When, index: number): Probe => {
     const ids = (name === 'soon' ? soon : late)[index];
     if (ids === undefined) throw new Error(`${scenario.id}: client ${index} has not asked`);
     const records = (list: readonly string[]) => list.map((id) => run.record(id));

@@ -1,7 +1,7 @@
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { markdownTable } from '../markdown.ts';
 import { fateAlone, fateShared, isOld, type Fate } from './judge.ts';
-import type { Asked, Played, When, Witness } from './play.ts';
+import type { Probe, Played, When, Witness } from './play.ts';
 import type { Subject } from './subjects.ts';
 
 /** A scenario by its id, and how it went. */
@@ -90,7 +90,7 @@ export function summaryCell({ played }: Told): string {
 }
 
 function cellsOf(witness: Witness, played: Played, when: When, errors: string[]): Cell[] {
-  const asked: Asked = witness[when];
+  const asked: Probe = witness[when];
   const { read, alone, shared } = asked;
   const slower = tookOf(alone.write) >= tookOf(shared.write) ? alone.write : shared.write;
   const isAlike = answerOf(alone.write, errors) === answerOf(shared.write, errors);

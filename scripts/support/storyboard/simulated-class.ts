@@ -81,8 +81,11 @@ export class SimulatedClass {
         const option = open.options[[1, 2][draw(index, ++moves) % 5] ?? 0] ?? open.options[0];
         socket.emit('decide', { ref: randomUUID(), decision: open.id, option });
       });
-      const { node = '' } = await ask(socket, 'join', { ref: randomUUID(), name: `Student ${index + 1}` });
-      await ask(socket, 'confirm', {});
+      const { node = '' } = await sendRequest(socket, 'join', {
+        ref: randomUUID(),
+        name: `Student ${index + 1}`,
+      });
+      await sendRequest(socket, 'confirm', {});
       this.#students.push({ socket, node });
     });
     await this.#server.clock.during('students to join', Promise.all(joins));
@@ -91,7 +94,7 @@ export class SimulatedClass {
   /** `answerOf` gives the answer of each student, by their index. */
   async vote(answerOf: (student: number) => number): Promise<void> {
     const votes = this.#students.map(({ socket }, index) =>
-      ask(socket, 'answer', { question: this.#question, choice: answerOf(index) }),
+      sendRequest(socket, 'answer', { question: this.#question, choice: answerOf(index) }),
     );
     await this.#server.clock.during('the votes', Promise.all(votes));
   }
@@ -99,7 +102,9 @@ export class SimulatedClass {
   /** Everybody who has this node sends the request. */
   async send(node: string, request: OperationRequest): Promise<void> {
     const senders = this.#students.filter((student) => student.node === node);
-    const requests = senders.map(({ socket }) => ask(socket, 'operate', { ref: randomUUID(), request }));
+    const requests = senders.map(({ socket }) =>
+      sendRequest(socket, 'operate', { ref: randomUUID(), request }),
+    );
     await this.#server.clock.during('requests to be accepted', Promise.all(requests));
   }
 
@@ -108,13 +113,13 @@ export class SimulatedClass {
     const cue = { kind: 'slide', move, act: notes.act, from: slide.index } as const;
     await this.#server.clock.during(
       `the move "${move}"`,
-      ask(this.#teacher, 'cue', { ref: randomUUID(), cue }),
+      sendRequest(this.#teacher, 'cue', { ref: randomUUID(), cue }),
     );
   }
 
   /** Ends the class, so that its clusters take no time from the next one. */
   async end(): Promise<void> {
-    const ending = ask(this.#teacher, 'everywhere', { ref: randomUUID(), command: { kind: 'end' } });
+    const ending = sendRequest(this.#teacher, 'everywhere', { ref: randomUUID(), command: { kind: 'end' } });
     await this.#server.clock.during('the class to end', ending);
   }
 
@@ -134,7 +139,7 @@ export class SimulatedClass {
   }
 }
 
-async function ask<E extends ClientEventName>(
+async function sendRequest<E extends ClientEventName>(
   socket: Socket,
   event: E,
   payload: ClientPayload<E>,

@@ -1,6 +1,6 @@
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { Cancelled } from '../../clusters/background.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Acts } from '../acts/acts.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
@@ -32,7 +32,7 @@ export class Cues {
   }
 
   /** Throws StoreError. */
-  async run(cue: Cue, ref: string): Promise<Answer<object>> {
+  async run(cue: Cue, ref: string): Promise<RequestResult<object>> {
     const { act, screens } = this.#deps;
     if (act.ended && cue.kind !== 'podium') return CLASS_ENDED;
     try {
@@ -45,7 +45,7 @@ export class Cues {
     }
   }
 
-  async #dispatch(cue: Cue, ref: string): Promise<Answer<object>> {
+  async #dispatch(cue: Cue, ref: string): Promise<RequestResult<object>> {
     const { stored, act, acts, lessons, legacyLessons, polls, screenSessions } = this.#deps;
     switch (cue.kind) {
       case 'act':

@@ -1,7 +1,7 @@
 import { isFault } from '../../../shared/teaching/grading.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
-import type { Answer } from '../../clusters/recording/answer.ts';
+import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection } from '../../clusters/seats/audience.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
@@ -37,7 +37,7 @@ export class InstructorActions {
   }
 
   /** Starts a lesson as the next act, with the same students. Throws StoreError. */
-  async startLesson(lesson: Lesson, ref: string): Promise<Answer<object>> {
+  async startLesson(lesson: Lesson, ref: string): Promise<RequestResult<object>> {
     const { act, lessons } = this.#deps;
     return act.ended ? CLASS_ENDED : lessons.give(lesson, ref);
   }
@@ -47,18 +47,21 @@ export class InstructorActions {
     connection: Connection,
     command: InstructorCommand,
     ref: string,
-  ): Promise<Answer<{ seq: number }>> {
+  ): Promise<RequestResult<{ seq: number }>> {
     const { polls, screenSessions } = this.#deps;
     if (isFault(command)) await polls.closeBeforeFault();
-    return screenSessions.selectedCluster(connection).cluster.ask(command, ref, true);
+    return screenSessions.selectedCluster(connection).cluster.submit(command, ref, true);
   }
 
   /** Sends a command to every cluster. It is refused only if all of them refuse it. Throws StoreError and OutcomeUnknown. */
-  async commandAll(command: InstructorCommand, ref: string): Promise<Answer<{ refused: ClusterRefusal[] }>> {
+  async commandAll(
+    command: InstructorCommand,
+    ref: string,
+  ): Promise<RequestResult<{ refused: ClusterRefusal[] }>> {
     const { polls, act } = this.#deps;
     if (isFault(command)) await polls.closeBeforeFault();
     const { clusters } = act;
-    const results = await Promise.all(clusters.map((cluster) => cluster.ask(command, ref, true)));
+    const results = await Promise.all(clusters.map((cluster) => cluster.submit(command, ref, true)));
     const refused = results.flatMap((result, i) => {
       return result.ok ? [] : [{ cluster: clusters[i]?.id ?? '', message: result.message }];
     });
@@ -67,7 +70,7 @@ export class InstructorActions {
   }
 
   /** An action on one student refers to the cluster that the console shows. Throws StoreError. */
-  async managePeople(connection: Connection, action: PeopleAction): Promise<Answer<object>> {
+  async managePeople(connection: Connection, action: PeopleAction): Promise<RequestResult<object>> {
     const { stored, screenSessions, screens, joinUrls } = this.#deps;
     const result = await actOnPeople(stored, screenSessions.selectedCluster(connection), joinUrls(), action);
     screens.publishAll();

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../shared/base/assert.ts';
 import type { PeopleAction } from '../../../shared/wire/watch.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';
 import type { WallSettings } from '../state/wall-settings.ts';
@@ -13,7 +13,7 @@ export async function actOnPeople(
   seated: SeatedCluster,
   joinUrls: readonly string[],
   action: PeopleAction,
-): Promise<Answer<object>> {
+): Promise<RequestResult<object>> {
   switch (action.kind) {
     case 'names':
       await wall.set({ namesShown: action.shown });
@@ -39,7 +39,7 @@ async function actOnStudent(
   roster: Roster,
   { cluster, roll }: SeatedCluster,
   action: Extract<PeopleAction, { node: string }>,
-): Promise<Answer<object>> {
+): Promise<RequestResult<object>> {
   const { node, person = roster.at(cluster.id, node)[0] } = action;
   if (person === undefined || roster.placeOf(person)?.node !== node) {
     return refusal('refused', `node: there is no student at ${node}`);

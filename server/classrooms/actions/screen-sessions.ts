@@ -1,4 +1,4 @@
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection } from '../../clusters/seats/audience.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
@@ -63,7 +63,7 @@ export class ScreenSessions {
   }
 
   /** Switches one console or wall to another cluster or, with null, back to the first one on the wall. */
-  selectCluster(connection: Connection, cluster: string | null): Answer<object> {
+  selectCluster(connection: Connection, cluster: string | null): RequestResult<object> {
     const { act, onlookers, screens } = this.#deps;
     if (cluster !== null && act.find(cluster) === null)
       return refusal('refused', `cluster: ${cluster} is not part of the current act`);

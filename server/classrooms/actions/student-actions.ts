@@ -1,7 +1,7 @@
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
@@ -20,7 +20,7 @@ export class StudentActions {
     this.#deps = deps;
   }
 
-  async confirm({ seated, person }: Seat): Promise<Answer<object>> {
+  async confirm({ seated, person }: Seat): Promise<RequestResult<object>> {
     await seated.roll.confirm(person);
     return { ok: true };
   }
@@ -29,31 +29,31 @@ export class StudentActions {
     return this.#deps.lessons.operate(seated.cluster, node, ref, request);
   }
 
-  async decide(seat: Seat, ref: string, decision: string, option: string): Promise<Answer<object>> {
+  async decide(seat: Seat, ref: string, decision: string, option: string): Promise<RequestResult<object>> {
     // Under such an ID, the decision would count as a step of the script.
     if (isLessonRef(ref)) return refusal('refused', 'ref: this request ID belongs to the lesson');
     const command = { kind: 'decide', node: seat.node, decision, option } as const;
-    const result = await this.#publishAfter(seat, seat.seated.cluster.ask(command, ref, false));
+    const result = await this.#publishAfter(seat, seat.seated.cluster.submit(command, ref, false));
     // The sequence number would reveal how busy the other nodes are.
     return result.ok ? { ok: true } : result;
   }
 
   /** Lets a student decide again after they have missed too many decisions. */
-  rejoin(seat: Seat): Answer<object> {
+  rejoin(seat: Seat): RequestResult<object> {
     seat.seated.cluster.decisions?.clearMisses(seat.node);
     this.#deps.sessions.publish(seat);
     return { ok: true };
   }
 
-  vote(seat: Seat, question: number, answer: number): Promise<Answer<object>> {
+  vote(seat: Seat, question: number, answer: number): Promise<RequestResult<object>> {
     return this.#publishAfter(seat, this.#deps.polls.vote(seat.person, question, answer));
   }
 
-  rename(seat: Seat, name: string): Promise<Answer<{ name: string }>> {
+  rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
     return this.#publishAfter(seat, seat.seated.roll.rename(seat.person, name));
   }
 
-  leave({ seated, person }: Seat): Promise<Answer<object>> {
+  leave({ seated, person }: Seat): Promise<RequestResult<object>> {
     return seated.roll.leave(person);
   }
 

@@ -8,7 +8,7 @@ import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime, type Clock } from '../../clock.ts';
 import { createRecording, type Opened } from '../../clusters/opening.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import { groupsBy } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
@@ -60,7 +60,7 @@ export type NextAct = Omit<Beginning, 'overflow'> & {
 export class Acts {
   readonly #deps: ActsDeps;
   /** An act that is about to begin, or a cluster more. */
-  #change: { readonly ref: string | null; readonly done: Promise<Answer<object>> } | null = null;
+  #change: { readonly ref: string | null; readonly done: Promise<RequestResult<object>> } | null = null;
   readonly #seating = new Set<Promise<unknown>>();
 
   constructor(deps: ActsDeps) {
@@ -89,7 +89,7 @@ export class Acts {
   }
 
   /** Ends what is played and begins a cluster for each form, with the same people. Throws StoreError. */
-  async begin(next: NextAct, ref: string): Promise<Answer<object>> {
+  async begin(next: NextAct, ref: string): Promise<RequestResult<object>> {
     while (this.#change !== null && this.#change.ref !== ref) await this.settled();
     if (this.#change !== null) return this.#change.done;
     if (this.#deps.history.all.some((act) => act.ref === ref)) return { ok: true };
@@ -105,7 +105,10 @@ export class Acts {
     return ok;
   }
 
-  async #only(ref: string | null, change: () => Promise<Answer<object>>): Promise<Answer<object>> {
+  async #only(
+    ref: string | null,
+    change: () => Promise<RequestResult<object>>,
+  ): Promise<RequestResult<object>> {
     const done = change();
     this.#change = { ref, done };
     try {
@@ -115,7 +118,7 @@ export class Acts {
     }
   }
 
-  async #begin(next: NextAct, ref: string): Promise<Answer<object>> {
+  async #begin(next: NextAct, ref: string): Promise<RequestResult<object>> {
     const { forms, overflow, lesson = null, commands = [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
@@ -158,7 +161,7 @@ export class Acts {
     return { ok: true };
   }
 
-  async #grow(students: number): Promise<Answer<object>> {
+  async #grow(students: number): Promise<RequestResult<object>> {
     const { history, lesson, seated } = this.#deps;
     const simulations = seated().map(({ cluster }) => cluster.sequencer.simulation);
     const full = refusal('full', 'no more clusters can be started');

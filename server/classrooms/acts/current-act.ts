@@ -167,7 +167,7 @@ export class CurrentAct {
 
   async #end(parts: readonly SeatedCluster[], act: number): Promise<void> {
     const end = { kind: 'end' } as const;
-    await Promise.allSettled(parts.map(({ cluster }) => cluster.ask(end, newSecret(16), false)));
+    await Promise.allSettled(parts.map(({ cluster }) => cluster.submit(end, newSecret(16), false)));
     await this.#conclude(parts, act);
     for (const part of parts) {
       await part.close().catch((error: unknown) => {

@@ -2,7 +2,7 @@ import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import { drawBelow } from '../../secrets.ts';
 import type { Acts } from './acts.ts';
@@ -10,7 +10,7 @@ import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Roster } from '../state/roster.ts';
 
-export type Joined = Answer<{ person: PersonId; token: string; node: NodeId; name: string }>;
+export type Joined = RequestResult<{ person: PersonId; token: string; node: NodeId; name: string }>;
 
 /** A seat that was found for somebody. `shares`: others sit there as well. */
 type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shares: boolean };

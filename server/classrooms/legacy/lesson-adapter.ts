@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { ServerEventName } from '../../../shared/wire/events.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';
@@ -30,7 +30,7 @@ export class LegacyLessonAdapter implements ViewAdapter {
   }
 
   /** The `point` cue. While a point is playing, it only skips the pending cards. Throws StoreError and Cancelled. */
-  goToPoint(index: number): Promise<Answer<object>> {
+  goToPoint(index: number): Promise<RequestResult<object>> {
     return this.#lessons.navigate(async (driver) => {
       const { points, step } = pointProgress(driver);
       const target = points[index];

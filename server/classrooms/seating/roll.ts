@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Person } from '../../../shared/wire/watch.ts';
 import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, GoneReason, PersonId } from '../../clusters/seats/audience.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { Roster } from '../state/roster.ts';
@@ -76,11 +76,11 @@ export class Roll {
     if (!seats.isAttended(node)) presence.departed(node);
   }
 
-  leave(person: PersonId): Promise<Answer<object>> {
+  leave(person: PersonId): Promise<RequestResult<object>> {
     return this.vacate(person, false, null);
   }
 
-  async rename(person: PersonId, asked: string): Promise<Answer<{ name: string }>> {
+  async rename(person: PersonId, asked: string): Promise<RequestResult<{ name: string }>> {
     const wanted = cleanName(asked);
     if (wanted === '') return refusal('refused', 'name: enter a name with at least one visible character');
     if (isReserved(wanted))
@@ -91,7 +91,11 @@ export class Roll {
   }
 
   /** Takes somebody's seat. `reason`: told to their browser; null when it knows. */
-  async vacate(person: PersonId, blocked: boolean, reason: GoneReason | null): Promise<Answer<object>> {
+  async vacate(
+    person: PersonId,
+    blocked: boolean,
+    reason: GoneReason | null,
+  ): Promise<RequestResult<object>> {
     const node = this.#roster.placeOf(person)?.node;
     if (node === undefined) return refusal('refused', 'node: that student is no longer at this node');
     const taken = await this.#grants.take(person, blocked);

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
 import type { Roster } from '../state/roster.ts';
 
@@ -32,10 +32,10 @@ export class SeatGrants {
     name: string,
     ref: string,
     shares: boolean,
-  ): Promise<Answer<{ person: PersonId; token: string }>> {
+  ): Promise<RequestResult<{ person: PersonId; token: string }>> {
     const given = await this.#roster.sit({ cluster: this.#cluster, node }, name, ref, shares);
     const seat = { kind: 'seat', node, by: 'student' } as const;
-    const answer = await this.#sequencer.ask(seat, { ref: null, durable: true });
+    const answer = await this.#sequencer.submit(seat, { ref: null, durable: true });
     if (answer.ok) return { ok: true, ...given };
     this.#roster.remove(given.person).catch(() => undefined);
     return answer;
@@ -45,7 +45,7 @@ export class SeatGrants {
   async giveAgain(person: PersonId, node: NodeId, seenAt: number): Promise<boolean> {
     await this.#roster.seatAgain(person, { cluster: this.#cluster, node }, seenAt);
     if (!this.#roster.has(person)) return false;
-    const { ok } = await this.#sequencer.ask(
+    const { ok } = await this.#sequencer.submit(
       { kind: 'seat', node, by: 'student' },
       { ref: null, durable: true },
     );
@@ -54,7 +54,7 @@ export class SeatGrants {
   }
 
   /** Takes a seat from its student. The caller lets go of the browser, and frees the seat. Throws StoreError. */
-  async take(person: PersonId, blocked: boolean): Promise<Answer<object>> {
+  async take(person: PersonId, blocked: boolean): Promise<RequestResult<object>> {
     const { refused } = this.#sequencer;
     if (refused !== null) return refused;
     const stood = await this.#roster.remove(person, blocked);
@@ -65,7 +65,7 @@ export class SeatGrants {
   async free(node: NodeId): Promise<void> {
     if (this.#roster.at(this.#cluster, node).length > 0) return;
     const seat = { kind: 'seat', node, by: 'bot' } as const;
-    await this.#sequencer.ask(seat, { ref: null, durable: true }).catch(() => undefined);
+    await this.#sequencer.submit(seat, { ref: null, durable: true }).catch(() => undefined);
   }
 
   /** Puts right what a server that died left half done, and gives those who have their seats. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Questions } from '../../../shared/teaching/asked.ts';
+import type { Questions } from '../../../shared/teaching/asked-question.ts';
 import type { Captions } from '../../../shared/teaching/captions.ts';
 import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { isName } from '../../../shared/base/table.ts';
-import { Reference } from '../../../shared/engine/reference.ts';
-import { Asked } from '../../../shared/teaching/asked.ts';
+import { RequestId } from '../../../shared/engine/request-id.ts';
+import { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { Captions } from '../../../shared/teaching/captions.ts';
 import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
@@ -32,7 +32,7 @@ const Person = v.strictObject({
 const ACT = {
   clusters: v.pipe(v.array(RecordingId), v.minLength(1)),
   overflow: Overflow,
-  ref: v.optional(Reference),
+  ref: v.optional(RequestId),
   results: v.optional(v.array(ActResult)),
 };
 
@@ -52,7 +52,7 @@ const Version2 = v.strictObject({
   asked: v.optional(
     v.array(
       v.strictObject({
-        ...v.pick(Asked, ['question', 'ref', 'votes', 'grades']).entries,
+        ...v.pick(AskedQuestion, ['question', 'ref', 'votes', 'grades']).entries,
         is: v.picklist(['open', 'closed', 'revealed', 'graded', 'away']),
         closedAt: v.nullable(v.record(RecordingId, Count)),
       }),
@@ -77,7 +77,7 @@ const Version3 = v.strictObject({
   version: v.literal(3),
   ...COMMON,
   acts: v.pipe(v.array(v.strictObject({ ...ACT, lesson: v.optional(ActLesson) })), v.minLength(1)),
-  asked: v.array(Asked),
+  asked: v.array(AskedQuestion),
   shown: v.nullable(Count),
   name: v.optional(v.string()),
   keepDays: v.optional(Count),

@@ -1,4 +1,4 @@
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { pointsOf } from '../../../shared/teaching/points.ts';
@@ -20,7 +20,7 @@ function fromVersion1({ seats, ...rest }: Version1, id: string): Version2 {
 function fromVersion2({ asked: stored = [], lesson: given, ...rest }: Version2): Version3 {
   const last = stored.at(-1);
   const shown = last === undefined || last.is === 'away' ? null : stored.length - 1;
-  const asked = stored.map(({ closedAt, is, ...one }): Asked => {
+  const asked = stored.map(({ closedAt, is, ...one }): AskedQuestion => {
     const moments = Object.entries(closedAt ?? {}).map(([id, at]) => [id, { at, isBroken: false }] as const);
     const wasGraded = Object.keys(one.grades).length > 0;
     const state = is !== 'away' ? is : wasGraded ? 'graded' : 'closed';
@@ -49,7 +49,9 @@ function fromVersion2({ asked: stored = [], lesson: given, ...rest }: Version2):
     ...rest,
     version: 3,
     acts: rest.acts.map((one, i) => (i === act - 1 ? { ...one, lesson: label } : one)),
-    asked: asked.map((one, i): Asked => (i === own ? { ...one, role: { act, kind: 'prediction' } } : one)),
+    asked: asked.map((one, i): AskedQuestion =>
+      i === own ? { ...one, role: { act, kind: 'prediction' } } : one,
+    ),
     shown,
     lesson: position,
   };

@@ -1,4 +1,4 @@
-import type { Asked, Questions } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion, Questions } from '../../../shared/teaching/asked-question.ts';
 import {
   applyQuestionEvent,
   checkVote,
@@ -6,7 +6,7 @@ import {
   type Refused,
   type Vote,
 } from '../../../shared/teaching/question-events.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 
@@ -33,14 +33,14 @@ export class QuestionLog {
   }
 
   /** The question on the screens. */
-  get shown(): { readonly index: number; readonly asked: Asked } | null {
+  get shown(): { readonly index: number; readonly asked: AskedQuestion } | null {
     const { asked: all, shown: index } = this.current;
     const asked = all[index ?? -1];
     return index === null || asked === undefined ? null : { index, asked };
   }
 
   /** Throws StoreError. */
-  async apply(event: Exclude<QuestionEvent, { kind: 'votes' }>): Promise<Answer<object>> {
+  async apply(event: Exclude<QuestionEvent, { kind: 'votes' }>): Promise<RequestResult<object>> {
     let refused: Refused | null = null;
     await this.#file.append((state) => {
       const next = reduce(state, event);
@@ -52,7 +52,7 @@ export class QuestionLog {
   }
 
   /** Each event copies the round's votes, so votes that queue up together share one event. Throws StoreError. */
-  async vote(index: number, vote: Vote): Promise<Answer<object>> {
+  async vote(index: number, vote: Vote): Promise<RequestResult<object>> {
     const last = this.#lastBatch;
     const batch = last?.index === index && this.#file.canQueueBehind(last.change) ? last : createBatch(index);
     this.#lastBatch = batch;
@@ -80,6 +80,6 @@ function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | R
   return questions === state.questions ? state : { ...state, questions };
 }
 
-function toReply(refused: Refused | null): Answer<object> {
+function toReply(refused: Refused | null): RequestResult<object> {
   return refused === null ? { ok: true } : refusal('refused', refused.refusal);
 }

@@ -1,4 +1,4 @@
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -51,7 +51,7 @@ export class Goals {
     });
   }
 
-  async #check(index: number, { question, askedAt, grades }: Asked): Promise<void> {
+  async #check(index: number, { question, askedAt, grades }: AskedQuestion): Promise<void> {
     const { questions, grader } = this.#deps;
     const clusters = this.#deps.clusters();
     for (const cluster of clusters) {

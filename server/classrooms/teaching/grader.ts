@@ -3,7 +3,7 @@ import type { Table } from '../../../shared/base/table.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { readInPieces } from '../../../shared/recording/read.ts';
-import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked.ts';
+import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
 import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
 import {

@@ -4,7 +4,7 @@ import { cardRef, isLessonRef } from '../../../shared/teaching/cluster-progress.
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { SlideCue } from '../../../shared/wire/slides.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { newSecret } from '../../secrets.ts';
 import type { Acts } from '../acts/acts.ts';
 import { clusterOfLesson } from '../setup/opening-lesson.ts';
@@ -52,13 +52,13 @@ export class LessonControl {
   }
 
   /** Begins a lesson as the next act. Throws StoreError. */
-  give(lesson: Lesson, ref: string, keepsSeats = false): Promise<Answer<object>> {
+  give(lesson: Lesson, ref: string, keepsSeats = false): Promise<RequestResult<object>> {
     const { form, commands } = clusterOfLesson(lesson);
     return this.#deps.acts.begin({ forms: [form], overflow: 'grow', lesson, commands, keepsSeats }, ref);
   }
 
   /** Throws StoreError and Cancelled. */
-  press(cue: SlideCue, ref: string): Promise<Answer<object>> {
+  press(cue: SlideCue, ref: string): Promise<RequestResult<object>> {
     return this.#inTurn(async () => {
       const driver = this.#driver;
       // The press was meant for a slide that is gone: a double click, a retry, or a second console.
@@ -90,7 +90,7 @@ export class LessonControl {
   }
 
   /** Queues a move other than a press, and leaves the lobby first. Throws StoreError and Cancelled. */
-  navigate(move: (driver: LessonDriver) => Promise<Answer<object>>): Promise<Answer<object>> {
+  navigate(move: (driver: LessonDriver) => Promise<RequestResult<object>>): Promise<RequestResult<object>> {
     return this.#inTurn(async () => {
       if (this.#driver === null) return refusal('refused', 'no lesson is in progress');
       return move(await this.#leaveLobby(this.#driver));
@@ -122,7 +122,7 @@ export class LessonControl {
     return this.#driver ?? driver;
   }
 
-  async #inTurn(task: () => Promise<Answer<object>>): Promise<Answer<object>> {
+  async #inTurn(task: () => Promise<RequestResult<object>>): Promise<RequestResult<object>> {
     if (this.#queued >= QUEUE_MAX)
       return refusal('too-fast', 'earlier actions are still being saved: try again in a moment');
     this.#queued++;

@@ -1,7 +1,7 @@
 import type { Table } from '../../../shared/base/table.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
-import type { Asked, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
 import { find, needsJudgement, type Evidence } from '../../../shared/teaching/facts.ts';
 import { evidenceOf } from '../../../shared/teaching/grading.ts';
@@ -124,7 +124,7 @@ export class LessonDriver {
   }
 
   /** One of the lesson's questions; null until it has been asked. */
-  asked(kind: QuestionRole['kind']): Asked | null {
+  asked(kind: QuestionRole['kind']): AskedQuestion | null {
     const { current } = this.#deps.questions;
     return current.asked[indexOfRole(current, { act: this.act, kind }) ?? -1] ?? null;
   }
@@ -269,7 +269,7 @@ export class LessonDriver {
   async #releaseHolds(): Promise<void> {
     const held = this.players.filter(({ cluster }) => cluster.sequencer.simulation.class.held);
     await Promise.allSettled(
-      held.map(({ cluster }) => cluster.ask({ kind: 'hold', held: false }, newSecret(16), false)),
+      held.map(({ cluster }) => cluster.submit({ kind: 'hold', held: false }, newSecret(16), false)),
     );
   }
 

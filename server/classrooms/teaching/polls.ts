@@ -1,9 +1,9 @@
 import type { Table } from '../../../shared/base/table.ts';
-import type { ClusterGrade } from '../../../shared/teaching/asked.ts';
+import type { ClusterGrade } from '../../../shared/teaching/asked-question.ts';
 import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
 import { isGradable, type Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { refusal, type Answer } from '../../clusters/recording/answer.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
@@ -30,17 +30,17 @@ export class Polls {
     this.#deps = deps;
   }
 
-  ask(question: Question, ref: string): Promise<Answer<object>> {
+  ask(question: Question, ref: string): Promise<RequestResult<object>> {
     const { questions, clusters } = this.#deps;
     return questions.apply({ kind: 'ask', question, ref, role: null, askedAt: momentsOf(clusters()) });
   }
 
   /** `number`: of the question, from 1. */
-  vote(person: PersonId, number: number, answer: number): Promise<Answer<object>> {
+  vote(person: PersonId, number: number, answer: number): Promise<RequestResult<object>> {
     return this.#deps.questions.vote(number - 1, { person, answer });
   }
 
-  async again(): Promise<Answer<object>> {
+  async again(): Promise<RequestResult<object>> {
     const { questions, lesson } = this.#deps;
     const { shown } = questions;
     if (shown === null) return NONE;
@@ -53,7 +53,7 @@ export class Polls {
     return questions.apply({ kind: 'again', index: shown.index });
   }
 
-  async close(): Promise<Answer<object>> {
+  async close(): Promise<RequestResult<object>> {
     const { questions } = this.#deps;
     return questions.shown === null ? OK : questions.apply({ kind: 'close', index: questions.shown.index });
   }
@@ -67,13 +67,13 @@ export class Polls {
     await Promise.all(open.map(([index]) => questions.apply({ kind: 'close', index })));
   }
 
-  async reveal(): Promise<Answer<object>> {
+  async reveal(): Promise<RequestResult<object>> {
     const { questions } = this.#deps;
     return questions.shown === null ? OK : questions.apply({ kind: 'reveal', index: questions.shown.index });
   }
 
   /** Grades each cluster by its own run. Asked again, it includes what has happened since. Throws Cancelled. */
-  async grade(): Promise<Answer<object>> {
+  async grade(): Promise<RequestResult<object>> {
     const { questions, clusters, grader } = this.#deps;
     const { shown } = questions;
     if (shown === null) return NONE;
@@ -98,7 +98,7 @@ export class Polls {
   }
 
   /** Takes the question off the screens. Dismissing a poll uncovers the lesson's question. */
-  dismiss(): Promise<Answer<object>> {
+  dismiss(): Promise<RequestResult<object>> {
     const { questions, history } = this.#deps;
     const isPoll = questions.shown?.asked.role === null;
     return questions.apply({

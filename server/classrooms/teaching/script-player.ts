@@ -188,7 +188,7 @@ export class ScriptPlayer {
     if (pace !== null && pace !== simulation.class.pacePerMille) {
       const ref = paceRef(simulation.seq);
       return this.#attempt(
-        async () => (await this.cluster.ask({ kind: 'pace', perMille: pace }, ref, false)).ok,
+        async () => (await this.cluster.submit({ kind: 'pace', perMille: pace }, ref, false)).ok,
       );
     }
     if (action.kind === 'advance') this.cluster.passUntil(action.until, () => this.update());
@@ -213,7 +213,7 @@ export class ScriptPlayer {
     if (command === undefined) return false;
     this.#inFlight.add(step);
     try {
-      const answer = await this.cluster.ask(command, botRef(this.#track.act, step), false);
+      const answer = await this.cluster.submit(command, botRef(this.#track.act, step), false);
       if (answer.ok || answer.code !== 'refused') return answer.ok;
       // Someone has changed the cluster so that the step is impossible, such as restarting a node that is up again.
       if (this.#progress !== null) this.#progress = { ...completeStep(this.#progress, step), isExact: false };

@@ -1,5 +1,5 @@
 import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
@@ -24,7 +24,7 @@ export type Participant = {
 /** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
 export function activityView(
   driver: LessonDriver,
-  history: readonly Asked[],
+  history: readonly AskedQuestion[],
   student: Participant,
   hasPoll: boolean,
 ): Activity {

@@ -1,4 +1,4 @@
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { answerOf, isAnswerRight, voteResults } from '../../../shared/teaching/question-results.ts';
 import { headlineOf } from '../../../shared/teaching/slide-text.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
@@ -9,7 +9,11 @@ import type { StoredClassroom } from '../state/stored-classroom.ts';
 const PODIUM_PLACES = 3;
 
 type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
-type Finished = { readonly lesson: ActLesson; readonly prediction: Asked; readonly apply: Asked | undefined };
+type Finished = {
+  readonly lesson: ActLesson;
+  readonly prediction: AskedQuestion;
+  readonly apply: AskedQuestion | undefined;
+};
 
 /** What a class learned. It names nobody unless `withPodium`. */
 export function endingView(stored: Sections, withPodium: boolean): Ending {
@@ -40,7 +44,7 @@ function finishedLessons({ history, questions }: Sections): Finished[] {
 }
 
 function learnedFrom({ lesson, prediction, apply }: Finished, roster: Roster): LearnedLesson {
-  const scoresOf = (asked: Asked): LearnedLesson['prediction'] =>
+  const scoresOf = (asked: AskedQuestion): LearnedLesson['prediction'] =>
     voteResults(asked, (person) => roster.clustersOf(person)).map(({ right, voters }) => ({ right, voters }));
   return {
     title: lesson.title,
@@ -52,7 +56,7 @@ function learnedFrom({ lesson, prediction, apply }: Finished, roster: Roster): L
 }
 
 /** Students with equal scores share a place. Nobody is on the podium without a right answer. */
-function podiumOf(graded: readonly Asked[], roster: Roster): PodiumPlace[] {
+function podiumOf(graded: readonly AskedQuestion[], roster: Roster): PodiumPlace[] {
   const namesByScore = new Map<number, string[]>();
   for (const person of roster.all) {
     const clusters = roster.clustersOf(person);

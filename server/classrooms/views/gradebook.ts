@@ -1,4 +1,4 @@
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { allGrades, answerOf, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
 import type { Gradebook } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/audience.ts';
@@ -25,13 +25,13 @@ export function gradebookOf({
 }
 
 /** A goal that nobody reached is graded too; a question that nothing decided is not. */
-function isGraded(asked: Asked): boolean {
+function isGraded(asked: AskedQuestion): boolean {
   const grades = allGrades(asked);
   if (asked.question.goal !== undefined) return asked.is === 'graded';
   return asked.is !== 'open' && grades.some(({ right }) => right !== null);
 }
 
-function markOf(asked: Asked, person: PersonId, clusters: readonly string[]): Mark {
+function markOf(asked: AskedQuestion, person: PersonId, clusters: readonly string[]): Mark {
   if (asked.question.goal !== undefined) {
     const grade = gradeFor(asked, clusters);
     return grade === undefined ? null : { first: null, final: grade.right !== null };

@@ -1,5 +1,5 @@
 import { optionAt, optionsOf } from '../../../shared/teaching/answers.ts';
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import {
   allGrades,
   answerOf,
@@ -54,7 +54,11 @@ export function pastQuestions(
   });
 }
 
-function votesOf(asked: Asked, roster: Roster, withNames: boolean): NonNullable<PastQuestion['votes']> {
+function votesOf(
+  asked: AskedQuestion,
+  roster: Roster,
+  withNames: boolean,
+): NonNullable<PastQuestion['votes']> {
   const rounds = standingVotes(asked.votes);
   return voteResults(asked, (person) => roster.clustersOf(person)).map(({ counts, right, voters }, i) => {
     const namesAt = (place: number): string[] =>

@@ -1,4 +1,4 @@
-import type { Asked, ClusterGrade } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion, ClusterGrade } from '../../../shared/teaching/asked-question.ts';
 import { countedVotes } from '../../../shared/teaching/question-events.ts';
 import {
   allGrades,
@@ -15,15 +15,21 @@ import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { Roster } from '../state/roster.ts';
 
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
-type Shown = { readonly index: number; readonly asked: Asked };
+type Shown = { readonly index: number; readonly asked: AskedQuestion };
 
 /** Students with the same grade and answer share one view, until the question changes. */
-const studentViews = new WeakMap<Asked, Map<ClusterGrade | undefined, Map<number | null, QuestionView>>>();
+const studentViews = new WeakMap<
+  AskedQuestion,
+  Map<ClusterGrade | undefined, Map<number | null, QuestionView>>
+>();
 
-const revealedCounts = new WeakMap<Asked, number[][]>();
+const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
 
 /** The votes of a question that count, and how many have answered in this round, of how many. */
-export function turnout(asked: Asked, roster: Roster): { votes: Asked['votes']; count: number; of: number } {
+export function turnout(
+  asked: AskedQuestion,
+  roster: Roster,
+): { votes: AskedQuestion['votes']; count: number; of: number } {
   const votes = countedVotes(asked, (person) => roster.has(person));
   const count = Object.keys(votes.at(-1) ?? {}).length;
   return { votes, count, of: Math.max(count, roster.size) };
@@ -54,7 +60,7 @@ export function studentQuestion(shown: Shown, person: PersonId, roster: Roster):
 }
 
 /** Counted once, or a lecture that reconnects would count every vote for every student. */
-function sharedCounts(asked: Asked): number[][] {
+function sharedCounts(asked: AskedQuestion): number[][] {
   const counts = revealedCounts.get(asked) ?? countsOf(asked.question, asked.votes);
   revealedCounts.set(asked, counts);
   return counts;
@@ -106,13 +112,13 @@ function commonPart(
   };
 }
 
-function hasBegun({ askedAt }: Asked, clusters: readonly Cluster[]): boolean {
+function hasBegun({ askedAt }: AskedQuestion, clusters: readonly Cluster[]): boolean {
   return clusters.some(({ id, sequencer }) => {
     const last = sequencer.simulation.world.operations.at(-1);
     return last !== undefined && last.invoked >= (askedAt[id]?.at ?? 0);
   });
 }
 
-function isRevealed({ is }: Asked): boolean {
+function isRevealed({ is }: AskedQuestion): boolean {
   return is === 'revealed' || is === 'graded';
 }

@@ -3,7 +3,7 @@ import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { dataOperations, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
-import type { Asked } from '../../../shared/teaching/asked.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
@@ -85,7 +85,7 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   const question = slideQuestion(asked, roster);
   const goal = asked === prediction ? goalProgress(driver) : null;
   if (spec.kind === 'question' || spec.kind === 'apply') return { kind: 'question', question, scene, goal };
-  const votesOf = (one: Asked | null): VoteResult[] =>
+  const votesOf = (one: AskedQuestion | null): VoteResult[] =>
     one === null || one.question.goal !== undefined
       ? []
       : voteResults(one, (person) => roster.clustersOf(person));
@@ -112,7 +112,7 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   };
 }
 
-function slideQuestion(asked: Asked, roster: Roster): SlideQuestion {
+function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {
   const { text, kind, choices } = describeQuestion(asked);
   const { number } = asked.question;
   const { count, of } = turnout(asked, roster);
@@ -133,7 +133,7 @@ function goalProgress(driver: LessonDriver): GoalProgress | null {
   return { text: asked.question.text, reached, clusters: driver.players.length };
 }
 
-function evidenceOf(asked: Asked, { plan, rehearsal }: LessonDriver): EvidenceLine[] {
+function evidenceOf(asked: AskedQuestion, { plan, rehearsal }: LessonDriver): EvidenceLine[] {
   if (asked.question.goal !== undefined) {
     const by = allGrades(asked).find((grade) => grade.by !== null)?.by ?? null;
     return by === null ? [] : [evidenceLine(plan, MAIN, by)];

@@ -9,7 +9,7 @@ import { packBookmark, type Bookmark } from './bookmark.ts';
 import type { HeardTable } from '../seats/feeds.ts';
 import { noteStopped } from '../seats/presence.ts';
 import type { Recorder } from './recorder.ts';
-import type { References } from './references.ts';
+import type { RequestIds } from './request-ids.ts';
 import { Slices } from './slices.ts';
 
 /**
@@ -29,7 +29,7 @@ const REST_MS = 10;
 
 /** All that a class remembers besides its fold. */
 export type Memory = {
-  readonly references: References;
+  readonly requestIds: RequestIds;
   readonly heard: HeardTable;
   readonly stopped: ReadonlyMap<NodeId, 'pause' | 'crash'>;
   /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
@@ -50,7 +50,7 @@ export interface BookmarkerParts {
 /** Writes a bookmark beside the recording now and then, so that the class is soon back after a restart. */
 export class Bookmarker {
   readonly #parts: BookmarkerParts;
-  readonly #references: References;
+  readonly #requestIds: RequestIds;
   readonly #heard: HeardTable;
   readonly #openedAt: number;
   /** By the recording alone: what the class is about to do may never be written. */
@@ -62,7 +62,7 @@ export class Bookmarker {
 
   constructor(parts: BookmarkerParts, memory: Memory) {
     this.#parts = parts;
-    this.#references = memory.references;
+    this.#requestIds = memory.requestIds;
     this.#openedAt = parts.clock.now();
     this.#heard = memory.heard;
     this.#stopped = new Map(memory.stopped);
@@ -106,7 +106,7 @@ export class Bookmarker {
       place,
       state,
       // Not as of the checkpoint: what was noted since is noted again when the lines after it are folded.
-      references: this.#references.latest(),
+      references: this.#requestIds.latest(),
       stopped: new Map(this.#stopped),
       heard: this.#heard,
     };

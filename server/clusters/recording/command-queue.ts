@@ -3,14 +3,14 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { TokenBucket } from '../../limits.ts';
-import { refusal } from './answer.ts';
-import type { Recorded } from './references.ts';
+import { refusal } from './request-result.ts';
+import type { Recorded } from './request-ids.ts';
 
 /** The asker's own id for a command, and whether the answer waits until it survives a loss of power. */
-export type AskOptions = { readonly ref: string | null; readonly durable: boolean };
+export type SubmitOptions = { readonly ref: string | null; readonly durable: boolean };
 
 /** A command that waits to be recorded. */
-export type Waiting = AskOptions & {
+export type Waiting = SubmitOptions & {
   readonly command: Command;
   readonly resolve: (answer: Recorded) => void;
   readonly reject: (error: Error) => void;
@@ -38,7 +38,7 @@ export class CommandQueue {
     return this.#waiting.length;
   }
 
-  push(command: Command, options: AskOptions): Promise<Recorded> {
+  push(command: Command, options: SubmitOptions): Promise<Recorded> {
     // What students do together must leave room for a hold, a cut, and for time itself.
     const spent = command.kind === 'operate' && !this.#budget.take(this.#clock.now());
     if (spent || this.#waiting.length >= QUEUE_MAX) {

@@ -3,11 +3,11 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { StoreError } from '../../stores/store.ts';
-import { refusal } from './answer.ts';
-import { CommandQueue, type AskOptions, type Waiting } from './command-queue.ts';
+import { refusal } from './request-result.ts';
+import { CommandQueue, type SubmitOptions, type Waiting } from './command-queue.ts';
 import { OutcomeUnknown, type Health } from './health.ts';
 import type { Scribe } from './scribe.ts';
-import type { Recorded, References } from './references.ts';
+import type { Recorded, RequestIds } from './request-ids.ts';
 
 /** Whoever wants to know what happens to a recording. */
 export interface SequencerListener {
@@ -30,7 +30,7 @@ export class Sequencer {
   readonly #scribe: Scribe;
   readonly #clock: Clock;
   readonly #listener: SequencerListener;
-  readonly #references: References;
+  readonly #requestIds: RequestIds;
   readonly #queue: CommandQueue;
   #tasks: (() => void)[] = [];
   #working = false;
@@ -41,13 +41,13 @@ export class Sequencer {
   constructor(parts: {
     simulation: Simulation;
     scribe: Scribe;
-    references: References;
+    requestIds: RequestIds;
     clock: Clock;
     listener: SequencerListener;
   }) {
     this.simulation = parts.simulation;
     this.#scribe = parts.scribe;
-    this.#references = parts.references;
+    this.#requestIds = parts.requestIds;
     this.#clock = parts.clock;
     this.#listener = parts.listener;
     this.#queue = new CommandQueue(parts.simulation, parts.clock);
@@ -76,8 +76,8 @@ export class Sequencer {
    * Asks for a command. `durable`: the answer waits until it survives a loss of power. Throws OutcomeUnknown
    * when it cannot be said what became of it.
    */
-  async ask(command: Command, options: AskOptions): Promise<Recorded> {
-    const asked = options.ref === null ? undefined : this.#references.find(options.ref);
+  async submit(command: Command, options: SubmitOptions): Promise<Recorded> {
+    const asked = options.ref === null ? undefined : this.#requestIds.find(options.ref);
     const { refused } = this;
     // What was recorded stays so, whatever has happened since.
     if (asked === undefined && refused !== null) return refused;
@@ -94,7 +94,7 @@ export class Sequencer {
 
   /** Whether a command with this request ID is recorded or on its way. */
   knows(ref: string): boolean {
-    return this.#references.find(ref) !== undefined;
+    return this.#requestIds.find(ref) !== undefined;
   }
 
   /** Does something with the fold while no line is being written: an entry under way is stamped with this moment. */
@@ -127,9 +127,9 @@ export class Sequencer {
     await this.#scribe.close(this.#health.kind === 'well' ? this.simulation : null);
   }
 
-  #enqueue(command: Command, options: AskOptions): Promise<Recorded> {
+  #enqueue(command: Command, options: SubmitOptions): Promise<Recorded> {
     const placed = this.#queue.push(command, options);
-    if (options.ref !== null) this.#references.pending(options.ref, placed);
+    if (options.ref !== null) this.#requestIds.pending(options.ref, placed);
     void this.#work();
     return placed;
   }
@@ -196,7 +196,7 @@ export class Sequencer {
     try {
       for (const entry of entries) {
         this.simulation.apply(entry);
-        if (entry.ref !== null) this.#references.recorded(entry.ref, entry.seq);
+        if (entry.ref !== null) this.#requestIds.recorded(entry.ref, entry.seq);
         applied++;
       }
     } catch (error) {

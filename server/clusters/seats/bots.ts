@@ -8,7 +8,7 @@ import { drawBelow } from '../../secrets.ts';
 import type { Sequencer } from '../recording/sequencer.ts';
 
 /** The part of the sequencer that bots need. */
-type Recording = Pick<Sequencer, 'simulation' | 'health' | 'ask'>;
+type Recording = Pick<Sequencer, 'simulation' | 'health' | 'submit'>;
 
 /** Virtual time between two operations, milliseconds; null: none. */
 const EVERY_MS: Readonly<Record<BotLoad, number | null>> = { off: null, slow: 2000, busy: 250 };
@@ -44,10 +44,10 @@ export class Bots {
     const real = this.#clock.now();
     if (simulation.now - this.#last.virtual < every || real - this.#last.real < PAUSE_MS) return;
     this.#last = { virtual: simulation.now, real };
-    void this.#ask(drawBelow(2 ** 32));
+    void this.#submit(drawBelow(2 ** 32));
   }
 
-  async #ask(random: number): Promise<void> {
+  async #submit(random: number): Promise<void> {
     const { simulation } = this.#sequencer;
     const nodes = simulation.header.nodes.filter((node) => this.#isFree(node));
     const node = nodes[draw(random, NODE_DRAW) % Math.max(1, nodes.length)];
@@ -58,7 +58,7 @@ export class Bots {
     this.#asking = true;
     // Its outcome is in the recording, or it was refused: bots do not insist.
     await this.#sequencer
-      .ask({ kind: 'operate', node, operation }, { ref: null, durable: false })
+      .submit({ kind: 'operate', node, operation }, { ref: null, durable: false })
       .catch(() => undefined);
     this.#asking = false;
   }

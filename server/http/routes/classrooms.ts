@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
-import { Reference } from '../../../shared/engine/reference.ts';
+import { RequestId } from '../../../shared/engine/request-id.ts';
 import { linksOf } from '../../access/console-link.ts';
 import { OpeningError } from '../../classrooms/setup/opening-error.ts';
 import { openingFrom, openingWithLesson } from '../../classrooms/setup/opening-form.ts';
@@ -75,7 +75,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
 
 /** `lesson` is the ID of a built-in lesson, or a lesson file. */
 const WithLesson = v.strictObject({ lesson: v.unknown() });
-const NextLesson = v.strictObject({ lesson: v.unknown(), ref: Reference });
+const NextLesson = v.strictObject({ lesson: v.unknown(), ref: RequestId });
 
 async function openClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
   const { config, clock, registry, creations } = context;

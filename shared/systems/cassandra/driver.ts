@@ -96,10 +96,10 @@ function startAdminTask(state: CassandraDriverState, operation: Operation, now: 
   const to = removalOf(operation) === null ? operation.key : state.self;
   const task: AdminTask = { operation, to, request, heardAt: now, isHeard: false };
   (state.errands ??= {})[operation.id] = task;
-  return ask(task);
+  return sendRequest(task);
 }
 
-function ask({ operation, to, request: id, isHeard: again }: AdminTask): Output[] {
+function sendRequest({ operation, to, request: id, isHeard: again }: AdminTask): Output[] {
   const atMachine = { kind: operation.kind === 'join' ? 'join' : 'leave' } as const;
   const request: Request = { ...(removalOf(operation) ?? atMachine), again };
   return [
@@ -133,7 +133,7 @@ function onAdminTaskReply(state: CassandraDriverState, task: AdminTask, reply: R
 function onAdminTaskTimer(state: CassandraDriverState, timer: string, now: number): Output[] {
   const task = adminTaskAt(state.errands, timer);
   if (task === undefined) return [];
-  return isHopeless(task, now) ? endAdminTask(state, task, silenceOf(task)) : ask(task);
+  return isHopeless(task, now) ? endAdminTask(state, task, silenceOf(task)) : sendRequest(task);
 }
 
 function endAdminTask(

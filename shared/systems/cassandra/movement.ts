@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { MOVEMENT_ERRORS } from './movement-errors.ts';
 import { refuseJoin, refuseLeave, refuseStart } from './refusals.ts';
 import { enter, peersOf, statusesOf, statusOf } from './statuses.ts';
-import { askForRows, giveRows, streamsToJoin, streamsToLeave } from './streams.ts';
+import { requestRows, giveRows, streamsToJoin, streamsToLeave } from './streams.ts';
 import { answerTool, endForTool, lookAgain, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { cancelTimer, mark, save, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
@@ -166,7 +166,7 @@ function isBroken(state: CassandraState, { streams }: Movement): boolean {
 
 /** Also once more: the other node may have been started anew meanwhile. */
 function stream(ctx: StepContext, { kind, streams }: Movement): void {
-  if (kind === 'join') askForRows(ctx, streams);
+  if (kind === 'join') requestRows(ctx, streams);
   else for (const node of streams.waiting) giveRows(ctx, node, streams, false);
 }
 

@@ -51,7 +51,7 @@ export function startRead(
   setTimer(ctx, `wait-${work.id}`, state.knobs.readTimeout);
   const { speculativeRetry } = state.knobs;
   if (speculativeRetry > 0 && replicas.length > required) setTimer(ctx, `more-${work.id}`, speculativeRetry);
-  replicas.slice(0, required).forEach((node, index) => ask(ctx, work, node, index > 0));
+  replicas.slice(0, required).forEach((node, index) => sendRequest(ctx, work, node, index > 0));
 }
 
 export function onData(ctx: StepContext, from: NodeId, work: ReadWork, cells: Cells): void {
@@ -70,7 +70,7 @@ export function onSpeculation(ctx: StepContext, work: ReadWork): void {
   const extra = work.replicas[work.contacted];
   if (work.stage !== 'digests' || extra === undefined) return;
   work.contacted++;
-  ask(ctx, work, extra, false);
+  sendRequest(ctx, work, extra, false);
 }
 
 export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
@@ -90,7 +90,7 @@ export function answer(ctx: StepContext, work: ReadWork, cells: Cells): void {
   end(ctx, work);
 }
 
-function ask(ctx: StepContext, work: ReadWork, node: NodeId, digest: boolean): void {
+function sendRequest(ctx: StepContext, work: ReadWork, node: NodeId, digest: boolean): void {
   send(ctx, node, { kind: 'read', id: work.id, key: work.key, digest });
 }
 
@@ -110,7 +110,7 @@ function compareDigests(ctx: StepContext, work: ReadWork): void {
     return;
   }
   work.stage = 'rows';
-  for (const node of keysOf(work.digests)) ask(ctx, work, node, false);
+  for (const node of keysOf(work.digests)) sendRequest(ctx, work, node, false);
   resolveRows(ctx, work);
 }
 

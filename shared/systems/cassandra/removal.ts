@@ -5,7 +5,7 @@ import { generationOf } from './heartbeats.ts';
 import { REMOVAL_ERRORS } from './movement-errors.ts';
 import { refuseRemoval } from './refusals.ts';
 import { declare, peersOf, stayingOf, statusOf } from './statuses.ts';
-import { askForRows, streamsToRestore } from './streams.ts';
+import { requestRows, streamsToRestore } from './streams.ts';
 import { answerTool, endForTool, lookAgain, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { mark } from '../common/step-context.ts';
 import { isAlive, ringOf, send, type StepContext } from './step-context.ts';
@@ -98,7 +98,7 @@ function goOn(ctx: StepContext, node: NodeId, restoration: Restoration): void {
 }
 
 function proceed(ctx: StepContext, node: NodeId, { by, streams }: Restoration): void {
-  if (streams.waiting.length > 0) askForRows(ctx, streams);
+  if (streams.waiting.length > 0) requestRows(ctx, streams);
   else send(ctx, by, { kind: 'restored', node });
 }
 

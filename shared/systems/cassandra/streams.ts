@@ -49,7 +49,7 @@ export function streamsToRestore(state: CassandraState, dead: NodeId): Streams {
 }
 
 /** To everybody who has not sent anything; also again, since a node may have been started anew meanwhile. */
-export function askForRows(ctx: StepContext, { id, waiting, before, after }: Streams): void {
+export function requestRows(ctx: StepContext, { id, waiting, before, after }: Streams): void {
   for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }
 

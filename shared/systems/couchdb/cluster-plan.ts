@@ -49,13 +49,13 @@ function join(plan: Plan): Step {
     ? { kind: 'end', outcome: { class: 'ok', result: { status: 201 } } }
     : fail(CONFLICT);
   if (!cluster.members.includes(node)) {
-    if (timesDone(change, 'start') === 0) return ask(node, { kind: 'start' });
-    return ask(self, { kind: 'edit-node', node, joins: true });
+    if (timesDone(change, 'start') === 0) return sendRequest(node, { kind: 'start' });
+    return sendRequest(self, { kind: 'edit-node', node, joins: true });
   }
   if (leavesShards(change)) return end;
   const found = lookUp(change.seen, node);
   if (found === undefined) return { kind: 'look', nodes: [node] };
-  if (found === null) return ask(node, { kind: 'start' });
+  if (found === null) return sendRequest(node, { kind: 'start' });
   const grown = withShareOf(map, node, cluster);
   if (!equal(grown, map)) {
     if (!found.maintenance && isCareful(change) && !isFought(plan)) {
@@ -71,7 +71,7 @@ function join(plan: Plan): Step {
     node,
   );
   if (wait !== null) return wait;
-  return found.maintenance ? ask(node, { kind: 'maintenance', on: false }) : editMap(plan, trimmed);
+  return found.maintenance ? sendRequest(node, { kind: 'maintenance', on: false }) : editMap(plan, trimmed);
 }
 
 function leave(plan: Plan): Step {
@@ -82,7 +82,7 @@ function leave(plan: Plan): Step {
     }
     return fail(own.left.includes(node) ? DELETED : MISSING);
   }
-  const remove = ask(self, { kind: 'edit-node', node, joins: false });
+  const remove = sendRequest(self, { kind: 'edit-node', node, joins: false });
   if (leavesShards(change)) return { ...remove, also: { to: node, request: { kind: 'stop', force: true } } };
   const shard = map.findIndex((copies) => copies.includes(node));
   if (shard >= 0) return moveAway(plan, shard);
@@ -91,7 +91,7 @@ function leave(plan: Plan): Step {
   if (found === null) return remove;
   if (found.hasForeign || found.map?.revision !== revision) return { kind: 'look', nodes: [node] };
   if (node === self) return { ...remove, also: { to: node, request: { kind: 'stop', force: false } } };
-  return ask(node, { kind: 'stop', force: false });
+  return sendRequest(node, { kind: 'stop', force: false });
 }
 
 /** One shard after the other: a further copy first, where one is needed, and then one less. */
@@ -113,7 +113,7 @@ function moveAway(plan: Plan, shard: number): Step {
   const wait = untilInSync(plan, [copies], latest);
   if (wait !== null) return wait;
   if (lookUp(change.seen, latest)?.maintenance === true)
-    return ask(latest, { kind: 'maintenance', on: false });
+    return sendRequest(latest, { kind: 'maintenance', on: false });
   return editMap(plan, withoutCopy(map, shard, node));
 }
 
@@ -138,7 +138,7 @@ function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: No
 function editMap(plan: Plan, map: ShardMap): Step {
   const { self, revision } = plan;
   if (isFought(plan)) return giveWay(plan);
-  return ask(self, { kind: 'edit-map', over: revision, map });
+  return sendRequest(self, { kind: 'edit-map', over: revision, map });
 }
 
 /** Once for each copy that comes or goes: whoever finds it changed back gives way to whoever did that. */
@@ -159,12 +159,12 @@ function giveWay(plan: Plan): Step {
 function silence(plan: Plan, node: NodeId): Step {
   const { silenced, seen } = plan.change;
   const isLeftSilent = silenced !== null && silenced !== node && lookUp(seen, silenced) !== null;
-  return isLeftSilent ? endMaintenance(plan, silenced) : ask(node, { kind: 'maintenance', on: true });
+  return isLeftSilent ? endMaintenance(plan, silenced) : sendRequest(node, { kind: 'maintenance', on: true });
 }
 
 function endMaintenance(plan: Plan, node: NodeId): Step {
   const kept = plan.map.filter((copies) => copies.includes(node));
-  return untilInSync(plan, kept, node) ?? ask(node, { kind: 'maintenance', on: false });
+  return untilInSync(plan, kept, node) ?? sendRequest(node, { kind: 'maintenance', on: false });
 }
 
 function leavesShards({ operation }: Change): boolean {
@@ -175,7 +175,7 @@ function isCareful({ operation }: Change): boolean {
   return operation.options?.['maintenance'] !== false;
 }
 
-function ask(to: NodeId, request: AdminRequest): Step & { readonly kind: 'do' } {
+function sendRequest(to: NodeId, request: AdminRequest): Step & { readonly kind: 'do' } {
   return { kind: 'do', errands: [{ to, request }] };
 }
 

@@ -84,7 +84,7 @@ function step(
 
 function begin(state: CouchDriverState, operation: Operation, attempts: number): Output[] {
   const { kind, key } = operation;
-  if (kind === 'sync') return ask(state, { operation, attempts, put: null }, { kind: 'replicate' });
+  if (kind === 'sync') return sendRequest(state, { operation, attempts, put: null }, { kind: 'replicate' });
   const named = operation.options?.['rev'];
   if (named !== undefined && named !== null && !isRevision(named)) {
     return finish(operation, { class: 'fail', error: BAD_REVISION });
@@ -95,7 +95,7 @@ function begin(state: CouchDriverState, operation: Operation, attempts: number):
   }
   const r = numberOf(operation, 'r');
   const branches = typeof named === 'string' ? { branches: true } : {};
-  return ask(state, { operation, attempts, put: null }, { kind: 'get', key, r, ...branches });
+  return sendRequest(state, { operation, attempts, put: null }, { kind: 'get', key, r, ...branches });
 }
 
 function isRevision(named: OptionValue): named is string {
@@ -198,10 +198,10 @@ function put(
 ): Output[] {
   const w = numberOf(operation, 'w');
   const edit = { key: operation.key, parent, ...wanted };
-  return ask(state, { operation, attempts, put: wanted }, { kind: 'put', edit, w });
+  return sendRequest(state, { operation, attempts, put: wanted }, { kind: 'put', edit, w });
 }
 
-function ask(state: CouchDriverState, pending: Pending, request: Request): Output[] {
+function sendRequest(state: CouchDriverState, pending: Pending, request: Request): Output[] {
   const id = ++state.requests;
   state.pending[String(id)] = pending;
   return [{ kind: 'request', to: state.self, id, request }];

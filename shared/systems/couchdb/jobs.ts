@@ -168,7 +168,7 @@ function open(ctx: StepContext, job: Job): void {
   if (!isConnected(ctx.state, job.target)) return stop(ctx, job);
   job.stage = 'opening';
   job.request = ++ctx.state.numbers;
-  ask(ctx, job, { kind: 'open-job', request: job.request });
+  sendRequest(ctx, job, { kind: 'open-job', request: job.request });
 }
 
 function goOn(ctx: StepContext, job: Job): void {
@@ -186,7 +186,7 @@ function goOn(ctx: StepContext, job: Job): void {
   job.request = ++state.numbers;
   const leaves: Table<readonly DocumentLeaf[]> = {};
   for (const { key, revisions } of changes) leaves[key] = revisions;
-  ask(ctx, job, { kind: 'compare', request: job.request, leaves });
+  sendRequest(ctx, job, { kind: 'compare', request: job.request, leaves });
 }
 
 function sendMissing(ctx: StepContext, job: Job, missing: Table<readonly string[]>): void {
@@ -197,7 +197,7 @@ function sendMissing(ctx: StepContext, job: Job, missing: Table<readonly string[
   }
   job.stage = 'sending';
   job.request = ++ctx.state.numbers;
-  ask(ctx, job, { kind: 'documents', request: job.request, leaves });
+  sendRequest(ctx, job, { kind: 'documents', request: job.request, leaves });
 }
 
 function endBatch(ctx: StepContext, job: Job): void {
@@ -206,7 +206,7 @@ function endBatch(ctx: StepContext, job: Job): void {
   goOn(ctx, job);
 }
 
-function ask(ctx: StepContext, job: Job, message: Message): void {
+function sendRequest(ctx: StepContext, job: Job, message: Message): void {
   send(ctx, job.target, message);
   setTimer(ctx, `job-${job.target}`, CONNECTION_TIMEOUT);
 }

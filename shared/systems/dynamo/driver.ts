@@ -76,13 +76,13 @@ function begin(state: DynamoDriverState, operation: Operation): Output[] {
   const { kind, key } = operation;
   if (kind === 'join' || kind === 'leave') {
     const request: Request = { kind: 'change', node: key, joins: kind === 'join' };
-    return ask(state, { operation, written: null, stage: 'put' }, request);
+    return sendRequest(state, { operation, written: null, stage: 'put' }, request);
   }
   const context = lookUp(state.contexts, key);
   if ((kind === 'write' || kind === 'delete') && context !== undefined) {
     return put(state, operation, operation.value ?? null, context);
   }
-  return ask(state, { operation, written: null, stage: 'get' }, { kind: 'get', key });
+  return sendRequest(state, { operation, written: null, stage: 'get' }, { kind: 'get', key });
 }
 
 function onReply(state: DynamoDriverState, id: number, reply: Reply): Output[] {
@@ -153,10 +153,10 @@ function put(
   const deleted = operation.kind === 'delete';
   const written = deleted ? null : value;
   const request: Request = { kind: 'put', key: operation.key, value: written, deleted, context };
-  return ask(state, { operation, written, stage: 'put' }, request);
+  return sendRequest(state, { operation, written, stage: 'put' }, request);
 }
 
-function ask(state: DynamoDriverState, pending: Pending, request: Request): Output[] {
+function sendRequest(state: DynamoDriverState, pending: Pending, request: Request): Output[] {
   const id = ++state.requests;
   state.pending[String(id)] = pending;
   return [{ kind: 'request', to: state.self, id, request }];

@@ -33,7 +33,7 @@ export function startGet(ctx: StepContext, requester: Requester, key: string): v
     told: false,
   };
   state.work[work.id] = work;
-  ask(ctx, work, places);
+  sendRequest(ctx, work, places);
   proceed(ctx, work);
 }
 
@@ -53,12 +53,12 @@ export function onGetWait(ctx: StepContext, work: GetWork): void {
   }
   if (!work.told && work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    ask(ctx, work, refill(ctx.state, work.key, work.places));
+    sendRequest(ctx, work, refill(ctx.state, work.key, work.places));
   }
   proceed(ctx, work);
 }
 
-function ask(ctx: StepContext, work: GetWork, places: readonly Place[]): void {
+function sendRequest(ctx: StepContext, work: GetWork, places: readonly Place[]): void {
   const { state } = ctx;
   for (const place of places) {
     if (place.node === state.self) {

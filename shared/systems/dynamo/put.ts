@@ -35,7 +35,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
     told: false,
   };
   state.work[work.id] = work;
-  ask(ctx, work, places);
+  sendRequest(ctx, work, places);
   proceed(ctx, work);
 }
 
@@ -60,7 +60,7 @@ export function onPutWait(ctx: StepContext, work: PutWork): void {
   }
   if (work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    ask(ctx, work, refill(ctx.state, work.key, work.places));
+    sendRequest(ctx, work, refill(ctx.state, work.key, work.places));
   }
   proceed(ctx, work);
 }
@@ -96,7 +96,7 @@ function createVersion(ctx: StepContext, put: PutRequest): Copy {
 }
 
 /** This node's own copy comes first, so that one write to disk goes before all messages. */
-function ask(ctx: StepContext, work: PutWork, places: readonly Place[]): void {
+function sendRequest(ctx: StepContext, work: PutWork, places: readonly Place[]): void {
   const { self } = ctx.state;
   const { id, key, version } = work;
   for (const place of places) {

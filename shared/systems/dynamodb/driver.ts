@@ -61,7 +61,7 @@ export const dynamoDbDriver: Driver<DynamoDbDriverShape> = {
 function step(state: DynamoDbDriverState, input: DriverInput<DynamoDbDriverShape>): Output[] {
   switch (input.kind) {
     case 'operation':
-      return ask(state, { operation: input.operation, attempts: 1, doubtful: false });
+      return sendRequest(state, { operation: input.operation, attempts: 1, doubtful: false });
     case 'reply':
       return onReply(state, input.id, input.reply);
     case 'timer': {
@@ -69,7 +69,7 @@ function step(state: DynamoDbDriverState, input: DriverInput<DynamoDbDriverShape
       const pending = lookUp(state.pending, id);
       if (pending === undefined) return [];
       delete state.pending[id];
-      return ask(state, pending);
+      return sendRequest(state, pending);
     }
     case 'disconnected':
       return takeUnanswered(state.pending, input, state.self, dynamoDbDriver).flatMap(
@@ -120,7 +120,7 @@ function fail({ operation, doubtful }: Pending, error: string): Output[] {
   return finish(operation, { class: doubtful ? 'info' : 'fail', error });
 }
 
-function ask(state: DynamoDbDriverState, pending: Pending): Output[] {
+function sendRequest(state: DynamoDbDriverState, pending: Pending): Output[] {
   const id = ++state.requests;
   state.pending[String(id)] = pending;
   return [{ kind: 'request', to: state.self, id, request: requestOf(pending.operation) }];

@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { mark } from '../common/step-context.ts';
 import { goOn } from './balancer.ts';
-import { askZooKeeper } from './ensemble.ts';
+import { callZooKeeper } from './ensemble.ts';
 import type { Master } from './master-types.ts';
 import { leastLoaded, open } from './openings.ts';
 import { REGIONS } from './regions.ts';
@@ -29,7 +29,7 @@ export function plan(ctx: StepContext, master: Master): void {
 function recover(ctx: StepContext, master: Master, server: string): void {
   master.recoveries[server] = { phase: 'look', generation: 0, pipeline: [], older: {}, regions: null };
   mark(ctx, 'suspect', `${ctx.state.self} takes the region server ${server} for dead`);
-  askZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
+  callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
 function assign(ctx: StepContext, master: Master, servers: readonly string[], region: string): void {
@@ -72,5 +72,5 @@ function forget(ctx: StepContext, master: Master, server: string): void {
   if (!ctx.state.knobs.fenceBeforeReplay) {
     for (const node of recovery.pipeline) tell(ctx, node, { kind: 'log-recover', log: server, seal: true });
   }
-  askZooKeeper(ctx, { kind: 'delete', path: `logs/${server}`, version: -1 }, { kind: 'drop-log', server });
+  callZooKeeper(ctx, { kind: 'delete', path: `logs/${server}`, version: -1 }, { kind: 'drop-log', server });
 }

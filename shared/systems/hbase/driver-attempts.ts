@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import { ask, type ClientStep } from '../zookeeper/handle.ts';
+import { submitRequest, type ClientStep } from '../zookeeper/handle.ts';
 import type { HBaseDriver, HBaseDriverState, OpenOperation } from './driver-types.ts';
 import { ATTEMPTS_MAX, RETRIES_EXHAUSTED, TOOL_ERRORS } from './driver-errors.ts';
 import { callOf } from './operations.ts';
@@ -76,7 +76,7 @@ export function onLocated(step: Step, open: OpenOperation, location: string): vo
 }
 
 function lookUpIn(step: Step, open: OpenOperation, path: string): void {
-  open.lookup = ask(step.client, { kind: 'get', path, watch: false });
+  open.lookup = submitRequest(step.client, { kind: 'get', path, watch: false });
 }
 
 function call(step: Step, open: OpenOperation, server: string): void {

@@ -2,7 +2,7 @@ import { draw } from '../../base/random.ts';
 import type { Input } from '../../sim/protocol.ts';
 import type { ClientRequest } from '../zookeeper/api.ts';
 import {
-  ask,
+  submitRequest,
   createClient,
   createClientStep,
   openHandle,
@@ -74,9 +74,9 @@ export function leaveZooKeeper(ctx: StepContext): void {
 }
 
 /** Asks ZooKeeper in the name of this node's processes. `purpose` says what the answer is for. */
-export function askZooKeeper(ctx: StepContext, request: ClientRequest, purpose: Purpose): void {
+export function callZooKeeper(ctx: StepContext, request: ClientRequest, purpose: Purpose): void {
   withClient(ctx, (step) => {
-    ctx.state.asked[`${ask(step, request)}`] = purpose;
+    ctx.state.asked[`${submitRequest(step, request)}`] = purpose;
   });
 }
 

@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Answer } from '../zookeeper/api.ts';
 import { mark, setTimer } from '../common/step-context.ts';
-import { askZooKeeper } from './ensemble.ts';
+import { callZooKeeper } from './ensemble.ts';
 import { plan } from './assignment.ts';
 import { retryMoves, tellMoved } from './balancer.ts';
 import type { Master, Opening } from './master-types.ts';
@@ -41,7 +41,7 @@ export function stand(ctx: StepContext): void {
     ephemeral: true,
     sequential: false,
   } as const;
-  askZooKeeper(ctx, request, { kind: 'stand' });
+  callZooKeeper(ctx, request, { kind: 'stand' });
 }
 
 /** A watch has fired. */
@@ -58,7 +58,7 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
   switch (purpose.kind) {
     case 'stand':
       if (answer.kind === 'znode') begin(ctx);
-      else askZooKeeper(ctx, { kind: 'exists', path: 'master', watch: true }, { kind: 'watch-master' });
+      else callZooKeeper(ctx, { kind: 'exists', path: 'master', watch: true }, { kind: 'watch-master' });
       return;
     case 'watch-master':
       if (answer.kind !== 'znode') return;
@@ -68,7 +68,7 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
       return;
     case 'list-logs':
       master.logs = namesOf(answer);
-      askZooKeeper(ctx, { kind: 'children', path: 'servers', watch: true }, { kind: 'list-servers' });
+      callZooKeeper(ctx, { kind: 'children', path: 'servers', watch: true }, { kind: 'list-servers' });
       return;
     case 'list-servers':
       master.servers = namesOf(answer);
@@ -133,21 +133,21 @@ function begin(ctx: StepContext): void {
 function look(ctx: StepContext, master: Master): void {
   master.servers = null;
   master.logs = null;
-  askZooKeeper(ctx, { kind: 'children', path: 'logs', watch: false }, { kind: 'list-logs' });
+  callZooKeeper(ctx, { kind: 'children', path: 'logs', watch: false }, { kind: 'list-logs' });
 }
 
 function readRegion(ctx: StepContext, region: string): void {
   const path = `regions/${region}`;
-  askZooKeeper(ctx, { kind: 'get', path, watch: false }, { kind: 'read-region', region });
+  callZooKeeper(ctx, { kind: 'get', path, watch: false }, { kind: 'read-region', region });
 }
 
 function publish(ctx: StepContext, region: string, { target, from, version }: Opening): void {
   const path = `regions/${region}`;
   const purpose: Purpose = { kind: 'publish', region };
-  if (from !== null) askZooKeeper(ctx, { kind: 'set', path, value: target, version }, purpose);
+  if (from !== null) callZooKeeper(ctx, { kind: 'set', path, value: target, version }, purpose);
   else {
     const request = { kind: 'create', path, value: target, ephemeral: false, sequential: false } as const;
-    askZooKeeper(ctx, request, purpose);
+    callZooKeeper(ctx, request, purpose);
   }
 }
 

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Answer } from '../zookeeper/api.ts';
 import { plan } from './assignment.ts';
-import { askZooKeeper } from './ensemble.ts';
+import { callZooKeeper } from './ensemble.ts';
 import type { Master, Recovery } from './master-types.ts';
 import type { LogMessage } from './message-types.ts';
 import { tell } from './step-context.ts';
@@ -59,7 +59,7 @@ export function onLogRead(ctx: StepContext, master: Master, server: string, answ
   recovery.phase = 'fence';
   const value = logValue(true, recovery.generation, recovery.pipeline);
   const { version } = answer.znode;
-  askZooKeeper(ctx, { kind: 'set', path: `logs/${server}`, value, version }, { kind: 'close-log', server });
+  callZooKeeper(ctx, { kind: 'set', path: `logs/${server}`, value, version }, { kind: 'close-log', server });
 }
 
 export function onLogClosed(ctx: StepContext, master: Master, server: string, answer: Answer): void {
@@ -85,7 +85,7 @@ function readCopies(ctx: StepContext, master: Master, server: string): void {
 }
 
 function lookAtLog(ctx: StepContext, server: string): void {
-  askZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
+  callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
 function listOf(value: Stored): readonly (string | number | boolean | null)[] {

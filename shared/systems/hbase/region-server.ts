@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, close, mark, reply, setTimer } from '../common/step-context.ts';
 import { answerOf, editOf, read } from './calls.ts';
 import { logLaneOf } from './connections.ts';
-import { askZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
+import { callZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { firstServer, nodeOf, pipelineFrom, secondariesOf, serverName } from './regions.ts';
 import { isServed, report, tellClosed, tellOpened } from './region-moves.ts';
@@ -50,7 +50,7 @@ export function register(ctx: StepContext): void {
     }
     return;
   }
-  askZooKeeper(ctx, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
+  callZooKeeper(ctx, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
 }
 
 /** Its znode is there. */
@@ -60,7 +60,7 @@ export function onRegistered(ctx: StepContext): void {
   const value = logValue(false, server.wal.generation, pipelineFrom(nodes, self, []));
   const path = `logs/${server.id}`;
   const request = { kind: 'create', path, value, ephemeral: false, sequential: false } as const;
-  askZooKeeper(ctx, request, { kind: 'create-log' });
+  callZooKeeper(ctx, request, { kind: 'create-log' });
 }
 
 /** Its log is registered: regions may come. */
@@ -231,7 +231,7 @@ function show(ctx: StepContext, entry: WalEntry): void {
 /** The first of two steps of a stop; also again, where the connection broke meanwhile. */
 export function removeLog(ctx: StepContext): void {
   const path = `logs/${ctx.state.server.id}`;
-  askZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'remove-log' });
+  callZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'remove-log' });
 }
 
 function ephemeral(path: string, value: string) {

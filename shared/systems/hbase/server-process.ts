@@ -1,7 +1,7 @@
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, mark, save, reply } from '../common/step-context.ts';
-import { askZooKeeper, connect, isIdle, leaveZooKeeper } from './ensemble.ts';
+import { callZooKeeper, connect, isIdle, leaveZooKeeper } from './ensemble.ts';
 import { heldBy } from './region-moves.ts';
 import { createServer, register, removeLog } from './region-server.ts';
 import type { StepContext } from './types.ts';
@@ -51,7 +51,7 @@ export function onLogRemoved(ctx: StepContext): void {
   const { server } = ctx.state;
   const path = `servers/${server.id}`;
   if (server.phase === 'stopping') {
-    askZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'unregister' });
+    callZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'unregister' });
   }
 }
 

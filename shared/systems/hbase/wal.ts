@@ -3,7 +3,7 @@ import { freeze } from '../../base/json.ts';
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
-import { askZooKeeper } from './ensemble.ts';
+import { callZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { pipelineFrom } from './regions.ts';
 import { tell } from './step-context.ts';
@@ -96,7 +96,7 @@ export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void 
   if (wal.wanted !== null) return;
   wal.wanted = pipelineFrom(nodes, self, wal.failed);
   const value = logValue(false, wal.generation + 1, wal.wanted);
-  askZooKeeper(
+  callZooKeeper(
     ctx,
     { kind: 'set', path: `logs/${id}`, value, version: wal.version },
     { kind: 'change-pipeline' },

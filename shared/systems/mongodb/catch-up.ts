@@ -1,4 +1,4 @@
-import { askForNews } from './heartbeat.ts';
+import { sendHeartbeat } from './heartbeat.ts';
 import { append, compare, knownPlace, lastOf } from './oplog.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
@@ -22,7 +22,7 @@ export function beginCatchUp(ctx: StepContext): void {
     if (peer === undefined) continue;
     peer.silence = 0;
     peer.updated = false;
-    askForNews(ctx, other);
+    sendHeartbeat(ctx, other);
   }
 }
 
@@ -62,5 +62,5 @@ function takeWrites(ctx: StepContext): void {
   state.lastSeen = state.log.length;
   onNoopTimer(ctx);
   // Its term makes a new configuration, and a new one begins all heartbeats anew.
-  for (const other of state.others) askForNews(ctx, other);
+  for (const other of state.others) sendHeartbeat(ctx, other);
 }

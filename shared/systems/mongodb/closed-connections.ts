@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { COMMANDS, PULLING, REPORTING } from './connections.ts';
-import { askForVote } from './election.ts';
+import { requestVote } from './election.ts';
 import { onPullingClosed } from './fetch.ts';
 import { lose, onCommandsClosed } from './heartbeat.ts';
 import { onReported } from './positions.ts';
@@ -12,7 +12,7 @@ export function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
   switch (lane) {
     case COMMANDS:
       onCommandsClosed(ctx, from);
-      askForVote(ctx, from);
+      requestVote(ctx, from);
       return;
     case PULLING:
       onPullingClosed(ctx, from);

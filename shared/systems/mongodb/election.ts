@@ -76,16 +76,16 @@ function campaign(ctx: StepContext, because: string): void {
   if (inSight.length < state.set.majority) return;
   state.campaign = { dryRun: true, term: state.term, votes: { [state.self]: true } };
   mark(ctx, 'role', `${state.self} asks whether it could win an election: ${because}`);
-  askForVotes(ctx);
+  requestVotes(ctx);
 }
 
-function askForVotes(ctx: StepContext): void {
+function requestVotes(ctx: StepContext): void {
   if (tally(ctx)) return;
-  for (const voter of ctx.state.set.voters) askForVote(ctx, voter);
+  for (const voter of ctx.state.set.voters) requestVote(ctx, voter);
 }
 
 /** Asks a voter who has not answered yet: also when the connection has ended that the request waited for. */
-export function askForVote(ctx: StepContext, voter: NodeId): void {
+export function requestVote(ctx: StepContext, voter: NodeId): void {
   const { campaign, set } = ctx.state;
   if (campaign === null || Object.hasOwn(campaign.votes, voter) || !set.voters.includes(voter)) return;
   const config = set.place === undefined ? {} : { config: set.place };
@@ -121,7 +121,7 @@ function stand(ctx: StepContext): void {
   save(ctx);
   state.campaign = { dryRun: false, term: state.term, votes: { [state.self]: true } };
   mark(ctx, 'role', `${state.self} stands for election in term ${state.term}`);
-  askForVotes(ctx);
+  requestVotes(ctx);
 }
 
 /** Why a vote is refused, in the words of MongoDB's log; null where it is granted. */

@@ -23,7 +23,7 @@ const TIMEOUT_MS = 10_000;
 const ANEW_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
 /** Asks a member how it is: every two seconds after its last answer, or sooner where elections are quick. */
-export function askForNews(ctx: StepContext, to: NodeId): void {
+export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
   const peer = peerOf(ctx.state, to);
   if (peer.unanswered === null) {
     peer.unanswered = 0;
@@ -44,7 +44,7 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
   const interval = intervalOf(state);
   peer.silence += interval;
   if (peer.unanswered === null) {
-    askForNews(ctx, to);
+    sendHeartbeat(ctx, to);
     return false;
   }
   const before = peer.unanswered;
@@ -61,14 +61,14 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
     return false;
   }
   close(ctx, to, COMMANDS);
-  askForNews(ctx, to);
+  sendHeartbeat(ctx, to);
   return true;
 }
 
 /** The member has closed a connection. A heartbeat that was under way is sent again at once, within its ten seconds. */
 export function onCommandsClosed(ctx: StepContext, from: NodeId): void {
   const { peers } = ctx.state;
-  if (peers[from] !== undefined && peers[from].unanswered !== null) askForNews(ctx, from);
+  if (peers[from] !== undefined && peers[from].unanswered !== null) sendHeartbeat(ctx, from);
 }
 
 export function onHeartbeat(ctx: StepContext, from: NodeId, message: Heartbeat): void {
@@ -77,7 +77,7 @@ export function onHeartbeat(ctx: StepContext, from: NodeId, message: Heartbeat):
   answer(ctx, from, message);
   if (message.config !== undefined) peerOf(state, from).config = message.config;
   // It has a newer configuration: to be asked for.
-  if (isNewer(message.config, state)) askForNews(ctx, from);
+  if (isNewer(message.config, state)) sendHeartbeat(ctx, from);
   // It is back: no need to wait for the next heartbeat to know more.
   if (!peerOf(state, from).up) askAtOnce(ctx, from);
   // Nor to hear of another primary from itself, or that it has begun to write: there is something to pull.
@@ -146,7 +146,7 @@ function isNewer(config: ConfigPlace | undefined, state: MemberState): boolean {
 }
 
 function askAtOnce(ctx: StepContext, node: NodeId): void {
-  if (ctx.state.peers[node]?.unanswered === null) askForNews(ctx, node);
+  if (ctx.state.peers[node]?.unanswered === null) sendHeartbeat(ctx, node);
 }
 
 function takeNews(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { comparePlaces, placeOf, type ReplicaSet } from './config.ts';
 import { resetElectionTimer } from './election-timer.ts';
 import { beginInitialSync, closeCursors } from './fetch.ts';
-import { askForNews } from './heartbeat.ts';
+import { sendHeartbeat } from './heartbeat.ts';
 import { createPeer } from './state.ts';
 import { cancelTimer, save } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
@@ -38,7 +38,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
   else if (state.role === 'removed') enter(ctx);
   else if (state.role !== 'primary') resetElectionTimer(ctx);
   // Heartbeats begin anew: a primary spreads it with them, and whoever has got it says so.
-  for (const other of others) askForNews(ctx, other);
+  for (const other of others) sendHeartbeat(ctx, other);
 }
 
 function forget(ctx: StepContext, node: NodeId): void {

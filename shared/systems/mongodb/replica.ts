@@ -9,7 +9,7 @@ import { connections } from './connections.ts';
 import { onClosed, onDisconnected } from './closed-connections.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import {
-  askForVote,
+  requestVote,
   considerTakeover,
   onElectionTimer,
   onRequestVotes,
@@ -27,7 +27,7 @@ import {
   onFetchTimer,
   onNoSource,
 } from './fetch.ts';
-import { askForNews, onHeartbeat, onHeartbeatReply, onHeartbeatTimer, onStranger } from './heartbeat.ts';
+import { sendHeartbeat, onHeartbeat, onHeartbeatReply, onHeartbeatTimer, onStranger } from './heartbeat.ts';
 import { announce, onHello, onHelloTimer, standing } from './hello.ts';
 import { installNewer } from './install.ts';
 import type { Message } from './messages.ts';
@@ -128,7 +128,7 @@ function advance(ctx: StepContext): void {
  */
 function onStart(ctx: StepContext): void {
   const { state } = ctx;
-  for (const other of state.others) askForNews(ctx, other);
+  for (const other of state.others) sendHeartbeat(ctx, other);
   if (state.role === 'removed') return;
   if (state.role === 'startup') beginInitialSync(ctx);
   if (state.others.length === 0) onElectionTimer(ctx);
@@ -221,7 +221,7 @@ function onNumberedTimer(ctx: StepContext, timer: string): void {
   const name = timer.slice(at + 1);
   switch (timer.slice(0, at)) {
     case 'heartbeat':
-      if (onHeartbeatTimer(ctx, name)) askForVote(ctx, name);
+      if (onHeartbeatTimer(ctx, name)) requestVote(ctx, name);
       break;
     case 'await':
       onAwaitTimer(ctx, name);

@@ -33,7 +33,7 @@ export function check(state: MongoDriverState, node: NodeId, now: number): Drive
   server.request = ++state.requests;
   server.silence = 0;
   server.askedAt = now;
-  return ask(node, server, timeoutOf(server) + pauseOf(server));
+  return sendRequest(node, server, timeoutOf(server) + pauseOf(server));
 }
 
 /** A monitor's time: for the next check, to ask again, or to give the member up. True: it is given up. */
@@ -51,7 +51,7 @@ export function onMonitorTimer(
   }
   server.silence += pauseOf(server);
   if (server.silence < CONNECT_TIMEOUT_MS) {
-    outputs.push(...ask(node, server, pauseOf(server)));
+    outputs.push(...sendRequest(node, server, pauseOf(server)));
     return false;
   }
   server.error =
@@ -139,7 +139,7 @@ function meetPrimary(
   }
 }
 
-function ask(node: NodeId, { request, version }: Server, after: number): DriverOutputs {
+function sendRequest(node: NodeId, { request, version }: Server, after: number): DriverOutputs {
   return [
     { kind: 'request', to: node, id: request, request: { kind: 'hello', known: version } },
     { kind: 'set-timer', timer: `monitor-${node}`, after },

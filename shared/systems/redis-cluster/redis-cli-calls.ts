@@ -18,7 +18,7 @@ export function timeoutOf({ stage }: ToolState): number {
 }
 
 /** Asks the first of what is still to be asked. */
-export function ask(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
+export function sendRequest(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.request = ++state.requests;
   tool.since = env.now;
   tool.resendAfter = RESEND;
@@ -26,7 +26,7 @@ export function ask(state: JedisDriverState, tool: ToolState, env: StepEnvironme
 }
 
 /** No answer yet: it is sent again, more and more rarely. */
-export function askAgain(tool: ToolState, env: StepEnvironment): JedisOutput[] {
+export function resendRequest(tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.resendAfter = Math.min(RESEND_MAX, 2 * tool.resendAfter);
   return send(tool, env);
 }

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
-import { ask, askAgain, finish, timeoutOf, toolAsking } from './redis-cli-calls.ts';
+import { sendRequest, resendRequest, finish, timeoutOf, toolAsking } from './redis-cli-calls.ts';
 import type { ToolState } from './redis-cli-types.ts';
 import { brokenRanges, mastersIn } from './redis-cli-check.ts';
 import type { Call } from './redis-cli-moves.ts';
@@ -46,7 +46,7 @@ export function beginTool(
     compared: null,
   };
   (state.tools ??= {})[operation.id] = tool;
-  return ask(state, tool, env);
+  return sendRequest(state, tool, env);
 }
 
 export function ownsRequest(state: JedisDriverState, request: number): boolean {
@@ -72,7 +72,7 @@ export function onToolReply(
         const migrate = { kind: 'migrate', keys: reply.keys, to, replace: false, timeout: 60_000 } as const;
         // Ten keys at a time, until there are none (CLUSTER_MANAGER_MIGRATE_PIPELINE).
         tool.calls.unshift({ to: call.to, request: migrate });
-        return ask(state, tool, env);
+        return sendRequest(state, tool, env);
       }
       return next(state, tool, env);
     case 'counts':
@@ -95,7 +95,7 @@ export function onToolTimer(state: JedisDriverState, timer: string, env: StepEnv
     const error = tool.stage === 'look' ? TOOL_ERRORS.timedOut(tool.calls[0]?.to ?? '') : TOOL_ERRORS.silent;
     return giveUp(state, tool, error, env);
   }
-  return askAgain(tool, env);
+  return resendRequest(tool, env);
 }
 
 /** The process that was asked died. */
@@ -178,7 +178,7 @@ function onError(
     const values = { kind: 'values', keys: request.keys } as const;
     const again = { to, request: { ...request, replace: true } };
     tool.calls.splice(0, 1, { to, request: values }, { to: request.to, request: values }, again);
-    return ask(state, tool, env);
+    return sendRequest(state, tool, env);
   }
   const isMove = tool.operation.kind === 'reshard' && !isFix(tool.operation);
   const text = isMove ? TOOL_ERRORS.moveSlot(error) : TOOL_ERRORS.replied(to, error);
@@ -213,7 +213,7 @@ function next(state: JedisDriverState, tool: ToolState, env: StepEnvironment): J
     tool.calls = [...plan];
   }
   if (tool.calls.length === 0) return finish(state, tool, { class: 'ok', result: {} });
-  return ask(state, tool, env);
+  return sendRequest(state, tool, env);
 }
 
 /** The questions of a fix to the masters before it begins. */

@@ -48,7 +48,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
   const { self } = state;
   const isJoin = operation.kind === 'join';
   const to = isJoin ? operation.key : self;
-  return ask(state, {
+  return sendRequest(state, {
     operation,
     to,
     request: ++state.requests,
@@ -74,11 +74,16 @@ export function onChangeReply(
   switch (change.stage) {
     case 'stage':
       if (reply.kind === 'refused') return end(state, change, refusalOf(change, reply, now));
-      return ask(state, { ...next, stage: 'plan', until: now + TIMEOUT_MS, request: ++state.requests });
+      return sendRequest(state, {
+        ...next,
+        stage: 'plan',
+        until: now + TIMEOUT_MS,
+        request: ++state.requests,
+      });
     case 'plan':
       if (reply.kind !== 'planned') return retry(state, change, reply);
       return isIn(change.operation, reply.changes)
-        ? ask(state, { ...next, stage: 'commit', request: ++state.requests })
+        ? sendRequest(state, { ...next, stage: 'commit', request: ++state.requests })
         : retry(state, change, NOTHING_STAGED);
     case 'commit':
       return reply.kind === 'refused'
@@ -98,7 +103,7 @@ function onDownReply(state: AdministratorState, change: Change, reply: Reply): O
   if (isMarked || reply.error !== ADMIN_ERRORS.notReachable(name)) {
     return end(state, change, { class: reply.class, error: reply.error });
   }
-  return ask(state, { ...change, stage: 'commit', request: ++state.requests });
+  return sendRequest(state, { ...change, stage: 'commit', request: ++state.requests });
 }
 
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
@@ -106,10 +111,10 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
   if (change === undefined) return [];
   if (change.refusal !== null) {
     if (now >= change.until) return end(state, change, { class: 'info', error: change.refusal });
-    return ask(state, { ...change, refusal: null, stage: 'plan', request: ++state.requests });
+    return sendRequest(state, { ...change, refusal: null, stage: 'plan', request: ++state.requests });
   }
   if (change.stage !== 'stage' || change.to === state.self) return [];
-  return isHopeless(change, now) ? end(state, change, silenceOf(change)) : ask(state, change);
+  return isHopeless(change, now) ? end(state, change, silenceOf(change)) : sendRequest(state, change);
 }
 
 /** Where the machine was asked more than once it may refuse what it has done before. */
@@ -141,7 +146,7 @@ function retry(state: AdministratorState, change: Change, reply: Reply): Output[
   return [{ kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS }];
 }
 
-function ask(state: AdministratorState, change: Change): Output[] {
+function sendRequest(state: AdministratorState, change: Change): Output[] {
   note(state, change);
   return [
     { kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS },

@@ -1,5 +1,5 @@
 import { lookUp } from '../../base/table.ts';
-import type { Asked, Needs, Wanted } from './types.ts';
+import type { ContactedPlace, Needs, Wanted } from './types.ts';
 
 /** The answers that a read needs; null when it wants more than there are copies. */
 export function readNeeds(wanted: Wanted, n: number): Needs | null {
@@ -17,7 +17,7 @@ export function writeNeeds(wanted: Wanted, n: number): Needs | null {
 }
 
 /** How many vnodes, primaries and nodes have answered so far. */
-export function countAnswers(places: readonly Asked[]): Needs {
+export function countAnswers(places: readonly ContactedPlace[]): Needs {
   const answered = places.filter((place) => place.answered);
   return {
     vnodes: answered.length,

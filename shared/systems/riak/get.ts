@@ -7,7 +7,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Requester, Asked, GetRequest, GetWork, Needs, Reply } from './types.ts';
+import type { Requester, ContactedPlace, GetRequest, GetWork, Needs, Reply } from './types.ts';
 import { absorb, heldAt } from './vnode.ts';
 
 /**
@@ -18,7 +18,7 @@ import { absorb, heldAt } from './vnode.ts';
 export function startGet(ctx: StepContext, requester: Requester, { key, wanted }: GetRequest): void {
   const { state } = ctx;
   const list = preferenceList(key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
-  const places = list.map((place): Asked => ({ ...place, answered: false }));
+  const places = list.map((place): ContactedPlace => ({ ...place, answered: false }));
   const needs = readNeeds(wanted, state.knobs.n);
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   if (needs === null || refusal !== null) {
@@ -48,14 +48,14 @@ export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   endWork(ctx, work);
 }
 
-function refuse(places: readonly Asked[], needs: Needs): Reply | null {
+function refuse(places: readonly ContactedPlace[], needs: Needs): Reply | null {
   const primaries = places.filter(({ isPrimary }) => isPrimary).length;
   if (needs.primaries > primaries) return unsatisfied('PR', primaries, needs.primaries, 'fail');
   const least = Math.max(1, needs.vnodes);
   return places.length < least ? insufficientVnodes(places.length, least) : null;
 }
 
-function note(work: GetWork, place: Asked, entry: Entry | null): void {
+function note(work: GetWork, place: ContactedPlace, entry: Entry | null): void {
   place.answered = true;
   work.found[String(place.partition)] = entry;
 }

@@ -14,7 +14,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
-import type { Requester, Asked, Needs, PutRequest, PutWork, Reply } from './types.ts';
+import type { Requester, ContactedPlace, Needs, PutRequest, PutWork, Reply } from './types.ts';
 import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 
 /**
@@ -25,7 +25,7 @@ import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
   const list = preferenceList(put.key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
-  const places = list.map((place): Asked => ({ ...place, answered: false }));
+  const places = list.map((place): ContactedPlace => ({ ...place, answered: false }));
   const needs = writeNeeds(put.wanted, state.knobs.n);
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   const own = places.find(({ node }) => node === state.self);
@@ -76,7 +76,7 @@ export function onPutTimeout(ctx: StepContext, work: PutWork): void {
 }
 
 /** Refused before anything is written: certainly not done. */
-function refuse(places: readonly Asked[], needs: Needs): Reply | null {
+function refuse(places: readonly ContactedPlace[], needs: Needs): Reply | null {
   const primaries = places.filter(({ isPrimary }) => isPrimary).length;
   if (needs.primaries > primaries) return unsatisfied('PW', primaries, needs.primaries, 'fail');
   const least = Math.max(1, needs.vnodes, needs.primaries);

@@ -102,7 +102,7 @@ export type Needs = {
   readonly nodes: number;
 };
 
-export type Asked = Place & { answered: boolean };
+export type ContactedPlace = Place & { answered: boolean };
 
 export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
@@ -111,7 +111,7 @@ export type PutWork = {
   readonly asker: Requester;
   readonly key: string;
   readonly entry: Entry;
-  readonly places: Asked[];
+  readonly places: ContactedPlace[];
   readonly needs: Needs;
 };
 export type GetWork = {
@@ -119,7 +119,7 @@ export type GetWork = {
   readonly id: string;
   readonly asker: Requester;
   readonly key: string;
-  readonly places: Asked[];
+  readonly places: ContactedPlace[];
   readonly needs: Needs;
   /** The entry that each vnode that has answered holds, by partition; null where it has none. */
   readonly found: Table<Entry | null>;

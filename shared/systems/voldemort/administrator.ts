@@ -40,7 +40,7 @@ export function onJobAnswer(ctx: ClientContext, id: string, node: NodeId, reply:
 export function onJobTimer(ctx: ClientContext, id: string): void {
   const job = lookUp(ctx.state.jobs ?? {}, id);
   if (job?.step === 'pause') job.step = 'steal';
-  if (job?.step === 'steal') askForTask(ctx, job);
+  if (job?.step === 'steal') requestTask(ctx, job);
 }
 
 /**
@@ -62,10 +62,10 @@ function askNext(ctx: ClientContext, job: Job): void {
     return;
   }
   job.asked++;
-  ask(ctx, job, node);
+  sendRequest(ctx, job, node);
 }
 
-function ask(ctx: ClientContext, job: Job, node: NodeId): void {
+function sendRequest(ctx: ClientContext, job: Job, node: NodeId): void {
   const { id } = job.operation;
   callPatiently(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
 }
@@ -191,9 +191,9 @@ function onChanged(ctx: ClientContext, job: Job): void {
   ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: 1000 * seconds });
 }
 
-function askForTask(ctx: ClientContext, job: Job): void {
+function requestTask(ctx: ClientContext, job: Job): void {
   const task = job.tasks[job.task];
-  if (task !== undefined) ask(ctx, job, task.stealer);
+  if (task !== undefined) sendRequest(ctx, job, task.stealer);
   else if (job.failed.length > 0) {
     job.error = JOB_ERRORS.tasks(job.batch, job.failed);
     sweep(ctx, job, 'undo', job.clusters[job.batch]?.nodes ?? []);
@@ -214,7 +214,7 @@ function onStealAnswer(ctx: ClientContext, job: Job, reply: Reply | null): void 
   if (status === 'failed' && task !== undefined) job.failed.push(task);
   job.task++;
   job.isBegun = false;
-  askForTask(ctx, job);
+  requestTask(ctx, job);
 }
 
 function set(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeId[], cluster: Cluster): void {

@@ -26,7 +26,8 @@ export function startGet(ctx: ClientContext, task: Task): Ended | null {
   const refusal = enter(ctx, task, 'get', requiredReads);
   if (refusal !== null) return refusal;
   const wanted = Math.max(requiredReads, preferredReads);
-  for (const node of task.nodes.slice(0, wanted)) ask(ctx, task, node, { kind: 'get', key: keyOf(task) });
+  for (const node of task.nodes.slice(0, wanted))
+    sendRequest(ctx, task, node, { kind: 'get', key: keyOf(task) });
   return null;
 }
 
@@ -46,7 +47,7 @@ export function startDelete(ctx: ClientContext, task: Task, clock: VectorClock):
   const refusal = enter(ctx, task, 'delete', ctx.state.knobs.requiredWrites);
   if (refusal !== null) return refusal;
   task.write = { deleted: clock };
-  for (const node of task.nodes) ask(ctx, task, node, { kind: 'delete', key: keyOf(task), clock });
+  for (const node of task.nodes) sendRequest(ctx, task, node, { kind: 'delete', key: keyOf(task), clock });
   return null;
 }
 
@@ -91,7 +92,7 @@ function onGetResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Repl
   }
   const next = task.nodes[task.asked];
   if (next === undefined) return tooFew('get', requiredReads, task.successes, 'fail');
-  ask(ctx, task, next, { kind: 'get', key: keyOf(task) });
+  sendRequest(ctx, task, next, { kind: 'get', key: keyOf(task) });
   return null;
 }
 
@@ -115,7 +116,7 @@ function askNextMaster(ctx: ClientContext, task: Task): Ended | null {
   }
   const versioned: Versioned = { ...base, at: ctx.now, clock: incremented(base.clock, node) };
   task.write = versioned;
-  ask(ctx, task, node, { kind: 'put', key: keyOf(task), versioned, repair: false });
+  sendRequest(ctx, task, node, { kind: 'put', key: keyOf(task), versioned, repair: false });
   return null;
 }
 
@@ -130,7 +131,7 @@ function onMasterResponse(ctx: ClientContext, task: Task, node: NodeId, reply: R
   const { write } = task;
   if (write !== null && !('deleted' in write)) {
     for (const other of task.nodes.slice(task.asked)) {
-      ask(ctx, task, other, { kind: 'put', key: keyOf(task), versioned: write, repair: false });
+      sendRequest(ctx, task, other, { kind: 'put', key: keyOf(task), versioned: write, repair: false });
     }
   }
   return judgeWrite(ctx, task);
@@ -180,7 +181,7 @@ function enter(ctx: ClientContext, task: Task, stage: Task['stage'], required: n
   return null;
 }
 
-function ask(ctx: ClientContext, task: Task, node: NodeId, request: Request): void {
+function sendRequest(ctx: ClientContext, task: Task, node: NodeId, request: Request): void {
   task.asked++;
   task.waiting.push(node);
   const { operation, refreshes } = task;

@@ -21,7 +21,7 @@ export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request
   }
   const donor = request.kind === 'delete' ? null : donorOf(state, request.key);
   if (donor === null || lookUp(state.durable.data, request.key) !== undefined) serve(ctx, from, id, request);
-  else ask(ctx, { from, id, request, donor });
+  else sendRequest(ctx, { from, id, request, donor });
 }
 
 export function onProxyGot(ctx: StepContext, number: number, versions: readonly Versioned[]): void {
@@ -54,7 +54,7 @@ export function onDonorDied(ctx: StepContext, donor: NodeId): void {
   }
 }
 
-function ask(ctx: StepContext, proxied: Proxied): void {
+function sendRequest(ctx: StepContext, proxied: Proxied): void {
   const { state } = ctx;
   const number = (state.proxies ?? 0) + 1;
   state.proxies = number;

@@ -64,9 +64,9 @@ export function accept<Sent, Taken>(
         end.asked = false;
         return { body: frame.body, answers: [] };
       }
-      return { body: null, answers: frame.serial <= end.received || end.asked ? [] : [askAgain(end)] };
+      return { body: null, answers: frame.serial <= end.received || end.asked ? [] : [resendRequest(end)] };
     case 'ping':
-      return { body: null, answers: frame.sent > end.received ? [askAgain(end)] : [] };
+      return { body: null, answers: frame.sent > end.received ? [resendRequest(end)] : [] };
     case 'resend': {
       const first = end.sent - end.unacknowledged.length + 1;
       return { body: null, answers: end.unacknowledged.map((body, i) => frameOf(end, body, first + i)) };
@@ -76,7 +76,7 @@ export function accept<Sent, Taken>(
   }
 }
 
-function askAgain<Body>(end: End<Body>): Frame<Body> {
+function resendRequest<Body>(end: End<Body>): Frame<Body> {
   end.asked = true;
   return { kind: 'resend', connection: end.connection, received: end.received };
 }

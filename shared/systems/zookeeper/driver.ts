@@ -5,7 +5,7 @@ import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import type { StepEnvironment, Config } from '../../sim/protocol.ts';
 import type { ClientBody, ClientRequest, ServerBody } from './api.ts';
 import {
-  ask,
+  submitRequest,
   createClient,
   createClientStep,
   onClientTimer,
@@ -139,7 +139,7 @@ function goOn(step: Step, open: OpenOperation, next: Next): void {
       const { kind } = next.request;
       open.asked = next.request;
       if (CHANGES.includes(kind)) open.hasChanged = true;
-      open.xid = ask(step.client, next.request);
+      open.xid = submitRequest(step.client, next.request);
       return;
     }
     case 'wait':

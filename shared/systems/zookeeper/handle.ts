@@ -82,7 +82,7 @@ export function createClientStep(state: ClientState, random: number): ClientStep
 }
 
 /** Asks the server, or connects to one first. Returns the number under which the answer comes. */
-export function ask(step: ClientStep, request: ClientRequest): number {
+export function submitRequest(step: ClientStep, request: ClientRequest): number {
   const { state } = step;
   const numbered = { ...request, xid: ++state.xids };
   if (state.link?.phase === 'connected') sendRequest(step, state.link, numbered);

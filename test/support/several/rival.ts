@@ -55,9 +55,9 @@ export class Rival {
     const owned: Owned = {
       order: (holding, order) => {
         this.#isPacking = false;
-        return this.#ask(() => model.order(holding, order));
+        return this.#request(() => model.order(holding, order));
       },
-      ownerOf: (id) => this.#ask(() => model.ownerOf(id)),
+      ownerOf: (id) => this.#request(() => model.ownerOf(id)),
     };
     this.address = `127.0.0.1:${port}`;
     this.owners = new RedisOwners(owned, this.#clock, {
@@ -174,7 +174,7 @@ export class Rival {
   }
 
   /** Asks Redis over a line that may be slow, or hold back the question or its answer. */
-  #ask<T>(ask: () => Promise<T>): Promise<T> {
+  #request<T>(attempt: () => Promise<T>): Promise<T> {
     const { clock, chance } = this.#world;
     return new Promise((resolve, reject) => {
       const give = (task: () => void) => {
@@ -192,7 +192,7 @@ export class Rival {
         );
       give(
         () =>
-          void ask().then(
+          void attempt().then(
             (value) => answer(() => resolve(value)),
             (error: Error) => answer(() => reject(error)),
           ),

@@ -14,13 +14,13 @@ function started(): RingCluster {
   cluster.pass(3000);
   for (const key of KEYS) {
     const write = { value: 'old', options: { consistency: 'ALL' } };
-    expect(cluster.ask('n1', 'write', key, write).class).toBe('ok');
+    expect(cluster.request('n1', 'write', key, write).class).toBe('ok');
   }
   return cluster;
 }
 
 function nodetool(cluster: RingCluster, command: string, node: string, at: string): OperationRecord {
-  return cluster.ask(at, 'leave', node, { options: { command } }, 400_000);
+  return cluster.request(at, 'leave', node, { options: { command } }, 400_000);
 }
 
 function ringAt(cluster: RingCluster, node: string): readonly string[] | undefined {
@@ -101,7 +101,7 @@ describe('nodetool assassinate', () => {
     expect(FOUR.flatMap(lacking).length).toBeGreaterThan(0);
     for (const node of FOUR) {
       expect(ringAt(cluster, node)).toEqual(FOUR);
-      expect(cluster.ask(node, 'sync', 'k0').class).toBe('ok');
+      expect(cluster.request(node, 'sync', 'k0').class).toBe('ok');
     }
     expect(FOUR.flatMap(lacking)).toEqual([]);
   });
@@ -127,8 +127,8 @@ describe('nodetool assassinate', () => {
   test('of a machine that nobody knows is no error; where no server runs nothing can be asked', () => {
     const cluster = started();
     expect(nodetool(cluster, 'assassinate', 'n6', 'n1').class).toBe('ok');
-    expect(cluster.ask('n6', 'join', 'n6', {}, 400_000).class).toBe('ok');
-    cluster.ask('n6', 'leave', 'n6', {}, 400_000);
+    expect(cluster.request('n6', 'join', 'n6', {}, 400_000).class).toBe('ok');
+    cluster.request('n6', 'leave', 'n6', {}, 400_000);
     for (const command of ['assassinate', 'removenode force']) {
       expect(nodetool(cluster, command, 'n5', 'n6')).toMatchObject({
         class: 'fail',

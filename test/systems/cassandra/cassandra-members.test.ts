@@ -16,12 +16,12 @@ function started(spares = 1): RingCluster {
   const cluster = new RingCluster(cassandra, 5 + spares, {}, cassandra.protocol, spares);
   cluster.pass(3000);
   for (const key of KEYS)
-    expect(cluster.ask('n1', 'write', key, { value: 'old', ...QUORUM }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', key, { value: 'old', ...QUORUM }).class).toBe('ok');
   return cluster;
 }
 
 function change(cluster: RingCluster, kind: 'join' | 'leave', key: string, at = 'n1'): OperationRecord {
-  return cluster.ask(at, kind, key, {}, MINUTES);
+  return cluster.request(at, kind, key, {}, MINUTES);
 }
 
 function statusAt(cluster: RingCluster, node: string, of: string): string | null {
@@ -41,7 +41,7 @@ describe('a node bootstraps', () => {
   test('and has its share of the rows before anybody asks it for one', () => {
     const cluster = started();
     expect(cluster.world.view('n6').role).toBe('spare');
-    expect(cluster.ask('n6', 'read', 'k1')).toMatchObject({
+    expect(cluster.request('n6', 'read', 'k1')).toMatchObject({
       class: 'fail',
       error: 'All host(s) tried for query failed (no host was tried)',
     });
@@ -55,7 +55,7 @@ describe('a node bootstraps', () => {
     cluster.pass(5000);
     for (const node of ring) {
       expect(heldBy(cluster, node)).toEqual(ownedBy(node, ring));
-      for (const key of KEYS) expect(cluster.ask(node, 'read', key, QUORUM).result?.value).toBe('old');
+      for (const key of KEYS) expect(cluster.request(node, 'read', key, QUORUM).result?.value).toBe('old');
     }
   });
 
@@ -69,7 +69,7 @@ describe('a node bootstraps', () => {
     const [gone = ''] = placement(key, FIVE, 3);
     const here = FIVE.filter((node) => node !== gone);
     cluster.cut([gone, 'n6'], here);
-    expect(cluster.ask(here[0] ?? '', 'write', key, { value: 'new', ...QUORUM })).toMatchObject({
+    expect(cluster.request(here[0] ?? '', 'write', key, { value: 'new', ...QUORUM })).toMatchObject({
       class: 'info',
       error:
         'Cassandra timeout during SIMPLE write query at consistency QUORUM (3 replica were required but only 2 acknowledged the write)',
@@ -77,10 +77,11 @@ describe('a node bootstraps', () => {
     cluster.heal();
     cluster.pass(3000);
     for (const moved of moving)
-      expect(cluster.ask('n2', 'write', moved, { value: 'new', ...QUORUM }).class).toBe('ok');
+      expect(cluster.request('n2', 'write', moved, { value: 'new', ...QUORUM }).class).toBe('ok');
     while (join.returned === null) cluster.pass(1000);
     expect(join.class).toBe('ok');
-    for (const moved of moving) expect(cluster.ask('n6', 'read', moved, QUORUM).result?.value).toBe('new');
+    for (const moved of moving)
+      expect(cluster.request('n6', 'read', moved, QUORUM).result?.value).toBe('new');
   });
 
   test('one at a time', () => {
@@ -125,7 +126,7 @@ describe('a node bootstraps', () => {
     cluster.restart('n3');
     cluster.pass(10_000);
     expect(change(cluster, 'join', 'n6')).toMatchObject({ class: 'ok' });
-    for (const key of KEYS) expect(cluster.ask('n6', 'read', key, QUORUM).result?.value).toBe('old');
+    for (const key of KEYS) expect(cluster.request('n6', 'read', key, QUORUM).result?.value).toBe('old');
   });
 
   test('and is forgotten when it dies on the way in', () => {
@@ -135,7 +136,7 @@ describe('a node bootstraps', () => {
     cluster.crash('n6');
     cluster.pass(90_000);
     const [key = ''] = ownedBy('n6', [...FIVE, 'n6']);
-    expect(cluster.ask('n1', 'write', key, { value: 'new', options: { consistency: 'ALL' } }).class).toBe(
+    expect(cluster.request('n1', 'write', key, { value: 'new', options: { consistency: 'ALL' } }).class).toBe(
       'ok',
     );
   });
@@ -186,7 +187,7 @@ describe('a node bootstraps', () => {
     cluster.crash('n6');
     cluster.restart('n6');
     cluster.pass(20_000);
-    for (const key of KEYS) expect(cluster.ask('n6', 'read', key, QUORUM).result?.value).toBe('old');
+    for (const key of KEYS) expect(cluster.request('n6', 'read', key, QUORUM).result?.value).toBe('old');
   });
 });
 
@@ -200,7 +201,7 @@ describe('a node is decommissioned', () => {
     for (const node of ring) {
       expect(heldBy(cluster, node)).toEqual(ownedBy(node, ring));
       const all = { options: { consistency: 'ALL' } };
-      for (const key of KEYS) expect(cluster.ask(node, 'read', key, all).result?.value).toBe('old');
+      for (const key of KEYS) expect(cluster.request(node, 'read', key, all).result?.value).toBe('old');
     }
     expect(change(cluster, 'leave', 'n2')).toMatchObject({
       class: 'fail',
@@ -244,13 +245,13 @@ describe('a node is decommissioned', () => {
     cluster.pass(40_000);
     expect(change(cluster, 'join', 'n2')).toMatchObject({ class: 'ok' });
     cluster.pass(5000);
-    for (const key of KEYS) expect(cluster.ask('n2', 'read', key, QUORUM).result?.value).toBe('old');
+    for (const key of KEYS) expect(cluster.request('n2', 'read', key, QUORUM).result?.value).toBe('old');
   });
 
   test('and comes back with a count of its own: what it had counted before is not counted twice or lost', () => {
     const cluster = started();
     const likes = ['likes1', 'likes2', 'likes3'].find((key) => placement(key, FIVE, 3).includes('n2')) ?? '';
-    const like = (at: string): void => void cluster.ask(at, 'increment', likes, QUORUM);
+    const like = (at: string): void => void cluster.request(at, 'increment', likes, QUORUM);
     like('n2');
     like('n2');
     change(cluster, 'leave', 'n2');
@@ -258,7 +259,7 @@ describe('a node is decommissioned', () => {
     change(cluster, 'join', 'n2');
     cluster.pass(5000);
     like('n2');
-    expect(cluster.ask('n4', 'read', likes, QUORUM).result?.value).toBe(3);
+    expect(cluster.request('n4', 'read', likes, QUORUM).result?.value).toBe(3);
     const { rows } = (cluster.world.node('n2').replica as CassandraState).durable;
     expect(Object.keys(rows[likes] ?? {}).sort()).toEqual(['/count/n2', '/count/n2#1.3']);
   });
@@ -301,6 +302,6 @@ describe('a node is decommissioned', () => {
     cluster.heal();
     cluster.pass(30_000);
     expect(change(cluster, 'leave', 'n2')).toMatchObject({ class: 'ok' });
-    for (const key of KEYS) expect(cluster.ask('n1', 'read', key, QUORUM).result?.value).toBe('old');
+    for (const key of KEYS) expect(cluster.request('n1', 'read', key, QUORUM).result?.value).toBe('old');
   });
 });

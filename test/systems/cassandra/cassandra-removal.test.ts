@@ -15,14 +15,14 @@ function started(): RingCluster {
   const cluster = new RingCluster(cassandra, 6, {}, cassandra.protocol, 1);
   cluster.pass(3000);
   for (const key of KEYS)
-    expect(cluster.ask('n1', 'write', key, { value: 'old', ...QUORUM }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', key, { value: 'old', ...QUORUM }).class).toBe('ok');
   cluster.crash('n5');
   cluster.pass(30_000);
   return cluster;
 }
 
 function remove(cluster: RingCluster, node: string, at = 'n1'): OperationRecord {
-  return cluster.ask(at, 'leave', node, REMOVE, MINUTES);
+  return cluster.request(at, 'leave', node, REMOVE, MINUTES);
 }
 
 describe('nodetool removenode', () => {
@@ -38,7 +38,7 @@ describe('nodetool removenode', () => {
       const owned = KEYS.filter((key) => placement(key, FOUR, 3).includes(node)).sort();
       expect(Object.keys(cluster.world.view(node).data).sort()).toEqual(owned);
       const all = { options: { consistency: 'ALL' } };
-      for (const key of KEYS) expect(cluster.ask(node, 'read', key, all).result?.value).toBe('old');
+      for (const key of KEYS) expect(cluster.request(node, 'read', key, all).result?.value).toBe('old');
     }
   });
 
@@ -84,7 +84,7 @@ describe('nodetool removenode', () => {
     cluster.heal();
     cluster.pass(10_000);
     expect(cluster.world.view('n5').role).toBe('spare');
-    expect(cluster.ask('n5', 'join', 'n5', {}, MINUTES)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n5', 'join', 'n5', {}, MINUTES)).toMatchObject({ class: 'ok' });
   });
 
   test('ends everywhere when it was asked at several nodes at once', () => {
@@ -164,13 +164,13 @@ describe('nodetool removenode', () => {
     const owners = placement(key, [...FOUR, 'n5'], 3).filter((node) => node !== 'n5');
     cluster.cut(['n5'], owners);
     const one = { options: { consistency: 'ONE' } };
-    expect(cluster.ask('n5', 'write', key, { value: 'new', ...one }).class).toBe('ok');
+    expect(cluster.request('n5', 'write', key, { value: 'new', ...one }).class).toBe('ok');
     cluster.crash('n5', 'lost');
     cluster.heal();
     cluster.pass(30_000);
     expect(remove(cluster, 'n5').class).toBe('ok');
     cluster.pass(5000);
-    for (const node of FOUR) expect(cluster.ask(node, 'sync', key).class).toBe('ok');
-    expect(cluster.ask('n1', 'read', key, QUORUM).result?.value).not.toBe('new');
+    for (const node of FOUR) expect(cluster.request(node, 'sync', key).class).toBe('ok');
+    expect(cluster.request('n1', 'read', key, QUORUM).result?.value).not.toBe('new');
   });
 });

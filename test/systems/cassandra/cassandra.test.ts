@@ -30,12 +30,12 @@ describe('conformance', () => {
     expect(summary(read)).toEqual(['fail', readTimeout(1), 5]);
     cluster.pass(15_000);
     expect(cluster.facts('n4')).toContainEqual(['thought down', 'n1, n2, n3']);
-    expect(summary(cluster.ask('n4', 'write', key, { value: 'b', ...at('QUORUM') }))).toEqual([
+    expect(summary(cluster.request('n4', 'write', key, { value: 'b', ...at('QUORUM') }))).toEqual([
       'fail',
       unavailable('QUORUM', 1),
       0,
     ]);
-    expect(summary(cluster.ask('n4', 'read', key, at('QUORUM')))).toEqual([
+    expect(summary(cluster.request('n4', 'read', key, at('QUORUM')))).toEqual([
       'fail',
       unavailable('QUORUM', 1),
       0,
@@ -46,15 +46,17 @@ describe('conformance', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(2000);
     cluster.skew('n1', 60_000);
-    expect(cluster.ask('n1', 'write', 'order', { value: 'first', ...at('QUORUM') }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', { value: 'first', ...at('QUORUM') }).class).toBe('ok');
     for (const wait of [1000, 20_000, 30_000]) {
       cluster.pass(wait);
-      expect(cluster.ask('n2', 'write', 'order', { value: `after ${wait}`, ...at('ALL') }).class).toBe('ok');
-      expect(cluster.ask('n3', 'read', 'order', at('ALL')).result?.value).toBe('first');
+      expect(cluster.request('n2', 'write', 'order', { value: `after ${wait}`, ...at('ALL') }).class).toBe(
+        'ok',
+      );
+      expect(cluster.request('n3', 'read', 'order', at('ALL')).result?.value).toBe('first');
     }
     cluster.pass(12_000);
-    cluster.ask('n2', 'write', 'order', { value: 'at last', ...at('ALL') });
-    expect(cluster.ask('n3', 'read', 'order', at('ALL')).result?.value).toBe('at last');
+    cluster.request('n2', 'write', 'order', { value: 'at last', ...at('ALL') });
+    expect(cluster.request('n3', 'read', 'order', at('ALL')).result?.value).toBe('at last');
   });
 
   test('[CA3] both sides change a row: different columns both survive, of one column the later clock', () => {
@@ -62,17 +64,18 @@ describe('conformance', () => {
     const key = cluster.keyOf(['n1', 'n2', 'n3']);
     cluster.pass(2000);
     cluster.cut(['n1', 'n2', 'n4'], ['n3']);
-    cluster.ask('n1', 'write', key, { value: '12', options: { column: 'phone' } });
-    cluster.ask('n3', 'write', key, { value: 'Ann', options: { column: 'name' } });
-    cluster.ask('n1', 'write', key, { value: 'earlier', options: { column: 'note' } });
+    cluster.request('n1', 'write', key, { value: '12', options: { column: 'phone' } });
+    cluster.request('n3', 'write', key, { value: 'Ann', options: { column: 'name' } });
+    cluster.request('n1', 'write', key, { value: 'earlier', options: { column: 'note' } });
     cluster.pass(100);
-    cluster.ask('n3', 'write', key, { value: 'later', options: { column: 'note' } });
+    cluster.request('n3', 'write', key, { value: 'later', options: { column: 'note' } });
     cluster.pass(5000);
     cluster.heal();
     cluster.pass(40_000);
     for (const node of ['n1', 'n2', 'n3']) {
       const columns = ['phone', 'name', 'note'].map(
-        (column) => cluster.ask(node, 'read', key, { options: { column, consistency: 'ONE' } }).result?.value,
+        (column) =>
+          cluster.request(node, 'read', key, { options: { column, consistency: 'ONE' } }).result?.value,
       );
       expect(columns).toEqual(['12', 'Ann', 'later']);
     }
@@ -80,15 +83,15 @@ describe('conformance', () => {
 
   test('[CA3] both sides add to a set: each item is a cell, both stay', () => {
     const cluster = new RingCluster(cassandra, 3);
-    cluster.ask('n1', 'add', 'cart', { value: 'milk', ...at('ALL') });
+    cluster.request('n1', 'add', 'cart', { value: 'milk', ...at('ALL') });
     cluster.cut(['n1', 'n2'], ['n3']);
-    cluster.ask('n1', 'add', 'cart', { value: 'tea' });
-    cluster.ask('n1', 'remove', 'cart', { value: 'milk' });
-    cluster.ask('n3', 'add', 'cart', { value: 'jam' });
+    cluster.request('n1', 'add', 'cart', { value: 'tea' });
+    cluster.request('n1', 'remove', 'cart', { value: 'milk' });
+    cluster.request('n3', 'add', 'cart', { value: 'jam' });
     cluster.heal();
     cluster.pass(40_000);
     for (const node of ['n1', 'n2', 'n3']) {
-      expect(cluster.ask(node, 'read', 'cart').result?.value).toEqual(['jam', 'tea']);
+      expect(cluster.request(node, 'read', 'cart').result?.value).toEqual(['jam', 'tea']);
     }
   });
 
@@ -97,38 +100,38 @@ describe('conformance', () => {
     cluster.pass(2000);
     cluster.crash('n3');
     cluster.pass(20_000);
-    cluster.ask('n1', 'write', 'kept', { value: 'in the window', ...at('QUORUM') });
+    cluster.request('n1', 'write', 'kept', { value: 'in the window', ...at('QUORUM') });
     expect(cluster.facts('n1')).toContainEqual(['hints for n3', 'kept']);
     cluster.pass(10_000);
     for (const key of ['read', 'repaired', 'never']) {
-      cluster.ask('n1', 'write', key, { value: 'too late', ...at('QUORUM') });
+      cluster.request('n1', 'write', key, { value: 'too late', ...at('QUORUM') });
     }
     expect(cluster.facts('n1')).toContainEqual(['hints for n3', 'kept']);
     cluster.restart('n3');
     cluster.pass(60_000);
-    const seenAtN3 = (key: string) => cluster.ask('n3', 'read', key, at('ONE')).result?.value;
+    const seenAtN3 = (key: string) => cluster.request('n3', 'read', key, at('ONE')).result?.value;
     expect([seenAtN3('kept'), seenAtN3('read'), seenAtN3('repaired')]).toEqual(['in the window', null, null]);
-    expect(cluster.ask('n3', 'read', 'read', at('QUORUM')).result?.value).toBe('too late');
+    expect(cluster.request('n3', 'read', 'read', at('QUORUM')).result?.value).toBe('too late');
     cluster.pass(1000);
     expect([seenAtN3('read'), seenAtN3('repaired')]).toEqual(['too late', null]);
-    expect(cluster.ask('n1', 'sync', 'repaired').class).toBe('ok');
+    expect(cluster.request('n1', 'sync', 'repaired').class).toBe('ok');
     expect([seenAtN3('repaired'), seenAtN3('never')]).toEqual(['too late', 'too late']);
   });
 
   test('[CA5] a delete that a replica never heard of: after gc_grace the value comes back everywhere', () => {
     const zombie = (gcGrace: number) => {
       const cluster = new RingCluster(cassandra, 3, { maxHintWindow: 0, gcGrace });
-      cluster.ask('n1', 'write', 'order', { value: 'tea', ...at('ALL') });
+      cluster.request('n1', 'write', 'order', { value: 'tea', ...at('ALL') });
       cluster.crash('n3');
       cluster.pass(20_000);
-      cluster.ask('n1', 'delete', 'order', at('QUORUM'));
+      cluster.request('n1', 'delete', 'order', at('QUORUM'));
       expect(cluster.facts('n2')).toContainEqual(['tombstones', 'order']);
       cluster.pass(60_000);
       cluster.restart('n3');
       cluster.pass(5000);
-      const read = cluster.ask('n3', 'read', 'order', at('ALL')).result?.value;
+      const read = cluster.request('n3', 'read', 'order', at('ALL')).result?.value;
       cluster.pass(1000);
-      return [read, cluster.ask('n1', 'read', 'order', at('ONE')).result?.value];
+      return [read, cluster.request('n1', 'read', 'order', at('ONE')).result?.value];
     };
     expect(zombie(30)).toEqual(['tea', 'tea']);
     expect(zombie(864_000)).toEqual([null, null]);
@@ -138,18 +141,20 @@ describe('conformance', () => {
     const reads = (readRepair: string) => {
       // Without a hint the write is on one replica; nothing but reads can spread it.
       const cluster = new RingCluster(cassandra, 3, { readRepair, maxHintWindow: 0, speculativeRetry: 0 });
-      cluster.ask('n1', 'write', 'order', { value: 'old', ...at('ALL') });
+      cluster.request('n1', 'write', 'order', { value: 'old', ...at('ALL') });
       cluster.cut(['n1'], ['n2', 'n3']);
-      const write = cluster.ask('n1', 'write', 'order', { value: 'new', ...at('QUORUM') });
+      const write = cluster.request('n1', 'write', 'order', { value: 'new', ...at('QUORUM') });
       expect([write.class, write.error]).toEqual(['info', timeout('QUORUM', 1)]);
       cluster.heal();
       // The request comes with the next attempt of its connection, too late to be taken.
       cluster.pass(2000);
       // n1 asks itself and n2, n2 itself and n1; then n3 is asked together with one that may have been repaired.
-      const seen = ['n1', 'n2'].map((node) => cluster.ask(node, 'read', 'order', at('QUORUM')).result?.value);
+      const seen = ['n1', 'n2'].map(
+        (node) => cluster.request(node, 'read', 'order', at('QUORUM')).result?.value,
+      );
       cluster.crash('n1');
       cluster.pass(20_000);
-      return [...seen, cluster.ask('n3', 'read', 'order', at('QUORUM')).result?.value];
+      return [...seen, cluster.request('n3', 'read', 'order', at('QUORUM')).result?.value];
     };
     expect(reads('BLOCKING')).toEqual(['new', 'new', 'new']);
     expect(reads('NONE').at(-1)).toBe('old');
@@ -162,7 +167,7 @@ describe('the table of scenarios', () => {
     const cluster = new RingCluster(cassandra, 5);
     const key = cluster.keyOf(['n1', 'n2', 'n4']);
     cluster.pass(3000);
-    cluster.ask('n1', 'write', key, { value: 'before', ...at('ALL') });
+    cluster.request('n1', 'write', key, { value: 'before', ...at('ALL') });
     cluster.cut(left, right);
     cluster.pass(after);
     return { cluster, key };
@@ -170,14 +175,14 @@ describe('the table of scenarios', () => {
 
   test('S1 QUORUM, soon: one side goes on, the other waits and fails', () => {
     const { cluster, key } = split(2000);
-    expect(summary(cluster.ask('n3', 'write', key, { value: 'a', ...at('QUORUM') }))).toEqual([
+    expect(summary(cluster.request('n3', 'write', key, { value: 'a', ...at('QUORUM') }))).toEqual([
       'ok',
       null,
       0,
     ]);
     // The replica that is not there may be asked first; the speculative third one masks it.
-    expect(summary(cluster.ask('n3', 'read', key, at('QUORUM')))[1]).toBe('a');
-    expect(summary(cluster.ask('n5', 'write', key, { value: 'b', ...at('QUORUM') }))).toEqual([
+    expect(summary(cluster.request('n3', 'read', key, at('QUORUM')))[1]).toBe('a');
+    expect(summary(cluster.request('n5', 'write', key, { value: 'b', ...at('QUORUM') }))).toEqual([
       'info',
       timeout('QUORUM', 1),
       2,
@@ -186,11 +191,11 @@ describe('the table of scenarios', () => {
 
   test('S1 ONE: both sides go on; the older write is dropped without a trace', () => {
     const { cluster, key } = split(30_000);
-    expect(summary(cluster.ask('n1', 'write', key, { value: 'left' }))).toEqual(['ok', null, 0]);
+    expect(summary(cluster.request('n1', 'write', key, { value: 'left' }))).toEqual(['ok', null, 0]);
     cluster.pass(100);
-    expect(summary(cluster.ask('n5', 'write', key, { value: 'right' }))).toEqual(['ok', null, 0]);
-    expect(cluster.ask('n2', 'read', key).result?.value).toBe('left');
-    expect(cluster.ask('n5', 'read', key).result?.value).toBe('right');
+    expect(summary(cluster.request('n5', 'write', key, { value: 'right' }))).toEqual(['ok', null, 0]);
+    expect(cluster.request('n2', 'read', key).result?.value).toBe('left');
+    expect(cluster.request('n5', 'read', key).result?.value).toBe('right');
     const marks: string[] = [];
     cluster.world.observe = (event) => {
       if (event.kind === 'mark' && event.mark.name === 'conflict') marks.push(event.mark.text);
@@ -198,7 +203,7 @@ describe('the table of scenarios', () => {
     cluster.heal();
     cluster.pass(40_000);
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-      expect(cluster.ask(node, 'read', key).result?.value).toBe('right');
+      expect(cluster.request(node, 'read', key).result?.value).toBe('right');
     }
     expect(
       marks.filter((text) => text.endsWith('right has the later timestamp, left is dropped')).length,
@@ -211,51 +216,51 @@ describe('the table of scenarios', () => {
     cluster.pass(3000);
     cluster.cut(left, right);
     cluster.pass(1000);
-    expect(summary(cluster.ask('n5', 'write', key, { value: 'early', ...at('ANY') }))).toEqual([
+    expect(summary(cluster.request('n5', 'write', key, { value: 'early', ...at('ANY') }))).toEqual([
       'info',
       'Cassandra timeout during SIMPLE write query at consistency ANY (1 replica were required but only 0 acknowledged the write)',
       2,
     ]);
     cluster.pass(25_000);
-    expect(cluster.ask('n5', 'write', key, { value: 'kept', ...at('ANY') }).class).toBe('ok');
-    expect(cluster.ask('n5', 'write', key, { value: 'x' }).error).toBe(
+    expect(cluster.request('n5', 'write', key, { value: 'kept', ...at('ANY') }).class).toBe('ok');
+    expect(cluster.request('n5', 'write', key, { value: 'x' }).error).toBe(
       'Not enough replica available for query at consistency LOCAL_ONE (1 required but only 0 alive)',
     );
-    expect(cluster.ask('n5', 'read', key).class).toBe('fail');
-    expect(cluster.ask('n5', 'read', key, at('ANY')).error).toBe(
+    expect(cluster.request('n5', 'read', key).class).toBe('fail');
+    expect(cluster.request('n5', 'read', key, at('ANY')).error).toBe(
       'ANY ConsistencyLevel is only supported for writes',
     );
     cluster.heal();
     cluster.pass(30_000);
-    expect(cluster.ask('n1', 'read', key).result?.value).toBe('kept');
+    expect(cluster.request('n1', 'read', key).result?.value).toBe('kept');
   });
 
   test('S1 lightweight transactions: the side with a quorum decides, the other times out and later is refused', () => {
     const { cluster, key } = split(2000);
     const cas = (node: string, expected: string, value: string) =>
-      cluster.ask(node, 'cas', key, { expected, value });
+      cluster.request(node, 'cas', key, { expected, value });
     expect(cas('n3', 'before', 'mine').result).toEqual({ applied: true });
     expect(cas('n2', 'before', 'yours').result).toEqual({ applied: false, value: 'mine' });
     expect(summary(cas('n5', 'before', 'other'))).toEqual(['info', timeout('SERIAL', 1, 'CAS'), 2]);
     cluster.pass(25_000);
     expect(summary(cas('n5', 'before', 'other'))).toEqual(['fail', unavailable('SERIAL', 1), 0]);
-    expect(summary(cluster.ask('n5', 'read', key, at('SERIAL')))).toEqual([
+    expect(summary(cluster.request('n5', 'read', key, at('SERIAL')))).toEqual([
       'fail',
       unavailable('SERIAL', 1),
       0,
     ]);
     cluster.heal();
     cluster.pass(30_000);
-    expect(cluster.ask('n5', 'read', key, at('SERIAL')).result?.value).toBe('mine');
+    expect(cluster.request('n5', 'read', key, at('SERIAL')).result?.value).toBe('mine');
   });
 
   test('S5c replica to coordinator dead: applied, not acknowledged', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n2', 'n3'], ['n1'], true);
-    const write = cluster.ask('n1', 'write', 'order', { value: 'tea', ...at('QUORUM') });
+    const write = cluster.request('n1', 'write', 'order', { value: 'tea', ...at('QUORUM') });
     expect(summary(write)).toEqual(['info', timeout('QUORUM', 1), 2]);
-    expect(cluster.ask('n2', 'read', 'order').result?.value).toBe('tea');
+    expect(cluster.request('n2', 'read', 'order').result?.value).toBe('tea');
   });
 
   test('S6 a bridge: heartbeats come across it, so nobody is convicted and ALL times out for good', () => {
@@ -265,11 +270,11 @@ describe('the table of scenarios', () => {
     cluster.pass(60_000);
     expect(cluster.facts('n1')).toEqual([]);
     for (const node of ['n1', 'n2', 'n3']) {
-      expect(cluster.ask(node, 'write', 'order', { value: node, ...at('QUORUM') }).class).toBe('ok');
-      expect(cluster.ask(node, 'read', 'order', at('QUORUM')).result?.value).toBe(node);
+      expect(cluster.request(node, 'write', 'order', { value: node, ...at('QUORUM') }).class).toBe('ok');
+      expect(cluster.request(node, 'read', 'order', at('QUORUM')).result?.value).toBe(node);
     }
-    expect(cluster.ask('n2', 'write', 'order', { value: 'all', ...at('ALL') }).class).toBe('ok');
-    expect(summary(cluster.ask('n1', 'write', 'order', { value: 'all', ...at('ALL') }))).toEqual([
+    expect(cluster.request('n2', 'write', 'order', { value: 'all', ...at('ALL') }).class).toBe('ok');
+    expect(summary(cluster.request('n1', 'write', 'order', { value: 'all', ...at('ALL') }))).toEqual([
       'info',
       'Cassandra timeout during SIMPLE write query at consistency ALL (3 replica were required but only 2 acknowledged the write)',
       2,
@@ -280,9 +285,9 @@ describe('the table of scenarios', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.crash('n3');
-    expect(cluster.ask('n1', 'write', 'order', { value: 'soon', ...at('QUORUM') }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', { value: 'soon', ...at('QUORUM') }).class).toBe('ok');
     cluster.pass(30_000);
-    expect(cluster.ask('n1', 'write', 'later', { value: 'late', ...at('QUORUM') }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'later', { value: 'late', ...at('QUORUM') }).class).toBe('ok');
     expect(cluster.facts('n1')).toContainEqual(['hints for n3', 'later, order']);
     cluster.restart('n3');
     cluster.pass(15_000);
@@ -297,7 +302,7 @@ describe('the table of scenarios', () => {
       const [asked = ''] = placement(key, cluster.world.setup.nodes, 3);
       const to = { nodes: ['n1'] };
       cluster.world.apply({ kind: 'link', from: { nodes: [asked] }, to, oneWay: true, delay: 800 });
-      return summary(cluster.ask('n1', 'read', key, at('ONE')))[2];
+      return summary(cluster.request('n1', 'read', key, at('ONE')))[2];
     };
     expect(took(50)).toBe(0.1);
     expect(took(0)).toBe(0.8);
@@ -314,25 +319,25 @@ describe('lightweight transactions', () => {
     expect(results).toContainEqual({ applied: true });
     const winner = first.result?.applied === true ? 'ann' : 'bob';
     expect(results).toContainEqual({ applied: false, value: winner });
-    expect(cluster.ask('n3', 'read', 'seat', at('SERIAL')).result?.value).toBe(winner);
+    expect(cluster.request('n3', 'read', 'seat', at('SERIAL')).result?.value).toBe(winner);
   });
 
   test('conditions as CQL has them: IF value =, IF EXISTS, IF NOT EXISTS', () => {
     const cluster = new RingCluster(cassandra, 3);
     const write = (value: string, condition: string) =>
-      cluster.ask('n1', 'write', 'seat', { value, options: { if: condition } }).result;
+      cluster.request('n1', 'write', 'seat', { value, options: { if: condition } }).result;
     expect(write('ann', 'EXISTS')).toEqual({ applied: false, value: null });
     expect(write('ann', 'NOT EXISTS')).toEqual({ applied: true });
     expect(write('bob', 'NOT EXISTS')).toEqual({ applied: false, value: 'ann' });
     expect(write('bob', 'ann')).toEqual({ applied: true });
-    expect(cluster.ask('n2', 'delete', 'seat', { options: { if: 'ann' } }).result).toEqual({
+    expect(cluster.request('n2', 'delete', 'seat', { options: { if: 'ann' } }).result).toEqual({
       applied: false,
       value: 'bob',
     });
-    expect(cluster.ask('n2', 'delete', 'seat', { options: { if: 'EXISTS' } }).result).toEqual({
+    expect(cluster.request('n2', 'delete', 'seat', { options: { if: 'EXISTS' } }).result).toEqual({
       applied: true,
     });
-    expect(cluster.ask('n3', 'write', 'seat', { value: 'x', ...at('SERIAL') }).error).toBe(
+    expect(cluster.request('n3', 'write', 'seat', { value: 'x', ...at('SERIAL') }).error).toBe(
       'You must use conditional updates for serializable writes',
     );
   });
@@ -350,20 +355,20 @@ describe('lightweight transactions', () => {
       'Cassandra timeout during CAS write query at consistency SERIAL (3 replica were required but only 1 acknowledged the write)',
       2.1,
     ]);
-    expect(cluster.ask('n2', 'read', 'seat', at('QUORUM')).result?.value).toBe(null);
-    expect(cluster.ask('n2', 'read', 'seat', at('SERIAL')).result?.value).toBe('ann');
-    expect(cluster.ask('n2', 'read', 'seat', at('QUORUM')).result?.value).toBe('ann');
+    expect(cluster.request('n2', 'read', 'seat', at('QUORUM')).result?.value).toBe(null);
+    expect(cluster.request('n2', 'read', 'seat', at('SERIAL')).result?.value).toBe('ann');
+    expect(cluster.request('n2', 'read', 'seat', at('QUORUM')).result?.value).toBe('ann');
   });
 
   test('a plain write knows nothing of ballots: with a clock ahead it wins over transactions to come', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.skew('n3', 60_000);
-    cluster.ask('n3', 'write', 'seat', { value: 'plain', ...at('QUORUM') });
+    cluster.request('n3', 'write', 'seat', { value: 'plain', ...at('QUORUM') });
     cluster.pass(1000);
-    const cas = cluster.ask('n1', 'cas', 'seat', { expected: 'plain', value: 'ann' });
+    const cas = cluster.request('n1', 'cas', 'seat', { expected: 'plain', value: 'ann' });
     expect(cas.result).toEqual({ applied: true });
     // Applied, says the answer. The row says otherwise.
-    expect(cluster.ask('n1', 'read', 'seat', at('SERIAL')).result?.value).toBe('plain');
+    expect(cluster.request('n1', 'read', 'seat', at('SERIAL')).result?.value).toBe('plain');
   });
 });
 
@@ -373,13 +378,13 @@ describe('counters', () => {
     cluster.pass(3000);
     cluster.cut(['n1', 'n2'], ['n3']);
     for (const node of ['n1', 'n2', 'n3', 'n3']) {
-      expect(cluster.ask(node, 'increment', 'likes').class).toBe('ok');
+      expect(cluster.request(node, 'increment', 'likes').class).toBe('ok');
     }
-    expect(cluster.ask('n3', 'read', 'likes').result?.value).toBe(2);
+    expect(cluster.request('n3', 'read', 'likes').result?.value).toBe(2);
     cluster.pass(10_000);
     cluster.heal();
     cluster.pass(40_000);
-    expect(['n1', 'n2', 'n3'].map((node) => cluster.ask(node, 'read', 'likes').result?.value)).toEqual([
+    expect(['n1', 'n2', 'n3'].map((node) => cluster.request(node, 'read', 'likes').result?.value)).toEqual([
       4, 4, 4,
     ]);
   });
@@ -388,12 +393,12 @@ describe('counters', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n2', 'n3'], ['n1'], true);
-    const like = cluster.ask('n1', 'increment', 'likes', at('QUORUM'));
+    const like = cluster.request('n1', 'increment', 'likes', at('QUORUM'));
     expect(summary(like)).toEqual(['info', timeout('QUORUM', 1, 'COUNTER'), 5]);
     cluster.heal();
     cluster.pass(1000);
-    expect(cluster.ask('n1', 'increment', 'likes', at('QUORUM')).class).toBe('ok');
-    expect(cluster.ask('n2', 'read', 'likes', at('ALL')).result?.value).toBe(2);
+    expect(cluster.request('n1', 'increment', 'likes', at('QUORUM')).class).toBe('ok');
+    expect(cluster.request('n2', 'read', 'likes', at('ALL')).result?.value).toBe(2);
   });
 });
 
@@ -401,19 +406,19 @@ describe('the system', () => {
   test('list elements are ordered by the clocks of those who appended them', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(10_000);
-    cluster.ask('n1', 'append', 'chat', { value: 'question', ...at('ALL') });
+    cluster.request('n1', 'append', 'chat', { value: 'question', ...at('ALL') });
     cluster.skew('n2', -5000);
-    cluster.ask('n2', 'append', 'chat', { value: 'answer', ...at('ALL') });
-    expect(cluster.ask('n3', 'read', 'chat').result?.value).toEqual(['answer', 'question']);
+    cluster.request('n2', 'append', 'chat', { value: 'answer', ...at('ALL') });
+    expect(cluster.request('n3', 'read', 'chat').result?.value).toEqual(['answer', 'question']);
   });
 
   test('a repair does not begin while a neighbour is down', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.crash('n3');
-    expect(cluster.ask('n1', 'sync', 'order').error).toBe('Did not get replies from all endpoints.');
+    expect(cluster.request('n1', 'sync', 'order').error).toBe('Did not get replies from all endpoints.');
     cluster.pass(20_000);
-    expect(cluster.ask('n1', 'sync', 'order').error).toBe('Endpoint not alive: n3');
+    expect(cluster.request('n1', 'sync', 'order').error).toBe('Endpoint not alive: n3');
   });
 
   test('a higher threshold convicts later', () => {
@@ -457,16 +462,16 @@ describe('the system', () => {
   test('in one data centre EACH_QUORUM is its quorum', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.world.apply({ kind: 'crash', node: 'n3', disk: 'kept' });
-    expect(cluster.ask('n1', 'write', 'seat', { value: 'ann', ...at('EACH_QUORUM') }).class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'seat', { value: 'ann', ...at('EACH_QUORUM') }).class).toBe('ok');
     cluster.world.apply({ kind: 'crash', node: 'n2', disk: 'kept' });
-    expect(cluster.ask('n1', 'read', 'seat', at('EACH_QUORUM')).class).toBe('fail');
+    expect(cluster.request('n1', 'read', 'seat', at('EACH_QUORUM')).class).toBe('fail');
   });
 
   test('one node alone works', () => {
     const cluster = new RingCluster(cassandra, 1, { replicationFactor: 1 });
-    cluster.ask('n1', 'cas', 'seat', { expected: null, value: 'ann' });
-    expect(cluster.ask('n1', 'read', 'seat', at('ALL')).result?.value).toBe('ann');
-    expect(cluster.ask('n1', 'sync', 'seat').class).toBe('ok');
+    cluster.request('n1', 'cas', 'seat', { expected: null, value: 'ann' });
+    expect(cluster.request('n1', 'read', 'seat', at('ALL')).result?.value).toBe('ann');
+    expect(cluster.request('n1', 'sync', 'seat').class).toBe('ok');
   });
 
   test('says what a side can do, by key', () => {

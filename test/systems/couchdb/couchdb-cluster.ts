@@ -39,7 +39,7 @@ export class CouchCluster extends RingCluster {
   }
 
   /** Asks, lets time pass until the answer is there (two waits of 60 s at most) and returns it. */
-  override ask(
+  override request(
     node: NodeId,
     kind: OperationRequest['kind'],
     key: string,
@@ -51,11 +51,11 @@ export class CouchCluster extends RingCluster {
   }
 
   write(node: NodeId, key: string, value: Value, options: Options = {}): OperationRecord {
-    return this.ask(node, 'write', key, { value, options });
+    return this.request(node, 'write', key, { value, options });
   }
 
   read(node: NodeId, key: string, options: Options = {}): OperationRecord {
-    return this.ask(node, 'read', key, { options });
+    return this.request(node, 'read', key, { options });
   }
 
   /** Which nodes of a cluster keep copies of a key. */

@@ -287,7 +287,7 @@ describe('among peers', () => {
   function peers(knobs: Partial<CouchKnobs> = {}, spares = 1): CouchCluster {
     const cluster = new CouchCluster(3 + spares, knobs, couchdb.protocol, spares);
     cluster.write('n1', 'order', 'tea');
-    cluster.ask('n1', 'sync', 'order');
+    cluster.request('n1', 'sync', 'order');
     cluster.pass(5000);
     return cluster;
   }
@@ -355,7 +355,7 @@ describe('among peers', () => {
     expect(cluster.world.view('n3').role).toBe('spare');
     expect(cluster.read('n1', 'title').result?.status).toBe(404);
     expect(cluster.change('n1', 'join', 'n3').class).toBe('ok');
-    expect(cluster.ask('n3', 'sync', 'title').class).toBe('ok');
+    expect(cluster.request('n3', 'sync', 'title').class).toBe('ok');
     expect(cluster.winners('title')).toEqual(['hello', 'hello', 'hello', null]);
   });
 

@@ -34,7 +34,7 @@ test('where peers replicate one way, what a later one writes is not seen by thos
   peers.write('n2', 'order', 'milk');
   peers.pass(1000);
   expect(peers.winners('order')).toEqual(['tea', 'milk', 'milk']);
-  expect(peers.ask('n3', 'sync', 'order').class).toBe('ok');
+  expect(peers.request('n3', 'sync', 'order').class).toBe('ok');
 });
 
 describe('conformance', () => {
@@ -49,7 +49,7 @@ describe('conformance', () => {
 
   test('[CO2] of a delete on one side and an edit on the other the edit wins everywhere', () => {
     const peers = cutPeers();
-    expect(peers.ask('n1', 'delete', 'order').result?.status).toBe(200);
+    expect(peers.request('n1', 'delete', 'order').result?.status).toBe(200);
     peers.pass(1000);
     expect(peers.read('n2', 'order').result).toEqual({ value: null, status: 404 });
     peers.write('n5', 'order', 'milk');
@@ -114,15 +114,15 @@ describe('peers', () => {
 
   test('a conflict is seen by whoever asks, and ends when the merge is written and the loser is deleted', () => {
     const peers = cutPeers();
-    peers.ask('n1', 'add', 'cart', { value: 'eggs' });
-    peers.ask('n5', 'add', 'cart', { value: 'milk' });
+    peers.request('n1', 'add', 'cart', { value: 'eggs' });
+    peers.request('n5', 'add', 'cart', { value: 'milk' });
     healed(peers);
     const { value, conflicts = [] } = peers.read('n2', 'cart').result ?? {};
     const [loser = ''] = conflicts;
     const other = peers.read('n2', 'cart', { rev: loser }).result?.value;
     expect([value, other].flat().sort()).toEqual(['eggs', 'milk']);
-    for (const item of [other].flat()) peers.ask('n2', 'add', 'cart', { value: item as string });
-    expect(peers.ask('n2', 'delete', 'cart', { options: { rev: loser } }).result?.status).toBe(200);
+    for (const item of [other].flat()) peers.request('n2', 'add', 'cart', { value: item as string });
+    expect(peers.request('n2', 'delete', 'cart', { options: { rev: loser } }).result?.status).toBe(200);
     peers.pass(2000);
     const merged = peers.read('n4', 'cart').result;
     expect([[...(merged?.value as string[])].sort(), merged?.conflicts]).toEqual([
@@ -137,7 +137,7 @@ describe('peers', () => {
     peers.write('n5', 'order', 'other');
     healed(peers);
     const before = peers.read('n1', 'order').result?.value;
-    peers.ask('n1', 'delete', 'order');
+    peers.request('n1', 'delete', 'order');
     const after = peers.read('n1', 'order').result?.value;
     expect([before, after].sort()).toEqual(['one', 'other']);
   });
@@ -160,16 +160,18 @@ describe('peers', () => {
   test('cas compares what is there; a list is changed over the revision that was read', () => {
     const peers = new CouchCluster(2);
     peers.write('n1', 'stock', 3);
-    expect(peers.ask('n1', 'cas', 'stock', { value: 2, expected: 3 }).result).toMatchObject({
+    expect(peers.request('n1', 'cas', 'stock', { value: 2, expected: 3 }).result).toMatchObject({
       applied: true,
       status: 201,
     });
-    expect(peers.ask('n1', 'cas', 'stock', { value: 1, expected: 3 }).result).toEqual({
+    expect(peers.request('n1', 'cas', 'stock', { value: 1, expected: 3 }).result).toEqual({
       applied: false,
       value: 2,
     });
-    expect(peers.ask('n1', 'add', 'stock', { value: 'x' }).error).toBe('the document holds no list');
-    expect(peers.ask('n1', 'delete', 'nothing').error).toBe('404 {"error":"not_found","reason":"missing"}');
+    expect(peers.request('n1', 'add', 'stock', { value: 'x' }).error).toBe('the document holds no list');
+    expect(peers.request('n1', 'delete', 'nothing').error).toBe(
+      '404 {"error":"not_found","reason":"missing"}',
+    );
   });
 
   test('a replicator tries again, gives up for ever longer, and goes on where it was', () => {
@@ -226,7 +228,7 @@ describe('peers', () => {
     peers.write('n1', 'order', 'tea');
     peers.pass(60_000);
     expect(peers.winners('order')).toEqual(['tea', null, null]);
-    expect(peers.ask('n1', 'sync', 'order').result).toEqual({ status: 200 });
+    expect(peers.request('n1', 'sync', 'order').result).toEqual({ status: 200 });
     expect(peers.winners('order')).toEqual(['tea', 'tea', 'tea']);
     peers.world.apply({ kind: 'isolate', node: 'n1' });
     peers.write('n1', 'order', 'milk');
@@ -241,10 +243,10 @@ describe('peers', () => {
   test('a replication that somebody asks for begins within 5 s, and names a target that is down', () => {
     const peers = new CouchCluster(2, { replication: 'one-shot' });
     peers.write('n1', 'order', 'tea');
-    const done = peers.ask('n1', 'sync', 'order');
+    const done = peers.request('n1', 'sync', 'order');
     expect([done.class, (done.returned ?? Infinity) - done.invoked < 5500]).toEqual(['ok', true]);
     peers.crash('n2');
-    expect(peers.ask('n1', 'sync', 'order').error).toBe(
+    expect(peers.request('n1', 'sync', 'order').error).toBe(
       String.raw`500 {"error":"error","reason":"{http_request_failed,\"GET\",\"http://n2:5984/db/\",{error,{error,{conn_failed,{error,econnrefused}}}}}"}`,
     );
   });

@@ -15,38 +15,38 @@ const someKeys = Array.from({ length: 12 }, (_, i) => `key${i}`);
 describe('conformance', () => {
   test('[DY1] both sides of a split add to the cart; a read then has two versions, their union both items', () => {
     const cluster = new QuorumCluster(5);
-    expect(cluster.ask('n1', 'add', 'cart', 'milk').class).toBe('ok');
-    expect(cluster.ask('n2', 'add', 'cart', 'eggs').class).toBe('ok');
+    expect(cluster.request('n1', 'add', 'cart', 'milk').class).toBe('ok');
+    expect(cluster.request('n2', 'add', 'cart', 'eggs').class).toBe('ok');
     cluster.pass(1000);
     cluster.cut(left, right);
-    expect(cluster.ask('n1', 'remove', 'cart', 'eggs').result?.value).toEqual(['milk']);
-    expect(cluster.ask('n1', 'add', 'cart', 'tea').class).toBe('ok');
-    expect(cluster.ask('n5', 'add', 'cart', 'jam').class).toBe('ok');
+    expect(cluster.request('n1', 'remove', 'cart', 'eggs').result?.value).toEqual(['milk']);
+    expect(cluster.request('n1', 'add', 'cart', 'tea').class).toBe('ok');
+    expect(cluster.request('n5', 'add', 'cart', 'jam').class).toBe('ok');
     cluster.heal();
     cluster.pass(60_000);
 
-    expect(cluster.ask('n3', 'read', 'cart').result?.values).toEqual([
+    expect(cluster.request('n3', 'read', 'cart').result?.values).toEqual([
       ['eggs', 'jam', 'milk'],
       ['milk', 'tea'],
     ]);
     // The eggs were taken out on one side only: the union brings them back.
-    const merged = cluster.ask('n3', 'add', 'cart', 'bread');
+    const merged = cluster.request('n3', 'add', 'cart', 'bread');
     expect(merged.result?.value).toEqual(['bread', 'eggs', 'jam', 'milk', 'tea']);
     cluster.pass(1000);
-    expect(cluster.ask('n4', 'read', 'cart').result?.values).toEqual([merged.result?.value]);
+    expect(cluster.request('n4', 'read', 'cart').result?.values).toEqual([merged.result?.value]);
   });
 
   test('[DY1] a deleted value comes back when the other side has written it meanwhile', () => {
     const cluster = new QuorumCluster(5);
-    cluster.ask('n1', 'write', 'title', 'draft');
+    cluster.request('n1', 'write', 'title', 'draft');
     cluster.pass(1000);
     cluster.cut(left, right);
-    expect(cluster.ask('n1', 'delete', 'title').class).toBe('ok');
-    expect(cluster.ask('n1', 'read', 'title').result).toMatchObject({ values: [], value: null });
-    expect(cluster.ask('n5', 'write', 'title', 'final').class).toBe('ok');
+    expect(cluster.request('n1', 'delete', 'title').class).toBe('ok');
+    expect(cluster.request('n1', 'read', 'title').result).toMatchObject({ values: [], value: null });
+    expect(cluster.request('n5', 'write', 'title', 'final').class).toBe('ok');
     cluster.heal();
     cluster.pass(60_000);
-    expect(cluster.ask('n1', 'read', 'title').result?.values).toEqual(['final']);
+    expect(cluster.request('n1', 'read', 'title').result?.values).toEqual(['final']);
   });
 
   test('[DY2] without stand-ins a key works exactly where W of its owners are', () => {
@@ -56,8 +56,8 @@ describe('conformance', () => {
     for (const key of someKeys) {
       for (const side of [left, right]) {
         const here = cluster.owners(key).filter((owner) => side.includes(owner)).length;
-        const write = cluster.ask(side[0] ?? '', 'write', key, 'x');
-        const read = cluster.ask(side[1] ?? '', 'read', key);
+        const write = cluster.request(side[0] ?? '', 'write', key, 'x');
+        const read = cluster.request(side[1] ?? '', 'read', key);
         if (here >= 2) {
           expect([key, write.class, read.class]).toEqual([key, 'ok', 'ok']);
           counts.ok++;
@@ -79,7 +79,7 @@ describe('conformance', () => {
     // `order` belongs to n1, n2 and n5; n3 stands in for n5.
     expect(cluster.owners('order')).toEqual(['n1', 'n2', 'n5']);
     cluster.cut(left, right);
-    expect(cluster.ask('n1', 'write', 'order', 'tea').class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', 'tea').class).toBe('ok');
     cluster.pass(2000);
     expect(Object.keys(cluster.disk('n3').hints)).toEqual(['n5']);
     cluster.crash('n3', 'lost');
@@ -96,10 +96,10 @@ describe('conformance', () => {
   ])('what stand-ins alone have is read after the split if they hand it back: %s', (hintedHandoff, found) => {
     const cluster = new QuorumCluster(5, { hintedHandoff });
     cluster.cut(cluster.owners('order'), ['n3', 'n4']);
-    expect(cluster.ask('n3', 'write', 'order', 'tea').class).toBe('ok');
+    expect(cluster.request('n3', 'write', 'order', 'tea').class).toBe('ok');
     cluster.heal();
     cluster.pass(60_000);
-    expect(cluster.ask('n3', 'read', 'order').result?.values).toEqual(found);
+    expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(found);
   });
 });
 
@@ -109,31 +109,31 @@ describe('faults', () => {
     cluster.cut(left, right);
     for (const key of someKeys) {
       for (const node of ['n2', 'n5']) {
-        expect([key, cluster.ask(node, 'write', key, node).class]).toEqual([key, 'ok']);
-        expect(cluster.ask(node, 'read', key).result?.value).toBe(node);
+        expect([key, cluster.request(node, 'write', key, node).class]).toEqual([key, 'ok']);
+        expect(cluster.request(node, 'read', key).result?.value).toBe(node);
       }
     }
   });
 
   test('one node alone is refused: W counts nodes, not copies', () => {
     const cluster = new QuorumCluster(5);
-    cluster.ask('n1', 'write', 'order', 'tea');
+    cluster.request('n1', 'write', 'order', 'tea');
     cluster.world.apply({ kind: 'isolate', node: 'n1' });
-    const first = cluster.ask('n1', 'write', 'order', 'jam');
+    const first = cluster.request('n1', 'write', 'order', 'jam');
     expect([first.class, first.error]).toEqual(['info', 'quorum not reached: W=2, acks=1']);
-    const second = cluster.ask('n1', 'write', 'order', 'figs');
+    const second = cluster.request('n1', 'write', 'order', 'figs');
     expect([second.class, second.error]).toEqual(['fail', 'quorum not reached: W=2, healthy=1']);
-    expect(cluster.ask('n1', 'read', 'order').error).toBe('quorum not reached: R=2, healthy=1');
+    expect(cluster.request('n1', 'read', 'order').error).toBe('quorum not reached: R=2, healthy=1');
     // Of the two only the first was begun. Nobody takes it back: after the heal it is there.
     cluster.heal();
     cluster.pass(30_000);
-    expect(cluster.ask('n3', 'read', 'order').result?.values).toEqual(['jam']);
+    expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(['jam']);
   });
 
   test('a crashed owner costs nobody an error; it gets its copy when it is back', () => {
     const cluster = new QuorumCluster(5);
     cluster.crash('n2');
-    const outcomes = someKeys.map((key) => cluster.ask('n4', 'write', key, 'x').class);
+    const outcomes = someKeys.map((key) => cluster.request('n4', 'write', key, 'x').class);
     expect(new Set(outcomes)).toEqual(new Set(['ok']));
     cluster.restart('n2');
     cluster.pass(10_000);
@@ -145,7 +145,7 @@ describe('faults', () => {
   test('a stand-in that crashes keeps its hints on disk', () => {
     const cluster = new QuorumCluster(4);
     cluster.crash('n3');
-    cluster.ask('n1', 'write', 'order', 'tea');
+    cluster.request('n1', 'write', 'order', 'tea');
     cluster.pass(2000);
     cluster.crash('n4');
     cluster.pass(1000);
@@ -161,47 +161,47 @@ describe('faults', () => {
     // S6: n1 and n2 do not reach each other; n3 reaches both. All three own everything.
     const cluster = new QuorumCluster(3);
     cluster.cut(['n1'], ['n2']);
-    expect(cluster.ask('n1', 'write', 'order', 'one').class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', 'one').class).toBe('ok');
     // n2 has read `one` from n3 before it wrote; n1 has not read `two`.
-    expect(cluster.ask('n2', 'write', 'order', 'two').class).toBe('ok');
-    expect(cluster.ask('n1', 'write', 'order', 'one again').class).toBe('ok');
-    expect(cluster.ask('n3', 'read', 'order').result?.values).toEqual(['one again', 'two']);
+    expect(cluster.request('n2', 'write', 'order', 'two').class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', 'one again').class).toBe('ok');
+    expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(['one again', 'two']);
   });
 
   test('two writers who have not seen each other both survive, though one coordinator numbers both', () => {
     const cluster = new QuorumCluster(4);
     // Neither n1 nor n4 has seen the other's write; both writes go to n1.
-    cluster.ask('n1', 'read', 'order');
-    cluster.ask('n4', 'read', 'order');
+    cluster.request('n1', 'read', 'order');
+    cluster.request('n4', 'read', 'order');
     cluster.begin('n1', 'write', 'order', 'tea');
     cluster.begin('n4', 'write', 'order', 'milk');
     cluster.pass(2000);
     expect(describeVersions(cluster.disk('n1').data['order'] as Copies)).toBe('n1:1 | n1:2');
-    expect(cluster.ask('n2', 'read', 'order').result?.values).toEqual(['milk', 'tea']);
+    expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk', 'tea']);
   });
 
   test('a node that lost its disk counts under a new name: no number is given out twice', () => {
     const cluster = new QuorumCluster(3);
-    cluster.ask('n1', 'write', 'order', 'tea');
+    cluster.request('n1', 'write', 'order', 'tea');
     cluster.crash('n1', 'lost');
     cluster.restart('n1');
     cluster.pass(20_000);
-    const write = cluster.ask('n1', 'write', 'order', 'milk');
+    const write = cluster.request('n1', 'write', 'order', 'milk');
     expect(write.result?.version).toBe('n1:1 n1#2:1');
-    expect(cluster.ask('n2', 'read', 'order').result?.values).toEqual(['milk']);
+    expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk']);
   });
 
   test('one lost disk loses no acknowledged write, unless W was only claimed', () => {
     const outcomes = [dynamo.protocol, earlyAck].map((protocol) => {
       const cluster = new QuorumCluster(5, {}, protocol);
-      cluster.ask('n1', 'read', 'order');
+      cluster.request('n1', 'read', 'order');
       cluster.world.apply({ kind: 'isolate', node: 'n1' });
-      const write = cluster.ask('n1', 'write', 'order', 'tea');
+      const write = cluster.request('n1', 'write', 'order', 'tea');
       cluster.crash('n1', 'lost');
       cluster.heal();
       cluster.restart('n1');
       cluster.pass(30_000);
-      return [write.class, cluster.ask('n2', 'read', 'order').result?.values];
+      return [write.class, cluster.request('n2', 'read', 'order').result?.values];
     });
     expect(outcomes).toEqual([
       ['info', []],
@@ -215,13 +215,13 @@ describe('last write wins', () => {
     const cluster = new QuorumCluster(5, { resolver: 'last-write-wins' });
     cluster.world.apply({ kind: 'skew', node: 'n1', offset: 60_000 });
     cluster.cut(left, right);
-    expect(cluster.ask('n1', 'write', 'order', 'early, clock ahead').class).toBe('ok');
+    expect(cluster.request('n1', 'write', 'order', 'early, clock ahead').class).toBe('ok');
     cluster.pass(5000);
-    expect(cluster.ask('n5', 'write', 'order', 'late').class).toBe('ok');
+    expect(cluster.request('n5', 'write', 'order', 'late').class).toBe('ok');
     cluster.heal();
     cluster.pass(60_000);
     for (const node of ['n1', 'n3', 'n5']) {
-      expect(cluster.ask(node, 'read', 'order').result?.values).toEqual(['early, clock ahead']);
+      expect(cluster.request(node, 'read', 'order').result?.values).toEqual(['early, clock ahead']);
     }
   });
 });

@@ -16,11 +16,11 @@ export class DynamoDbCluster extends RingCluster {
   }
 
   write(node: NodeId, key: string, value: Value, options: Options = {}): OperationRecord {
-    return this.ask(node, 'write', key, { value, options });
+    return this.request(node, 'write', key, { value, options });
   }
 
   read(node: NodeId, key: string, options: Options = {}): OperationRecord {
-    return this.ask(node, 'read', key, { options });
+    return this.request(node, 'read', key, { options });
   }
 
   consistent(node: NodeId, key: string): OperationRecord {

@@ -120,21 +120,21 @@ describe('one Region', () => {
     expect(table.write('n1', 'seat', 'ann', { condition: null }).class).toBe('ok');
     const taken = table.write('n2', 'seat', 'bob', { condition: null });
     expect([taken.class, taken.error]).toEqual(['fail', CONDITION]);
-    expect(table.ask('n3', 'cas', 'seat', { value: 'bob', expected: 'eve' }).error).toBe(CONDITION);
-    expect(table.ask('n3', 'cas', 'seat', { value: 'bob', expected: 'ann' }).result).toEqual({
+    expect(table.request('n3', 'cas', 'seat', { value: 'bob', expected: 'eve' }).error).toBe(CONDITION);
+    expect(table.request('n3', 'cas', 'seat', { value: 'bob', expected: 'ann' }).result).toEqual({
       applied: true,
     });
-    expect(table.ask('n1', 'delete', 'seat', { options: { condition: 'ann' } }).error).toBe(CONDITION);
+    expect(table.request('n1', 'delete', 'seat', { options: { condition: 'ann' } }).error).toBe(CONDITION);
   });
 
   test('ADD and DELETE work on numbers and sets, and refuse anything else', () => {
     const table = new DynamoDbCluster(4);
-    expect(table.ask('n1', 'increment', 'likes', { value: 2 }).result?.value).toBe(2);
-    expect(table.ask('n2', 'increment', 'likes').result?.value).toBe(3);
-    expect(table.ask('n1', 'add', 'cart', { value: 'eggs' }).result?.value).toEqual(['eggs']);
-    expect(table.ask('n3', 'add', 'cart', { value: 'milk' }).result?.value).toEqual(['eggs', 'milk']);
-    expect(table.ask('n4', 'remove', 'cart', { value: 'eggs' }).result?.value).toEqual(['milk']);
-    expect(table.ask('n4', 'add', 'likes', { value: 'x' }).error).toBe(
+    expect(table.request('n1', 'increment', 'likes', { value: 2 }).result?.value).toBe(2);
+    expect(table.request('n2', 'increment', 'likes').result?.value).toBe(3);
+    expect(table.request('n1', 'add', 'cart', { value: 'eggs' }).result?.value).toEqual(['eggs']);
+    expect(table.request('n3', 'add', 'cart', { value: 'milk' }).result?.value).toEqual(['eggs', 'milk']);
+    expect(table.request('n4', 'remove', 'cart', { value: 'eggs' }).result?.value).toEqual(['milk']);
+    expect(table.request('n4', 'add', 'likes', { value: 'x' }).error).toBe(
       'ValidationException: An operand in the update expression has an incorrect data type',
     );
   });

@@ -56,7 +56,7 @@ export class EtcdCluster {
   }
 
   /** Asks, and returns the record that the answer will be written into. */
-  ask(node: NodeId, operation: OperationRequest): OperationRecord {
+  request(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
     assert(record !== undefined, 'an operation has a record');
@@ -64,7 +64,7 @@ export class EtcdCluster {
   }
 
   write(node: NodeId, key: string, value: string | number): OperationRecord {
-    return this.ask(node, { kind: 'write', key, value });
+    return this.request(node, { kind: 'write', key, value });
   }
 
   read(
@@ -72,7 +72,7 @@ export class EtcdCluster {
     key: string,
     consistency: 'linearizable' | 'serializable' = 'linearizable',
   ): OperationRecord {
-    return this.ask(node, { kind: 'read', key, options: { consistency } });
+    return this.request(node, { kind: 'read', key, options: { consistency } });
   }
 
   /** What a node's own store holds under a key. */

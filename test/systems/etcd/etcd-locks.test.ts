@@ -16,13 +16,13 @@ function withLocks(seed: number, knobs: object = {}) {
 describe('locks', () => {
   test('one holds, the next waits in line; tokens grow', () => {
     const { cluster, a, b } = withLocks(1);
-    const first = cluster.ask(a, { kind: 'lock', key: 'door' });
+    const first = cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
-    const second = cluster.ask(b, { kind: 'lock', key: 'door' });
+    const second = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(12_000);
     expect(first.class).toBe('ok');
     expect(second.returned).toBeNull();
-    const unlocked = cluster.ask(a, { kind: 'unlock', key: 'door' });
+    const unlocked = cluster.request(a, { kind: 'unlock', key: 'door' });
     cluster.wait(500);
     expect(unlocked.class).toBe('ok');
     expect(second.class).toBe('ok');
@@ -31,42 +31,42 @@ describe('locks', () => {
 
   test('a lease outlives its cut-off holder by its time, and no longer', () => {
     const { cluster, a, b } = withLocks(2);
-    cluster.ask(a, { kind: 'lock', key: 'door' });
+    cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
     cluster.cut([a], cluster.others(a));
-    const next = cluster.ask(b, { kind: 'lock', key: 'door' });
+    const next = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(TTL - 1500);
     expect(next.returned).toBeNull();
     cluster.wait(4500);
     expect(next.class).toBe('ok');
     // By then the holder's own clock has told it the same.
-    const late = cluster.ask(a, { kind: 'unlock', key: 'door' });
+    const late = cluster.request(a, { kind: 'unlock', key: 'door' });
     expect(late).toMatchObject({ class: 'fail', error: 'mutex: lock has already been released' });
   });
 
   test('a leader whose clock jumps ends leases early: two believe that they hold the lock', () => {
     const { cluster, leader, a, b } = withLocks(3);
-    const first = cluster.ask(a, { kind: 'lock', key: 'door' });
+    const first = cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
     cluster.world.apply({ kind: 'skew', node: leader, offset: 60_000 });
-    const second = cluster.ask(b, { kind: 'lock', key: 'door' });
+    const second = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(1000);
     expect(second.class).toBe('ok');
     // The first has heard nothing of it yet, and takes the lock for its own; only the token tells.
-    const again = cluster.ask(a, { kind: 'lock', key: 'door' });
+    const again = cluster.request(a, { kind: 'lock', key: 'door' });
     expect(again).toMatchObject({ class: 'ok', result: { token: first.result?.token } });
     expect(Number(second.result?.token)).toBeGreaterThan(Number(again.result?.token));
   });
 
   test('a new leader gives leases their whole time again', () => {
     const { cluster, leader, a, b } = withLocks(4);
-    cluster.ask(a, { kind: 'lock', key: 'door' });
+    cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
     cluster.cut([a], cluster.others(a));
     cluster.wait(5000);
     cluster.world.apply({ kind: 'crash', node: leader, disk: 'kept' });
     cluster.wait(3000);
-    const next = cluster.ask(b, { kind: 'lock', key: 'door' });
+    const next = cluster.request(b, { kind: 'lock', key: 'door' });
     // The lease has been under way for eight and a half seconds.
     cluster.wait(5000);
     expect(next.returned).toBeNull();
@@ -76,9 +76,9 @@ describe('locks', () => {
 
   test('who gives up waiting leaves the line', () => {
     const { cluster, a, b } = withLocks(5, { deadlineMs: 3000 });
-    cluster.ask(a, { kind: 'lock', key: 'door' });
+    cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
-    const tired = cluster.ask(b, { kind: 'lock', key: 'door' });
+    const tired = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(4000);
     expect(tired).toMatchObject({ class: 'info', error: 'context deadline exceeded' });
     expect(Object.keys(cluster.state(b).store.keys)).toHaveLength(1);
@@ -89,7 +89,7 @@ describe('transactions on a value', () => {
   test('a compare-and-set takes place, or tells what it found', () => {
     const { cluster, a } = withLocks(6);
     const ask = (expected: string | null, value: string) => {
-      const record = cluster.ask(a, { kind: 'cas', key: 'x', expected, value });
+      const record = cluster.request(a, { kind: 'cas', key: 'x', expected, value });
       cluster.wait(500);
       return record.result;
     };
@@ -105,22 +105,22 @@ describe('watches', () => {
     const { cluster, leader, a } = withLocks(7);
     cluster.write(leader, 'x', 'one');
     cluster.wait(500);
-    const next = cluster.ask(a, { kind: 'watch', key: 'x' });
+    const next = cluster.request(a, { kind: 'watch', key: 'x' });
     cluster.wait(1000);
     expect(next.returned).toBeNull();
     cluster.write(leader, 'y', 'other');
     cluster.write(leader, 'x', 'two');
     cluster.wait(500);
     expect(next).toMatchObject({ class: 'ok', result: { value: 'two', values: ['two'], revision: 4 } });
-    cluster.ask(leader, { kind: 'delete', key: 'x' });
+    cluster.request(leader, { kind: 'delete', key: 'x' });
     cluster.wait(500);
-    const all = cluster.ask(a, { kind: 'watch', key: 'x', options: { startRevision: 1 } });
+    const all = cluster.request(a, { kind: 'watch', key: 'x', options: { startRevision: 1 } });
     expect(all.result).toMatchObject({ values: ['one', 'two', null], revision: 5 });
   });
 
   test('a cut-off member’s watch sees nothing, and misses nothing after the heal', () => {
     const { cluster, leader, a } = withLocks(8);
-    const watch = cluster.ask(a, { kind: 'watch', key: 'x' });
+    const watch = cluster.request(a, { kind: 'watch', key: 'x' });
     cluster.cut([a], cluster.others(a));
     for (const value of ['one', 'two']) {
       cluster.write(leader, 'x', value);
@@ -132,7 +132,7 @@ describe('watches', () => {
     // What has waited comes entry by entry, and a watch answers with the first.
     expect(watch.result?.values).toEqual(['one']);
     const options = { startRevision: (watch.result?.revision ?? 0) + 1 };
-    const next = cluster.ask(a, { kind: 'watch', key: 'x', options });
+    const next = cluster.request(a, { kind: 'watch', key: 'x', options });
     cluster.wait(100);
     expect(next.result?.values).toEqual(['two']);
   });

@@ -25,7 +25,7 @@ function started() {
   };
   const leader = world.leader ?? '';
   const follower = nodes.find((node) => node !== leader) ?? '';
-  return { world, pass, ask, halts, leader, follower };
+  return { world, pass, request: ask, halts, leader, follower };
 }
 
 describe('an etcd member that lost its disk', () => {
@@ -59,7 +59,7 @@ describe('an etcd member that lost its disk', () => {
   });
 
   test('catches up once it has been removed and added again', () => {
-    const { world, pass, ask, halts, leader, follower } = started();
+    const { world, pass, request: ask, halts, leader, follower } = started();
     world.apply({ kind: 'crash', node: follower, disk: 'lost' });
     expect(ask(leader, { kind: 'leave', key: follower })).toMatchObject({ class: 'ok' });
     expect(ask(leader, { kind: 'join', key: follower })).toMatchObject({ class: 'ok' });
@@ -70,7 +70,7 @@ describe('an etcd member that lost its disk', () => {
   });
 
   test('forms a new, empty cluster if all have lost theirs', () => {
-    const { world, pass, ask, halts } = started();
+    const { world, pass, request: ask, halts } = started();
     for (const node of nodes) world.apply({ kind: 'crash', node, disk: 'lost' });
     for (const node of nodes) world.apply({ kind: 'restart', node });
     pass(5000);

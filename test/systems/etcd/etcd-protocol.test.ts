@@ -146,7 +146,9 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
   test('a cart keeps what everybody adds at the same time', () => {
     const cluster = new EtcdCluster(5, seed);
     cluster.elect();
-    const adds = cluster.nodes.map((node) => cluster.ask(node, { kind: 'add', key: 'cart', value: node }));
+    const adds = cluster.nodes.map((node) =>
+      cluster.request(node, { kind: 'add', key: 'cart', value: node }),
+    );
     cluster.wait(1000);
     expect(adds.map((add) => add.class)).toEqual(Array(5).fill('ok'));
     const cart = cluster.read('n1', 'cart');

@@ -84,7 +84,7 @@ describe('a leader that is to hand over', () => {
     const cluster = new EtcdCluster(3, 1);
     const old = cluster.elect();
     const [next = '', third = ''] = cluster.others(old);
-    const move = cluster.ask(third, { kind: 'lead', key: next });
+    const move = cluster.request(third, { kind: 'lead', key: next });
     cluster.wait(300);
     expect(move).toMatchObject({ class: 'ok', result: { value: next } });
     const write = cluster.write(old, 'x', 1);
@@ -96,7 +96,7 @@ describe('a leader that is to hand over', () => {
     const cluster = new EtcdCluster(3, 1, { readMode: 'lease' });
     const old = cluster.elect();
     const [next = '', third = ''] = cluster.others(old);
-    cluster.ask(old, { kind: 'lead', key: next });
+    cluster.request(old, { kind: 'lead', key: next });
     cluster.cut([next, third], [old], true);
     cluster.wait(100);
     const write = cluster.write(next, 'x', 1);
@@ -108,14 +108,14 @@ describe('a leader that is to hand over', () => {
   test('refuses whoever cannot lead', () => {
     const cluster = new EtcdCluster(4, 1, { learners: 1 });
     cluster.wait(5000);
-    const move = cluster.ask('n4', { kind: 'lead', key: 'n4' });
+    const move = cluster.request('n4', { kind: 'lead', key: 'n4' });
     cluster.wait(200);
     expect(move).toMatchObject({ class: 'fail', error: 'etcdserver: bad leader transferee' });
   });
 
   test('is asked in vain where nobody knows of one', () => {
     const cluster = new EtcdCluster(3, 1);
-    const move = cluster.ask('n1', { kind: 'lead', key: 'n2' });
+    const move = cluster.request('n1', { kind: 'lead', key: 'n2' });
     cluster.wait(200);
     expect(move).toMatchObject({ class: 'fail', error: 'no leader endpoint given at [127.0.0.1:2379]' });
   });

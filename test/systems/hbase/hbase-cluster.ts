@@ -75,17 +75,17 @@ export class HBaseCluster {
   }
 
   /** Asks, and lets time pass until the answer is there, or `limit` milliseconds. */
-  ask(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
+  request(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
     const record = this.begin(node, operation);
     for (let waited = 0; waited < limit && record.returned === null; waited += 10) this.pass(10);
     return record;
   }
 
   write(node: NodeId, key: string, value: string, limit?: number): OperationRecord {
-    return this.ask(node, { kind: 'write', key, value }, limit);
+    return this.request(node, { kind: 'write', key, value }, limit);
   }
 
   read(node: NodeId, key: string, limit?: number): OperationRecord {
-    return this.ask(node, { kind: 'read', key }, limit);
+    return this.request(node, { kind: 'read', key }, limit);
   }
 }

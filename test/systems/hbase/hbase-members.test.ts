@@ -16,7 +16,7 @@ function started(): HBaseCluster {
 }
 
 function change(cluster: HBaseCluster, kind: 'join' | 'leave', key: string, at = 'n1'): OperationRecord {
-  return cluster.ask(at, { kind, key }, 2_000_000);
+  return cluster.request(at, { kind, key }, 2_000_000);
 }
 
 function regionsAt(cluster: HBaseCluster, node: string): number {

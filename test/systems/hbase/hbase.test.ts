@@ -139,9 +139,9 @@ describe('faults', () => {
   test('a timeline read is answered by a secondary, and says that it may be old', () => {
     const cluster = begin();
     const ask = { kind: 'read', key: 'motto', options: { timeline: true } } as const;
-    expect(cluster.ask('n1', ask).class).toBe('ok');
+    expect(cluster.request('n1', ask).class).toBe('ok');
     cluster.world.apply({ kind: 'isolate', node: 'n5' });
-    expect(cluster.ask('n1', ask)).toMatchObject({
+    expect(cluster.request('n1', ask)).toMatchObject({
       class: 'ok',
       result: { value: 'red', version: 'change 1, stale' },
     });
@@ -155,15 +155,15 @@ describe('operations', () => {
     for (const node of cluster.nodes) cluster.begin(node, { kind: 'add', key: 'set', value: node });
     cluster.pass(2000);
     expect(cluster.read('n1', 'count').result?.value).toBe(14);
-    expect(cluster.ask('n1', { kind: 'remove', key: 'set', value: 'n7' }).class).toBe('ok');
+    expect(cluster.request('n1', { kind: 'remove', key: 'set', value: 'n7' }).class).toBe('ok');
     expect([...((cluster.read('n2', 'set').result?.value ?? []) as string[])].sort()).toEqual(
       cluster.nodes.slice(0, 6),
     );
-    const refused = cluster.ask('n3', { kind: 'cas', key: 'motto', expected: 'blue', value: 'pink' });
+    const refused = cluster.request('n3', { kind: 'cas', key: 'motto', expected: 'blue', value: 'pink' });
     expect(refused.result).toMatchObject({ applied: false, value: 'red' });
-    expect(cluster.ask('n3', { kind: 'increment', key: 'motto' })).toMatchObject({ class: 'fail' });
-    expect(cluster.ask('n3', { kind: 'append', key: 'log', value: 'a' }).result?.value).toEqual(['a']);
-    expect(cluster.ask('n3', { kind: 'delete', key: 'motto' }).class).toBe('ok');
+    expect(cluster.request('n3', { kind: 'increment', key: 'motto' })).toMatchObject({ class: 'fail' });
+    expect(cluster.request('n3', { kind: 'append', key: 'log', value: 'a' }).result?.value).toEqual(['a']);
+    expect(cluster.request('n3', { kind: 'delete', key: 'motto' }).class).toBe('ok');
     expect(cluster.read('n4', 'motto').result?.value).toBeNull();
   });
 

@@ -69,7 +69,7 @@ export class MongoCluster {
   }
 
   /** Asks, and returns the record that the answer will be written into. */
-  ask(node: NodeId, operation: OperationRequest): OperationRecord {
+  request(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
     assert(record !== undefined, 'an operation has a record');
@@ -77,11 +77,11 @@ export class MongoCluster {
   }
 
   write(node: NodeId, key: string, value: string | number, options: Options = {}): OperationRecord {
-    return this.ask(node, { kind: 'write', key, value, options });
+    return this.request(node, { kind: 'write', key, value, options });
   }
 
   read(node: NodeId, key: string, options: Options = {}): OperationRecord {
-    return this.ask(node, { kind: 'read', key, options });
+    return this.request(node, { kind: 'read', key, options });
   }
 
   /** What a member has under a key, be it rolled back later. */

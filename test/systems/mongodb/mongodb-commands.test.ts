@@ -27,7 +27,7 @@ describe('commands', () => {
       kind: 'write' | 'add' | 'append' | 'increment' | 'cas' | 'remove' | 'delete',
       rest: object,
     ) => {
-      const record = cluster.ask('n1', { kind, key: 'x', ...rest });
+      const record = cluster.request('n1', { kind, key: 'x', ...rest });
       cluster.wait(200);
       return record;
     };

@@ -367,7 +367,7 @@ test('a retry of what is done already waits for everything that there is by now'
   const [a = '', b = ''] = cluster.others(old);
   cluster.wait(1000);
   cluster.cut([b], [old, a]);
-  const written = cluster.ask(a, { kind: 'increment', key: 'x', value: 1, options: { w: 3 } });
+  const written = cluster.request(a, { kind: 'increment', key: 'x', value: 1, options: { w: 3 } });
   cluster.wait(500);
   cluster.world.apply({ kind: 'crash', node: old, disk: 'kept' });
   cluster.heal();

@@ -59,10 +59,10 @@ describe('Redis Cluster as specified', () => {
     cluster.pass(1000);
     const options = { wait: { replicas: 1, timeout: 100 } };
     const key = cluster.key(0);
-    const before = cluster.ask('n1', { kind: 'write', key, value: 'before', options });
+    const before = cluster.request('n1', { kind: 'write', key, value: 'before', options });
     expect(before).toMatchObject({ class: 'ok', result: { replicas: 1 } });
     cluster.cut(['n1'], cluster.others('n1'));
-    const during = cluster.ask('n1', { kind: 'write', key, value: 'during', options });
+    const during = cluster.request('n1', { kind: 'write', key, value: 'during', options });
     expect(during).toMatchObject({ class: 'ok', result: { replicas: 0 } });
     expect((during.returned ?? 0) - during.invoked).toBe(100);
     expect(cluster.read('n1', key).result).toEqual({ value: 'during' });
@@ -79,7 +79,7 @@ describe('Redis Cluster as specified', () => {
     const key = cluster.key(0);
     cluster.cut(['n1'], ['n7']);
     const options = { wait: { replicas: 1, timeout: 1000 } };
-    const write = cluster.ask('n1', { kind: 'write', key, value: 'counted', options });
+    const write = cluster.request('n1', { kind: 'write', key, value: 'counted', options });
     expect(write).toMatchObject({ class: 'ok', result: { replicas: 1 } });
     cluster.cut(['n4'], cluster.others('n4'));
     cluster.crash('n1');
@@ -379,7 +379,7 @@ describe('settings', () => {
     cluster.cut(['n1'], ['n4']);
     cluster.write('n1', key, 'new');
     const read = { kind: 'read', key, options: { readonly: true } } as const;
-    expect(cluster.ask('n4', read)).toMatchObject({ class: 'ok', result: { value: 'old' } });
+    expect(cluster.request('n4', read)).toMatchObject({ class: 'ok', result: { value: 'old' } });
     expect(cluster.read('n2', key)).toMatchObject({ class: 'ok', result: { value: 'new' } });
   });
 });
@@ -389,7 +389,7 @@ describe('commands', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const ask = (kind: OperationRequest['kind'], key: string, value?: Value, expected?: Value) =>
-      cluster.ask('n5', {
+      cluster.request('n5', {
         kind,
         key,
         ...(value === undefined ? {} : { value }),

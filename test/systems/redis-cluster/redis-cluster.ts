@@ -51,18 +51,18 @@ export class RedisCluster {
   }
 
   /** Asks and lets time pass until the answer is there, or too much of it has passed. */
-  ask(node: NodeId, operation: OperationRequest, limit = 20_000): OperationRecord {
+  request(node: NodeId, operation: OperationRequest, limit = 20_000): OperationRecord {
     const record = this.begin(node, operation);
     for (let time = 0; time < limit && record.returned === null; time += 50) this.pass(50);
     return record;
   }
 
   write(node: NodeId, key: string, value: string | number): OperationRecord {
-    return this.ask(node, { kind: 'write', key, value });
+    return this.request(node, { kind: 'write', key, value });
   }
 
   read(node: NodeId, key: string): OperationRecord {
-    return this.ask(node, { kind: 'read', key });
+    return this.request(node, { kind: 'read', key });
   }
 
   pass(time: number): void {

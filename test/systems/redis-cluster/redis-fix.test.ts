@@ -17,7 +17,11 @@ describe('redis-cli --cluster fix', () => {
     // The tool needs two seconds from one command to the next; n4 tells n2 of its slots more often.
     const slow = { from: { nodes: ['n3'] }, to: { nodes: ['n2'] }, oneWay: false, delay: 1000 };
     cluster.world.apply({ kind: 'link', ...slow });
-    const fix = cluster.ask('n3', { kind: 'reshard', key: 'b', to: 'n2', options: { fix: true } }, 60_000);
+    const fix = cluster.request(
+      'n3',
+      { kind: 'reshard', key: 'b', to: 'n2', options: { fix: true } },
+      60_000,
+    );
     expect(fix).toMatchObject({ class: 'ok' });
     cluster.heal();
     cluster.pass(5000);
@@ -38,7 +42,7 @@ describe('redis-cli --cluster fix', () => {
     cluster.until(() => !cluster.isMaster('n3'));
     cluster.pass(1000);
     const away = { kind: 'reshard', key: cluster.key(1), to: 'n1', options: { slots: 'all' } } as const;
-    expect(cluster.ask('n1', away)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n1', away)).toMatchObject({ class: 'ok' });
     expect(cluster.isMaster('n2')).toBe(false);
     cluster.heal();
     cluster.until(() => fix.returned !== null);
@@ -57,11 +61,11 @@ describe('redis-cli --cluster fix', () => {
     const cluster = new RedisCluster({}, 7, 7, ['n7']);
     cluster.pass(1000);
     const away = { kind: 'reshard', key: cluster.key(0), to: 'n2', options: { slots: 'all' } } as const;
-    expect(cluster.ask('n3', away)).toMatchObject({ class: 'ok' });
-    expect(cluster.ask('n3', { kind: 'leave', key: 'n1' })).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n3', away)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n3', { kind: 'leave', key: 'n1' })).toMatchObject({ class: 'ok' });
     // What n7 has been told of the cluster is where to find n1.
     const fix = { kind: 'reshard', key: 'b', to: 'n1', options: { fix: true } } as const;
-    expect(cluster.ask('n7', fix)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n7', fix)).toMatchObject({ class: 'ok' });
     cluster.pass(3000);
     expect(cluster.world.view('n1').role).toBe('master');
     expect(cluster.write('n1', 'b', 'alone')).toMatchObject({ class: 'ok' });

@@ -10,7 +10,7 @@ function withSpare(knobs: object = {}): RedisCluster {
 }
 
 function change(cluster: RedisCluster, kind: 'join' | 'leave', key: string, options = {}): OperationRecord {
-  return cluster.ask('n3', { kind, key, options }, 400_000);
+  return cluster.request('n3', { kind, key, options }, 400_000);
 }
 
 describe('a spare machine', () => {
@@ -43,7 +43,7 @@ describe('a spare machine', () => {
     cluster.write('n1', 'b', 'red');
     change(cluster, 'join', 'n7');
     cluster.pass(30_000);
-    expect(cluster.ask('n1', { kind: 'reshard', key: 'b', to: 'n7' })).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n1', { kind: 'reshard', key: 'b', to: 'n7' })).toMatchObject({ class: 'ok' });
     expect(cluster.read('n5', 'b').result).toEqual({ value: 'red' });
     expect(cluster.state('n7').data).toHaveProperty('b');
     cluster.crash('n7');
@@ -108,7 +108,7 @@ describe('a node leaves', () => {
     const cluster = withSpare();
     cluster.write('n1', 'b', 'red');
     expect(
-      cluster.ask('n3', { kind: 'reshard', key: 'b', to: 'n2', options: { slots: 'all' } }),
+      cluster.request('n3', { kind: 'reshard', key: 'b', to: 'n2', options: { slots: 'all' } }),
     ).toMatchObject({ class: 'ok' });
     cluster.pass(3000);
     // Who asks the old owner now is told of the new one, and remembers.
@@ -185,7 +185,7 @@ describe('what nodes know of each other', () => {
     change(cluster, 'join', 'n7');
     cluster.pass(30_000);
     cluster.cut(['n1'], ['n7']);
-    expect(cluster.ask('n3', { kind: 'reshard', key: 'b', to: 'n7' }, 100_000)).toMatchObject({
+    expect(cluster.request('n3', { kind: 'reshard', key: 'b', to: 'n7' }, 100_000)).toMatchObject({
       class: 'info',
     });
     cluster.heal();
@@ -215,13 +215,13 @@ describe('what nodes know of each other', () => {
     expect(change(cluster, 'leave', 'n1')).toMatchObject({ class: 'ok' });
     expect(cluster.state('n2').durable.importing).toBeUndefined();
     const fix = { kind: 'reshard', key: 'b', to: 'n2', options: { fix: true } } as const;
-    expect(cluster.ask('n3', fix)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n3', fix)).toMatchObject({ class: 'ok' });
     const hidden = keys.filter((key) => cluster.read('n3', key).result?.value === null);
     expect(hidden).toHaveLength(10);
     cluster.crash('n2');
     cluster.restart('n2');
     cluster.pass(5000);
-    expect(cluster.ask('n3', fix)).toMatchObject({ class: 'ok' });
+    expect(cluster.request('n3', fix)).toMatchObject({ class: 'ok' });
     for (const key of keys) expect(cluster.read('n3', key).result, key).toEqual({ value: 'red' });
   });
 });

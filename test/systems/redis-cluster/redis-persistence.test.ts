@@ -96,9 +96,9 @@ describe('a master that lost its disk', () => {
     cluster.until(() => cluster.isMaster('n4'));
     cluster.restart('n1');
     cluster.pass(10_000);
-    expect(cluster.ask('n2', { kind: 'join', key: 'n1', options: { as: 'replica' } }, 200_000)).toMatchObject(
-      { class: 'ok' },
-    );
+    expect(
+      cluster.request('n2', { kind: 'join', key: 'n1', options: { as: 'replica' } }, 200_000),
+    ).toMatchObject({ class: 'ok' });
     cluster.pass(60_000);
     expect(cluster.world.view('n1').data).toHaveProperty('b');
     expect(cluster.world.view('n3').facts.map(([label]) => label)).not.toContain('noaddr');

@@ -8,7 +8,7 @@ const OPEN =
 
 /** Moves the slot of `b`, 3300, which n1 is given when the cluster is made. */
 function reshard(cluster: RedisCluster, to: string, options: object = {}, node = 'n3'): OperationRecord {
-  return cluster.ask(node, { kind: 'reshard', key: 'b', to, options: { ...options } }, 130_000);
+  return cluster.request(node, { kind: 'reshard', key: 'b', to, options: { ...options } }, 130_000);
 }
 
 function started(knobs: object = {}, size = 6): RedisCluster {
@@ -171,7 +171,7 @@ describe('after a slot has moved', () => {
     cluster.crash('n4');
     cluster.pass(10_000);
     expect(reshard(cluster, 'n3')).toMatchObject({ class: 'ok' });
-    const another = cluster.ask('n3', { kind: 'reshard', key: cluster.key(1), to: 'n1' });
+    const another = cluster.request('n3', { kind: 'reshard', key: cluster.key(1), to: 'n1' });
     expect(another).toMatchObject({ class: 'ok' });
     cluster.restart('n4');
     cluster.pass(20_000);

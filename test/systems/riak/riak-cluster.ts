@@ -25,7 +25,7 @@ export class RiakCluster extends RingCluster {
   }
 
   /** Asks, lets time pass until the answer is there (Riak's 60 s and a little more at most) and returns it. */
-  override ask(
+  override request(
     node: NodeId,
     kind: OperationRequest['kind'],
     key: string,
@@ -51,11 +51,11 @@ export class RiakCluster extends RingCluster {
   }
 
   write(node: NodeId, key: string, value: Value, options: Options = {}): OperationRecord {
-    return this.ask(node, 'write', key, { value, options });
+    return this.request(node, 'write', key, { value, options });
   }
 
   read(node: NodeId, key: string, options: Options = {}): OperationRecord {
-    return this.ask(node, 'read', key, { options });
+    return this.request(node, 'read', key, { options });
   }
 
   /** What a read at this node finds: one value, or siblings. */

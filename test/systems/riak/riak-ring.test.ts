@@ -128,7 +128,7 @@ describe('the ring', () => {
 test('in a class of twenty a new node is let in though the claimant hears of it last, and rings come to rest', () => {
   const cluster = new RiakCluster(20, {}, riak.protocol, 1);
   cluster.pass(1000);
-  expect(cluster.ask('n3', 'join', 'n20')).toMatchObject({ class: 'ok' });
+  expect(cluster.request('n3', 'join', 'n20')).toMatchObject({ class: 'ok' });
   cluster.pass(60_000);
   expect(cluster.facts('n9')).toEqual([['claimant', 'n1']]);
   const { sent } = cluster.world.counts;

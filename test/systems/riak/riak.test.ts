@@ -58,8 +58,8 @@ describe('conformance', () => {
     const cluster = new RiakCluster(5);
     cluster.cut(left, right);
     cluster.pass(NOTICED);
-    expect(cluster.ask('n1', 'increment', 'likes', { value: 3 }).result?.value).toBe(3);
-    expect(cluster.ask('n5', 'increment', 'likes', { value: 4 }).result?.value).toBe(4);
+    expect(cluster.request('n1', 'increment', 'likes', { value: 3 }).result?.value).toBe(3);
+    expect(cluster.request('n5', 'increment', 'likes', { value: 4 }).result?.value).toBe(4);
     cluster.heal();
     cluster.pass(HANDED_OFF);
     expect(cluster.read('n2', 'likes', { type: 'counter' }).result?.value).toBe(7);
@@ -67,16 +67,16 @@ describe('conformance', () => {
 
   test('[RI5] what is added to a set on one side and removed on the other is in it', () => {
     const cluster = new RiakCluster(5);
-    cluster.ask('n1', 'add', 'cart', { value: 'eggs' });
-    cluster.ask('n1', 'add', 'cart', { value: 'milk' });
+    cluster.request('n1', 'add', 'cart', { value: 'eggs' });
+    cluster.request('n1', 'add', 'cart', { value: 'milk' });
     cluster.cut(left, right);
     cluster.pass(NOTICED);
     // Each side has to have the cart before it can take anything out of it.
     cluster.read('n1', 'cart');
     cluster.read('n5', 'cart');
-    cluster.ask('n1', 'remove', 'cart', { value: 'eggs' });
-    cluster.ask('n1', 'remove', 'cart', { value: 'milk' });
-    cluster.ask('n5', 'add', 'cart', { value: 'eggs' });
+    cluster.request('n1', 'remove', 'cart', { value: 'eggs' });
+    cluster.request('n1', 'remove', 'cart', { value: 'milk' });
+    cluster.request('n5', 'add', 'cart', { value: 'eggs' });
     cluster.heal();
     cluster.pass(HANDED_OFF);
     expect(cluster.read('n2', 'cart').result?.value).toEqual(['eggs']);
@@ -90,7 +90,7 @@ describe('taking something out of a set on a side without a copy of it', () => {
     const owners = cluster.owners('cart');
     const node = ['n1', 'n2', 'n3', 'n4', 'n5'].find((each) => !owners.includes(each)) ?? '';
     const by = adder === 'the same' ? node : (owners[0] ?? '');
-    expect(cluster.ask(by, 'add', 'cart', { value: 'apples' }).class).toBe('ok');
+    expect(cluster.request(by, 'add', 'cart', { value: 'apples' }).class).toBe('ok');
     cluster.isolate(node);
     cluster.pass(NOTICED);
     return { cluster, node };
@@ -107,16 +107,16 @@ describe('taking something out of a set on a side without a copy of it', () => {
       const { cluster, node } = alone('the same');
       const options = { type: 'set' };
       const value = kind === 'remove' ? { value: 'apples' } : {};
-      expect(cluster.ask(node, kind, 'cart', { ...value, options }).class).toBe('ok');
+      expect(cluster.request(node, kind, 'cart', { ...value, options }).class).toBe('ok');
       expect(found(cluster)).toBeNull();
     },
   );
 
   test('what nobody there has been shown cannot be removed, and is refused', () => {
     const { cluster, node } = alone('another');
-    const { class: outcome, error } = cluster.ask(node, 'remove', 'cart', { value: 'apples' });
+    const { class: outcome, error } = cluster.request(node, 'remove', 'cart', { value: 'apples' });
     expect([outcome, error]).toEqual(['fail', '{precondition,{not_present,<<"apples">>}}']);
-    const field = cluster.ask(node, 'remove', 'city', { value: 'name', options: { type: 'map' } });
+    const field = cluster.request(node, 'remove', 'city', { value: 'name', options: { type: 'map' } });
     expect(field.error).toBe('{precondition,{not_present,{<<"name">>,riak_dt_lwwreg}}}');
     expect(found(cluster)).toEqual(['apples']);
   });
@@ -194,13 +194,13 @@ describe('data types', () => {
   test('fields of a map are merged one by one, and an update beats a concurrent removal', () => {
     const cluster = new RiakCluster(5);
     const type = { options: { type: 'map' } };
-    cluster.ask('n1', 'write', 'ann', { value: 'city=Bonn', ...type });
+    cluster.request('n1', 'write', 'ann', { value: 'city=Bonn', ...type });
     cluster.cut(left, right);
     cluster.pass(NOTICED);
     cluster.read('n5', 'ann');
-    cluster.ask('n1', 'remove', 'ann', { value: 'city', ...type });
-    cluster.ask('n1', 'write', 'ann', { value: 'age=30', ...type });
-    cluster.ask('n5', 'write', 'ann', { value: 'city=Rome', ...type });
+    cluster.request('n1', 'remove', 'ann', { value: 'city', ...type });
+    cluster.request('n1', 'write', 'ann', { value: 'age=30', ...type });
+    cluster.request('n5', 'write', 'ann', { value: 'city=Rome', ...type });
     cluster.heal();
     cluster.pass(HANDED_OFF);
     expect(cluster.read('n3', 'ann', { type: 'map' }).result?.value).toEqual(['age=30', 'city=Rome']);
@@ -209,14 +209,16 @@ describe('data types', () => {
   test('the types of one key lie in buckets of their own; a delete takes what its type says', () => {
     const cluster = new RiakCluster(5);
     cluster.write('n1', 'thing', 'text');
-    cluster.ask('n1', 'increment', 'thing', { value: 2 });
+    cluster.request('n1', 'increment', 'thing', { value: 2 });
     expect(cluster.read('n2', 'thing').result?.value).toBe('text');
     expect(cluster.read('n2', 'thing', { type: 'counter' }).result?.value).toBe(2);
-    expect(cluster.ask('n2', 'delete', 'thing', { options: { type: 'counter' } }).result?.status).toBe(204);
+    expect(cluster.request('n2', 'delete', 'thing', { options: { type: 'counter' } }).result?.status).toBe(
+      204,
+    );
     expect(cluster.read('n3', 'thing').result?.value).toBe('text');
     expect(cluster.read('n3', 'thing', { type: 'counter' }).result?.value).toBe(0);
     cluster.write('n1', 'other', 'text');
-    cluster.ask('n3', 'delete', 'other');
+    cluster.request('n3', 'delete', 'other');
     expect(cluster.read('n1', 'other').result).toMatchObject({ status: 404, value: null });
   });
 });

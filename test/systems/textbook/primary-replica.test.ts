@@ -26,7 +26,7 @@ class Cluster {
     this.pass(100);
   }
 
-  ask(node: NodeId, operation: OperationRequest): OperationRecord {
+  request(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1) as OperationRecord;
     for (let i = 0; i < 200 && record.returned === null; i++) this.pass(50);
@@ -34,11 +34,11 @@ class Cluster {
   }
 
   write(node: NodeId, value: string): OperationRecord {
-    return this.ask(node, { kind: 'write', key: 'x', value });
+    return this.request(node, { kind: 'write', key: 'x', value });
   }
 
   read(node: NodeId, from: 'any' | 'primary' = 'any'): unknown {
-    return this.ask(node, { kind: 'read', key: 'x', options: { from } }).result?.value;
+    return this.request(node, { kind: 'read', key: 'x', options: { from } }).result?.value;
   }
 
   pass(time: number): void {
@@ -134,12 +134,12 @@ describe('a single copy', () => {
   test('everybody asks the first node; across a cut nothing answers', () => {
     const cluster = new Cluster(singleCopy, {});
     expect(cluster.write('n3', 'red').class).toBe('ok');
-    expect(cluster.ask('n2', { kind: 'read', key: 'x' }).result).toEqual({ value: 'red' });
+    expect(cluster.request('n2', { kind: 'read', key: 'x' }).result).toEqual({ value: 'red' });
     cluster.cut(['n1'], ['n2', 'n3']);
     const error = 'no answer from the primary';
     expect(cluster.write('n2', 'blue')).toMatchObject({ class: 'info', error });
-    expect(cluster.ask('n2', { kind: 'read', key: 'x' })).toMatchObject({ class: 'fail', error });
-    expect(cluster.ask('n1', { kind: 'read', key: 'x' }).result).toEqual({ value: 'red' });
+    expect(cluster.request('n2', { kind: 'read', key: 'x' })).toMatchObject({ class: 'fail', error });
+    expect(cluster.request('n1', { kind: 'read', key: 'x' }).result).toEqual({ value: 'red' });
     expect([cluster.judge(['n1']), cluster.judge(['n2', 'n3'])]).toEqual(['serving', 'down']);
   });
 
@@ -149,6 +149,6 @@ describe('a single copy', () => {
     cluster.world.apply({ kind: 'crash', node: 'n1', disk: 'lost' });
     cluster.pass(100);
     cluster.world.apply({ kind: 'restart', node: 'n1' });
-    expect(cluster.ask('n3', { kind: 'read', key: 'x' }).result).toEqual({ value: null });
+    expect(cluster.request('n3', { kind: 'read', key: 'x' }).result).toEqual({ value: null });
   });
 });

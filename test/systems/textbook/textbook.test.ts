@@ -11,9 +11,9 @@ const right = ['n4', 'n5'];
 const ERROR = 'Cannot guarantee consistency';
 
 const write = (cluster: RingCluster, node: string, key: string, value: string) =>
-  cluster.ask(node, 'write', key, { value });
+  cluster.request(node, 'write', key, { value });
 const values = (cluster: RingCluster, node: string, key: string) =>
-  [...(cluster.ask(node, 'read', key).result?.values ?? [])].sort();
+  [...(cluster.request(node, 'read', key).result?.values ?? [])].sort();
 
 describe('majority quorum', () => {
   test('S1, S2: the side with a majority of the three nodes works; the other is refused after a second for each lost node', () => {
@@ -22,12 +22,12 @@ describe('majority quorum', () => {
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
     // One of the three is across the cut: a pass takes a second, and a write makes two.
     expect(summary(write(cluster, 'n1', 'x', 'after'))).toEqual(['ok', null, 2.1]);
-    expect(summary(cluster.ask('n2', 'read', 'x'))).toEqual(['ok', 'after', 1]);
+    expect(summary(cluster.request('n2', 'read', 'x'))).toEqual(['ok', 'after', 1]);
     // Three nodes against two, and the data is with the two.
     expect(summary(write(cluster, 'n5', 'x', 'lost'))).toEqual(['fail', ERROR, 2]);
-    expect(summary(cluster.ask('n4', 'read', 'x'))).toEqual(['fail', ERROR, 2]);
+    expect(summary(cluster.request('n4', 'read', 'x'))).toEqual(['fail', ERROR, 2]);
     cluster.heal();
-    expect(cluster.ask('n4', 'read', 'x').result?.value).toBe('after');
+    expect(cluster.request('n4', 'read', 'x').result?.value).toBe('after');
   });
 
   test('a write that ends in an error is not undone: here it is read later', () => {
@@ -36,7 +36,7 @@ describe('majority quorum', () => {
     const doubtful = write(cluster, 'n1', 'x', 'refused');
     expect([doubtful.class, doubtful.error]).toEqual(['info', ERROR]);
     cluster.heal();
-    expect(cluster.ask('n3', 'read', 'x').result?.value).toBe('refused');
+    expect(cluster.request('n3', 'read', 'x').result?.value).toBe('refused');
   });
 
   test('[QW1] without repair a partial write is read, and then not read any more', () => {
@@ -45,9 +45,9 @@ describe('majority quorum', () => {
     cluster.cut(['n1'], ['n2', 'n3']);
     write(cluster, 'n1', 'x', 'new');
     cluster.heal();
-    expect(cluster.ask('n2', 'read', 'x').result?.value).toBe('new');
+    expect(cluster.request('n2', 'read', 'x').result?.value).toBe('new');
     cluster.crash('n1');
-    expect(cluster.ask('n2', 'read', 'x').result?.value).toBe('old');
+    expect(cluster.request('n2', 'read', 'x').result?.value).toBe('old');
   });
 
   test('nodes that number versions themselves lose an acknowledged write; numbered by the writer it stays', () => {
@@ -60,7 +60,7 @@ describe('majority quorum', () => {
       expect(write(cluster, 'n2', 'x', 'second').class).toBe('ok');
       cluster.heal();
       cluster.crash('n2');
-      return cluster.ask('n3', 'read', 'x').result?.value;
+      return cluster.request('n3', 'read', 'x').result?.value;
     });
     expect(read).toEqual(['first', 'second']);
   });
@@ -70,7 +70,7 @@ describe('majority quorum', () => {
     cluster.begin('n1', 'increment', 'likes');
     cluster.begin('n2', 'increment', 'likes');
     cluster.pass(1000);
-    expect(cluster.ask('n3', 'read', 'likes').result?.value).toBe(1);
+    expect(cluster.request('n3', 'read', 'likes').result?.value).toBe(1);
   });
 
   test('judges a side by the nodes that keep the data, and refuses more copies than nodes', () => {
@@ -98,7 +98,7 @@ describe.each([
     cluster.cut(left, right);
     for (const node of [...left, ...right]) {
       expect(summary(write(cluster, node, 'x', node))).toEqual(['ok', null, 0]);
-      expect(cluster.ask(node, 'read', 'x').class).toBe('ok');
+      expect(cluster.request(node, 'read', 'x').class).toBe('ok');
     }
     cluster.heal();
     cluster.pass(3000);
@@ -127,14 +127,14 @@ describe('last write wins', () => {
       ['n1', 'tea'],
       ['n5', 'jam'],
     ] as const) {
-      expect(cluster.ask(node, 'add', 'cart', { value: item }).class).toBe('ok');
-      expect(cluster.ask(node, 'increment', 'likes').class).toBe('ok');
+      expect(cluster.request(node, 'add', 'cart', { value: item }).class).toBe('ok');
+      expect(cluster.request(node, 'increment', 'likes').class).toBe('ok');
       cluster.pass(10);
     }
     cluster.heal();
     cluster.pass(3000);
-    expect(cluster.ask('n2', 'read', 'cart').result?.value).toEqual(['jam']);
-    expect(cluster.ask('n2', 'read', 'likes').result?.value).toBe(1);
+    expect(cluster.request('n2', 'read', 'cart').result?.value).toEqual(['jam']);
+    expect(cluster.request('n2', 'read', 'likes').result?.value).toBe(1);
   });
 
   test('[LW2] while a clock is 30 s ahead, what others write is acknowledged and not there', () => {
@@ -185,14 +185,14 @@ describe('vector clocks', () => {
 
   test('the union of two carts has both items, and what was removed on one side comes back', () => {
     const cluster = new RingCluster(vectorClock, 5);
-    cluster.ask('n1', 'add', 'cart', { value: 'eggs' });
+    cluster.request('n1', 'add', 'cart', { value: 'eggs' });
     cluster.pass(1000);
     cluster.cut(left, right);
-    cluster.ask('n1', 'remove', 'cart', { value: 'eggs' });
-    cluster.ask('n5', 'add', 'cart', { value: 'jam' });
+    cluster.request('n1', 'remove', 'cart', { value: 'eggs' });
+    cluster.request('n5', 'add', 'cart', { value: 'jam' });
     cluster.heal();
     cluster.pass(3000);
-    const merged = cluster.ask('n2', 'add', 'cart', { value: 'tea' });
+    const merged = cluster.request('n2', 'add', 'cart', { value: 'tea' });
     expect(merged.result?.value).toEqual(['eggs', 'jam', 'tea']);
   });
 

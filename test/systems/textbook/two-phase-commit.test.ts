@@ -36,7 +36,7 @@ class Bank {
     return this.world.operations.at(-1) as OperationRecord;
   }
 
-  ask(node: NodeId, operation: OperationRequest): OperationRecord {
+  request(node: NodeId, operation: OperationRequest): OperationRecord {
     const record = this.begin(node, operation);
     while (record.returned === null) this.pass(10);
     return record;
@@ -44,11 +44,11 @@ class Bank {
 
   transfer(node: NodeId, key: string, to: string, value: number, crash?: CrashPoint): OperationRecord {
     const options = crash === undefined ? {} : { options: { crash } };
-    return this.ask(node, { kind: 'transfer', key, to, value, ...options });
+    return this.request(node, { kind: 'transfer', key, to, value, ...options });
   }
 
   read(node: NodeId, key: string): OperationRecord {
-    return this.ask(node, { kind: 'read', key });
+    return this.request(node, { kind: 'read', key });
   }
 
   balances(): unknown[] {
@@ -171,7 +171,11 @@ describe('partitions: every account is where its node is', () => {
     expect(told(cluster.transfer('n4', 'carol', 'bob', 10))).toEqual(['ok', 10, 20]);
     expect(told(cluster.transfer('n1', 'alice', 'bob', 10))).toEqual(['fail', VOTE_TIMEOUT, 3000]);
     expect(told(cluster.read('n1', 'bob'))).toEqual(['fail', LOST, 10_000]);
-    expect(told(cluster.ask('n1', { kind: 'write', key: 'bob', value: 1 }))).toEqual(['info', LOST, 10_000]);
+    expect(told(cluster.request('n1', { kind: 'write', key: 'bob', value: 1 }))).toEqual([
+      'info',
+      LOST,
+      10_000,
+    ]);
     cluster.heal();
     expect(cluster.balances()).toEqual([90, 110, 90, 110]);
   });
@@ -268,9 +272,9 @@ describe('partitions: every account is where its node is', () => {
 describe('the bank', () => {
   test('a key that nobody has written is an account to a transfer, and a counter to an increment', () => {
     const bank = new Bank();
-    expect(bank.ask('n1', { kind: 'increment', key: 'likes' }).result?.value).toBe(1);
+    expect(bank.request('n1', { kind: 'increment', key: 'likes' }).result?.value).toBe(1);
     bank.transfer('n1', 'alice', 'bob', 30);
-    expect(bank.ask('n1', { kind: 'increment', key: 'bob', value: 5 }).result?.value).toBe(
+    expect(bank.request('n1', { kind: 'increment', key: 'bob', value: 5 }).result?.value).toBe(
       OPENING_BALANCE + 35,
     );
   });
@@ -288,9 +292,9 @@ describe('the bank', () => {
     [{ key: 'alice', to: 'name', value: 1 }, 'the value is not a whole number'],
   ])('%j is refused, and nothing changes', (request, error) => {
     const cluster = new Bank();
-    cluster.ask('n1', { kind: 'add', key: 'items', value: 'lamp' });
-    cluster.ask('n1', { kind: 'write', key: 'name', value: 'Ada' });
-    expect(cluster.ask('n4', { kind: 'transfer', ...request })).toMatchObject({ class: 'fail', error });
+    cluster.request('n1', { kind: 'add', key: 'items', value: 'lamp' });
+    cluster.request('n1', { kind: 'write', key: 'name', value: 'Ada' });
+    expect(cluster.request('n4', { kind: 'transfer', ...request })).toMatchObject({ class: 'fail', error });
     cluster.pass(100);
     expect(cluster.balances()).toEqual([100, 100, 100, 100]);
   });
@@ -305,7 +309,7 @@ describe('the bank', () => {
       { kind: 'delete' },
       { kind: 'increment', value: 5 },
     ] as const;
-    const seen = results.map((operation) => cluster.ask('n4', { key: 'x', ...operation }).result);
+    const seen = results.map((operation) => cluster.request('n4', { key: 'x', ...operation }).result);
     expect(seen).toEqual([
       {},
       { applied: true },
@@ -315,9 +319,9 @@ describe('the bank', () => {
       { value: 5 },
     ]);
     for (const kind of ['add', 'add', 'remove'] as const) {
-      cluster.ask('n4', { kind, key: 's', value: kind });
+      cluster.request('n4', { kind, key: 's', value: kind });
     }
-    cluster.ask('n4', { kind: 'append', key: 'l', value: 1 });
+    cluster.request('n4', { kind: 'append', key: 'l', value: 1 });
     expect([cluster.read('n1', 's').result?.value, cluster.read('n1', 'l').result?.value]).toEqual([
       ['add'],
       [1],

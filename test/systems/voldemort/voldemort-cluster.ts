@@ -17,7 +17,7 @@ export const SHIFTED = 'moved7';
 /** n1 to n5 are the cluster, n6 is a spare machine. */
 export function started(knobs: object = {}): RingCluster {
   const cluster = new RingCluster(voldemort, 6, knobs, voldemort.protocol, 1);
-  for (const key of KEYS) cluster.ask('n1', 'write', key, { value: 'old' });
+  for (const key of KEYS) cluster.request('n1', 'write', key, { value: 'old' });
   cluster.pass(1000);
   return cluster;
 }

@@ -21,14 +21,14 @@ import {
 describe('while partitions change hands', () => {
   test('the new owner answers with the help of the former one, which is told of every put', () => {
     const cluster = started();
-    cluster.ask('n1', 'write', MOVED, { value: 'old' });
+    cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
     cluster.begin('n3', 'join', 'n6');
     untilChanged(cluster);
     expect(cluster.world.view('n6').data[MOVED]).toBeUndefined();
-    expect(cluster.ask('n6', 'read', MOVED).result?.value).toBe('old');
+    expect(cluster.request('n6', 'read', MOVED).result?.value).toBe('old');
     expect(cluster.world.view('n6').data[MOVED]?.values).toEqual(['old']);
-    expect(cluster.ask('n6', 'write', MOVED, { value: 'new' }).class).toBe('ok');
+    expect(cluster.request('n6', 'write', MOVED, { value: 'new' }).class).toBe('ok');
     cluster.pass(1000);
     expect(cluster.world.view('n6').data[MOVED]?.values).toEqual(['new']);
     expect(cluster.world.view('n5').data[MOVED]?.values).toEqual(['new']);
@@ -36,12 +36,12 @@ describe('while partitions change hands', () => {
 
   test('and does not answer if it cannot reach that one: others must', () => {
     const cluster = started({ requiredReads: 3 });
-    cluster.ask('n1', 'write', MOVED, { value: 'old' });
+    cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
     cluster.begin('n3', 'join', 'n6');
     untilChanged(cluster);
     cluster.cut(['n6'], ['n5']);
-    expect(cluster.ask('n2', 'read', MOVED)).toMatchObject({
+    expect(cluster.request('n2', 'read', MOVED)).toMatchObject({
       class: 'fail',
       error: '3 gets required, but only 2 succeeded',
     });
@@ -49,36 +49,36 @@ describe('while partitions change hands', () => {
 
   test('a delete is nobody else\u2019s: what the former owners have of it is fetched, and comes back', () => {
     const cluster = started();
-    cluster.ask('n1', 'write', MOVED, { value: 'old' });
+    cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
     const join = cluster.begin('n3', 'join', 'n6');
     untilChanged(cluster);
-    expect(cluster.ask('n6', 'delete', MOVED).class).toBe('ok');
+    expect(cluster.request('n6', 'delete', MOVED).class).toBe('ok');
     for (let i = 0; i < 400 && join.returned === null; i++) cluster.pass(1000);
     expect(join.class).toBe('ok');
-    expect(cluster.ask('n6', 'read', MOVED).result?.value).toBe('old');
+    expect(cluster.request('n6', 'read', MOVED).result?.value).toBe('old');
   });
 });
 
 describe('a client with an old cluster.xml', () => {
   test('goes on where nothing has changed, and asks for the new one when a server refuses it', () => {
     const cluster = started();
-    cluster.ask('n3', 'join', 'n6', QUICK, LIMIT);
+    cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     const stays = KEYS.find((one) => !ownersAt(cluster, 'n1', one).includes('n6')) ?? '';
-    expect(cluster.ask('n2', 'read', stays).result?.value).toBe('old');
+    expect(cluster.request('n2', 'read', stays).result?.value).toBe('old');
     expect(clientAt(cluster, 'n2').cluster).toBeUndefined();
-    expect(cluster.ask('n2', 'write', MOVED, { value: 'new' }).class).toBe('ok');
+    expect(cluster.request('n2', 'write', MOVED, { value: 'new' }).class).toBe('ok');
     expect(clientAt(cluster, 'n2').cluster?.nodes).toEqual(SIX);
   });
 
   test('gives up after three times where servers disagree', () => {
     const cluster = started();
-    cluster.ask('n3', 'join', 'n6', QUICK, LIMIT);
+    cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     const old = { ...foundedBy(FIVE), version: 9 };
     // As an administrator does who sets an old file at one server by mistake: the first that clients ask.
     const replica = stateOf(cluster, 'n1');
     replica.durable.cluster = old;
-    expect(cluster.ask('n3', 'read', MOVED)).toMatchObject({
+    expect(cluster.request('n3', 'read', MOVED)).toMatchObject({
       class: 'fail',
       error: '3 metadata refresh attempts failed.',
     });
@@ -86,10 +86,10 @@ describe('a client with an old cluster.xml', () => {
 
   test('asks for cluster.xml when it starts anew', () => {
     const cluster = started();
-    cluster.ask('n3', 'join', 'n6', QUICK, LIMIT);
+    cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     cluster.crash('n2');
     cluster.restart('n2');
-    expect(cluster.ask('n2', 'read', 'k1').result?.value).toBe('old');
+    expect(cluster.request('n2', 'read', 'k1').result?.value).toBe('old');
     expect(clientAt(cluster, 'n2').cluster?.nodes).toEqual(SIX);
   });
 });
@@ -98,7 +98,7 @@ describe('what goes wrong', () => {
   test('a server that is down: nothing is changed', () => {
     const cluster = started();
     cluster.crash('n5');
-    expect(cluster.ask('n3', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
+    expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
       class: 'fail',
       error: 'Failed on node n5',
     });
@@ -118,8 +118,8 @@ describe('what goes wrong', () => {
     });
     cluster.heal();
     for (const node of SIX) expect(partitionsAt(cluster, node, 'n6')).toBe(0);
-    for (const key of KEYS) expect(cluster.ask('n5', 'read', key).result?.value).toBe('old');
-    expect(cluster.ask('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
+    for (const key of KEYS) expect(cluster.request('n5', 'read', key).result?.value).toBe('old');
+    expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
   });
 
   test('a donor that is cut off: all go back, and who was to fetch stays in its state until that is cleared', () => {
@@ -134,14 +134,14 @@ describe('what goes wrong', () => {
     });
     cluster.heal();
     for (const node of SIX) expect(partitionsAt(cluster, node, 'n6')).toBe(0);
-    expect(cluster.ask('n3', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
+    expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
       class: 'fail',
       error: 'Cannot rebalance since node n6 (n6) is not in normal state, but in REBALANCING_MASTER_SERVER',
     });
     const options = { command: 'clear-rebalance' };
-    expect(cluster.ask('n3', 'join', 'n6', { options }, LIMIT).class).toBe('ok');
-    expect(cluster.ask('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
-    for (const key of KEYS) expect(cluster.ask('n5', 'read', key).result?.value).toBe('old');
+    expect(cluster.request('n3', 'join', 'n6', { options }, LIMIT).class).toBe('ok');
+    expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
+    for (const key of KEYS) expect(cluster.request('n5', 'read', key).result?.value).toBe('old');
   });
 
   test('an administrator who is lost in the middle: the servers stay as they are, and go back when that is cleared', () => {
@@ -153,7 +153,7 @@ describe('what goes wrong', () => {
     cluster.pass(400_000);
     expect(isRebalancing(stateOf(cluster, 'n6'))).toBe(true);
     const options = { command: 'clear-rebalance' };
-    expect(cluster.ask('n1', 'leave', 'n6', { options }, LIMIT).class).toBe('ok');
+    expect(cluster.request('n1', 'leave', 'n6', { options }, LIMIT).class).toBe('ok');
     for (const node of SIX) expect(partitionsAt(cluster, node, 'n6')).toBe(0);
     expect(isRebalancing(stateOf(cluster, 'n6'))).toBe(false);
   });
@@ -169,9 +169,9 @@ describe('what goes wrong', () => {
     cluster.heal();
     expect(cluster.world.view('n6').role).toBe('spare');
     const options = { command: 'clear-rebalance' };
-    expect(cluster.ask('n1', 'join', 'n6', { options }, LIMIT).class).toBe('ok');
+    expect(cluster.request('n1', 'join', 'n6', { options }, LIMIT).class).toBe('ok');
     for (const node of SIX) expect(membersAt(cluster, node)).toEqual(SIX);
-    expect(cluster.ask('n1', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
+    expect(cluster.request('n1', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
   });
 
   test('batch by batch: what was moved before the one that fails stays moved', () => {
@@ -190,15 +190,15 @@ describe('what goes wrong', () => {
   test('a write that an owner has missed may not be read any more: the new owner has fetched from that one', () => {
     const read = (joins: boolean): unknown => {
       const cluster = started({ hintedHandoff: false });
-      cluster.ask('n3', 'write', SHIFTED, { value: 'old' });
+      cluster.request('n3', 'write', SHIFTED, { value: 'old' });
       cluster.pass(1000);
       cluster.crash('n1');
-      expect(cluster.ask('n3', 'write', SHIFTED, { value: 'new' }).class).toBe('ok');
+      expect(cluster.request('n3', 'write', SHIFTED, { value: 'new' }).class).toBe('ok');
       cluster.restart('n1');
       cluster.pass(15_000);
-      if (joins) expect(cluster.ask('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
+      if (joins) expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
       cluster.crash('n2');
-      return cluster.ask('n3', 'read', SHIFTED).result?.value;
+      return cluster.request('n3', 'read', SHIFTED).result?.value;
     };
     expect(read(false)).toBe('new');
     expect(read(true)).toBe('old');

@@ -30,15 +30,15 @@ describe('conformance', () => {
     });
     expect(cluster.write('n4', 'colour', 'blue').class).toBe('ok');
     expect(cluster.read('n1', 'colour').result?.value).toBe('red');
-    expect(cluster.ask('n1', { kind: 'write', key: 'other', value: 'x' }).class).toBe('ok');
+    expect(cluster.request('n1', { kind: 'write', key: 'other', value: 'x' }).class).toBe('ok');
     expect(cluster.read('n1', 'colour').result?.value).toBe('blue');
     expect(cluster.write('n4', 'colour', 'green').class).toBe('ok');
-    expect(cluster.ask('n1', { kind: 'sync', key: 'colour' }).class).toBe('ok');
+    expect(cluster.request('n1', { kind: 'sync', key: 'colour' }).class).toBe('ok');
     expect(cluster.read('n1', 'colour').result?.value).toBe('green');
     expect(cluster.write('n4', 'colour', 'white').class).toBe('ok');
     expect(cluster.read('n1', 'colour').result?.value).toBe('green');
     const synced = { kind: 'read', key: 'colour', options: { sync: true } } as const;
-    expect(cluster.ask('n1', synced).result?.value).toBe('white');
+    expect(cluster.request('n1', synced).result?.value).toBe('white');
   });
 
   test('[ZK2] the side of the old leader reads on for syncLimit ticks, stale; then it serves nobody', () => {
@@ -61,7 +61,7 @@ describe('conformance', () => {
 
   test('[ZK3] a client that is cut off loses its lock without hearing of it; the token tells it from the next holder', () => {
     const cluster = begin();
-    const first = cluster.ask('n1', { kind: 'lock', key: 'door' });
+    const first = cluster.request('n1', { kind: 'lock', key: 'door' });
     const second = cluster.begin('n4', { kind: 'lock', key: 'door' });
     cluster.cut(minority, majority);
     cluster.pass(20_000);
@@ -73,18 +73,18 @@ describe('conformance', () => {
     expect(cluster.world.node('n1').driver).toMatchObject({ locks: { door: expect.any(String) as string } });
     cluster.heal();
     cluster.pass(60_000);
-    expect(cluster.ask('n1', { kind: 'unlock', key: 'door' })).toMatchObject({
+    expect(cluster.request('n1', { kind: 'unlock', key: 'door' })).toMatchObject({
       class: 'fail',
       error: 'You do not own the lock: /door',
     });
-    expect(cluster.ask('n4', { kind: 'unlock', key: 'door' }).class).toBe('ok');
+    expect(cluster.request('n4', { kind: 'unlock', key: 'door' }).class).toBe('ok');
   });
 
   test('[ZK3] the ephemeral znode of a client that is cut off goes with its session, on the side of the quorum', () => {
     const cluster = begin({ sessionTimeout: 8000 });
     const create = { kind: 'create', key: 'here', value: 'n1', options: { ephemeral: true } } as const;
-    expect(cluster.ask('n1', create).class).toBe('ok');
-    expect(cluster.ask('n2', create)).toMatchObject({ error: 'KeeperErrorCode = NodeExists for /here' });
+    expect(cluster.request('n1', create).class).toBe('ok');
+    expect(cluster.request('n2', create)).toMatchObject({ error: 'KeeperErrorCode = NodeExists for /here' });
     cluster.cut(minority, majority);
     cluster.pass(15_000);
     expect(cluster.held('n4', 'here')).toBeNull();
@@ -217,9 +217,9 @@ describe('clients', () => {
     for (const node of cluster.nodes) cluster.begin(node, { kind: 'add', key: 'cart', value: node });
     cluster.pass(1000);
     expect([...((cluster.held('n3', 'cart') as string[] | null) ?? [])].sort()).toEqual(cluster.nodes);
-    const wrong = cluster.ask('n4', { kind: 'cas', key: 'colour', expected: 'blue', value: 'pink' });
+    const wrong = cluster.request('n4', { kind: 'cas', key: 'colour', expected: 'blue', value: 'pink' });
     expect(wrong.result).toMatchObject({ applied: false, value: 'red' });
-    const right = cluster.ask('n4', { kind: 'cas', key: 'colour', expected: 'red', value: 'pink' });
+    const right = cluster.request('n4', { kind: 'cas', key: 'colour', expected: 'red', value: 'pink' });
     expect(right.result).toMatchObject({ applied: true, version: 'version 1' });
     cluster.pass(100);
     expect(watch).toMatchObject({ class: 'ok', result: { value: 'pink' } });
@@ -238,7 +238,7 @@ describe('clients', () => {
     cluster.cut(minority, majority);
     cluster.begin('n1', { kind: 'write', key: 'p', value: 'x' });
     cluster.begin('n2', { kind: 'unlock', key: 'p' });
-    cluster.ask('n3', { kind: 'create', key: 'p', value: 1 });
+    cluster.request('n3', { kind: 'create', key: 'p', value: 1 });
     cluster.begin('n4', { kind: 'create', key: 'p', value: 1 });
     cluster.pass(60_000);
     const failed = cluster.world.operations.filter(({ error }) => error !== null);

@@ -34,22 +34,22 @@ export class Judging {
   }
 
   judge(script: Script): void {
-    this.#ask({ kind: 'judge', script, promises: this.promises });
+    this.#request({ kind: 'judge', script, promises: this.promises });
   }
 
   /** Judges what has happened since the last time; `inFull`: everything, by every model. */
   judgeLive(news: LiveNews, inFull: boolean): void {
-    this.#ask({ kind: 'live', news, inFull, promises: this.promises });
+    this.#request({ kind: 'live', news, inFull, promises: this.promises });
   }
 
   whatIf(script: Script, change: Change): void {
     this.other = null;
-    this.#ask({ kind: 'what-if', script, change, promises: this.promises });
+    this.#request({ kind: 'what-if', script, change, promises: this.promises });
   }
 
   compare(script: Script): void {
     this.rows = [];
-    this.#ask({ kind: 'compare', script, promises: this.promises });
+    this.#request({ kind: 'compare', script, promises: this.promises });
   }
 
   /** Ends whatever is being done. */
@@ -60,7 +60,7 @@ export class Judging {
     this.work = null;
   }
 
-  #ask(order: Order): void {
+  #request(order: Order): void {
     this.failure = null;
     this.#bench ??= this.#begin();
     this.#orders.push(order.kind);

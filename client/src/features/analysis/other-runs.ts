@@ -40,7 +40,7 @@ export type SystemRow = { readonly id: string; readonly title: string } & (
 );
 
 /** A run with a fault that is played again, with the questions of bots; without a fault all is as it was asked. */
-type Asked = {
+type BotRun = {
   readonly script: Script;
   readonly change: Change;
   /** How many operations of bots are among the entries; null where there is no fault. */
@@ -67,7 +67,7 @@ export function playOther(
     ...(isCompared || isMoved ? [stretchesOf(recorded)] : []),
     ...(isMoved ? [watch(recorded, wanted).stretches] : []),
   ];
-  const asked = ask(recorded, wanted, stood, isCompared);
+  const asked = withBotRequests(recorded, wanted, stood, isCompared);
   const half = (begun: number) => (share: number) => progress(begun + share / 2);
   const other = play(asked, promises, asked.bots === null ? progress : half(0));
   if (asked.bots === null) return { ...other, bots: null };
@@ -83,11 +83,11 @@ export function compare(
   promises: Promises,
   tell: (row: SystemRow) => void,
 ): void {
-  const asked = ask(recorded, NO_CHANGE, [stretchesOf(recorded)], true);
+  const asked = withBotRequests(recorded, NO_CHANGE, [stretchesOf(recorded)], true);
   for (const { id, title } of systems) tell(rowOf(asked, id, title, promises));
 }
 
-function rowOf(asked: Asked, id: string, title: string, promises: Promises): SystemRow {
+function rowOf(asked: BotRun, id: string, title: string, promises: Promises): SystemRow {
   const isRecorded = asked.script.header.system === id;
   try {
     const change = { ...NO_CHANGE, ...(isRecorded ? {} : { system: id }) };
@@ -103,7 +103,7 @@ function rowOf(asked: Asked, id: string, title: string, promises: Promises): Sys
 }
 
 function play(
-  { script, change, bots, fault }: Asked,
+  { script, change, bots, fault }: BotRun,
   promises: Promises,
   progress: (share: number) => void,
 ): Omit<OtherRun, 'bots'> {
@@ -136,12 +136,12 @@ function stretchesOf(script: Script): readonly Stretch[] {
 }
 
 /** Has bots ask in a run with a fault. Options belong to one system: where systems are compared nobody uses them. */
-function ask(
+function withBotRequests(
   script: Script,
   change: Change,
   stood: readonly (readonly Stretch[])[],
   isCompared: boolean,
-): Asked {
+): BotRun {
   const fault = Math.min(...stood.map((stretches) => firstFault(script.entries, stretches)));
   // Further requests would change which decisions come up, and the recorded choices would not fit them.
   const hasChoices = script.entries.some(({ command }) => command.kind === 'decide');

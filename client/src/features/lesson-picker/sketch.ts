@@ -1,4 +1,4 @@
-import type { AskedStep, Script, Selector, Step } from '../../../../shared/simulate/script.ts';
+import type { RequestStep, Script, Selector, Step } from '../../../../shared/simulate/script.ts';
 
 /** The set-up of a lesson in outline, from its script alone. It shows what is asked, never how it turns out. */
 export type Sketch = {
@@ -66,7 +66,7 @@ function groupsOf(
   return sides.flatMap((ids, i) => (typeof ids === 'string' ? [] : [{ name: i === 0 ? 'A' : 'B', ids }]));
 }
 
-function labelOf({ do: kind, value }: AskedStep): string {
+function labelOf({ do: kind, value }: RequestStep): string {
   if (typeof value !== 'string' || value.length > LABEL_MAX) return kind;
   return kind === 'remove' ? `− ${value}` : value;
 }

@@ -1,6 +1,6 @@
 import type { Chunk, ClassKeys, StartMessage, WorkerRequest } from '../../../../shared/wire/solo.ts';
 import { portTransport, type PostToWorker } from '../../net/port-transport.ts';
-import { newReference } from '../../net/reference.ts';
+import { newRequestId } from '../../net/request-id.ts';
 import { useLocalTransport } from '../../net/transport.ts';
 import { SeatTab } from '../student/seat-tab.ts';
 import { serverPath } from '../../ui/server-path.ts';
@@ -104,7 +104,7 @@ export class SoloClass {
   /** Null where the browser blocks storage. */
   async #load(isAnew: boolean): Promise<{ database: ClassDatabase; chunks: Chunk[] } | null> {
     try {
-      const database = await ClassDatabase.open(this.#spec.key, newReference(), this.#spec.isDisposable);
+      const database = await ClassDatabase.open(this.#spec.key, newRequestId(), this.#spec.isDisposable);
       if (isAnew) await database.clear();
       return { database, chunks: await database.claim() };
     } catch {

@@ -12,7 +12,7 @@
   type Props = { readonly seat: Seat; readonly picture: NodePicture; readonly enabled: boolean };
   let { seat, picture, enabled }: Props = $props();
 
-  const asked = $derived(seat.asks.list.at(-1));
+  const asked = $derived(seat.pendingRequests.list.at(-1));
   const latest = $derived(picture.operations[0]);
 </script>
 
@@ -20,7 +20,9 @@
   {#if seat.news?.held}
     <p class="held"><Icon path={eye} size={24} />{t.held}</p>
   {:else if asked !== undefined}
-    <div class="latest"><Sending ask={asked} ondismiss={() => seat.asks.dismiss(asked.ref)} /></div>
+    <div class="latest">
+      <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />
+    </div>
   {:else if latest !== undefined}
     <div class="latest"><Operation record={latest} now={seat.clock.now} brief /></div>
   {/if}
@@ -32,7 +34,7 @@
       node={picture.id}
       name={seat.news?.name ?? ''}
       {enabled}
-      onperform={(request) => seat.asks.press(request)}
+      onperform={(request) => seat.pendingRequests.press(request)}
     />
   {/key}
 </section>

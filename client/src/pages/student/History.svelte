@@ -14,12 +14,12 @@
 
 <section class="card" id="history" aria-labelledby="history-title">
   <h2 class="eyebrow" id="history-title">{t.history}</h2>
-  {#if picture.operations.length === 0 && seat.asks.list.length === 0}<p class="empty">
+  {#if picture.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
       {t.historyEmpty}
     </p>{/if}
   <ol>
-    {#each seat.asks.list.toReversed() as ask (ask.ref)}
-      <li><Sending {ask} ondismiss={() => seat.asks.dismiss(ask.ref)} /></li>
+    {#each seat.pendingRequests.list.toReversed() as pending (pending.ref)}
+      <li><Sending {pending} ondismiss={() => seat.pendingRequests.dismiss(pending.ref)} /></li>
     {/each}
     {#each picture.operations.slice(0, SHOWN) as record (record.id)}
       <li><Operation {record} now={seat.clock.now} /></li>

@@ -3,27 +3,27 @@
   import { common } from '../../text/common.ts';
   import { operationText } from '../../text/operations.ts';
   import { student as t } from './words.ts';
-  import type { Ask } from './asks.svelte.ts';
+  import type { PendingRequest } from './pending-requests.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { x } from '../../ui/icons.ts';
 
   /** An operation that the node has not taken yet, or that the classroom did not take. */
-  let { ask, ondismiss }: { readonly ask: Ask; readonly ondismiss: () => void } = $props();
-  const standing = $derived(ask.refused !== null ? 'refused' : ask.recorded ? 'open' : 'sending');
+  let { pending, ondismiss }: { readonly pending: PendingRequest; readonly ondismiss: () => void } = $props();
+  const standing = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
   const word = $derived(standing === 'open' ? outcomeWords.pending.short : t.asks[standing]);
 </script>
 
-<div class={['sending', { refused: ask.refused !== null }]} data-outcome={standing}>
-  <OutcomeMark outcome={ask.refused === null ? 'open' : 'fail'} size={26} />
+<div class={['sending', { refused: pending.refused !== null }]} data-outcome={standing}>
+  <OutcomeMark outcome={pending.refused === null ? 'open' : 'fail'} size={26} />
   <div>
     <p class="line">
-      <span class="request">{operationText(ask.request)}</span>
+      <span class="request">{operationText(pending.request)}</span>
       <b>{word}</b>
     </p>
-    {#if ask.refused !== null}<p class="why" role="alert">{common.refusal[ask.refused]}</p>{/if}
+    {#if pending.refused !== null}<p class="why" role="alert">{common.refusal[pending.refused]}</p>{/if}
   </div>
-  {#if ask.refused !== null}
+  {#if pending.refused !== null}
     <button type="button" aria-label={t.dismiss} onclick={ondismiss}><Icon path={x} size={20} /></button>
   {/if}
 </div>

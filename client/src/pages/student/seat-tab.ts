@@ -1,4 +1,4 @@
-import { newReference } from '../../net/reference.ts';
+import { newRequestId } from '../../net/request-id.ts';
 import { recall, remember } from '../../ui/storage.ts';
 
 /** A tab that is open answers within a few milliseconds. */
@@ -10,7 +10,7 @@ const ANSWER_MS = 200;
  */
 export class SeatTab {
   readonly #name: string;
-  readonly #id = newReference();
+  readonly #id = newRequestId();
   readonly #channel: BroadcastChannel;
   readonly #release = (): void => {
     if (recall(this.#name) === this.#id) remember(this.#name, null);

@@ -4,7 +4,7 @@ import type { NodeId, OperationRecord, OperationRequest } from '../../../../shar
 import { unflatten } from '../../../../shared/wire/frame.ts';
 import type { Hello, ServerPayload } from '../../../../shared/wire/events.ts';
 import type { Connection } from '../../net/connection.ts';
-import { Asks } from './asks.svelte.ts';
+import { PendingRequests } from './pending-requests.svelte.ts';
 import { Contacts } from './contacts.ts';
 import { Reasons } from './reasons.ts';
 import { pictureOf, type NodePicture, type Watched } from './node-picture.ts';
@@ -37,7 +37,7 @@ type Arriving = {
  */
 export class Seat {
   readonly clock = new VirtualClock();
-  readonly asks: Asks;
+  readonly pendingRequests: PendingRequests;
   #picture = $state.raw<NodePicture | null>(null);
   #news = $state.raw<ClassNews | null>(null);
   #part = $state.raw<Part | null>(null);
@@ -58,16 +58,16 @@ export class Seat {
 
   constructor(connection: Connection) {
     this.#connection = connection;
-    this.asks = new Asks(connection);
+    this.pendingRequests = new PendingRequests(connection);
     this.#stops = [
       connection.on('part', (part) => this.#onPart(part)),
       connection.on('engine', ({ engine }) => (this.#engine = engine)),
       connection.on('seat', (seat) => this.#onSeat(seat)),
       connection.on('frame', (frame) => this.#onFrame(frame)),
       connection.on('operation', ({ ref, id }) => {
-        this.asks.becomes(ref, id);
+        this.pendingRequests.becomes(ref, id);
         // Asked again after a lost answer, the node may have taken it before.
-        if (this.#running !== null) this.asks.follow(this.#running.mirror.operations);
+        if (this.#running !== null) this.pendingRequests.follow(this.#running.mirror.operations);
       }),
       connection.on('class', (news) => this.#onClass(news)),
       connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
@@ -105,12 +105,12 @@ export class Seat {
   }
 
   perform(request: OperationRequest): Promise<OperationRecord | null> {
-    return this.asks.perform(request);
+    return this.pendingRequests.perform(request);
   }
 
   stop(): void {
     for (const stop of this.#stops) stop();
-    this.asks.stop();
+    this.pendingRequests.stop();
     this.clock.stop();
   }
 
@@ -123,7 +123,7 @@ export class Seat {
       this.#picture = null;
       this.#changedAct = true;
       this.#isWaiting = false;
-      this.asks.clear();
+      this.pendingRequests.clear();
     }
   }
 
@@ -205,7 +205,7 @@ export class Seat {
     this.#draw();
     if (frame.report) {
       const digest = running.mirror.digest();
-      void this.#connection.ask('digest', { inputs: running.mirror.node.inputs, digest });
+      void this.#connection.request('digest', { inputs: running.mirror.node.inputs, digest });
     }
   }
 
@@ -234,8 +234,8 @@ export class Seat {
   #sitAt(run: string, node: NodeId): void {
     const before = this.#sat;
     this.#sat = { run, node };
-    if (before !== null && before.node !== node) this.asks.clear();
-    this.asks.sitAt(`${run} ${node}`);
+    if (before !== null && before.node !== node) this.pendingRequests.clear();
+    this.pendingRequests.sitAt(`${run} ${node}`);
   }
 
   #pace(): number {
@@ -248,6 +248,6 @@ export class Seat {
     if (this.#running === null) return;
     const { mirror, nodes, watched } = this.#running;
     this.#picture = pictureOf(mirror, nodes, watched);
-    this.asks.follow(mirror.operations);
+    this.pendingRequests.follow(mirror.operations);
   }
 }

@@ -1,7 +1,7 @@
 import { WIRE_VERSION } from '../../../../shared/wire/event.ts';
 import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
-import { openConnection, type Answer, type Connection } from '../../net/connection.ts';
-import { newReference } from '../../net/reference.ts';
+import { openConnection, type RequestResult, type Connection } from '../../net/connection.ts';
+import { newRequestId } from '../../net/request-id.ts';
 import { sendWithRetry } from '../../net/send-with-retry.ts';
 import { ConnectionState } from '../../live/connection.svelte.ts';
 import { Turns } from './decision/turns.svelte.ts';
@@ -37,7 +37,7 @@ export class StudentState {
   readonly #token: SeatToken;
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
-  readonly #ref = newReference();
+  readonly #ref = newRequestId();
   #isJoining = $state(false);
   #lostSeat = $state(false);
   #waiting = $state(false);
@@ -126,7 +126,7 @@ export class StudentState {
    * Takes a seat under a name, or under one that the server picks. Where every node has its student it goes on asking:
    * somebody leaves, the instructor has students share, or the next act has more nodes.
    */
-  async join(name: string | null): Promise<Answer<'join'>> {
+  async join(name: string | null): Promise<RequestResult<'join'>> {
     const answer = await sendWithRetry(() => this.#join(name), {
       delayMs: WAIT_MS,
       shouldGiveUp: ({ code }) => {
@@ -145,24 +145,24 @@ export class StudentState {
     return kind !== 'refused' && kind !== 'gone' && kind !== 'closed';
   }
 
-  async #join(name: string | null): Promise<Answer<'join'>> {
+  async #join(name: string | null): Promise<RequestResult<'join'>> {
     if (!(await this.#comesOnline())) return { ok: false, code: 'offline' };
-    const answer = await this.#connection.ask('join', { ref: this.#ref, name });
+    const answer = await this.#connection.request('join', { ref: this.#ref, name });
     if (!answer.ok) return answer;
     this.#token.value = answer.token;
     this.#tab?.take();
     // A browser that may not store anything will not find its seat again, and does not say that it will.
-    if (this.#token.value === answer.token) void this.#connection.ask('confirm', {});
+    if (this.#token.value === answer.token) void this.#connection.request('confirm', {});
     return answer;
   }
 
-  rename(name: string): Promise<Answer<'rename'>> {
-    return this.#connection.ask('rename', { name });
+  rename(name: string): Promise<RequestResult<'rename'>> {
+    return this.#connection.request('rename', { name });
   }
 
   /** Gives the seat up for good. */
-  async leave(): Promise<Answer<'leave'>> {
-    const answer = await this.#connection.ask('leave', {});
+  async leave(): Promise<RequestResult<'leave'>> {
+    const answer = await this.#connection.request('leave', {});
     if (answer.ok) this.forget();
     return answer;
   }

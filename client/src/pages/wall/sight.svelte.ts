@@ -18,7 +18,7 @@ export class Sight {
       return { wire: WIRE_VERSION, role: 'screen', ...(chosen === null ? {} : { cluster: chosen }) };
     });
     this.connection = new ConnectionState(this.socket);
-    this.watch = new Watch({ askAnew: () => this.socket.reconnect() });
+    this.watch = new Watch({ resync: () => this.socket.reconnect() });
     this.#ends = [this.watch.listen(this.socket), this.watch.start()];
   }
 

@@ -100,7 +100,7 @@ export class Wall {
   enlarge(cluster: string | null): void {
     if (this.#large === cluster) return;
     this.#large = cluster;
-    void this.#first.socket.ask('look', { cluster });
+    void this.#first.socket.request('look', { cluster });
   }
 
   /** Sees to what follows from the news: the end of the lobby, and a second socket for a second picture. To be called whenever there are any. */

@@ -6,7 +6,7 @@ import { execute } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
 import { reply, send, take, type Handlers } from '../../common/step-context.ts';
 import { onAck, onUpdate, ownerOf, publish, retry, scheduleRetry, store } from './replication.ts';
-import { abandonOrders, askForHolds, decideOrder, hold, onAnswer, openOrder } from './sales.ts';
+import { abandonOrders, requestHolds, decideOrder, hold, onAnswer, openOrder } from './sales.ts';
 import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, StepContext } from './types.ts';
 
 /**
@@ -51,7 +51,7 @@ const handlers: Handlers<BoxOfficeShape, StepContext> = {
   timer(ctx, timer) {
     const order = timer.slice(timer.indexOf(' ') + 1);
     if (timer === 'retry') retry(ctx);
-    else if (timer.startsWith('ask ')) askForHolds(ctx, order);
+    else if (timer.startsWith('ask ')) requestHolds(ctx, order);
     else decideOrder(ctx, order);
   },
 };

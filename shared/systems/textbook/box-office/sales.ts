@@ -16,11 +16,11 @@ export function openOrder(ctx: StepContext, id: number, seat: string, customer: 
   const name = `${self}/${id}`;
   disk.orders[name] = { id, seat, customer, yes: [], no: [], soldTo: null, generation: 0, waits: 0 };
   save(ctx);
-  askForHolds(ctx, name);
+  requestHolds(ctx, name);
 }
 
 /** Asks the nodes that have not agreed yet. */
-export function askForHolds(ctx: StepContext, name: string): void {
+export function requestHolds(ctx: StepContext, name: string): void {
   const { self, nodes, disk } = ctx.state;
   const order = lookUp(disk.orders, name);
   if (order === undefined) return;

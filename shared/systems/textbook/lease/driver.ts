@@ -64,16 +64,21 @@ function begin(state: LeaseDriverState, operation: Operation): Output[] {
     const token = lookUp(state.held, key);
     if (token === undefined) return finish(state, id, { class: 'fail', error: LEASE_ERRORS.notHeld });
     delete state.held[key];
-    return ask(state, { operation, request: { kind: 'release', lock: key, token }, id: 0, silence: 0 });
+    return sendRequest(state, {
+      operation,
+      request: { kind: 'release', lock: key, token },
+      id: 0,
+      silence: 0,
+    });
   }
   const request: LeaseRequest =
     kind === 'lock'
       ? { kind: 'acquire', lock: key, holder: holderOf(state) }
       : { kind: 'use', command: commandOf(operation), token: newestToken(state) };
-  return ask(state, { operation, request, id: 0, silence: 0 });
+  return sendRequest(state, { operation, request, id: 0, silence: 0 });
 }
 
-function ask(state: LeaseDriverState, open: OpenUse): Output[] {
+function sendRequest(state: LeaseDriverState, open: OpenUse): Output[] {
   const { operation, request } = open;
   state.open[operation.id] = open;
   open.id = ++state.requests;
@@ -136,7 +141,7 @@ function onTimer(state: LeaseDriverState, timer: string): Output[] {
   const open = lookUp(state.open, name);
   if (open === undefined) return [];
   open.silence += open.request.kind === 'use' ? TIMEOUT_MS : ASK_EVERY;
-  if (open.silence < TIMEOUT_MS) return ask(state, open);
+  if (open.silence < TIMEOUT_MS) return sendRequest(state, open);
   const outcome = open.operation.kind === 'read' ? 'fail' : 'info';
   return finish(state, name, { class: outcome, error: LEASE_ERRORS.noAnswer });
 }

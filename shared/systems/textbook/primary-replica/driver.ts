@@ -84,11 +84,11 @@ function begin(state: PrimaryDriverState, operation: Operation): Output[] {
   state.open[operation.id] = open;
   return [
     { kind: 'set-timer', timer: `wait-${operation.id}`, after: TIMEOUT_MS },
-    ask(state, open, state.self),
+    sendRequest(state, open, state.self),
   ];
 }
 
-function ask(state: PrimaryDriverState, open: Open, to: NodeId): Output {
+function sendRequest(state: PrimaryDriverState, open: Open, to: NodeId): Output {
   open.request = ++state.requests;
   open.asked = to;
   const request: Request = { command: open.command, anyCopy: open.operation.options?.['from'] !== 'primary' };
@@ -103,7 +103,7 @@ function onReply(state: PrimaryDriverState, id: number, reply: Reply): Output[] 
     case 'done':
       return finish(state, open, { class: 'ok', result: resultOf(open.operation, reply) });
     case 'redirect':
-      if (++open.redirects <= REDIRECTS_MAX) return [ask(state, open, reply.to)];
+      if (++open.redirects <= REDIRECTS_MAX) return [sendRequest(state, open, reply.to)];
       return finish(state, open, { class: 'fail', error: CLIENT_ERRORS.noPrimary });
     case 'error':
       return finish(state, open, { class: reply.class, error: reply.error });

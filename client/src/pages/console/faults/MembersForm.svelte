@@ -38,7 +38,7 @@
     (desk.system?.options ?? []).filter(({ kinds }) => kinds.includes('join') || kinds.includes('leave')),
   );
 
-  function ask(kind: 'join' | 'leave' | 'lead'): void {
+  function requestChange(kind: 'join' | 'leave' | 'lead'): void {
     if (node === null || via === null) return;
     const given = options.flatMap(({ name, kinds, ...option }) => {
       const text = chosenOptions[name];
@@ -88,14 +88,14 @@
     {/if}
   {/each}
   <div class="row">
-    <Button size="s" disabled={node === null || via === null} onclick={() => ask('join')}>
+    <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('join')}>
       {words.join(node ?? '')}
     </Button>
-    <Button size="s" disabled={node === null || via === null} onclick={() => ask('leave')}>
+    <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('leave')}>
       {words.leave(node ?? '')}
     </Button>
     {#if desk.system?.kinds.includes('lead')}
-      <Button size="s" disabled={node === null || via === null} onclick={() => ask('lead')}>
+      <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('lead')}>
         {words.lead(node ?? '')}
       </Button>
     {/if}

@@ -1,8 +1,8 @@
 import { instructorRef } from '../../../../../shared/classroom/requesters.ts';
 import type { ClientPayload } from '../../../../../shared/wire/events.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../../../shared/wire/watch.ts';
-import type { Answer, Connection } from '../../../net/connection.ts';
-import { newReference } from '../../../net/reference.ts';
+import type { RequestResult, Connection } from '../../../net/connection.ts';
+import { newRequestId } from '../../../net/request-id.ts';
 import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
@@ -21,12 +21,12 @@ export interface Reach {
 
 /** The commands that this console gives while it looks at one cluster, to that one or to every cluster of the act. */
 export class Commands extends Standings {
-  readonly #connection: Pick<Connection, 'ask'>;
+  readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
   readonly #reach: Reach;
   #closed = false;
 
-  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>, reach: Reach) {
+  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, reach: Reach) {
     super();
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'recording');
@@ -52,20 +52,20 @@ export class Commands extends Standings {
   }
 
   async step(control: string, by: ClientPayload<'step'>['by']): Promise<boolean> {
-    return this.#ask(control, 'step', { by });
+    return this.#request(control, 'step', { by });
   }
 
   async people(control: string, action: PeopleAction): Promise<boolean> {
-    return this.#ask(control, 'people', action);
+    return this.#request(control, 'people', action);
   }
 
   /** Has everybody look at a moment, virtual milliseconds, or with null at the present. */
   async show(control: string, at: number | null): Promise<boolean> {
-    return this.#ask(control, 'show', { at });
+    return this.#request(control, 'show', { at });
   }
 
   async bots(control: string, load: BotLoad): Promise<boolean> {
-    return this.#ask(control, 'bots', { load });
+    return this.#request(control, 'bots', { load });
   }
 
   /** Kills the server that has the class. No answer is the sign that it is dead. */
@@ -73,7 +73,7 @@ export class Commands extends Standings {
     return this.settle(control, async () => {
       const kill = () => {
         const signIn = signInToken();
-        return this.#connection.ask('kill', signIn === null ? {} : { signIn });
+        return this.#connection.request('kill', signIn === null ? {} : { signIn });
       };
       let answer = await kill();
       if (!answer.ok && answer.code === 'not-allowed' && (await askToSignIn())) answer = await kill();
@@ -85,7 +85,7 @@ export class Commands extends Standings {
   async rotate(control: string): Promise<string | null> {
     let secret: string | null = null;
     await this.settle(control, async () => {
-      const answer = await this.#connection.ask('rotate', {});
+      const answer = await this.#connection.request('rotate', {});
       if (answer.ok) secret = answer.secret;
       return answer;
     });
@@ -93,12 +93,14 @@ export class Commands extends Standings {
   }
 
   /** Asks once: a step that is asked twice would go two steps. */
-  #ask<E extends 'step' | 'people' | 'show' | 'bots'>(
+  #request<E extends 'step' | 'people' | 'show' | 'bots'>(
     control: string,
     event: E,
     payload: ClientPayload<E>,
   ): Promise<boolean> {
-    return this.settle(control, async () => (this.#closed ? TOO_LATE : this.#connection.ask(event, payload)));
+    return this.settle(control, async () =>
+      this.#closed ? TOO_LATE : this.#connection.request(event, payload),
+    );
   }
 
   #giveAll(
@@ -121,10 +123,10 @@ export class Commands extends Standings {
   async #record(
     event: 'command' | 'everywhere',
     command: InstructorCommand,
-  ): Promise<Answer<'command' | 'everywhere'>> {
+  ): Promise<RequestResult<'command' | 'everywhere'>> {
     if (this.#closed) return TOO_LATE;
-    const payload = { ref: instructorRef(newReference()), command };
-    return sendInstructorRequest(() => this.#connection.ask(event, payload), {
+    const payload = { ref: instructorRef(newRequestId()), command };
+    return sendInstructorRequest(() => this.#connection.request(event, payload), {
       sync: this.#sync,
       isObsolete: () => this.#closed,
     });

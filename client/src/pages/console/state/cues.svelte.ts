@@ -1,7 +1,7 @@
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
 import type { Connection } from '../../../net/connection.ts';
-import { newReference } from '../../../net/reference.ts';
+import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
 import { Standings } from './standings.svelte.ts';
@@ -10,13 +10,13 @@ type ActCue = Extract<Cue, { kind: 'act' }>;
 
 /** Cues of this console, which the whole classroom follows whichever cluster is in view. */
 export class Cues extends Standings {
-  readonly #connection: Pick<Connection, 'ask'>;
+  readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
   /** By control, a cue of which nobody knows whether it was followed. */
   readonly #unsure = new Map<string, { readonly ref: string; readonly text: string }>();
   #currentAct: number | null = null;
 
-  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>) {
+  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
     super();
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'classroom');
@@ -68,7 +68,7 @@ export class Cues extends Standings {
 
   /** Has this console look at another cluster. Its recording follows. */
   look(cluster: string): Promise<boolean> {
-    return this.settle('look', () => this.#connection.ask('look', { cluster }));
+    return this.settle('look', () => this.#connection.request('look', { cluster }));
   }
 
   /**
@@ -80,11 +80,11 @@ export class Cues extends Standings {
       const text = JSON.stringify(cue);
       const before = this.#unsure.get(control);
       const isResend = before?.text === text;
-      const ref = isResend ? before.ref : newReference();
+      const ref = isResend ? before.ref : newRequestId();
       const act = this.#currentAct;
       // These two may have started the new act themselves, and only the reply says so.
       const mayStartAct = cue.kind === 'act' || cue.kind === 'slide';
-      const answer = await sendInstructorRequest(() => this.#connection.ask('cue', { ref, cue }), {
+      const answer = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
         sync: this.#sync,
         isResend,
         isObsolete: () => !mayStartAct && this.#currentAct !== act,

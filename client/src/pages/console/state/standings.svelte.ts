@@ -1,8 +1,8 @@
 import type { ClientEventName } from '../../../../../shared/wire/events.ts';
-import type { Answer } from '../../../net/connection.ts';
+import type { RequestResult } from '../../../net/connection.ts';
 import { refusalText } from '../words.ts';
 
-export type Refused = Extract<Answer<ClientEventName>, { ok: false }>;
+export type Refused = Extract<RequestResult<ClientEventName>, { ok: false }>;
 /** `note`: what the instructor has to know although it was done. */
 export type Outcome = { readonly ok: true; readonly note?: string } | Refused;
 
@@ -33,10 +33,10 @@ export class Standings {
     this.#set(control, null);
   }
 
-  protected async settle(control: string, ask: () => Promise<Outcome>): Promise<boolean> {
+  protected async settle(control: string, send: () => Promise<Outcome>): Promise<boolean> {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
-    const answer = await ask();
+    const answer = await send();
     const standing = this.#standing[control];
     // A newer request of the same control speaks for it; an old answer must not cover that up.
     if (standing?.kind === 'asked' && standing.number === number) {

@@ -1,11 +1,11 @@
-import { newReference } from '../../../net/reference.ts';
+import { newRequestId } from '../../../net/request-id.ts';
 
 type Message = { readonly tab: string; readonly says: 'hello' | 'here' | 'bye' };
 
 /** Reports whether a draft is open in another tab too, whenever that changes. Returns the function that stops it. */
 export function watchOtherTabs(draft: string, report: (isOpenElsewhere: boolean) => void): () => void {
   const channel = new BroadcastChannel(`quorum-call:${draft}`);
-  const tab = newReference();
+  const tab = newRequestId();
   const others = new Set<string>();
   const say = (says: Message['says']): void => channel.postMessage({ tab, says } satisfies Message);
   const leave = (): void => say('bye');

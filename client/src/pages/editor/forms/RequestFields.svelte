@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OptionValue } from '../../../../../shared/sim/operation.ts';
-  import type { AskedStep } from '../../../../../shared/simulate/script.ts';
+  import type { RequestStep } from '../../../../../shared/simulate/script.ts';
   import { has } from '../../../features/request-form/request-draft.ts';
   import { optionText } from '../../../text/operations.ts';
   import NumberInput from '../fields/NumberInput.svelte';
@@ -13,7 +13,7 @@
   import { plainOptions, type Option } from '../values.ts';
   import { formWords as t } from '../words.ts';
 
-  let { step, onchange }: { readonly step: AskedStep; readonly onchange: (step: AskedStep) => void } =
+  let { step, onchange }: { readonly step: RequestStep; readonly onchange: (step: RequestStep) => void } =
     $props();
 
   const session = getSession();

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { newReference } from '../../../net/reference.ts';
+import { newRequestId } from '../../../net/request-id.ts';
 import { recall, recallAll, remember } from '../../../ui/storage.ts';
 import { LessonResult, mergeResults, RESULT_FORMAT, RESULT_VERSION, type ResultFile } from './result-file.ts';
 
@@ -17,7 +17,7 @@ export class HomeworkProgress {
   /** The browser has not stored all results. */
   isUnstored = $state(false);
   #name = $state(recall(NAME) ?? '');
-  #browser = newReference();
+  #browser = newRequestId();
   #isInFile = true;
 
   constructor() {
@@ -86,7 +86,7 @@ export class HomeworkProgress {
     this.results = {};
     this.isUnstored = false;
     this.#name = '';
-    this.#browser = newReference();
+    this.#browser = newRequestId();
   }
 }
 

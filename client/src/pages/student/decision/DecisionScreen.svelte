@@ -59,7 +59,7 @@
 
   async function rejoin(): Promise<void> {
     deciding.mishap = null;
-    hasRejoinFailed = !(await turns.connection.ask('rejoin', {})).ok;
+    hasRejoinFailed = !(await turns.connection.request('rejoin', {})).ok;
   }
 </script>
 

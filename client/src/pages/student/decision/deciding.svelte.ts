@@ -1,5 +1,5 @@
 import type { SeenDecision, Turn } from '../../../../../shared/teaching/decision-view.ts';
-import { newReference } from '../../../net/reference.ts';
+import { newRequestId } from '../../../net/request-id.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import type { Turns } from './turns.svelte.ts';
 
@@ -38,7 +38,7 @@ export class Deciding {
   choose(option: string): void {
     const decision = this.#turns.turn?.open ?? null;
     if (decision === null || this.tap !== null) return;
-    this.#tap = { decision, option, ref: newReference(), isRetrying: false };
+    this.#tap = { decision, option, ref: newRequestId(), isRetrying: false };
     this.mishap = null;
     void this.#send(this.#tap);
   }
@@ -67,7 +67,7 @@ export class Deciding {
     const { connection, sync, act } = this.#turns;
     const isObsolete = (): boolean => this.#tap?.ref !== ref || this.#turns.act !== act;
     const reply = await sendWithRetry(
-      () => connection.ask('decide', { ref, decision: decision.id, option }),
+      () => connection.request('decide', { ref, decision: decision.id, option }),
       {
         sync,
         shouldGiveUp: (failure) => isObsolete() || isTooLate(failure),

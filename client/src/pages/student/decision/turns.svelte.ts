@@ -10,10 +10,10 @@ export class Turns {
   receivedAt = $state(0);
   rounds: readonly OwnRound[] = $state.raw([]);
   act = $state(0);
-  readonly connection: Pick<Connection, 'ask'>;
+  readonly connection: Pick<Connection, 'request'>;
   readonly sync: SyncState;
 
-  constructor(connection: Pick<Connection, 'ask' | 'on' | 'onStatus'>) {
+  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
     this.connection = connection;
     this.sync = new SyncState(connection, 'part');
     connection.on('part', ({ act }) => {

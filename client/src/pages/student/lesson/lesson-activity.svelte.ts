@@ -100,7 +100,7 @@ export class LessonActivity {
     const { ref, request } = tap.card;
     const isLatestTap = (): boolean => this.#tap?.card === tap.card;
     const shouldGiveUp = (): boolean => !isLatestTap() || this.progress === null;
-    const reply = await sendWithRetry(() => this.#connection.ask('operate', { ref, request }), {
+    const reply = await sendWithRetry(() => this.#connection.request('operate', { ref, request }), {
       sync: this.#sync,
       shouldGiveUp,
       onRetry: () => (this.#tap = { ...tap, state: 'retrying' }),

@@ -1,5 +1,5 @@
 import type { ToldQuestion } from '../../../text/questions.ts';
-import type { Answer, Connection } from '../../../net/connection.ts';
+import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 
@@ -95,10 +95,10 @@ export class Voting {
     if (!shouldGiveUp()) void this.#deliver(vote);
   }
 
-  async #send(vote: PendingVote): Promise<Answer<'answer'>> {
+  async #send(vote: PendingVote): Promise<RequestResult<'answer'>> {
     const before = vote.delivery;
     vote.delivery = 'unconfirmed';
-    const reply = await this.#connection.ask('answer', { question: vote.question, choice: vote.choice });
+    const reply = await this.#connection.request('answer', { question: vote.question, choice: vote.choice });
     if (reply.ok) vote.delivery = 'accepted';
     else if (reply.code !== 'no-answer') vote.delivery = before;
     if (this.#pending === vote) this.#settle(vote);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Reference } from '../engine/reference.ts';
+import { RequestId } from '../engine/request-id.ts';
 import { Deciding } from './deciding.ts';
 import { Question } from './question.ts';
 
@@ -14,10 +14,10 @@ const ClusterMoment = v.strictObject({ at: Whole, isBroken: v.boolean() });
 export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
 
 /** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */
-export const Asked = v.strictObject({
+export const AskedQuestion = v.strictObject({
   question: Question,
   /** The request ID of the cue that asked it. */
-  ref: Reference,
+  ref: RequestId,
   /** Which question of which act's lesson it is; null for a poll. */
   role: v.nullable(v.strictObject({ act: Whole, kind: v.picklist(['prediction', 'apply']) })),
   is: v.picklist(['open', 'closed', 'revealed', 'graded']),
@@ -28,8 +28,8 @@ export const Asked = v.strictObject({
   /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */
   changed: v.array(v.string()),
 });
-export type Asked = v.InferOutput<typeof Asked>;
-export type QuestionRole = NonNullable<Asked['role']>;
+export type AskedQuestion = v.InferOutput<typeof AskedQuestion>;
+export type QuestionRole = NonNullable<AskedQuestion['role']>;
 
 /** Every question of a class in order, and the index of the one on the screens. */
-export type Questions = { readonly asked: readonly Asked[]; readonly shown: number | null };
+export type Questions = { readonly asked: readonly AskedQuestion[]; readonly shown: number | null };

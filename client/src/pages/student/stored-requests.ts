@@ -3,17 +3,17 @@ import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
 import { recall, remember } from '../../ui/storage.ts';
 
 const Kept = v.object({ place: v.string(), asks: v.array(STUDENT_EVENTS.client.operate.schema) });
-type KeptAsk = v.InferOutput<typeof Kept>['asks'][number];
+type StoredRequest = v.InferOutput<typeof Kept>['asks'][number];
 
 const NAME = 'asks';
 
 /** Keeps in this tab what was asked of a node and has not happened: phones load a page anew that was long out of sight. */
-export function keepAsks(place: string, asks: readonly KeptAsk[]): void {
-  remember(NAME, asks.length === 0 ? null : JSON.stringify({ place, asks }), 'tab');
+export function storeRequests(place: string, requests: readonly StoredRequest[]): void {
+  remember(NAME, requests.length === 0 ? null : JSON.stringify({ place, asks: requests }), 'tab');
 }
 
 /** The asks that were kept, unless they are of another node or of another life of the server. */
-export function keptAsks(place: string): readonly KeptAsk[] {
+export function readStoredRequests(place: string): readonly StoredRequest[] {
   try {
     const kept = v.safeParse(Kept, JSON.parse(recall(NAME, 'tab') ?? ''));
     return kept.success && kept.output.place === place ? kept.output.asks : [];

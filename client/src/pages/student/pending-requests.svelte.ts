@@ -1,18 +1,18 @@
 import type { OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
-import type { Answer, Connection } from '../../net/connection.ts';
-import { keepAsks, keptAsks } from './kept-asks.ts';
-import { newReference } from '../../net/reference.ts';
+import type { RequestResult, Connection } from '../../net/connection.ts';
+import { storeRequests, readStoredRequests } from './stored-requests.ts';
+import { newRequestId } from '../../net/request-id.ts';
 import { sendWithRetry } from '../../net/send-with-retry.ts';
 import { SyncState } from '../../net/sync-state.svelte.ts';
 
 /** Something that was asked and that the node has not taken yet, or that was refused. */
-export type Ask = {
+export type PendingRequest = {
   readonly ref: string;
   readonly request: OperationRequest;
   /** True once the classroom has taken it: it then waits for the node alone. */
   readonly recorded: boolean;
   /** Why it certainly will not happen; null while it is under way. */
-  readonly refused: Exclude<Extract<Answer<'operate'>, { ok: false }>['code'], 'no-answer'> | null;
+  readonly refused: Exclude<Extract<RequestResult<'operate'>, { ok: false }>['code'], 'no-answer'> | null;
 };
 
 /** Nobody means the second of two presses that come so close. */
@@ -31,8 +31,8 @@ type Open = {
  * it is asked again under the same one, and happens once. The classroom says which operation a reference became, so
  * that two people who ask the same each see their own outcome, however long the node takes.
  */
-export class Asks {
-  #list = $state.raw<readonly Ask[]>([]);
+export class PendingRequests {
+  #list = $state.raw<readonly PendingRequest[]>([]);
   readonly #connection: Connection;
   readonly #sync: SyncState;
   /** The IDs of requests that are being sent or retried. */
@@ -50,13 +50,13 @@ export class Asks {
     this.#sync = new SyncState(connection, 'part', 'class', 'frame');
   }
 
-  get list(): readonly Ask[] {
+  get list(): readonly PendingRequest[] {
     return this.#list;
   }
 
   /** Asks for an operation. The promise ends with its record once it has an outcome, or null if it never ran. */
   perform(request: OperationRequest): Promise<OperationRecord | null> {
-    const ref = newReference();
+    const ref = newRequestId();
     this.#list = [...this.#list, { ref, request, recorded: false, refused: null }];
     return new Promise((end) => {
       this.#open.set(ref, { request, operation: null, end });
@@ -70,7 +70,7 @@ export class Asks {
     const at = performance.now();
     const isAgain = text === this.#pressed.text && at - this.#pressed.at < SLIP_MS;
     const isUnderWay = this.#list.some(
-      (ask) => !ask.recorded && ask.refused === null && JSON.stringify(ask.request) === text,
+      (pending) => !pending.recorded && pending.refused === null && JSON.stringify(pending.request) === text,
     );
     if (isAgain || isUnderWay) return;
     this.#pressed = { text, at };
@@ -83,7 +83,8 @@ export class Asks {
    */
   sitAt(place: string): void {
     if (place === this.#place) return;
-    if (this.#place === null) for (const { ref, request } of keptAsks(place)) this.#takeUp(ref, request);
+    if (this.#place === null)
+      for (const { ref, request } of readStoredRequests(place)) this.#takeUp(ref, request);
     this.#place = place;
     for (const [ref, open] of this.#open) {
       open.operation = null;
@@ -137,7 +138,7 @@ export class Asks {
     if (this.#sending.has(ref)) return;
     this.#sending.add(ref);
     const isUnconfirmed = (): boolean => this.#open.get(ref)?.operation === null;
-    const answer = await sendWithRetry(() => this.#connection.ask('operate', { ref, request }), {
+    const answer = await sendWithRetry(() => this.#connection.request('operate', { ref, request }), {
       sync: this.#sync,
       isResend,
       shouldGiveUp: ({ code }) => code !== 'no-answer' || this.#isStopped || !isUnconfirmed(),
@@ -153,12 +154,13 @@ export class Asks {
     this.#end(ref, null);
   }
 
-  #mark(ref: string, change: Partial<Ask>): void {
-    this.#list = this.#list.map((ask) => (ask.ref === ref ? { ...ask, ...change } : ask));
+  #mark(ref: string, change: Partial<PendingRequest>): void {
+    this.#list = this.#list.map((pending) => (pending.ref === ref ? { ...pending, ...change } : pending));
   }
 
   #hide(ref: string): void {
-    if (this.#list.some((ask) => ask.ref === ref)) this.#list = this.#list.filter((ask) => ask.ref !== ref);
+    if (this.#list.some((pending) => pending.ref === ref))
+      this.#list = this.#list.filter((pending) => pending.ref !== ref);
   }
 
   #end(ref: string, record: OperationRecord | null): void {
@@ -169,7 +171,7 @@ export class Asks {
   #keep(): void {
     if (this.#place === null) return;
     const recorded = [...this.#open].filter(([, { operation }]) => operation !== null);
-    const asks = recorded.map(([ref, { request }]) => ({ ref, request }));
-    keepAsks(this.#place, asks);
+    const requests = recorded.map(([ref, { request }]) => ({ ref, request }));
+    storeRequests(this.#place, requests);
   }
 }

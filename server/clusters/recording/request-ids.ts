@@ -1,16 +1,16 @@
-import type { Answer } from './answer.ts';
+import type { RequestResult } from './request-result.ts';
 
 /** How many of a classroom's latest references are remembered. */
 const REMEMBERED = 10_000;
 
 /** What became of a command: its place in the recording, or why it has none. */
-export type Recorded = Answer<{ seq: number }>;
+export type Recorded = RequestResult<{ seq: number }>;
 
 /**
  * Which commands were asked for already. Somebody whose answer was lost asks again with the same reference:
  * a second effect would be a second write of theirs, a second cut.
  */
-export class References {
+export class RequestIds {
   readonly #seqs: Map<string, number>;
   readonly #pending = new Map<string, Promise<Recorded>>();
 

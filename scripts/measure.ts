@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { parseScript, ScriptError, type Script } from '../shared/simulate/script.ts';
 import { readKnownDifferences } from './support/measured/folder.ts';
 import { MeasurementError, measurementText, parseMeasurement } from './support/measured/measurement.ts';
-import { tellDifferences } from './support/measured/tell.ts';
+import { describeDifferences } from './support/measured/describe-differences.ts';
 import { measure } from './support/real/measure.ts';
 
 const USAGE = `Usage: npm run measure -- [--runs N] [--into FOLDER] SCRIPT.json…
@@ -45,7 +45,7 @@ async function main(): Promise<number> {
       mkdirSync(path.dirname(target), { recursive: true });
       writeFileSync(target, measurementText(measurement));
     }
-    const { text, equal, all } = tellDifferences(name, measurement, known);
+    const { text, equal, all } = describeDifferences(name, measurement, known);
     process.stdout.write(`${text}${name}: ${equal} of ${all} answers equal\n`);
   }
   return 0;

@@ -50,16 +50,16 @@ export class CodeGuard {
 }
 
 /** Where browsers are whose requests came by another process of ours. */
-const told = new WeakMap<IncomingMessage, string>();
+const addresses = new WeakMap<IncomingMessage, string>();
 
 /** Has a request count as one from this address, which another process of ours has seen. */
 export function believe(request: IncomingMessage, address: string): void {
-  told.set(request, address);
+  addresses.set(request, address);
 }
 
 /** Where a request came from, as seen by the outermost proxy that is ours. Kept in memory only, never written. */
 export function addressOf(request: IncomingMessage, trustedProxies: number): string {
-  const known = told.get(request);
+  const known = addresses.get(request);
   if (known !== undefined) return known;
   const header = request.headers['x-forwarded-for'];
   if (trustedProxies > 0 && typeof header === 'string') {

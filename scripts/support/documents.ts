@@ -20,7 +20,7 @@ export function documents(before: (name: string) => string): ReadonlyMap<string,
   const played = SUBJECTS.map((subject): PlayedSystem => {
     return {
       subject,
-      told: SCENARIOS.map((scenario) => ({ id: scenario.id, played: play(subject, scenario) })),
+      scenarios: SCENARIOS.map((scenario) => ({ id: scenario.id, played: play(subject, scenario) })),
     };
   });
   const measurements = readMeasurements();

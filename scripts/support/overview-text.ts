@@ -16,9 +16,9 @@ export function systemsText(played: readonly PlayedSystem[]): string {
     'Each cell counts the clients whose write was acknowledged 1 s → 90 s after the fault, out of two (three in S5c, S6 and S6′). The word beside it is the worst fate of an acknowledged write. S1 to S3 partition the cluster in two, S4 isolates the leader or owner, S5 is a one-way partition, S6 a bridge, S6′ a star, S7 a crash, S8 slow links and S9 clock skew. [Fault scenarios](scenarios.md) explains the scenarios and the words.',
     markdownTable(
       ['', ...SCENARIOS.map(({ id }) => id)],
-      played.map(({ subject: { system, title }, told }) => [
+      played.map(({ subject: { system, title }, scenarios }) => [
         `[${system.id}](systems/${system.id}.md): ${title}`,
-        ...told.map(summaryCell),
+        ...scenarios.map(summaryCell),
       ]),
     ),
     '',

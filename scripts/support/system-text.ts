@@ -33,7 +33,10 @@ export function systemText(
     errorsText(system),
     '## Behaviour under faults',
     'See [Fault scenarios](../scenarios.md) for S1 to S9 and how to read the tables.',
-    ...played.flatMap(({ subject, told }) => [`### ${capitalised(subject.title)}`, scenarioTable(told)]),
+    ...played.flatMap(({ subject, scenarios }) => [
+      `### ${capitalised(subject.title)}`,
+      scenarioTable(scenarios),
+    ]),
     '',
   ]
     .join('\n\n')

@@ -161,7 +161,7 @@ export class Classroom {
     if (!this.act.ended) return;
     this.#stopBackgroundWork();
     this.#screens.publishAll();
-    for (const { seats } of this.act.clusters) seats.tell(({ connection }) => connection.sendAway('ended'));
+    for (const { seats } of this.act.clusters) seats.notify(({ connection }) => connection.sendAway('ended'));
     this.act.conclude();
   }
 

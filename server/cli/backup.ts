@@ -27,7 +27,7 @@ Without --data or --redis it finds the store as the server does: REDIS_URL, or e
 Exit status: 0 success, 1 some classes were not copied, 2 no backup was made.`,
 };
 
-await runProgram(MANUAL, (args, tell) => {
+await runProgram(MANUAL, (args, onProgress) => {
   const { values, positionals } = parseArguments(MANUAL, args, STORE_OPTIONS);
   const [name, ...more] = positionals;
   if (name === undefined || more.length > 0) throw new ProgramError(2, usageOf(MANUAL));
@@ -35,7 +35,7 @@ await runProgram(MANUAL, (args, tell) => {
   return reportingStoreErrors(async () => {
     const from = storeLocation(values);
     const result = await withPlace(from, { role: 'source', folderAccess: 'unlocked' }, (source) =>
-      backUp(source, new BackupFolder(folder), PEOPLE, tell),
+      backUp(source, new BackupFolder(folder), PEOPLE, onProgress),
     );
     if (result.failed.length > 0) process.exitCode = 1;
     return { from: describeLocation(from), to: path.resolve(folder), ...result };

@@ -18,7 +18,7 @@ are running, use backup and restore.
 Exit status: 0 success, 1 some classes were not copied, 2 unusable store or invalid option.`,
 };
 
-await runProgram(MANUAL, (args, tell) => {
+await runProgram(MANUAL, (args, onProgress) => {
   const { values, positionals } = parseArguments(MANUAL, args, { unchecked: { type: 'boolean' } });
   const [first, second, ...more] = positionals;
   if (first === undefined || second === undefined || more.length > 0)
@@ -27,7 +27,7 @@ await runProgram(MANUAL, (args, tell) => {
   const use = { folderAccess: 'locked', isUnchecked: values.unchecked } as const;
   return reportingStoreErrors(async () => {
     const moved = await withPlace(from, { ...use, role: 'source' }, (source) =>
-      withPlace(to, { ...use, role: 'target' }, (target) => moveAll(source, target, PEOPLE, tell)),
+      withPlace(to, { ...use, role: 'target' }, (target) => moveAll(source, target, PEOPLE, onProgress)),
     );
     if (moved.failed.length > 0) process.exitCode = 1;
     return moved;

@@ -9,7 +9,7 @@ import { bringEngine } from '../engines.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
-import type { Tell } from './support/progress.ts';
+import type { ProgressListener } from './support/progress.ts';
 
 const MANUAL: Manual = {
   name: 'replay',
@@ -30,12 +30,12 @@ const USAGE = usageOf(MANUAL);
 const SLICE = 10_000;
 
 /** Folds a recording and prints how the run went, or checks the recording line by line. */
-await runProgram(MANUAL, async (args, tell) => {
+await runProgram(MANUAL, async (args, onProgress) => {
   const { file, at, verify, ...history } = readArguments(args);
   checkFormat(history);
   const recording = read(file);
   await bringEngine(recording.header);
-  return verify ? report(file, recording) : replay(file, recording, at, history, tell);
+  return verify ? report(file, recording) : replay(file, recording, at, history, onProgress);
 });
 
 type Arguments = HistoryArguments & {
@@ -90,7 +90,7 @@ function replay(
   recording: Recording,
   at: number | null,
   history: HistoryArguments,
-  tell: Tell,
+  onProgress: ProgressListener,
 ): unknown {
   try {
     const run = new Replay(recording);
@@ -98,7 +98,7 @@ function replay(
     const end = Math.min(at ?? run.end, run.end);
     for (let now = SLICE; now < end; now += SLICE) {
       run.play(now);
-      tell(now / end);
+      onProgress(now / end);
     }
     const simulation = run.play(end);
     if (run.disagreement === null) {

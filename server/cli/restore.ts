@@ -35,7 +35,7 @@ Without --data or --redis it finds the store as the server does: REDIS_URL, or e
 Exit status: 0 success, 1 some classes were not restored, 2 unusable backup or store, or invalid option.`,
 };
 
-await runProgram(MANUAL, (args, tell) => {
+await runProgram(MANUAL, (args, onProgress) => {
   const flag = { type: 'boolean' } as const;
   const options = {
     ...STORE_OPTIONS,
@@ -64,7 +64,7 @@ await runProgram(MANUAL, (args, tell) => {
         backup === null
           ? await classesSetAside(target, PEOPLE)
           : classesInBackup(backup, entries ?? [], target);
-      return restoreAll(select(classes, values.class), target, dryRun, tell);
+      return restoreAll(select(classes, values.class), target, dryRun, onProgress);
     });
     if (result.failed.length > 0) process.exitCode = 1;
     return { to: describeLocation(to), ...(dryRun ? { dryRun } : {}), ...result };

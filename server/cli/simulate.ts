@@ -10,7 +10,7 @@ import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } fr
 import { readInput } from './support/input.ts';
 import { writeOutput } from './support/output.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
-import type { Tell } from './support/progress.ts';
+import type { ProgressListener } from './support/progress.ts';
 
 const MANUAL: Manual = {
   name: 'simulate',
@@ -31,13 +31,13 @@ Exit status: 0 success, 2 invalid script or option.`,
 const USAGE = usageOf(MANUAL);
 
 /** Runs a script without anybody watching and prints how it went; or tells where its cluster keeps a key. */
-await runProgram(MANUAL, (args, tell) => {
+await runProgram(MANUAL, (args, onProgress) => {
   const { file, placement, ...outputs } = readArguments(args);
   checkFormat(outputs);
   const text = readInput(file);
   try {
     const script = parseScript(text);
-    return placement === undefined ? simulate(script, outputs, tell) : placementIn(script, placement);
+    return placement === undefined ? simulate(script, outputs, onProgress) : placementIn(script, placement);
   } catch (error) {
     if (error instanceof ScriptError) throw new ProgramError(2, `${file}: ${error.message}`);
     throw error;
@@ -62,7 +62,7 @@ function readArguments(args: string[]): Arguments {
   return { file, record, placement, history, format };
 }
 
-function simulate(script: Script, { record, ...history }: Outputs, tell: Tell): RunOutcome {
+function simulate(script: Script, { record, ...history }: Outputs, onProgress: ProgressListener): RunOutcome {
   const lines: string[] = [];
   let chain = CHAIN_START;
   const note = (line: Line) => {
@@ -75,7 +75,7 @@ function simulate(script: Script, { record, ...history }: Outputs, tell: Tell): 
     script,
     record === undefined ? null : note,
     (begun) => (writeHistory = historyWriter(history, begun)),
-    (now) => tell(now / script.until),
+    (now) => onProgress(now / script.until),
   );
   if (record !== undefined) writeOutput(record, lines);
   writeHistory();

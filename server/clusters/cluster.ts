@@ -186,8 +186,8 @@ export class Cluster {
   }
 
   sendAllAway(reason: GoneReason, retryAfterMs: () => number | undefined): void {
-    this.seats.tell(({ connection }) => connection.sendAway(reason, retryAfterMs()));
-    this.watchers.tellAll((connection) => connection.sendAway(reason, retryAfterMs()));
+    this.seats.notify(({ connection }) => connection.sendAway(reason, retryAfterMs()));
+    this.watchers.notifyAll((connection) => connection.sendAway(reason, retryAfterMs()));
   }
 
   /** Lets go of everybody's browser, without a word: they go on elsewhere. */

@@ -67,8 +67,8 @@ export class Showing {
     // Meanwhile everybody may have been let go, or sent elsewhere.
     if (asked !== this.#asked || !this.#isStill) return refusal('refused', 'superseded by a later action');
     this.#past = past;
-    this.#seats.tell(({ node, connection }) => this.greet(node, connection));
-    this.#watchers.tellAll((connection) => this.greetWatcher(connection));
+    this.#seats.notify(({ node, connection }) => this.greet(node, connection));
+    this.#watchers.notifyAll((connection) => this.greetWatcher(connection));
     return { ok: true };
   }
 
@@ -77,8 +77,8 @@ export class Showing {
     this.#asked++;
     if (this.#past === null) return;
     this.#past = null;
-    this.#seats.tell(({ connection }) => connection.send('moment', { at: null, mirror: null }));
-    this.#watchers.tellAll((connection) => connection.send('scene', { at: null, state: null }));
+    this.#seats.notify(({ connection }) => connection.send('moment', { at: null, mirror: null }));
+    this.#watchers.notifyAll((connection) => connection.send('scene', { at: null, state: null }));
   }
 
   /** Whoever comes, or comes back, is where everybody is. */

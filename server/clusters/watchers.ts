@@ -90,11 +90,11 @@ export class Watchers {
     this.#each((connection) => connection.send('clock', { now, digest }));
   }
 
-  tell(role: Watcher['role'], send: (connection: Connection) => void): void {
+  notify(role: Watcher['role'], send: (connection: Connection) => void): void {
     for (const [connection, watcher] of [...this.#watchers]) if (watcher.role === role) send(connection);
   }
 
-  tellAll(send: (connection: Connection) => void): void {
+  notifyAll(send: (connection: Connection) => void): void {
     for (const connection of [...this.#watchers.keys()]) send(connection);
   }
 

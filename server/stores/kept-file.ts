@@ -8,7 +8,7 @@ import { reasonOf, StoreError } from './store.ts';
 export type Handle = Awaited<ReturnType<Disk['open']>>;
 
 /** Whoever keeps what belongs beside the file. */
-export type Told = { returned(): Promise<void>; closed(): void };
+export type FileListener = { returned(): Promise<void>; closed(): void };
 
 const PIECE = 1024 * 1024;
 
@@ -19,16 +19,16 @@ const PIECE = 1024 * 1024;
 export class KeptFile implements LogFile {
   readonly #disk: Disk;
   readonly #file: string;
-  readonly #told: Told;
+  readonly #listener: FileListener;
   #handle: Handle;
   #inode: number;
 
-  constructor(disk: Disk, file: string, handle: Handle, inode: number, told: Told) {
+  constructor(disk: Disk, file: string, handle: Handle, inode: number, listener: FileListener) {
     this.#disk = disk;
     this.#file = file;
     this.#handle = handle;
     this.#inode = inode;
-    this.#told = told;
+    this.#listener = listener;
   }
 
   write(bytes: Uint8Array, offset: number, length: number, at: number): Promise<{ bytesWritten: number }> {
@@ -44,7 +44,7 @@ export class KeptFile implements LogFile {
   }
 
   close(): Promise<void> {
-    this.#told.closed();
+    this.#listener.closed();
     return this.#handle.close();
   }
 
@@ -69,7 +69,7 @@ export class KeptFile implements LogFile {
     try {
       // Our handle is all that is left of the file: it stays open until the copy has the name.
       await this.#replaceWithCopy(() => Promise.resolve());
-      await this.#told.returned();
+      await this.#listener.returned();
     } catch (error) {
       throw lost(`the recording was deleted, and cannot be recreated: ${reasonOf(error)}`);
     }

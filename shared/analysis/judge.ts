@@ -83,7 +83,7 @@ const PATIENT: readonly OperationKind[] = ['lock', 'watch'];
 /** There may be thousands of one kind, and every one counts in the scorecard. */
 const EVERY = Infinity;
 /** How many of a kind the panel tells. */
-const TOLD_MAX = 20;
+const REPORTED_MAX = 20;
 
 /** Findings that take long in a long run: everything but the verdicts and the plain counts. */
 export type Findings = Pick<RunJudgement, 'mishaps' | 'untested' | 'stale' | 'lost'> & {
@@ -162,9 +162,9 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
     held === null
       ? null
       : yield* flatMapInPieces(judgeable.parts, ({ history }) => lostWrites(history, held));
-  const told = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
+  const reported = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
   const mishaps = [
-    ...told.map(({ kind, story, operations: shown }): Mishap => {
+    ...reported.map(({ kind, story, operations: shown }): Mishap => {
       return { kind, at: knownAt(shown), story, operations: shown.map(idOf).filter((id) => id !== '') };
     }),
     ...(losses ?? []).map((write): Mishap => {
@@ -173,7 +173,7 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
     }),
     ...concurrentValues(operations),
     ...(run.damage ?? [])
-      .filter(({ kind }) => !told.some((anomaly) => anomaly.kind === kind))
+      .filter(({ kind }) => !reported.some((anomaly) => anomaly.kind === kind))
       .map((damage): Mishap => {
         return {
           kind: damage.kind,
@@ -243,7 +243,7 @@ function firstOfEach(mishaps: readonly Mishap[]): Mishap[] {
     .filter(({ kind }) => {
       const count = (counts.get(kind) ?? 0) + 1;
       counts.set(kind, count);
-      return count <= TOLD_MAX;
+      return count <= REPORTED_MAX;
     });
 }
 

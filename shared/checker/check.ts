@@ -5,7 +5,7 @@ import { impliedBy, linearizability } from './implied.ts';
 import { DEFAULT_BOUND, timeOf, type Judged, type Judgement, type Options } from './judgement.ts';
 import type { Part } from './parts.ts';
 import { deed, type Cut } from './story.ts';
-import { tell } from './tell.ts';
+import { describeWitness } from './describe-witness.ts';
 import type { Weaker } from './weak/contradiction.ts';
 import { judgeWeaker, leftOpen } from './weak/judge.ts';
 import { GUARANTEES } from './weak/sessions.ts';
@@ -119,7 +119,14 @@ function judgeLinearizable(history: History, { steps, cuts }: Options): Judged {
   const { operations, context, brokenAt, isMinimal } = explain(finding.violation);
   const witness = byCall([...operations, ...context]);
   const { verdict, reason } = finding;
-  return { verdict, reason, witness, brokenAt, isMinimal, story: tell(history.model, witness, cuts) };
+  return {
+    verdict,
+    reason,
+    witness,
+    brokenAt,
+    isMinimal,
+    story: describeWitness(history.model, witness, cuts),
+  };
 }
 
 const NOTHING: Judged = { verdict: 'vacuous', reason: 'none of the operations can be checked' };

@@ -7,9 +7,9 @@ import { isWrite } from './sources.ts';
  * for certain: by the store's own names of versions, and a claim that nobody else can have prepared as the
  * compare-and-set that it is. A judge then knows who read from whom, where the bare values leave it open.
  */
-export function tellApart(operations: readonly Operation[]): Operation[] {
+export function disambiguate(operations: readonly Operation[]): Operation[] {
   return [...groupBy(operations, ({ key }) => key).values()].flatMap((part) =>
-    tellVersionsApart(asChains(part)),
+    disambiguateVersions(asChains(part)),
   );
 }
 
@@ -26,7 +26,7 @@ function asChains(part: readonly Operation[]): readonly Operation[] {
   });
 }
 
-function tellVersionsApart(part: readonly Operation[]): Operation[] {
+function disambiguateVersions(part: readonly Operation[]): Operation[] {
   const known = new Versions(part);
   return known.areUseful ? part.map((operation) => known.named(operation)) : [...part];
 }

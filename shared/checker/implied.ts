@@ -1,7 +1,7 @@
 import { byCall, byClient, type History, type Operation } from './history.ts';
 import type { Judged, Options } from './judgement.ts';
 import { checkLinearizable, DEFAULT_STEPS, type Finding } from './linearizable.ts';
-import { tell } from './tell.ts';
+import { describeWitness } from './describe-witness.ts';
 import { STEP_COST, type Weaker } from './weak/contradiction.ts';
 import { hasOrder } from './weak/interleaving.ts';
 import { GUARANTEES } from './weak/sessions.ts';
@@ -30,7 +30,7 @@ export function impliedBy(
   if (order === null || model !== 'sequential') return null;
   const witness = witnessOf(histories);
   const [first] = histories;
-  const story = tell(first?.model ?? 'kv', witness, cuts);
+  const story = describeWitness(first?.model ?? 'kv', witness, cuts);
   return { verdict: 'violated', reason: 'no valid order exists for these operations', witness, story };
 }
 

@@ -1,5 +1,5 @@
 import { textOf, type History, type Model, type Operation } from './history.ts';
-import { modelToldBy, prepare, type Numbered } from './prepare.ts';
+import { inferModel, prepare, type Numbered } from './prepare.ts';
 
 /** The operations on the keys that hold one kind of object, as they are judged. */
 export type Part = {
@@ -12,7 +12,7 @@ export type Part = {
 /** Lines as one kind of object, told by the names of the operations where no model is given. Throws HistoryError. */
 export function partOf(lines: readonly Numbered[], model: Model | null = null): Part {
   const judged = lines.filter(isJudged);
-  const told = model ?? modelToldBy(judged);
+  const told = model ?? inferModel(judged);
   const history = prepare(
     judged.filter((each) => !isPlural(each)),
     told,
@@ -29,7 +29,7 @@ export function partOf(lines: readonly Numbered[], model: Model | null = null): 
 export function partsOf(lines: readonly Numbered[]): Part[] {
   const judged = lines.filter(isJudged);
   const found = new Map<Model, Numbered[]>();
-  const keys = [...byKey(judged).values()].map((part) => ({ part, named: modelToldBy(part) }));
+  const keys = [...byKey(judged).values()].map((part) => ({ part, named: inferModel(part) }));
   const hasCounters = keys.some(({ named }) => named === 'counter');
   for (const { part, named } of keys) {
     const told = hasCounters && part.every(isReadOfZero) ? 'counter' : named;

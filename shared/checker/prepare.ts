@@ -11,7 +11,7 @@ import {
   type Model,
   type Operation,
 } from './history.ts';
-import { tellApart } from './identities.ts';
+import { disambiguate } from './identities.ts';
 import { hasSameSteps, isTransaction } from './models/transactions.ts';
 import { hasLookalikes } from './lookalikes.ts';
 
@@ -80,7 +80,7 @@ export function prepare(lines: readonly Numbered[], model: Model | null = null):
     if (tookNoPlace(operation)) failed.push(operation);
     else if (operation.ret !== Infinity || !isObserver(operation)) operations.push(operation);
   }
-  const told = chosen === 'register' || chosen === 'kv' ? tellApart(operations) : operations;
+  const told = chosen === 'register' || chosen === 'kv' ? disambiguate(operations) : operations;
   return { model: chosen, operations: byCall(told), failed, size: lines.length };
 }
 
@@ -94,7 +94,7 @@ function kindOf({ at, line }: Numbered): Kind {
 }
 
 /** The model that the names of the operations tell. Throws HistoryError for one that there is not. */
-export function modelToldBy(lines: readonly Numbered[]): Model {
+export function inferModel(lines: readonly Numbered[]): Model {
   return modelOf(lines.map((numbered) => ({ numbered, kind: kindOf(numbered) })));
 }
 

@@ -187,4 +187,4 @@ export interface Mirror {
  * A function that is told something. Its type is a method's: whoever also understands what only later engines tell may
  * listen to an older one.
  */
-export type Observer<Told extends readonly unknown[]> = { tell(...told: Told): void }['tell'];
+export type Observer<Args extends readonly unknown[]> = { tell(...args: Args): void }['tell'];

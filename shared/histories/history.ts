@@ -8,7 +8,7 @@ import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
 import { type Roles, wordFor, type Role, type Word } from './roles.ts';
 
 /** A run, as far as its history goes. */
-export type Told = { readonly header: Header; readonly operations: readonly OperationRecord[] };
+export type RunHistory = { readonly header: Header; readonly operations: readonly OperationRecord[] };
 
 /** A line of a run's history. `at`: the place of the operation it tells of; null where it tells what was there before. */
 export type RunLine = { readonly at: number | null; readonly key: string; readonly line: HistoryLine };
@@ -23,7 +23,7 @@ export function historyText(lines: readonly HistoryLine[]): string {
  * The client is the node; times are virtual milliseconds. What an application does is told in the words of what it does
  * to its key. Where concurrent values stand side by side, a read returned a list of them.
  */
-export function runLines({ header, operations }: Told, roles: Roles): RunLine[] {
+export function runLines({ header, operations }: RunHistory, roles: Roles): RunLine[] {
   const { system, knobs } = planOf(header);
   const balance = openingBalance(knobs);
   const held = new HeldLocks();

@@ -2,7 +2,7 @@ import { HistoryError, type HistoryLine, type Model } from '../checker/history.t
 import { partsOf, type Part } from '../checker/parts.ts';
 import { prepare, type Numbered } from '../checker/prepare.ts';
 import { planOf } from '../engine/engines.ts';
-import { runLines, type RunLine, type Told } from './history.ts';
+import { runLines, type RunLine, type RunHistory } from './history.ts';
 import { MODEL_OF, Roles } from './roles.ts';
 
 /** The part of a run that can be judged, and the keys without a rule, each with the reason in a sentence. */
@@ -15,20 +15,20 @@ export type Judgeable = {
 const BEFORE_ALL = -1;
 
 /** Splits the operations of a run by the kind of object that their keys hold. Lines name operations by their place. */
-export function judgeableOf(run: Told): Judgeable {
+export function judgeableOf(run: RunHistory): Judgeable {
   const { lines, faults } = markedLines(run);
   return { parts: partsOf(lines.map(numbered)), untested: [...faults].map(([key, why]) => ({ key, why })) };
 }
 
 /** A run's operations as a history that `npm run check` reads, and judges as `judgeableOf` has it judged. */
-export function historyOf(run: Told): HistoryLine[] {
+export function historyOf(run: RunHistory): HistoryLine[] {
   return markedLines(run).lines.map(({ line }) => line);
 }
 
 type Marked = { readonly lines: readonly RunLine[]; readonly faults: ReadonlyMap<string, string> };
 
 /** The lines of a run, those marked of which no rule says what is right, and why not by key. */
-function markedLines(run: Told): Marked {
+function markedLines(run: RunHistory): Marked {
   const roles = new Roles(run.operations, planOf(run.header).system);
   const lines = runLines(run, roles);
   const faults = new Map<string, string>();

@@ -18,9 +18,9 @@ export function firstDifference(
     const [a, b] = [was[i], now[i]];
     if (canonical(a ?? null) === canonical(b ?? null)) continue;
     const at = Math.min(a?.at ?? Infinity, b?.at ?? Infinity);
-    const tell = (event: TimelineEvent | undefined, plan: Plan) =>
+    const describe = (event: TimelineEvent | undefined, plan: Plan) =>
       event === undefined || event.at > at ? null : describeEvent(event, plan);
-    return { at, was: tell(a, wasIn), now: tell(b, nowIn) };
+    return { at, was: describe(a, wasIn), now: describe(b, nowIn) };
   }
   return null;
 }

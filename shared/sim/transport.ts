@@ -89,7 +89,7 @@ export class Transport {
     this.#streams.end(stalled);
     if (stalled.isDead) {
       for (const delivery of stalled.waiting) this.lose(delivery, 'closed', at);
-      this.#tellClosed(to, from, lane, at);
+      this.#notifyClosed(to, from, lane, at);
       return;
     }
     if (stalled.isNew) this.#opened(from, to, lane, at);
@@ -144,7 +144,7 @@ export class Transport {
     for (const stalled of this.#streams.stalled) {
       if (stalled.to !== node || !stalled.isDead || !this.#network.isWhole(node, stalled.from, now)) continue;
       this.#drop(stalled, now);
-      this.#tellClosed(node, stalled.from, stalled.lane, now);
+      this.#notifyClosed(node, stalled.from, stalled.lane, now);
     }
   }
 
@@ -250,7 +250,7 @@ export class Transport {
     if (back === undefined) this.#streams.opens(to, from, lane);
     else if (back.isDead) {
       this.#drop(back, now);
-      this.#tellClosed(from, to, lane, now);
+      this.#notifyClosed(from, to, lane, now);
     } else if (back.isNew) {
       back.retryAt = now;
       this.#schedule(back);
@@ -263,11 +263,11 @@ export class Transport {
     // Two ends that both connect anew would end each other's attempts for ever; and one that has closed it knows.
     if (theirs?.isNew === true || this.#streams.isClosed(peer, node, lane)) return;
     if (theirs === undefined && this.#network.isWhole(node, peer, now))
-      this.#tellClosed(node, peer, lane, now);
+      this.#notifyClosed(node, peer, lane, now);
     else this.#stall(peer, node, lane, now, now).isDead = true;
   }
 
-  #tellClosed(node: number, peer: number, lane: number, now: number): void {
+  #notifyClosed(node: number, peer: number, lane: number, now: number): void {
     this.send(node, peer, -now, { kind: 'closed', lane }, now);
   }
 

@@ -6,7 +6,7 @@ import { Count, type ServerEvent } from './event.ts';
 export const QuestionKind = v.picklist(['choice', 'number', 'goal']);
 
 /** The number that is asked for. `found`: the right one, once the run has given it. */
-export const ToldNumber = v.strictObject({
+export const NumberView = v.strictObject({
   min: Count,
   max: Count,
   unit: v.string(),
@@ -27,7 +27,7 @@ export const QUESTION_EVENT = {
         kind: QuestionKind,
         /** What answers are counted by: for a number a few spans, and for a goal nothing. */
         choices: v.array(v.string()),
-        span: v.nullable(ToldNumber),
+        span: v.nullable(NumberView),
         is: v.picklist(['open', 'closed', 'revealed', 'graded']),
         /** Whether the run will say who was right; else it is an opinion. */
         gradable: v.boolean(),

@@ -57,12 +57,12 @@ class Application {
     if (input.kind === 'operation' && this.#programOf(input.operation) !== undefined) {
       this.#state.open[input.operation.id] = { operation: input.operation, answers: [] };
       this.#goOn(input.operation.id);
-    } else this.#tell(input);
+    } else this.#stepDriver(input);
     return this.#outputs;
   }
 
   /** Tells the driver, and hands the answers to what a program asked back to the program. */
-  #tell(input: DriverInput<DriverShape>): void {
+  #stepDriver(input: DriverInput<DriverShape>): void {
     for (const output of this.#driver.step(this.#state.driver, input, this.#environment)) {
       const requester = output.kind === 'finish' ? requesterOf(output.id) : null;
       if (output.kind !== 'finish' || requester === null) {
@@ -89,7 +89,7 @@ class Application {
       return;
     }
     const step = { ...move.request, id: `${id}${STEP}${answers.length + 1}` };
-    this.#tell({ kind: 'operation', operation: step });
+    this.#stepDriver({ kind: 'operation', operation: step });
   }
 
   #programOf({ kind, key }: Operation): Program | undefined {

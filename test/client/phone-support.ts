@@ -1,7 +1,7 @@
 import { render } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { onTestFinished } from 'vitest';
-import type { ToldQuestion } from '../../client/src/text/questions.ts';
+import type { QuestionView } from '../../client/src/text/questions.ts';
 import Student from '../../client/src/pages/student/Student.svelte';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
@@ -10,7 +10,7 @@ import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Activity } from '../../shared/teaching/slide.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
-export const QUESTION: ToldQuestion = {
+export const QUESTION: QuestionView = {
   number: 1,
   vote: 1,
   text: 'Which colour wins?',
@@ -68,7 +68,7 @@ export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
       connection.say('activity', { activity: changes && { ...ACTIVITY, ...changes } });
       await tick();
     },
-    async question(changes: Partial<ToldQuestion> | null) {
+    async question(changes: Partial<QuestionView> | null) {
       connection.say('question', { question: changes && { ...QUESTION, ...changes } });
       await tick();
     },

@@ -1,4 +1,4 @@
-import type { ToldQuestion } from '../../client/src/text/questions.ts';
+import type { QuestionView } from '../../client/src/text/questions.ts';
 import type { Scene } from '../../shared/scene/scene.ts';
 import type { ComparedRun, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
 
@@ -90,7 +90,7 @@ export function compareContent(runs: readonly ComparedRun[], checks: readonly st
   return { kind: 'compare', caption: 'The same partition.', outcome: null, checks, runs, term: null };
 }
 
-export function pollOf(changes: Partial<ToldQuestion> = {}): ToldQuestion {
+export function pollOf(changes: Partial<QuestionView> = {}): QuestionView {
   return {
     number: 1,
     vote: 1,

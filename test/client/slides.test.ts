@@ -1,6 +1,6 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { ToldQuestion } from '../../client/src/text/questions.ts';
+import type { QuestionView } from '../../client/src/text/questions.ts';
 import SlideView from '../../client/src/features/slides/SlideView.svelte';
 import type { SlideContent } from '../../shared/teaching/slide.ts';
 import {
@@ -21,7 +21,7 @@ const textOf = (element: Element) => element.textContent.replace(/\s+/g, ' ').tr
 const items = () => screen.queryAllByRole('listitem').map(textOf);
 const headline = () => textOf(screen.getByRole('heading', { level: 2 }));
 
-function show(content: SlideContent, poll: ToldQuestion | null = null): string {
+function show(content: SlideContent, poll: QuestionView | null = null): string {
   cleanup();
   return textOf(
     render(SlideView, { ...JOIN, slide: slideOf(content, { hasPoll: poll !== null }), poll }).container,
@@ -155,7 +155,7 @@ test('a teacher’s poll covers the slide, in the direction of its own text', ()
   expect(items()).toEqual(['1 כן 2', '2 לא! 1']);
 });
 
-test.each<[Partial<ToldQuestion>, string]>([
+test.each<[Partial<QuestionView>, string]>([
   [{ right: [0, 3] }, 'No'],
   [{ right: [1, 2] }, 'The outcome differed between clusters.'],
   [{ right: [0, 0] }, 'The run did not decide this question.'],

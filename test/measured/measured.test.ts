@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compare, nameOfDifference, tellBoth } from '../../scripts/support/measured/compare.ts';
+import { compare, nameOfDifference, describeBoth } from '../../scripts/support/measured/compare.ts';
 import { readKnownDifferences, readMeasurements } from '../../scripts/support/measured/folder.ts';
 
 const measurements = readMeasurements();
@@ -16,7 +16,7 @@ test.each([...measurements])(
     const gone = listed.filter((known) => known.startsWith(`${name} `) && !names.includes(known));
     expect({
       'differ, and are not in differences.json': fresh.map(
-        (step) => `${nameOfDifference(name, step)}; ${tellBoth(step)}`,
+        (step) => `${nameOfDifference(name, step)}; ${describeBoth(step)}`,
       ),
       'are in differences.json, and do not differ': gone,
     }).toEqual({

@@ -15,7 +15,7 @@ export class Emitter {
 
   once = this.on.bind(this);
 
-  tell(event: string, ...args: unknown[]): void {
+  notify(event: string, ...args: unknown[]): void {
     for (const listener of [...(this.#listeners.get(event) ?? [])]) listener(...(args as never[]));
   }
 }
@@ -83,7 +83,7 @@ export class Line {
   refuse(reason: string): void {
     this.#deliver('down', () => this.#browser.onRefused(reason));
     this.#isOver = true;
-    this.conn.tell('close');
+    this.conn.notify('close');
   }
 
   /** What the server's code holds in its hands. */
@@ -171,9 +171,9 @@ export class Line {
   #closed(): void {
     if (this.#isConnected) {
       this.#isConnected = false;
-      this.#server.tell('disconnect');
+      this.#server.notify('disconnect');
     }
-    this.conn.tell('close');
+    this.conn.notify('close');
   }
 
   /** Nothing overtakes what was sent before it. */

@@ -74,7 +74,7 @@ export class Network {
 
   /** Shows a newcomer to the server's middleware, one after the other, and lets it in. */
   #enter(server: Listening, line: Line, room: string, auth: Hello): void {
-    server.engine.tell('connection', line.conn);
+    server.engine.notify('connection', line.conn);
     const socket = line.socketFor(room, auth);
     const step = (index: number): void => {
       if (line.isOver || !server.life.isAlive) return;
@@ -84,7 +84,7 @@ export class Network {
         return;
       }
       line.connect();
-      server.io.tell('connection', socket);
+      server.io.notify('connection', socket);
     };
     step(0);
   }

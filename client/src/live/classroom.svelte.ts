@@ -2,7 +2,7 @@ import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
-import type { ToldQuestion } from '../text/questions.ts';
+import type { QuestionView } from '../text/questions.ts';
 
 /** The server that has the class, and the one before it since this page was opened. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
@@ -12,7 +12,7 @@ export class ClassroomState {
   /** As the server told it last; null until it has. An older server never does. */
   news: ServerPayload<'classroom'> | null = $state.raw(null);
   /** The question that the class is at. */
-  question: ToldQuestion | null = $state.raw(null);
+  question: QuestionView | null = $state.raw(null);
   /** The lesson's slide; null without a lesson. */
   slide: Slide | null = $state.raw(null);
   /** Sent to consoles only. */

@@ -6,7 +6,7 @@ import { operationText, optionsText } from './operations.ts';
 import { counted } from './format.ts';
 
 /** The question that a class is asked, as the server tells it. */
-export type ToldQuestion = NonNullable<ServerPayload<'question'>['question']>;
+export type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 
 /** The words of questions, the same on phone, wall and console. */
 export const questionWords = {

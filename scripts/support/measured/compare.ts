@@ -106,15 +106,15 @@ export function nameOfDifference(
 }
 
 /** The answers that the simulator's client got, and the real ones. */
-export function tellBoth({ measured, simulated }: ComparedStep): string {
-  return `simulated: ${tellAnswer(simulated)}; real: ${tellReal(measured.answers, ', or ')}`;
+export function describeBoth({ measured, simulated }: ComparedStep): string {
+  return `simulated: ${describeAnswer(simulated)}; real: ${describeReal(measured.answers, ', or ')}`;
 }
 
 /** The answers of all real runs; those that differ in their time alone are told once. */
-export function tellReal(answers: readonly Answer[], between: string): string {
+export function describeReal(answers: readonly Answer[], between: string): string {
   const times = new Map<string, number[]>();
   for (const answer of answers) {
-    const rest = tellRest(answer);
+    const rest = describeRest(answer);
     times.set(rest, [...(times.get(rest) ?? []), answer.took]);
   }
   return [...times]
@@ -126,11 +126,11 @@ export function tellReal(answers: readonly Answer[], between: string): string {
 }
 
 /** An answer in a few words: `0.2 s: ok, "red"`. */
-export function tellAnswer(answer: Answer | null): string {
-  return answer === null ? 'no answer' : `${seconds(answer.took)} s: ${tellRest(answer)}`;
+export function describeAnswer(answer: Answer | null): string {
+  return answer === null ? 'no answer' : `${seconds(answer.took)} s: ${describeRest(answer)}`;
 }
 
-function tellRest(answer: Answer): string {
+function describeRest(answer: Answer): string {
   if (!answer.ok) return answer.error ?? 'the client gave up';
   const { value, status = 'ok', conflicts = 0 } = answer;
   const found = value === undefined ? '' : `, ${canonical(value)}`;

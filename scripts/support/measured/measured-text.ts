@@ -4,8 +4,8 @@ import {
   compare,
   compareIgnoringFaults,
   nameOfDifference,
-  tellAnswer,
-  tellReal,
+  describeAnswer,
+  describeReal,
   type ComparedStep,
 } from './compare.ts';
 import { reasonFor, type KnownDifference } from './known-differences.ts';
@@ -116,8 +116,8 @@ function lineOf(name: string, { measured: { step, answers }, simulated }: Compar
   return [
     `[${name}](../../test/measured/${name}.json)`,
     asked,
-    tellAnswer(simulated),
-    tellReal(answers, '<br>'),
+    describeAnswer(simulated),
+    describeReal(answers, '<br>'),
   ];
 }
 

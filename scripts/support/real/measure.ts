@@ -31,7 +31,7 @@ const ALWAYS: readonly Program[] = [
 export async function measure(
   script: Script,
   runs: number,
-  tell: (run: number) => void,
+  onProgress: (run: number) => void,
 ): Promise<Measurement> {
   const system = REAL_SYSTEMS.find(({ id }) => id === script.system);
   if (system === undefined) {
@@ -44,7 +44,7 @@ export async function measure(
   const asked = script.steps.filter(isRequestStep);
   const played: ReadonlyMap<Step, Answer>[] = [];
   for (let run = 1; run <= runs; run++) {
-    tell(run);
+    onProgress(run);
     played.push(await playReal(system, script, leader));
   }
   const steps = asked.map((step) => ({

@@ -5,10 +5,10 @@ import type { Probe, Played, When, Witness } from './play.ts';
 import type { Subject } from './subjects.ts';
 
 /** A scenario by its id, and how it went. */
-export type Told = { readonly id: string; readonly played: Played };
+export type PlayedScenario = { readonly id: string; readonly played: Played };
 
 /** A system as it was asked for, and its behaviour in every scenario. */
-export type PlayedSystem = { readonly subject: Subject; readonly told: readonly Told[] };
+export type PlayedSystem = { readonly subject: Subject; readonly scenarios: readonly PlayedScenario[] };
 
 /** A table cell. `result` is its text without the latencies, which vary with the network's jitter. */
 type Cell = { readonly text: string; readonly result: string; readonly latencies: readonly number[] };
@@ -23,10 +23,10 @@ const HEAD = ['', 'client', 'read at 1 s', 'write at 1 s', 'fate', 'changes at 9
 export const LATENCY_TOLERANCE = { ms: 15, percent: 10 };
 
 /** What every client saw in every scenario, and the errors that the table numbers. */
-export function scenarioTable(told: readonly Told[]): string {
+export function scenarioTable(scenarios: readonly PlayedScenario[]): string {
   const errors: string[] = [];
   const groups: { ids: string[]; rows: readonly Row[] }[] = [];
-  for (const { id, played } of told) {
+  for (const { id, played } of scenarios) {
     const rows = played.witnesses.map((witness) => ({
       client: witness.client.name,
       soon: cellsOf(witness, played, 'soon', errors),
@@ -74,7 +74,7 @@ function allMatch<T>(a: readonly T[], b: readonly T[], matches: (a: T, b: T) => 
 }
 
 /** In a few signs: of how many clients a write was acknowledged soon → late, and the worst that became of one. */
-export function summaryCell({ played }: Told): string {
+export function summaryCell({ played }: PlayedScenario): string {
   const { witnesses } = played;
   const acknowledged = (when: When): number =>
     witnesses.filter((witness) => witness[when].shared.write.class === 'ok').length;

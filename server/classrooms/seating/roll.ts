@@ -139,7 +139,7 @@ export class Roll {
   readiness(): { slow: NodeId[]; polls: NodeId[]; forgets: NodeId[] } {
     const { seats } = this.#cluster;
     const found = { slow: new Set<NodeId>(), polls: new Set<NodeId>(), forgets: new Set<NodeId>() };
-    seats.tell(({ person, node }) => {
+    seats.notify(({ person, node }) => {
       if (seats.lags(person)) found.slow.add(node);
       if (seats.polls(person)) found.polls.add(node);
       if (this.#unconfirmed.forgets(person)) found.forgets.add(node);

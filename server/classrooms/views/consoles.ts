@@ -71,7 +71,7 @@ export class Consoles {
       if (!this.#closed) this.#cancelRetry = this.#clock.after(AGAIN_MS, () => void this.#use(secret));
       return;
     }
-    this.#onlookers.tell((connection, role) => {
+    this.#onlookers.notify((connection, role) => {
       if (role !== 'instructor') return;
       const own = this.#secrets.get(connection);
       if (own === undefined || !this.#keys.isInstructor(own)) connection.sendAway('rotated');

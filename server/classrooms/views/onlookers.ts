@@ -48,7 +48,7 @@ export class Onlookers {
     }
   }
 
-  tell(send: (connection: Connection, role: OnlookerRole, part: SeatedCluster) => void): void {
+  notify(send: (connection: Connection, role: OnlookerRole, part: SeatedCluster) => void): void {
     for (const [connection, { role, part }] of [...this.#onlookers]) send(connection, role, part);
   }
 

@@ -65,7 +65,7 @@ export class Screens {
   }
 
   publishCluster(seated: SeatedCluster, snapshot = new Snapshot(this.#sources())): void {
-    seated.cluster.seats.tell(({ person, node, connection }) =>
+    seated.cluster.seats.notify(({ person, node, connection }) =>
       this.publishStudent(seated, person, node, connection, snapshot),
     );
   }
@@ -85,7 +85,7 @@ export class Screens {
     const snapshot = new Snapshot(sources);
     this.#publishedAt = this.#clock.now();
     sources.tallies.keep(sources.act.seated);
-    this.#onlookers.tell((connection, role, seated) => {
+    this.#onlookers.notify((connection, role, seated) => {
       this.#publisher.publish(
         connection,
         role === 'screen'

@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { productVersion } from '../../project.ts';
-import { showProgress, type Tell } from './progress.ts';
+import { showProgress, type ProgressListener } from './progress.ts';
 
 /** Ends a program with a message and an exit status: 1 what was looked at is wrong, 2 it was asked wrongly. */
 export class ProgramError extends Error {
@@ -51,7 +51,7 @@ export function parseArguments<const T extends Options>(
  */
 export async function runProgram(
   manual: Manual,
-  work: (args: string[], tell: Tell) => unknown,
+  work: (args: string[], onProgress: ProgressListener) => unknown,
 ): Promise<void> {
   // Whoever reads only the beginning, as `head` does, has seen enough.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -64,7 +64,7 @@ export async function runProgram(
   if (options.includes('--version')) return void process.stdout.write(`${productVersion()}\n`);
   const progress = showProgress(manual.name);
   try {
-    const result = await work(args, progress.tell);
+    const result = await work(args, progress.onProgress);
     await progress.end();
     process.stdout.write(`${JSON.stringify(result, null, 2)}\n`);
   } catch (error) {

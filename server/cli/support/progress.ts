@@ -2,15 +2,15 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
 /** Tells how much of the work is done, from 0 to 1. Cheap enough to be called often. */
-export type Tell = (share: number) => void;
+export type ProgressListener = (share: number) => void;
 
 export interface Progress {
-  readonly tell: Tell;
+  readonly onProgress: ProgressListener;
   /** Takes the line away again. */
   end(): Promise<void>;
 }
 
-const SILENT: Progress = { tell: () => undefined, end: () => Promise.resolve() };
+const SILENT: Progress = { onProgress: () => undefined, end: () => Promise.resolve() };
 
 /**
  * The work keeps the program's only thread busy, so another one writes. A script as text: it is the same in the source
@@ -38,7 +38,7 @@ export function showProgress(name: string): Progress {
   const writer = new Worker(WRITER, { eval: true, execArgv: [], workerData: { name, cells } });
   const gone = once(writer, 'exit');
   return {
-    tell: (share) => void Atomics.store(cells, 1, Math.floor(share * 1000)),
+    onProgress: (share) => void Atomics.store(cells, 1, Math.floor(share * 1000)),
     async end() {
       Atomics.store(cells, 0, 1);
       Atomics.notify(cells, 0);

@@ -76,7 +76,7 @@ export class Checkpoints {
       moment = await copying.finish(WAITED_FOR_MS);
     } catch (error) {
       // The next one follows from the one before, as this would have.
-      return this.#tellLeftOut(error);
+      return this.#reportSkipped(error);
     }
     this.#settled = this.#make(moment, place, copying.costMs);
     // Readers of an older recording expect the line where its moment is.
@@ -98,10 +98,10 @@ export class Checkpoints {
   leaveOut(error: unknown): void {
     this.#made = null;
     this.#checkpointer.beginAnew();
-    this.#tellLeftOut(error);
+    this.#reportSkipped(error);
   }
 
-  #tellLeftOut(error: unknown): void {
+  #reportSkipped(error: unknown): void {
     this.#isLeftOut = true;
     this.#onLeftOut(error);
   }

@@ -114,7 +114,7 @@ export class Seats {
   }
 
   /** Sends something to every student who is connected. */
-  tell(send: (sitting: Sitting) => void): void {
+  notify(send: (sitting: Sitting) => void): void {
     for (const sitting of [...this.#sitting.values()]) send(sitting);
   }
 

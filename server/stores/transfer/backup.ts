@@ -20,14 +20,14 @@ export async function backUp(
   from: Place,
   backup: BackupFolder,
   reader: PeopleReader,
-  tell: (share: number) => void,
+  onProgress: (share: number) => void,
 ): Promise<BackedUp> {
   const result: BackedUp = { classes: 0, recordings: 0, bytes: 0, failed: [] };
   const classes = byClass([...(await from.active.list()), ...(await listSetAside(from))]);
   await backup.create();
   const entries: ClassEntry[] = [];
   for (const [id, listed] of classes) {
-    tell((entries.length + result.failed.length) / classes.size);
+    onProgress((entries.length + result.failed.length) / classes.size);
     try {
       const { people, sizes } = await takeSnapshot(from, id, listed, reader);
       const recordings: ClassEntry['recordings'] = [];

@@ -33,7 +33,7 @@ export async function moveAll(
   from: Place,
   to: Place,
   people: PeopleReader,
-  tell: (share: number) => void,
+  onProgress: (share: number) => void,
 ): Promise<Moved> {
   const moved: Moved = {
     classes: 0,
@@ -47,7 +47,7 @@ export async function moveAll(
   const classes = byClass(await from.active.list());
   let done = 0;
   for (const [classroom, recordings] of classes) {
-    tell(done++ / classes.size);
+    onProgress(done++ / classes.size);
     try {
       // The first recording comes last: where it is, all of its class is.
       if ((await to.active.sizeOf(recordings.at(-1)?.id ?? classroom)) !== null) {

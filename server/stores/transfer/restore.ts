@@ -32,12 +32,12 @@ export async function restoreAll(
   classes: readonly Restorable[],
   to: Place,
   isDryRun: boolean,
-  tell: (share: number) => void,
+  onProgress: (share: number) => void,
 ): Promise<Restored> {
   const result: Restored = { restored: [], alreadyThere: [], failed: [], withoutCode: [] };
   for (const [done, one] of classes.entries()) {
     const { id, code } = one;
-    tell(done / classes.length);
+    onProgress(done / classes.length);
     try {
       const plan = await one.plan();
       if (plan === null) {

@@ -22,10 +22,14 @@ export function toPorcupine(lines: readonly HistoryLine[]): ForPorcupine {
   const isKnown = (part: readonly HistoryLine[]) =>
     part.every(({ op, judged }) => OPERATIONS.has(op) && judged !== false);
   const told = parts.filter(isKnown).flatMap((part) => {
-    const tell = tellerFor(part);
+    const describe = tellerFor(part);
     // A read without an answer would be taken for one that found nothing.
     const happened = part.filter(({ op, status }) => status === 'ok' || (status === 'info' && op !== 'read'));
-    return happened.map((line) => ({ ...line, value: tell(line.value, line), out: tell(line.out, line) }));
+    return happened.map((line) => ({
+      ...line,
+      value: describe(line.value, line),
+      out: describe(line.out, line),
+    }));
   });
   const text = eventsOf(told).map(({ line, type, process }) => {
     const f = OPERATIONS.get(line.op) ?? line.op;

@@ -1,7 +1,7 @@
 import type { History, Operation } from '../history.ts';
 import { impliedBy, linearizability, spared } from '../implied.ts';
 import { DEFAULT_BOUND, OK, UNTESTED, type Judged, type Options } from '../judgement.ts';
-import { tell } from '../tell.ts';
+import { describeWitness } from '../describe-witness.ts';
 import { additiveContradiction } from './additive.ts';
 import { collectionsOf } from './collections.ts';
 import { contradictionOf, type Answer, type Weaker } from './contradiction.ts';
@@ -146,6 +146,6 @@ function undecided(reason: string): Judged {
 }
 
 function contradicted(witness: readonly Operation[], { model }: History, { cuts }: Options): Judged {
-  const story = tell(model, witness, cuts);
+  const story = describeWitness(model, witness, cuts);
   return { verdict: 'violated', reason: 'these operations contradict each other', witness, story };
 }

@@ -11,7 +11,7 @@ import {
   nextTimestamp,
   replicasOf,
   send,
-  tell,
+  respond,
   type StepContext,
 } from './step-context.ts';
 import type { Request } from './requests.ts';
@@ -34,7 +34,7 @@ export function startIncrement(
   const up = replicasOf(state, key).filter((node) => isAlive(state, node));
   const leader = up[0];
   if (leader === undefined || up.length < required) {
-    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive: up.length });
+    respond(ctx, requester, { kind: 'unavailable', consistency, required, alive: up.length });
     return;
   }
   if (leader === state.self) {
@@ -74,13 +74,13 @@ export function leadIncrement(
 }
 
 export function onIncremented(ctx: StepContext, work: IncrementWork): void {
-  tell(ctx, work.asker, { kind: 'written', timestamp: ctx.state.timestamp });
+  respond(ctx, work.asker, { kind: 'written', timestamp: ctx.state.timestamp });
   endWork(ctx, work);
 }
 
 /** The leader may have counted all the same. */
 export function onIncrementTimeout(ctx: StepContext, work: IncrementWork): void {
   const { consistency, required } = work;
-  tell(ctx, work.asker, { kind: 'write-timeout', type: 'COUNTER', consistency, required, received: 0 });
+  respond(ctx, work.asker, { kind: 'write-timeout', type: 'COUNTER', consistency, required, received: 0 });
   endWork(ctx, work);
 }

@@ -6,7 +6,16 @@ import { blockFor, type Consistency } from './consistency.ts';
 import { startReadRepair } from './read-repair.ts';
 import { digestOf } from './storage.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
-import { begin, endWork, isAlive, nextId, replicasOf, send, tell, type StepContext } from './step-context.ts';
+import {
+  begin,
+  endWork,
+  isAlive,
+  nextId,
+  replicasOf,
+  send,
+  respond,
+  type StepContext,
+} from './step-context.ts';
 import type { ReadWork, Requester } from './work.ts';
 
 /**
@@ -23,13 +32,13 @@ export function startRead(
 ): void {
   const { state } = ctx;
   if (consistency === 'ANY') {
-    tell(ctx, requester, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
+    respond(ctx, requester, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
     return;
   }
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const replicas = replicasOf(state, key).filter((node) => isAlive(state, node));
   if (replicas.length < required) {
-    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive: replicas.length });
+    respond(ctx, requester, { kind: 'unavailable', consistency, required, alive: replicas.length });
     return;
   }
   const work: ReadWork = begin(ctx, {
@@ -77,7 +86,7 @@ export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
   const { consistency, required, rows } = work;
   const received = work.stage === 'digests' ? answersTo(work).length : required;
   const hasData = keysOf(rows).length > 0;
-  tell(ctx, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
+  respond(ctx, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
   end(ctx, work);
 }
 
@@ -86,7 +95,8 @@ export function answer(ctx: StepContext, work: ReadWork, cells: Cells): void {
   const { asker: requester, column } = work;
   if (requester.kind === 'transaction')
     ctx.ended.push({ id: requester.id, outcome: { kind: 'cells', cells } });
-  else tell(ctx, requester, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
+  else
+    respond(ctx, requester, { kind: 'row', value: read(cells, column), timestamp: newestTimestamp(cells) });
   end(ctx, work);
 }
 

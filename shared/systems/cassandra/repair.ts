@@ -15,7 +15,7 @@ import {
   replicasOf,
   ringOf,
   send,
-  tell,
+  respond,
   type StepContext,
 } from './step-context.ts';
 import type { CassandraState } from './types.ts';
@@ -31,7 +31,7 @@ export function startRepair(ctx: StepContext, requester: Requester): void {
   const neighbours = neighboursOf(state);
   const dead = neighbours.find((node) => !isAlive(state, node));
   if (dead !== undefined) {
-    tell(ctx, requester, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
+    respond(ctx, requester, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
     return;
   }
   const work: RepairWork = begin(ctx, {
@@ -85,7 +85,7 @@ export function onRepairAnswer(
 }
 
 export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
-  tell(ctx, work.asker, { kind: 'repair-failed', class: 'info', error: NO_REPLIES });
+  respond(ctx, work.asker, { kind: 'repair-failed', class: 'info', error: NO_REPLIES });
   endWork(ctx, work);
 }
 
@@ -96,7 +96,7 @@ const REPAIR_TIMEOUT = 10_000;
 function proceed(ctx: StepContext, work: RepairWork): void {
   while (work.waiting.length === 0) {
     if (work.stage === 'pushes') {
-      tell(ctx, work.asker, { kind: 'repaired' });
+      respond(ctx, work.asker, { kind: 'repaired' });
       endWork(ctx, work);
       return;
     }

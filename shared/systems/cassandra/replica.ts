@@ -22,7 +22,7 @@ import { awaitCompaction, compact } from './storage.ts';
 import { onTransactionTimer, startTransaction } from './transaction.ts';
 import { drawRing, isServing, isTakingPart } from './statuses.ts';
 import { setTimer, take, type Handlers } from '../common/step-context.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { respond, type StepContext } from './step-context.ts';
 import type { ToolRequest } from './membership.ts';
 import type { CassandraKnobs, CassandraShape, CassandraState, Durable, Timer } from './types.ts';
 import { view } from './view.ts';
@@ -132,7 +132,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request)
   const requester = { kind: 'driver', id } as const;
   if ('again' in request) onToolRequest(ctx, { node: from, id }, request);
   else if (isServing(ctx.state)) onStatement(ctx, requester, request);
-  else tell(ctx, requester, { kind: 'not-serving' });
+  else respond(ctx, requester, { kind: 'not-serving' });
 }
 
 function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Request, ToolRequest>): void {

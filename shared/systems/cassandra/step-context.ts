@@ -80,7 +80,7 @@ export function endWork(ctx: StepContext, { id }: Work): void {
 }
 
 /** Tells whoever asked how it went. */
-export function tell(ctx: StepContext, requester: Requester, reply: Reply): void {
+export function respond(ctx: StepContext, requester: Requester, reply: Reply): void {
   switch (requester.kind) {
     case 'driver':
       answer(ctx, ctx.state.self, requester.id, reply);

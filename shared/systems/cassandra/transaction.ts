@@ -18,7 +18,7 @@ import {
   pendingOf,
   replicasOf,
   send,
-  tell,
+  respond,
   type StepContext,
 } from './step-context.ts';
 import type { Change, Condition, Reply } from './requests.ts';
@@ -47,14 +47,14 @@ export function startTransaction(
   const pending = pendingOf(state, statement.key);
   if (pending.length > 1) {
     const error = `Cannot perform LWT operation as there is more than one (${pending.length}) pending range movement`;
-    tell(ctx, requester, { kind: 'invalid', error });
+    respond(ctx, requester, { kind: 'invalid', error });
     return;
   }
   const participants = [...replicasOf(state, statement.key), ...pending];
   const replicas = participants.filter((node) => isAlive(state, node));
   const required = quorumOf(participants.length);
   if (replicas.length < required) {
-    tell(ctx, requester, {
+    respond(ctx, requester, {
       kind: 'unavailable',
       consistency: statement.serial,
       required,
@@ -203,8 +203,8 @@ function onAccepted(ctx: StepContext, work: TransactionWork): void {
   if (work.applies && proposal !== null) {
     startCommit(ctx, requester, work, proposal, { kind: 'conditional', applied: true, value });
   } else if (work.write === null) {
-    tell(ctx, requester, { kind: 'row', value, timestamp: newestTimestamp(found) });
-  } else tell(ctx, requester, { kind: 'conditional', applied: false, value });
+    respond(ctx, requester, { kind: 'row', value, timestamp: newestTimestamp(found) });
+  } else respond(ctx, requester, { kind: 'conditional', applied: false, value });
 }
 
 /** Somebody else has a higher ballot: give them time to finish. */
@@ -227,7 +227,7 @@ function failOnTime(ctx: StepContext, work: TransactionWork, required: number, r
 }
 
 function fail(ctx: StepContext, work: TransactionWork, reply: Reply): void {
-  tell(ctx, work.asker, reply);
+  respond(ctx, work.asker, reply);
   endWork(ctx, work);
 }
 

@@ -13,7 +13,7 @@ import {
   pendingOf,
   replicasOf,
   send,
-  tell,
+  respond,
   type StepContext,
 } from './step-context.ts';
 import type { CassandraState } from './types.ts';
@@ -29,7 +29,7 @@ export function startPlainWrite(
 ): void {
   const { key, change, consistency } = request;
   if (isSerial(consistency)) {
-    tell(ctx, requester, {
+    respond(ctx, requester, {
       kind: 'invalid',
       error: 'You must use conditional updates for serializable writes',
     });
@@ -56,7 +56,7 @@ export function startWrite(ctx: StepContext, requester: Requester, write: Write)
   const required = requiredFor(state, key, consistency);
   const alive = targetsOf(state, key).filter((node) => isAlive(state, node)).length;
   if (alive < required && consistency !== 'ANY') {
-    tell(ctx, requester, { kind: 'unavailable', consistency, required, alive });
+    respond(ctx, requester, { kind: 'unavailable', consistency, required, alive });
     return;
   }
   sendWrite(ctx, requester, { ...write, proposal: null });
@@ -132,7 +132,7 @@ export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void
 export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
   const { asker: requester, type, consistency, required, received } = work;
   for (const node of work.waiting) keepHint(ctx, node, work.key, work.cells);
-  if (!work.told) tell(ctx, requester, { kind: 'write-timeout', type, consistency, required, received });
+  if (!work.told) respond(ctx, requester, { kind: 'write-timeout', type, consistency, required, received });
   endWork(ctx, work);
 }
 
@@ -150,7 +150,7 @@ function requiredFor(state: CassandraState, key: string, consistency: Consistenc
 function proceed(ctx: StepContext, work: WriteWork): void {
   if (!work.told && work.received >= work.required) {
     work.told = true;
-    tell(ctx, work.asker, work.success);
+    respond(ctx, work.asker, work.success);
   }
   if (work.waiting.length === 0 && work.told) endWork(ctx, work);
 }

@@ -26,7 +26,7 @@ import {
 } from './liveness.ts';
 import { isRunning } from './membership.ts';
 import { pauseBeforeAll } from './pauses.ts';
-import { onListenerLost, onSystemTimer, tellNext, tellNextSoon } from './system-databases.ts';
+import { onListenerLost, onSystemTimer, notifyNext, notifyNextSoon } from './system-databases.ts';
 import type {
   Requester,
   CouchKnobs,
@@ -117,7 +117,7 @@ function start(ctx: StepContext): void {
   if (!isRunning(ctx.state)) return;
   startLiveness(ctx);
   resumeJobs(ctx);
-  tellNext(ctx);
+  notifyNext(ctx);
 }
 
 function onRequest(ctx: StepContext, requester: Requester, request: Request): void {
@@ -197,7 +197,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   if (heard === 'again') connect(ctx, from);
   if (heard === 'connected' || heard === 'again') {
     onTargetBack(ctx, from);
-    tellNextSoon(ctx);
+    notifyNextSoon(ctx);
   }
   if (heard === 'word') dispatch(ctx, from, message);
 }

@@ -56,17 +56,17 @@ export function onSystemTaken({ state }: StepContext, from: NodeId, id: number):
 export function onSystemTimer(ctx: StepContext): void {
   const silent = keysOf(ctx.state.telling ?? {});
   ctx.state.telling = {};
-  for (const node of silent) tell(ctx, node);
+  for (const node of silent) notify(ctx, node);
 }
 
 /** The next in the row of the nodes that are there is told, and tells the next. */
-export function tellNext(ctx: StepContext): void {
+export function notifyNext(ctx: StepContext): void {
   const next = nextOf(ctx.state);
-  if (next !== null) tell(ctx, next);
+  if (next !== null) notify(ctx, next);
 }
 
 /** The same in a while: a node is there again, and the connection to it is to stand first. */
-export function tellNextSoon(ctx: StepContext): void {
+export function notifyNextSoon(ctx: StepContext): void {
   const { state } = ctx;
   const next = nextOf(state);
   if (next !== null && lookUp(state.telling ?? {}, next) === undefined) awaitAnswer(ctx, next, 0);
@@ -84,7 +84,7 @@ export function onListenerLost(ctx: StepContext, node: NodeId): void {
   const { telling } = ctx.state;
   if (telling === undefined || lookUp(telling, node) === undefined) return;
   delete telling[node];
-  tellNext(ctx);
+  notifyNext(ctx);
 }
 
 /** The node's knowledge of its cluster, written down where that was not necessary until now. */
@@ -116,8 +116,8 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
     mark(ctx, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
     rearrangeJobs(ctx, before.map);
   }
-  if (isOther) for (const node of membersOf(state)) tell(ctx, node);
-  else tellNext(ctx);
+  if (isOther) for (const node of membersOf(state)) notify(ctx, node);
+  else notifyNext(ctx);
 }
 
 function markMembers(ctx: StepContext, before: readonly NodeId[]): void {
@@ -132,7 +132,7 @@ function markMembers(ctx: StepContext, before: readonly NodeId[]): void {
   }
 }
 
-function tell(ctx: StepContext, node: NodeId): void {
+function notify(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   const { nodes, map } = clusterOf(ctx);
   if (node === state.self || !membersOf(state).includes(node) || !isConnected(state, node)) return;

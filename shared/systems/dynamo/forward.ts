@@ -4,7 +4,7 @@ import { suspect } from './detector.ts';
 import { placesOf } from './places.ts';
 import { startPut } from './put.ts';
 import { send, setTimer } from '../common/step-context.ts';
-import { endWork, nextId, NO_ANSWER, tell, type StepContext } from './step-context.ts';
+import { endWork, nextId, NO_ANSWER, respond, type StepContext } from './step-context.ts';
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
@@ -41,7 +41,7 @@ export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void
 export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, reply: Reply): void {
   // A coordinator given up on tells of success only: that counts, whoever it comes from.
   if (from !== work.asked.at(-1) && reply.kind === 'refused') return;
-  tell(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
+  respond(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
   endWork(ctx, work);
 }
 
@@ -56,7 +56,7 @@ export function onForwardWait(ctx: StepContext, work: ForwardWork): void {
   }
   const next = places.find(({ node }) => !work.asked.includes(node))?.node;
   if (work.taken || next === undefined || work.asked.length >= ROUNDS_MAX) {
-    tell(ctx, work.asker, { kind: 'refused', class: 'info', error: NO_ANSWER });
+    respond(ctx, work.asker, { kind: 'refused', class: 'info', error: NO_ANSWER });
     endWork(ctx, work);
     return;
   }

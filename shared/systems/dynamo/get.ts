@@ -6,7 +6,7 @@ import { suspect } from './detector.ts';
 import { answers, isWaiting, ownersOf, placesOf, refill } from './places.ts';
 import { held, keep, resolve } from './storage.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
-import { endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, Copies, GetWork, Place } from './types.ts';
 
 /**
@@ -19,7 +19,7 @@ export function startGet(ctx: StepContext, requester: Requester, key: string): v
   const places = placesOf(state, key);
   if (places.length < state.knobs.r) {
     const error = `quorum not reached: R=${state.knobs.r}, healthy=${places.length}`;
-    tell(ctx, requester, { kind: 'refused', class: 'fail', error });
+    respond(ctx, requester, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: GetWork = {
@@ -76,13 +76,13 @@ function proceed(ctx: StepContext, work: GetWork): void {
     work.told = true;
     const all = allFound(work);
     // The context covers what the resolver hides, too: the next write ends the conflict.
-    tell(ctx, work.asker, { kind: 'found', versions: resolve(knobs, all), context: contextOf(all) });
+    respond(ctx, work.asker, { kind: 'found', versions: resolve(knobs, all), context: contextOf(all) });
   }
   if (isWaiting(work.places)) return;
   if (work.told) repair(ctx, work);
   else {
     const error = `quorum not reached: R=${knobs.r}, replies=${replies}`;
-    tell(ctx, work.asker, { kind: 'refused', class: 'fail', error });
+    respond(ctx, work.asker, { kind: 'refused', class: 'fail', error });
   }
   endWork(ctx, work);
 }

@@ -7,7 +7,7 @@ import { suspect } from './detector.ts';
 import { copiesMade, isWaiting, placesOf, refill } from './places.ts';
 import { dropHint, keep } from './storage.ts';
 import { save, send, setTimer } from '../common/step-context.ts';
-import { endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, Copy, Place, PutRequest, PutWork } from './types.ts';
 
 /**
@@ -21,7 +21,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   if (places.length < state.knobs.w) {
     // Refused before anything is kept or sent: certainly not done.
     const error = `quorum not reached: W=${state.knobs.w}, healthy=${places.length}`;
-    tell(ctx, requester, { kind: 'refused', class: 'fail', error });
+    respond(ctx, requester, { kind: 'refused', class: 'fail', error });
     return;
   }
   const work: PutWork = {
@@ -121,13 +121,13 @@ function proceed(ctx: StepContext, work: PutWork): void {
   const { dot, past, at } = work.version;
   if (!work.told && acks >= w) {
     work.told = true;
-    tell(ctx, work.asker, { kind: 'stored', context: withDot(past, dot, at) });
+    respond(ctx, work.asker, { kind: 'stored', context: withDot(past, dot, at) });
   }
   if (isWaiting(work.places)) return;
   if (!work.told) {
     const error = `quorum not reached: W=${w}, acks=${acks}`;
     work.told = true;
-    tell(ctx, work.asker, { kind: 'refused', class: 'info', error });
+    respond(ctx, work.asker, { kind: 'refused', class: 'info', error });
   }
   if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_WAIT);
   else endWork(ctx, work);

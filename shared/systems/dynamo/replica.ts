@@ -14,7 +14,7 @@ import { changeMembers, drawRing, isMember, keepGossiping, onChanges, onGossip }
 import { onPut, onPutOk, onPutWait } from './put.ts';
 import { dropHint, held, keep } from './storage.ts';
 import { send, setTimer, take, type Handlers } from '../common/step-context.ts';
-import { REFUSED, tell, type StepContext } from './step-context.ts';
+import { REFUSED, respond, type StepContext } from './step-context.ts';
 import type { Durable, Message, QuorumKnobs, QuorumShape, QuorumState, Request, Timer } from './types.ts';
 import { view } from './view.ts';
 
@@ -102,8 +102,9 @@ function hear(ctx: StepContext, from: NodeId, message: Message): void {
 
 function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
   const requester = { kind: 'driver', node, id, doubtful: false } as const;
-  if (!isMember(ctx.state)) tell(ctx, requester, { kind: 'refused', class: 'fail', error: REFUSED });
-  else if (request.kind === 'change') tell(ctx, requester, changeMembers(ctx, request.node, request.joins));
+  if (!isMember(ctx.state)) respond(ctx, requester, { kind: 'refused', class: 'fail', error: REFUSED });
+  else if (request.kind === 'change')
+    respond(ctx, requester, changeMembers(ctx, request.node, request.joins));
   else if (request.kind === 'get') startGet(ctx, requester, request.key);
   else routePut(ctx, requester, request);
 }

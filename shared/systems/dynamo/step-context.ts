@@ -22,7 +22,7 @@ export const REFUSED = 'connection refused';
 export const NO_ANSWER = 'no answer from the coordinator';
 
 /** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
-export function tell(ctx: StepContext, requester: Requester, answer: Reply): void {
+export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });
     return;

@@ -3,7 +3,7 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { close, mark, save, send } from '../common/step-context.ts';
 import { REPLICAS } from './connections.ts';
-import { adopt, diskOf, faithfulTicks, keep, leaderOf, majorityOf, tellOthers } from './group.ts';
+import { adopt, diskOf, faithfulTicks, keep, leaderOf, majorityOf, sendToOthers } from './group.ts';
 import { heartbeat, propose } from './leader.ts';
 import { shipAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
@@ -21,7 +21,7 @@ export function tickFollower(ctx: StepContext, group: Group): void {
   group.role = 'asking';
   group.agreed = [ctx.state.self];
   for (const member of group.members) if (member !== ctx.state.self) close(ctx, member, REPLICAS);
-  tellOthers(ctx, group, { kind: 'may-i', group: group.id });
+  sendToOthers(ctx, group, { kind: 'may-i', group: group.id });
   if (group.agreed.length >= majorityOf(group)) prepare(ctx, group);
 }
 
@@ -74,7 +74,7 @@ function prepare(ctx: StepContext, group: Group): void {
   save(ctx);
   group.role = 'candidate';
   group.agreed = [state.self];
-  tellOthers(ctx, group, { kind: 'prepare', group: group.id, ballot });
+  sendToOthers(ctx, group, { kind: 'prepare', group: group.id, ballot });
   if (majorityOf(group) === 1) lead(ctx, group);
 }
 

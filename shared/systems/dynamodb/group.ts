@@ -57,7 +57,7 @@ export function post(ctx: StepContext, to: NodeId, message: Message): void {
   else send(ctx, to, message);
 }
 
-export function tellOthers(ctx: StepContext, group: Group, message: Message): void {
+export function sendToOthers(ctx: StepContext, group: Group, message: Message): void {
   for (const member of group.members) if (member !== ctx.state.self) send(ctx, member, message);
 }
 

@@ -1,7 +1,17 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save, send } from '../common/step-context.ts';
-import { adopt, diskOf, isLater, keep, learn, majorityOf, stepDown, tellOthers, throughOf } from './group.ts';
+import {
+  adopt,
+  diskOf,
+  isLater,
+  keep,
+  learn,
+  majorityOf,
+  stepDown,
+  sendToOthers,
+  throughOf,
+} from './group.ts';
 import type { Requester, Group, Item, Message, StepContext } from './types.ts';
 
 /** A round of heartbeats. One that a majority answers keeps the lease for some ticks from when it was sent. */
@@ -10,7 +20,7 @@ export function heartbeat(ctx: StepContext, group: Group): void {
   const [tick, through] = [++group.tick, throughOf(group)];
   const round = { tick, at: ctx.now, acks: [ctx.state.self] };
   group.rounds = [...group.rounds.slice(-ctx.state.knobs.leaseHeartbeats), round];
-  tellOthers(ctx, group, { kind: 'heartbeat', group: group.id, ballot, tick, through });
+  sendToOthers(ctx, group, { kind: 'heartbeat', group: group.id, ballot, tick, through });
   confirm(group);
 }
 
@@ -98,7 +108,7 @@ export function propose(
     if (member !== state.self) (group.missing[member] ??= {})[key] = sequence;
   }
   const through = throughOf(group);
-  tellOthers(ctx, group, { kind: 'accept', group: group.id, ballot, through, items: { [key]: accepted } });
+  sendToOthers(ctx, group, { kind: 'accept', group: group.id, ballot, through, items: { [key]: accepted } });
   commit(ctx, group);
 }
 

@@ -17,7 +17,7 @@ import { advanceServer, onRequest, onRequestTimeout, replay } from './server.ts'
 import { giveUp, setTimer, take, type Handlers } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import { createStore } from './store.ts';
-import { giveUpTransfer, tellMoved } from './transfer.ts';
+import { giveUpTransfer, reportMoved } from './transfer.ts';
 import { countVoters, isVoter } from './voters.ts';
 import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from './types.ts';
 import type { Entry, RaftMessage } from './messages.ts';
@@ -197,7 +197,7 @@ function tick(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', state.heartbeatMs);
   if (state.isBootstrapping === true) return;
-  tellMoved(ctx);
+  reportMoved(ctx);
   if (state.role !== 'leader') tickElection(ctx);
   else {
     if (++state.elapsed >= state.electionTicks) {

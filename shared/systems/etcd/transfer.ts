@@ -19,12 +19,12 @@ export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node
   else {
     beginTransfer(ctx, node);
     (state.moves ??= []).push({ to, request, node });
-    tellMoved(ctx);
+    reportMoved(ctx);
   }
 }
 
 /** The server looks once a tick whether the other leads. */
-export function tellMoved(ctx: StepContext): void {
+export function reportMoved(ctx: StepContext): void {
   const { state } = ctx;
   if (state.moves === undefined) return;
   const waiting = state.moves.filter(({ node }) => node !== state.leader);

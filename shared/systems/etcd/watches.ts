@@ -33,16 +33,16 @@ export function watchLock(ctx: StepContext, to: NodeId, request: number, lock: s
 export function advanceWatches(ctx: StepContext): void {
   const { state } = ctx;
   if (state.watchers === undefined) return;
-  const waiting = state.watchers.filter((watcher) => !tell(ctx, watcher));
+  const waiting = state.watchers.filter((watcher) => !notify(ctx, watcher));
   if (waiting.length === 0) delete state.watchers;
   else state.watchers = waiting;
 }
 
 function add(ctx: StepContext, watcher: Watcher): void {
-  if (!tell(ctx, watcher)) (ctx.state.watchers ??= []).push(watcher);
+  if (!notify(ctx, watcher)) (ctx.state.watchers ??= []).push(watcher);
 }
 
-function tell(ctx: StepContext, watcher: Watcher): boolean {
+function notify(ctx: StepContext, watcher: Watcher): boolean {
   const { state } = ctx;
   const { to, request } = watcher;
   if (watcher.kind === 'lock') {

@@ -5,7 +5,7 @@ import { callZooKeeper } from './ensemble.ts';
 import type { Master } from './master-types.ts';
 import { leastLoaded, open } from './openings.ts';
 import { REGIONS } from './regions.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /**
@@ -70,7 +70,8 @@ function forget(ctx: StepContext, master: Master, server: string): void {
   delete master.recoveries[server];
   master.logs = (master.logs ?? []).filter((log) => log !== server);
   if (!ctx.state.knobs.fenceBeforeReplay) {
-    for (const node of recovery.pipeline) tell(ctx, node, { kind: 'log-recover', log: server, seal: true });
+    for (const node of recovery.pipeline)
+      sendMessage(ctx, node, { kind: 'log-recover', log: server, seal: true });
   }
   callZooKeeper(ctx, { kind: 'delete', path: `logs/${server}`, version: -1 }, { kind: 'drop-log', server });
 }

@@ -5,7 +5,7 @@ import type { Master, Unload } from './master-types.ts';
 import type { MoveMessage } from './message-types.ts';
 import { isUnloading, leastLoaded, open } from './openings.ts';
 import { nodeOf, REGIONS } from './regions.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /** hbase.balancer.period. Milliseconds. */
@@ -83,7 +83,7 @@ export function goOn(ctx: StepContext, master: Master): void {
 export function retryMoves(ctx: StepContext, master: Master): void {
   for (const region of keysOf(master.moves ?? {})) {
     const from = lookUp(master.moves ?? {}, region)?.from;
-    if (from !== undefined && lookUp(master.openings, region) === undefined) tellToClose(ctx, region, from);
+    if (from !== undefined && lookUp(master.openings, region) === undefined) sendClose(ctx, region, from);
   }
 }
 
@@ -102,7 +102,7 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
     return;
   }
   if (owner !== server) {
-    tellMoved(ctx, region, server);
+    reportMoved(ctx, region, server);
     return;
   }
   const wanted = lookUp(master.moves ?? {}, region)?.target ?? '';
@@ -113,8 +113,8 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
 }
 
 /** Its former server need not keep it any more. */
-export function tellMoved(ctx: StepContext, region: string, from: string): void {
-  tell(ctx, nodeOf(from), { kind: 'region-moved', region, server: from });
+export function reportMoved(ctx: StepContext, region: string, from: string): void {
+  sendMessage(ctx, nodeOf(from), { kind: 'region-moved', region, server: from });
 }
 
 /** One region after the other (graceful_stop.sh: maxthreads=1). */
@@ -146,11 +146,11 @@ function endUnload(master: Master, unload: Unload): void {
 
 function move(ctx: StepContext, master: Master, region: string, from: string, target: string): void {
   master.moves = { ...master.moves, [region]: { from, target } };
-  tellToClose(ctx, region, from);
+  sendClose(ctx, region, from);
 }
 
-function tellToClose(ctx: StepContext, region: string, server: string): void {
-  tell(ctx, nodeOf(server), { kind: 'close-region', region, server });
+function sendClose(ctx: StepContext, region: string, server: string): void {
+  sendMessage(ctx, nodeOf(server), { kind: 'close-region', region, server });
 }
 
 function regionsOf(master: Master, server: string): string[] {

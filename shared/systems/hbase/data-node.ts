@@ -2,7 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save } from '../common/step-context.ts';
 import type { LogMessage } from './message-types.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /**
@@ -33,7 +33,7 @@ function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log
   const { log, generation, entries } = message;
   const known = lookUp(logs, log);
   if (known?.sealed === true) {
-    tell(ctx, from, { kind: 'log-refused', log, why: 'sealed' });
+    sendMessage(ctx, from, { kind: 'log-refused', log, why: 'sealed' });
     return;
   }
   if (known === undefined || known.generation < generation) {
@@ -47,7 +47,7 @@ function append(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'l
   const { log, generation, after, entries } = message;
   const known = lookUp(ctx.state.logs, log);
   if (known === undefined || known.sealed || known.generation !== generation) {
-    tell(ctx, from, { kind: 'log-refused', log, why: known?.sealed === true ? 'sealed' : 'missing' });
+    sendMessage(ctx, from, { kind: 'log-refused', log, why: known?.sealed === true ? 'sealed' : 'missing' });
     return;
   }
   // Entries that come again are there already; after a gap the writer sends again from what was acknowledged.
@@ -66,10 +66,10 @@ function recover(ctx: StepContext, from: NodeId, { log, seal }: LogMessage & { k
     save(ctx);
   }
   const entries = known === undefined ? null : [...known.entries];
-  tell(ctx, from, { kind: 'log-recovered', log, generation: known?.generation ?? 0, entries });
+  sendMessage(ctx, from, { kind: 'log-recovered', log, generation: known?.generation ?? 0, entries });
 }
 
 function acknowledge(ctx: StepContext, to: NodeId, log: string): void {
   const { generation, entries } = ctx.state.logs[log] ?? { generation: 0, entries: [] };
-  tell(ctx, to, { kind: 'log-ack', log, generation, length: entries.length });
+  sendMessage(ctx, to, { kind: 'log-ack', log, generation, length: entries.length });
 }

@@ -11,7 +11,7 @@ import {
 } from '../zookeeper/handle.ts';
 import type { ClientOutput } from '../zookeeper/link.ts';
 import { cancelTimer, save } from '../common/step-context.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { EnsembleShape, HBaseState, Purpose, StepContext } from './types.ts';
 
 /** Lets this node's ZooKeeper server take an input, and carries out what it returns. */
@@ -24,12 +24,12 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
   for (const output of outputs) {
     switch (output.kind) {
       case 'send':
-        tell(ctx, output.to, { kind: 'ensemble', message: output.message });
+        sendMessage(ctx, output.to, { kind: 'ensemble', message: output.message });
         break;
       case 'reply':
         // Requests of the nodes' own processes have negative numbers, those of drivers positive ones.
         if (output.id < 0) {
-          tell(ctx, output.to, { kind: 'ensemble-answers', id: -output.id, frame: output.reply });
+          sendMessage(ctx, output.to, { kind: 'ensemble-answers', id: -output.id, frame: output.reply });
         } else {
           const reply = { kind: 'coordination', frame: output.reply } as const;
           ctx.outputs.push({ kind: 'reply', to: output.to, id: output.id, reply });
@@ -90,7 +90,7 @@ export function withClient(ctx: StepContext, work: (step: ClientStep) => void): 
 
 function carryOut(ctx: StepContext, output: ClientOutput): void {
   if (output.kind === 'request') {
-    tell(ctx, output.to, { kind: 'ask-ensemble', id: output.id, frame: output.request });
+    sendMessage(ctx, output.to, { kind: 'ask-ensemble', id: output.id, frame: output.request });
   } else ctx.outputs.push(output);
 }
 

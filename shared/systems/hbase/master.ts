@@ -3,11 +3,11 @@ import type { Answer } from '../zookeeper/api.ts';
 import { mark, setTimer } from '../common/step-context.ts';
 import { callZooKeeper } from './ensemble.ts';
 import { plan } from './assignment.ts';
-import { retryMoves, tellMoved } from './balancer.ts';
+import { retryMoves, reportMoved } from './balancer.ts';
 import type { Master, Opening } from './master-types.ts';
 import { onLogClosed, onLogRead, retryRecoveries } from './recovery.ts';
 import { nodeOf, REGIONS } from './regions.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { HBaseMessage, Purpose, StepContext } from './types.ts';
 
 /** hbase.master.wait.on.regionservers.timeout; and how soon what was not answered is told again. */
@@ -103,7 +103,7 @@ export function onMasterTimer(ctx: StepContext): void {
     const opening = master.openings[region];
     if (opening === undefined) continue;
     if (opening.opened) publish(ctx, region, opening);
-    else tellToOpen(ctx, master, region);
+    else sendOpen(ctx, master, region);
   }
   retryMoves(ctx, master);
   plan(ctx, master);
@@ -167,22 +167,22 @@ function onPublished(ctx: StepContext, master: Master, region: string, answer: A
   if (opening?.again) announce(ctx, master, region, opening.target);
   const former = opening?.from ?? null;
   const isElsewhere = former !== null && former !== opening?.target;
-  if (isElsewhere && master.servers?.includes(former) === true) tellMoved(ctx, region, former);
+  if (isElsewhere && master.servers?.includes(former) === true) reportMoved(ctx, region, former);
   plan(ctx, master);
 }
 
 /** Tells a server which has a region again that everybody may know, if that is so. */
 function announce(ctx: StepContext, master: Master, region: string, server: string): void {
   if (lookUp(master.regions, region)?.server !== server) return;
-  tell(ctx, nodeOf(server), { kind: 'region-announced', region, server });
+  sendMessage(ctx, nodeOf(server), { kind: 'region-announced', region, server });
 }
 
 /** Tells a region server to open a region. */
-function tellToOpen(ctx: StepContext, master: Master, region: string): void {
+function sendOpen(ctx: StepContext, master: Master, region: string): void {
   const opening = lookUp(master.openings, region);
   if (opening === undefined) return;
   const { target, version, rows, sequence } = opening;
-  tell(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
+  sendMessage(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
 function assignmentOf(answer: Answer): { server: string | null; version: number } {

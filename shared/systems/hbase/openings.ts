@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { Master, Opening } from './master-types.ts';
 import { nodeOf, REGIONS } from './regions.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 import type { Rows } from './rows.ts';
 
@@ -20,7 +20,7 @@ export function open(
   const { from, rows, sequence } = content;
   const opening: Opening = { target, from, version, rows, sequence, opened: false };
   master.openings[region] = opening;
-  tell(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
+  sendMessage(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
 /**

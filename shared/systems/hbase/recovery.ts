@@ -5,7 +5,7 @@ import { plan } from './assignment.ts';
 import { callZooKeeper } from './ensemble.ts';
 import type { Master, Recovery } from './master-types.ts';
 import type { LogMessage } from './message-types.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 import type { WalEntry } from './rows.ts';
 import { contentOf, logValue } from './wal.ts';
@@ -80,7 +80,7 @@ function bestOf({ pipeline, older }: Recovery): readonly WalEntry[] {
 function readCopies(ctx: StepContext, master: Master, server: string): void {
   const seal = ctx.state.knobs.fenceBeforeReplay;
   for (const node of lookUp(master.recoveries, server)?.pipeline ?? []) {
-    tell(ctx, node, { kind: 'log-recover', log: server, seal });
+    sendMessage(ctx, node, { kind: 'log-recover', log: server, seal });
   }
 }
 

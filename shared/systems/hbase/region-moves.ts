@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { setTimer } from '../common/step-context.ts';
 import type { MoveMessage } from './message-types.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { Region, RegionServer, StepContext } from './types.ts';
 
 /** hbase.regionserver.msginterval: how often a region server reports. Milliseconds. */
@@ -17,12 +17,12 @@ export function onCloseRegion(
   if (server !== self.id || region === undefined || region.moved === true) return;
   region.open = false;
   region.closing ??= self.wal.entries.length;
-  tellClosed(ctx);
+  reportClosed(ctx);
   setTimer(ctx, 'report', REPORT_EVERY);
 }
 
 /** Says which regions are closed, with all their changes on disk. Their content goes with it, in place of HDFS's files. */
-export function tellClosed(ctx: StepContext): void {
+export function reportClosed(ctx: StepContext): void {
   const { server, members } = ctx.state;
   for (const name of keysOf(server.regions)) {
     const region = server.regions[name];
@@ -31,16 +31,16 @@ export function tellClosed(ctx: StepContext): void {
     const rows = { cells: { ...region.latest.cells }, nonces: { ...region.latest.nonces } };
     const { sequence } = region;
     const message = { kind: 'region-closed', region: name, server: server.id, rows, sequence } as const;
-    for (const node of members) tell(ctx, node, message);
+    for (const node of members) sendMessage(ctx, node, message);
   }
 }
 
 /** Says that a region is open here; of one that had been given away, until the masters have answered. */
-export function tellOpened(ctx: StepContext, region: string): void {
+export function reportOpened(ctx: StepContext, region: string): void {
   const { server, members } = ctx.state;
   const again = isBack(lookUp(server.regions, region));
   const message = { kind: 'region-opened', region, server: server.id } as const;
-  for (const node of members) tell(ctx, node, again ? { ...message, again } : message);
+  for (const node of members) sendMessage(ctx, node, again ? { ...message, again } : message);
   if (again) setTimer(ctx, 'report', REPORT_EVERY);
 }
 
@@ -74,9 +74,9 @@ export function report(ctx: StepContext): void {
   const isIdle = ordered === 'started' && regions.length === 0;
   const isGiving = regions.some((name) => server.regions[name]?.closing !== undefined);
   const back = regions.filter((name) => isBack(server.regions[name]));
-  if (isIdle) for (const node of members) tell(ctx, node, { kind: 'report', server: server.id });
-  if (isGiving) tellClosed(ctx);
-  for (const name of back) tellOpened(ctx, name);
+  if (isIdle) for (const node of members) sendMessage(ctx, node, { kind: 'report', server: server.id });
+  if (isGiving) reportClosed(ctx);
+  for (const name of back) reportOpened(ctx, name);
   if (isIdle || isGiving) setTimer(ctx, 'report', REPORT_EVERY);
 }
 

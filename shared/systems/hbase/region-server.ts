@@ -6,8 +6,8 @@ import { logLaneOf } from './connections.ts';
 import { callZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { firstServer, nodeOf, pipelineFrom, secondariesOf, serverName } from './regions.ts';
-import { isServed, report, tellClosed, tellOpened } from './region-moves.ts';
-import { tell } from './step-context.ts';
+import { isServed, report, reportClosed, reportOpened } from './region-moves.ts';
+import { sendMessage } from './step-context.ts';
 import type { HBaseMessage, HBaseRequest, HBaseState, RegionServer, StepContext } from './types.ts';
 import type { WalEntry } from './rows.ts';
 import {
@@ -166,7 +166,7 @@ export function onOpenRegion(ctx: StepContext, message: HBaseMessage & { kind: '
   // It may have been opened here before without being made known; meanwhile somebody else has changed it.
   const isKnown = known?.version === version ? known.sequence >= sequence : (known?.version ?? -1) > version;
   if (isKnown) {
-    if (known?.open === true) tellOpened(ctx, region);
+    if (known?.open === true) reportOpened(ctx, region);
     return;
   }
   server.regions[region] = {
@@ -187,7 +187,7 @@ export function onAck(ctx: StepContext, from: NodeId, message: LogMessage & { ki
   const done = server.calls.filter(({ length }) => length <= server.wal.synced);
   server.calls = server.calls.filter(({ length }) => length > server.wal.synced);
   for (const { to, id, reply: answer } of done) reply(ctx, to, id, answer);
-  tellClosed(ctx);
+  reportClosed(ctx);
 }
 
 /** A data node does not take the log any more. Sealed: somebody recovers it, so this server counts as dead. */
@@ -220,11 +220,11 @@ function show(ctx: StepContext, entry: WalEntry): void {
     const isLatest = entry.version === region.version && entry.sequence === region.sequence;
     if (!isLatest || region.closing !== undefined) return;
     region.open = true;
-    tellOpened(ctx, entry.region);
+    reportOpened(ctx, entry.region);
   } else region.visible[entry.key] = entry.cell;
   const cells = entry.kind === 'base' ? entry.rows.cells : { [entry.key]: entry.cell };
   for (const node of secondariesOf(nodes, self)) {
-    tell(ctx, node, { kind: 'replicate', region: entry.region, cells });
+    sendMessage(ctx, node, { kind: 'replicate', region: entry.region, cells });
   }
 }
 

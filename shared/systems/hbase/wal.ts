@@ -6,7 +6,7 @@ import { cancelTimer, setTimer } from '../common/step-context.ts';
 import { callZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
 import { pipelineFrom } from './regions.ts';
-import { tell } from './step-context.ts';
+import { sendMessage } from './step-context.ts';
 import type { StepContext, Wal } from './types.ts';
 import type { Rows, WalEntry } from './rows.ts';
 
@@ -47,7 +47,7 @@ export function openPipeline(ctx: StepContext, pipeline: readonly NodeId[]): voi
   wal.acknowledged = {};
   const { generation } = wal;
   const entries = [...wal.entries];
-  for (const node of pipeline) tell(ctx, node, { kind: 'log-open', log: id, generation, entries });
+  for (const node of pipeline) sendMessage(ctx, node, { kind: 'log-open', log: id, generation, entries });
   watchPipeline(ctx);
 }
 
@@ -59,7 +59,7 @@ export function log(ctx: StepContext, entry: WalEntry): void {
   const isIdle = wal.synced === after;
   wal.entries.push(freeze(entry));
   for (const node of pipeline) {
-    tell(ctx, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
+    sendMessage(ctx, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
   }
   if (isIdle) watchPipeline(ctx);
 }

@@ -7,7 +7,7 @@ import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type StepContext
 import type { BusBody, BusMessage, Claim, Gossip, RedisState } from './types.ts';
 
 /** Tells one node something on the cluster bus. */
-export function tell(ctx: StepContext, to: NodeId, body: BusBody): void {
+export function sendOnBus(ctx: StepContext, to: NodeId, body: BusBody): void {
   send(ctx, to, { kind: 'bus', head: headOf(ctx.state), body });
 }
 
@@ -33,7 +33,7 @@ export function broadcastPong(ctx: StepContext): void {
 
 /** Asks a node whether it is there, or tells one that may not know this one to meet it. */
 export function ping(ctx: StepContext, to: NodeId, kind: 'ping' | 'meet'): void {
-  tell(ctx, to, { kind, ...news(ctx) });
+  sendOnBus(ctx, to, { kind, ...news(ctx) });
 }
 
 export function claimOf(state: RedisState, master: NodeId): Claim {

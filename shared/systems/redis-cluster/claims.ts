@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { broadcastPong, claimOf, tell } from './bus.ts';
+import { broadcastPong, claimOf, sendOnBus } from './bus.ts';
 import { apartIn, keysIn, ownerOf, setOwner, singleOf, takeApart } from './owners.ts';
 import { change, follow } from './replication.ts';
 import { rangesOf, SLOTS } from './slots.ts';
@@ -58,7 +58,7 @@ export function compareClaims(ctx: StepContext, from: NodeId, { claim, master }:
     const owner = ownerOf(state.durable, range);
     if (owner === null || owner === from || isUnclaimed(state, range)) continue;
     if (memberOf(state, owner).configEpoch <= claim.configEpoch) continue;
-    tell(ctx, from, { kind: 'update', node: owner, claim: claimOf(state, owner) });
+    sendOnBus(ctx, from, { kind: 'update', node: owner, claim: claimOf(state, owner) });
     break;
   }
 }

@@ -1,7 +1,7 @@
 import { below } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { broadcast, broadcastPong, news, tell } from './bus.ts';
+import { broadcast, broadcastPong, news, sendOnBus } from './bus.ts';
 import { rangesOfClaim } from './claims.ts';
 import { ownerOf, setOwner } from './owners.ts';
 import { lead, REPLICA_PING } from './replication.ts';
@@ -68,7 +68,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, head: Head): void 
   durable.lastVoteEpoch = durable.currentEpoch;
   state.votes[master] = now;
   save(ctx);
-  tell(ctx, from, { kind: 'vote' });
+  sendOnBus(ctx, from, { kind: 'vote' });
 }
 
 export function onVote(ctx: StepContext, from: NodeId, head: Head): void {
@@ -113,7 +113,7 @@ function schedule(ctx: StepContext, master: NodeId): void {
   state.election = { startAt, rank, epoch: null, votes: {} };
   // The others learn how far this one's data is, and give way if theirs is behind.
   const told = news(ctx);
-  for (const node of siblingsOf(state, master)) tell(ctx, node, { kind: 'pong', ...told });
+  for (const node of siblingsOf(state, master)) sendOnBus(ctx, node, { kind: 'pong', ...told });
 }
 
 function stand(ctx: StepContext, election: NonNullable<RedisState['election']>): void {

@@ -3,7 +3,7 @@ import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { news, tell } from './bus.ts';
+import { news, sendOnBus } from './bus.ts';
 import { adoptEpochs, adoptRole, compareClaims, onUpdate, settleCollision } from './claims.ts';
 import { updateClusterState } from './cluster-state.ts';
 import { describeMessage, describeState } from './describe.ts';
@@ -199,12 +199,12 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
 /** Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set. */
 function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): void {
   if (message.kind === 'ack') onLink(ctx, from, message);
-  else if (message.kind === 'bus' && message.body.kind === 'ping') tell(ctx, from, { kind: 'new-id' });
+  else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });
 }
 
 /** A node that this one does not know, or was told to forget, is told that somebody is here, and no more. */
 function onStranger(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
-  if (body.kind === 'ping') tell(ctx, from, { kind: 'pong', ...news(ctx) });
+  if (body.kind === 'ping') sendOnBus(ctx, from, { kind: 'pong', ...news(ctx) });
 }
 
 /** A message on the cluster bus: first what it tells of its sender, then what it says (clusterProcessPacket). */
@@ -224,7 +224,7 @@ function onBus(ctx: StepContext, from: NodeId, { head, body }: BusMessage): void
     case 'pong':
     case 'meet':
       if (body.kind === 'pong') onAnswer(ctx, from);
-      else tell(ctx, from, { kind: 'pong', ...news(ctx) });
+      else sendOnBus(ctx, from, { kind: 'pong', ...news(ctx) });
       adoptRole(ctx, from, head);
       compareClaims(ctx, from, head);
       settleCollision(ctx, from, head.claim);

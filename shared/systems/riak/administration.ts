@@ -16,7 +16,7 @@ import {
   statusOf,
   withStatus,
 } from './ring-state.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { respond, type StepContext } from './step-context.ts';
 import type { AdminRequest, Call, ClaimantCall, Staged } from './admin-types.ts';
 import type { Requester, CallWork, Message, Reply } from './types.ts';
 
@@ -25,11 +25,11 @@ export function onAdminRequest(ctx: StepContext, requester: Requester, request: 
   const { state } = ctx;
   const ring = ringOf(state);
   if (request.kind === 'join') startJoin(ctx, requester, request.to);
-  else if (ring === null) tell(ctx, requester, certain(ADMIN_ERRORS.notRunning));
+  else if (ring === null) respond(ctx, requester, certain(ADMIN_ERRORS.notRunning));
   else if (request.kind === 'ping') ping(ctx, requester, request.node);
-  else if (request.kind === 'down') tell(ctx, requester, markAsDown(ctx, ring, request.node));
-  else if (ring.claimant === state.self) tell(ctx, requester, claim(ctx, ring, request.call));
-  else if (!isUp(state, ring.claimant)) tell(ctx, requester, lost(ctx, ring.claimant, request.call));
+  else if (request.kind === 'down') respond(ctx, requester, markAsDown(ctx, ring, request.node));
+  else if (ring.claimant === state.self) respond(ctx, requester, claim(ctx, ring, request.call));
+  else if (!isUp(state, ring.claimant)) respond(ctx, requester, lost(ctx, ring.claimant, request.call));
   else callNode(ctx, requester, ring.claimant, request.call);
 }
 
@@ -57,10 +57,10 @@ export function onCalled(
 function startJoin(ctx: StepContext, requester: Requester, to: NodeId): void {
   const { state } = ctx;
   const ring = ringOf(state);
-  if (to === state.self) tell(ctx, requester, certain(ADMIN_ERRORS.selfJoin));
+  if (to === state.self) respond(ctx, requester, certain(ADMIN_ERRORS.selfJoin));
   else if (ring === null) callNode(ctx, requester, to, { kind: 'ring' });
-  else if (statusOf(ring, state.self) === 'joining') tell(ctx, requester, { kind: 'done' });
-  else tell(ctx, requester, certain(ADMIN_ERRORS.alreadyMember));
+  else if (statusOf(ring, state.self) === 'joining') respond(ctx, requester, { kind: 'done' });
+  else respond(ctx, requester, certain(ADMIN_ERRORS.alreadyMember));
 }
 
 /** The new node adds itself to the other's ring, and gossip tells everybody (riak_core.erl, `standard_join`). */
@@ -75,9 +75,9 @@ function join(ctx: StepContext, ring: Ring): Reply {
 /** `net_adm:ping`: a node that this one has not given up yet is waited for. */
 function ping(ctx: StepContext, requester: Requester, node: NodeId): void {
   const { self, nodes } = ctx.state;
-  if (node === self) tell(ctx, requester, { kind: 'done' });
+  if (node === self) respond(ctx, requester, { kind: 'done' });
   else if (nodes.includes(node)) callNode(ctx, requester, node, { kind: 'ping' });
-  else tell(ctx, requester, unreachable(node));
+  else respond(ctx, requester, unreachable(node));
 }
 
 /** Nothing waits any more for a member that is marked as down (riak_core.erl, `down`). It keeps its partitions. */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import { REQUEST_TIMEOUT, SETUP_TIME } from './constants.ts';
-import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Call } from './admin-types.ts';
 import type { Requester, CallWork, Reply } from './types.ts';
 
@@ -53,7 +53,7 @@ export function lost(ctx: StepContext, to: NodeId, call: Call): Reply {
 
 export function endCall(ctx: StepContext, work: CallWork, reply: Reply): void {
   endWork(ctx, work);
-  tell(ctx, work.asker, reply);
+  respond(ctx, work.asker, reply);
 }
 
 export function unreachable(to: NodeId): Reply {

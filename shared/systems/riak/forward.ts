@@ -7,7 +7,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { startPut } from './put.ts';
-import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
@@ -48,14 +48,14 @@ export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void
 export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, reply: Reply): void {
   // A coordinator given up on tells of success only: that counts, whoever it comes from.
   if (from !== work.asked.at(-1) && reply.kind === 'refused') return;
-  tell(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
+  respond(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
   endWork(ctx, work);
 }
 
 export function onForwardTimeout(ctx: StepContext, work: ForwardWork): void {
   const candidates = coordinators(ctx, work.put.key, work.asked);
   if (work.taken || candidates.length === 0) {
-    tell(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
+    respond(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
     endWork(ctx, work);
     return;
   }

@@ -6,7 +6,7 @@ import { insufficientVnodes, valuesInvalid, REQUEST_TIMED_OUT, unsatisfied } fro
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
-import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ContactedPlace, GetRequest, GetWork, Needs, Reply } from './types.ts';
 import { absorb, heldAt } from './vnode.ts';
 
@@ -22,7 +22,7 @@ export function startGet(ctx: StepContext, requester: Requester, { key, wanted }
   const needs = readNeeds(wanted, state.knobs.n);
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   if (needs === null || refusal !== null) {
-    tell(ctx, requester, refusal ?? REQUEST_TIMED_OUT);
+    respond(ctx, requester, refusal ?? REQUEST_TIMED_OUT);
     return;
   }
   const id = nextId(state);
@@ -44,7 +44,7 @@ export function onGot(ctx: StepContext, partition: number, work: GetWork, entry:
 
 export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   repair(ctx, work);
-  if (!work.told) tell(ctx, work.asker, REQUEST_TIMED_OUT);
+  if (!work.told) respond(ctx, work.asker, REQUEST_TIMED_OUT);
   endWork(ctx, work);
 }
 
@@ -67,7 +67,7 @@ function proceed(ctx: StepContext, work: GetWork): void {
   if (isComplete) repair(ctx, work);
   if (!work.told && isEnough(have, work.needs)) {
     work.told = true;
-    tell(ctx, work.asker, { kind: 'found', entry: allFound(ctx, work) });
+    respond(ctx, work.asker, { kind: 'found', entry: allFound(ctx, work) });
   }
   if (isComplete) endWork(ctx, work);
 }

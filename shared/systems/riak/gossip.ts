@@ -18,7 +18,7 @@ import {
   statusOf,
   withStatus,
 } from './ring-state.ts';
-import { endWork, tell, type StepContext } from './step-context.ts';
+import { endWork, respond, type StepContext } from './step-context.ts';
 import { fallbacks, watchFallbacks } from './vnode.ts';
 
 /**
@@ -150,7 +150,7 @@ function stop(ctx: StepContext): void {
   for (const id of keysOf(state.work)) {
     const work = lookUp(state.work, id);
     if (work === undefined) continue;
-    if (work.asker.kind === 'driver') tell(ctx, work.asker, CONNECTION_CLOSED);
+    if (work.asker.kind === 'driver') respond(ctx, work.asker, CONNECTION_CLOSED);
     endWork(ctx, work);
   }
   for (const peer of keysOf(state.down)) delete state.down[peer];

@@ -93,7 +93,7 @@ export function hear(ctx: StepContext, peer: NodeId, message: Message): boolean 
     case 'hello':
       if (message.first !== true) lose(ctx, peer);
       send(ctx, peer, { kind: 'hello-ok' });
-      tellIfRemoved(ctx, peer);
+      notifyIfRemoved(ctx, peer);
       return false;
     case 'hello-ok':
       send(ctx, peer, { kind: 'connected' });
@@ -103,7 +103,7 @@ export function hear(ctx: StepContext, peer: NodeId, message: Message): boolean 
       connect(ctx, peer);
       return false;
     case 'tick':
-      tellIfRemoved(ctx, peer);
+      notifyIfRemoved(ctx, peer);
       break;
     default:
       break;
@@ -120,7 +120,7 @@ export function hear(ctx: StepContext, peer: NodeId, message: Message): boolean 
  * A node that was removed by force takes itself for a member until it hears of it. Real ones gossip from the first
  * moment on and hear it then; here who has never heard of a change does not, and only keeps its connections.
  */
-function tellIfRemoved(ctx: StepContext, peer: NodeId): void {
+function notifyIfRemoved(ctx: StepContext, peer: NodeId): void {
   const { ring } = ctx.state.durable;
   if (ring && isRemovedByForce(ring, peer)) send(ctx, peer, { kind: 'ring', ring });
 }

@@ -13,7 +13,7 @@ import {
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
-import { begin, endWork, nextId, tell, type StepContext } from './step-context.ts';
+import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ContactedPlace, Needs, PutRequest, PutWork, Reply } from './types.ts';
 import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 
@@ -30,13 +30,13 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
   const own = places.find(({ node }) => node === state.self);
   if (needs === null || refusal !== null || own === undefined) {
-    tell(ctx, requester, refusal ?? insufficientVnodes(0, 1));
+    respond(ctx, requester, refusal ?? insufficientVnodes(0, 1));
     return;
   }
   const held = heldAt(state, own.partition, put.key);
   const absent = missing(held?.entry ?? EMPTY, put.update);
   if (absent !== null) {
-    tell(ctx, requester, notPresent(absent));
+    respond(ctx, requester, notPresent(absent));
     return;
   }
   const actor = actorFor(ctx, put.key, held);
@@ -44,7 +44,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
     save(ctx);
-    tell(ctx, requester, tooManySiblings(siblings));
+    respond(ctx, requester, tooManySiblings(siblings));
     return;
   }
   keep(ctx, own.partition, put.key, { entry, actor });
@@ -71,7 +71,7 @@ export function onPutOk(ctx: StepContext, partition: number, work: PutWork): voi
 }
 
 export function onPutTimeout(ctx: StepContext, work: PutWork): void {
-  tell(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
+  respond(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
   endWork(ctx, work);
 }
 
@@ -98,8 +98,8 @@ function askOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void 
 
 function proceed(ctx: StepContext, work: PutWork): void {
   const have = countAnswers(work.places);
-  if (isEnough(have, work.needs)) tell(ctx, work.asker, { kind: 'stored', entry: work.entry });
+  if (isEnough(have, work.needs)) respond(ctx, work.asker, { kind: 'stored', entry: work.entry });
   else if (have.vnodes < work.places.length) return;
-  else tell(ctx, work.asker, unsatisfied('node_confirms', have.nodes, work.needs.nodes, 'info'));
+  else respond(ctx, work.asker, unsatisfied('node_confirms', have.nodes, work.needs.nodes, 'info'));
   endWork(ctx, work);
 }

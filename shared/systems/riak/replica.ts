@@ -19,7 +19,7 @@ import { hear, isUp, lose, onReconnect, onTick, startLiveness } from './liveness
 import { isSpare, nextOwnerOf, peersOf } from './membership.ts';
 import { onPutOk, onPutTimeout } from './put.ts';
 import { hasTransfers } from './transfer.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { respond, type StepContext } from './step-context.ts';
 import type {
   Durable,
   GetMessage,
@@ -110,7 +110,7 @@ function onStart(ctx: StepContext): void {
 function onRequest(ctx: StepContext, node: NodeId, id: number, request: Request): void {
   const requester = { kind: 'driver', node, id, doubtful: false } as const;
   if (request.kind !== 'get' && request.kind !== 'put') onAdminRequest(ctx, requester, request);
-  else if (isSpare(ctx.state)) tell(ctx, requester, CONNECTION_REFUSED);
+  else if (isSpare(ctx.state)) respond(ctx, requester, CONNECTION_REFUSED);
   else if (request.kind === 'get') startGet(ctx, requester, request);
   else routePut(ctx, requester, request);
 }

@@ -83,7 +83,7 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
       if (refusal === null && request.repair)
         mark(ctx, 'repair', `${self} learns ${request.key} from a reader`);
       reply(ctx, from, id, refusal === null ? { kind: 'done' } : { kind: 'obsolete', error: refusal });
-      if (refusal === null) tellDonor(ctx, request.key, request.versioned);
+      if (refusal === null) notifyDonor(ctx, request.key, request.versioned);
       return;
     }
     case 'delete':
@@ -96,7 +96,7 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
 }
 
 /** A donor that is no owner any more is told of every put, so that all can go back; nobody waits for that. */
-function tellDonor(ctx: StepContext, key: string, versioned: Versioned): void {
+function notifyDonor(ctx: StepContext, key: string, versioned: Versioned): void {
   const { state } = ctx;
   const donor = donorOf(state, key);
   const { cluster } = state.durable;

@@ -2,7 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { applyUpTo, completeRequest } from './clients.ts';
 import { currentVoters, haveQuorum, isVoter, prepareReconfig } from './configuration.ts';
-import { isSynced, tell, tellAll } from './learners.ts';
+import { isSynced, sendToLearner, sendToAll } from './learners.ts';
 import { append, lastZxid } from './log.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { Leading, Learner, Transaction } from './types.ts';
@@ -20,7 +20,7 @@ export function propose(
   const prepared = change.kind === 'reconfig' ? prepareReconfig(ctx.state, role, change) : change;
   const transaction: Transaction = { zxid: makeZxid(role.epoch, ++role.counter), origin, change: prepared };
   append(ctx, transaction);
-  tellAll(ctx, role, { kind: 'proposal', transaction });
+  sendToAll(ctx, role, { kind: 'proposal', transaction });
   commit(ctx, role);
 }
 
@@ -43,7 +43,7 @@ export function commit(ctx: StepContext, role: Leading): void {
     const holds = (learner: Learner) => isSynced(learner) && learner.acknowledged >= zxid;
     if (!haveQuorum(state, role, holds)) break;
     mark(ctx, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
-    tellAll(ctx, role, { kind: 'commit', zxid });
+    sendToAll(ctx, role, { kind: 'commit', zxid });
     applyUpTo(ctx, zxid);
     if (next.change.kind === 'reconfig') onReconfigured(ctx);
   }
@@ -69,7 +69,7 @@ function answerSyncs(ctx: StepContext, role: Leading): void {
     if (to === null) completeRequest(ctx, connection, xid, { kind: 'synced' });
     else {
       const learner = lookUp(role.learners, to);
-      if (learner !== undefined) tell(ctx, to, learner, { kind: 'synced', connection, xid });
+      if (learner !== undefined) sendToLearner(ctx, to, learner, { kind: 'synced', connection, xid });
     }
   }
 }

@@ -23,7 +23,7 @@ export function completeRequest(ctx: StepContext, connection: string, xid: numbe
   const client = lookUp(ctx.state.clients, connection);
   if (client === undefined) return;
   client.underWay--;
-  tellAnswer(ctx, client, xid, answer);
+  sendAnswer(ctx, client, xid, answer);
   ctx.released.push(connection);
 }
 
@@ -34,21 +34,21 @@ export function admit(ctx: StepContext, connection: string, session: string, val
   if (client === undefined) return;
   const timeout = lookUp(state.tree.sessions, session);
   if (!valid || timeout === undefined) {
-    tell(ctx, client, { kind: 'expired' });
+    sendToClient(ctx, client, { kind: 'expired' });
     closeClient(ctx, connection);
     return;
   }
   client.session = session;
   client.underWay--;
-  tell(ctx, client, { kind: 'connected', session, timeout, readOnly: false });
+  sendToClient(ctx, client, { kind: 'connected', session, timeout, readOnly: false });
   ctx.released.push(connection);
 }
 
-export function tellAnswer(ctx: StepContext, client: ClientConnection, xid: number, answer: Answer): void {
-  tell(ctx, client, { kind: 'answer', xid, zxid: appliedZxid(ctx.state), answer });
+export function sendAnswer(ctx: StepContext, client: ClientConnection, xid: number, answer: Answer): void {
+  sendToClient(ctx, client, { kind: 'answer', xid, zxid: appliedZxid(ctx.state), answer });
 }
 
-export function tell(ctx: StepContext, client: ClientConnection, body: ServerBody): void {
+export function sendToClient(ctx: StepContext, client: ClientConnection, body: ServerBody): void {
   reply(ctx, client.node, client.id, push(client.end, body));
 }
 
@@ -108,7 +108,7 @@ function fireWatches(ctx: StepContext, { touched }: Applied, comesOrGoes: boolea
     );
     if (fired.length === 0) continue;
     client.watches = client.watches.filter((watch) => !fired.includes(watch));
-    for (const { path } of fired) tell(ctx, client, { kind: 'event', path });
+    for (const { path } of fired) sendToClient(ctx, client, { kind: 'event', path });
   }
 }
 

@@ -2,7 +2,7 @@ import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { onReconfigured } from './broadcast.ts';
 import { haveQuorum, mayLead } from './configuration.ts';
-import { halfTick, hear, isSynced, syncedWith, tell, tellEach } from './learners.ts';
+import { halfTick, hear, isSynced, syncedWith, sendToLearner, sendToEach } from './learners.ts';
 import { enforceConfiguration, historyFor, lastZxid } from './log.ts';
 import { touchAll } from './sessions.ts';
 import { cancelTimer, save, setTimer } from '../common/step-context.ts';
@@ -25,7 +25,7 @@ export function advance(ctx: StepContext, role: Leading): void {
     role.epoch = state.acceptedEpoch = Math.max(state.acceptedEpoch, ...known) + 1;
     role.phase = 'epoch';
     save(ctx);
-    tellEach(ctx, role, { kind: 'leader-info', epoch: role.epoch });
+    sendToEach(ctx, role, { kind: 'leader-info', epoch: role.epoch });
   }
   if (role.phase === 'epoch' && haveQuorum(state, role, (learner) => learner.counts)) {
     state.currentEpoch = role.epoch;
@@ -64,7 +64,7 @@ function open(ctx: StepContext, role: Leading): void {
     const learner = role.learners[name];
     if (learner === undefined) continue;
     hear(ctx, role, learner);
-    if (learner.phase === 'synced') tell(ctx, name, learner, { kind: 'up-to-date' });
+    if (learner.phase === 'synced') sendToLearner(ctx, name, learner, { kind: 'up-to-date' });
   }
   mark(ctx, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(ctx, role)}`);
 }
@@ -74,9 +74,9 @@ function synchronise(ctx: StepContext, role: Leading, from: NodeId, learner: Lea
   const { state } = ctx;
   const length = role.phase === 'serve' ? state.applied : role.history;
   learner.phase = 'sync';
-  tell(ctx, from, learner, historyFor(state, role.epoch, length, learner.zxid));
+  sendToLearner(ctx, from, learner, historyFor(state, role.epoch, length, learner.zxid));
   for (let i = length; i < state.log.length; i++) {
-    tell(ctx, from, learner, { kind: 'proposal', transaction: state.log[i] as Transaction });
+    sendToLearner(ctx, from, learner, { kind: 'proposal', transaction: state.log[i] as Transaction });
   }
 }
 

@@ -57,7 +57,7 @@ export function onNotifyTimer(ctx: StepContext): void {
 }
 
 /** The vote has changed, and whoever sends gets to it: only its latest state is told. */
-export function onTellTimer(ctx: StepContext): void {
+export function onAnnounceTimer(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind === 'looking') notifyAll(ctx, role);
 }

@@ -12,8 +12,8 @@ import {
   isSynced,
   learnerOf,
   syncedWith,
-  tell,
-  tellEach,
+  sendToLearner,
+  sendToEach,
 } from './learners.ts';
 import { takeExpired, touchSession } from './sessions.ts';
 import { LEARNING } from './streams.ts';
@@ -63,7 +63,7 @@ export function onTick(ctx: StepContext): void {
     }
     for (const session of takeExpired(role)) propose(ctx, null, { kind: 'close-session', session });
   }
-  tellEach(ctx, role, { kind: 'ping' });
+  sendToEach(ctx, role, { kind: 'ping' });
 }
 
 export function onLearnerMessage(
@@ -107,7 +107,8 @@ function onLearnerBody(
   const { state } = ctx;
   switch (body.kind) {
     case 'follower-info':
-      if (role.phase !== 'discovery') tell(ctx, from, learner, { kind: 'leader-info', epoch: role.epoch });
+      if (role.phase !== 'discovery')
+        sendToLearner(ctx, from, learner, { kind: 'leader-info', epoch: role.epoch });
       else advance(ctx, role);
       return;
     case 'ack-epoch':
@@ -126,7 +127,7 @@ function onLearnerBody(
       const { connection, session } = body;
       const valid = lookUp(role.expiries, session) !== undefined;
       if (valid) touchSession(state, session);
-      tell(ctx, from, learner, { kind: 'revalidated', connection, session, valid });
+      sendToLearner(ctx, from, learner, { kind: 'revalidated', connection, session, valid });
       return;
     }
     case 'touched':
@@ -146,7 +147,7 @@ function onAck(ctx: StepContext, role: Leading, from: NodeId, learner: Learner, 
   learner.phase = 'synced';
   hear(ctx, role, learner);
   if (role.phase === 'serve') {
-    tell(ctx, from, learner, { kind: 'up-to-date' });
+    sendToLearner(ctx, from, learner, { kind: 'up-to-date' });
     commit(ctx, role);
   } else advance(ctx, role);
 }

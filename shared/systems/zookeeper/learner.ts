@@ -37,7 +37,7 @@ export function connect(ctx: StepContext): void {
   role.attempts++;
   role.connection = state.incarnation * IDS_PER_INCARNATION + ++state.opened;
   listen(ctx, role);
-  tellLeader(ctx, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
+  sendToLeader(ctx, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
 }
 
 /** The leader's process or connection is gone, or does not take ours yet. */
@@ -70,7 +70,7 @@ export function onLeaderMessage(ctx: StepContext, from: NodeId, connection: numb
 }
 
 /** To the leader of this follower. */
-export function tellLeader(ctx: StepContext, role: Following, body: LearnerBody): void {
+export function sendToLeader(ctx: StepContext, role: Following, body: LearnerBody): void {
   const { leader, connection } = role;
   if (connection !== null) send(ctx, leader, { kind: 'to-leader', connection, body });
 }
@@ -87,7 +87,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
       state.vote = { ...state.vote, epoch: body.epoch };
       role.phase = 'wait';
       role.history = lastZxid(state);
-      tellLeader(ctx, role, { kind: 'ack', zxid: makeZxid(body.epoch, 0) });
+      sendToLeader(ctx, role, { kind: 'ack', zxid: makeZxid(body.epoch, 0) });
       return;
     case 'up-to-date':
       role.phase = 'serve';
@@ -96,7 +96,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
       return;
     case 'proposal':
       append(ctx, body.transaction);
-      tellLeader(ctx, role, { kind: 'ack', zxid: body.transaction.zxid });
+      sendToLeader(ctx, role, { kind: 'ack', zxid: body.transaction.zxid });
       return;
     case 'commit':
       applyUpTo(ctx, body.zxid);
@@ -108,7 +108,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
       admit(ctx, body.connection, body.session, body.valid);
       return;
     case 'ping':
-      tellLeader(ctx, role, { kind: 'touched', sessions: role.touched });
+      sendToLeader(ctx, role, { kind: 'touched', sessions: role.touched });
       role.touched = [];
       return;
     default:
@@ -128,7 +128,7 @@ function onLeaderInfo(ctx: StepContext, role: Following, epoch: number): void {
     save(ctx);
   }
   role.phase = 'sync';
-  tellLeader(ctx, role, {
+  sendToLeader(ctx, role, {
     kind: 'ack-epoch',
     currentEpoch: isNew ? state.currentEpoch : null,
     zxid: lastZxid(state),

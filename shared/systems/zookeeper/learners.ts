@@ -69,20 +69,20 @@ export function halfTick(ctx: StepContext): number {
 }
 
 /** To everybody who takes part in what is proposed. */
-export function tellAll(ctx: StepContext, role: Leading, body: LeaderBody): void {
+export function sendToAll(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
-    if (learner?.phase === 'sync' || learner?.phase === 'synced') tell(ctx, name, learner, body);
+    if (learner?.phase === 'sync' || learner?.phase === 'synced') sendToLearner(ctx, name, learner, body);
   }
 }
 
-export function tellEach(ctx: StepContext, role: Leading, body: LeaderBody): void {
+export function sendToEach(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
-    if (learner !== undefined) tell(ctx, name, learner, body);
+    if (learner !== undefined) sendToLearner(ctx, name, learner, body);
   }
 }
 
-export function tell(ctx: StepContext, to: NodeId, learner: Learner, body: LeaderBody): void {
+export function sendToLearner(ctx: StepContext, to: NodeId, learner: Learner, body: LeaderBody): void {
   send(ctx, to, { kind: 'to-learner', connection: learner.connection, body });
 }

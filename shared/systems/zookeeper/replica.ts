@@ -6,7 +6,13 @@ import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../si
 import { closeClients } from './clients.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { onOpenTimer } from './discovery.ts';
-import { onFinalizeTimer, onNotification, onNotifyTimer, onTellTimer, startElection } from './election.ts';
+import {
+  onFinalizeTimer,
+  onNotification,
+  onNotifyTimer,
+  onAnnounceTimer,
+  startElection,
+} from './election.ts';
 import {
   dismissLearners,
   onInitTimer,
@@ -144,7 +150,7 @@ function onTimer(ctx: StepContext, timer: ZabTimer): void {
       onNotifyTimer(ctx);
       return;
     case 'tell':
-      onTellTimer(ctx);
+      onAnnounceTimer(ctx);
       return;
     case 'finalize':
       join(ctx, onFinalizeTimer(ctx));

@@ -2,9 +2,9 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { propose, sync } from './broadcast.ts';
 import type { Answer, ClientBody, ClientRequest } from './api.ts';
-import { admit, tell, tellAnswer } from './clients.ts';
+import { admit, sendToClient, sendAnswer } from './clients.ts';
 import { accept, closed, openEnd, ping, type Frame } from './connection.ts';
-import { tellLeader } from './learner.ts';
+import { sendToLeader } from './learner.ts';
 import { appliedZxid } from './log.ts';
 import { negotiate, touchSession } from './sessions.ts';
 import { reply } from '../common/step-context.ts';
@@ -41,9 +41,9 @@ export function drain(ctx: StepContext, name: string): void {
     const request = client.queue[0];
     if (request === undefined || (isRead(request) && client.underWay > 0)) return;
     client.queue.shift();
-    if (isRead(request)) tellAnswer(ctx, client, request.xid, read(ctx.state, client, request));
+    if (isRead(request)) sendAnswer(ctx, client, request.xid, read(ctx.state, client, request));
     else if (client.readOnly) {
-      tellAnswer(ctx, client, request.xid, { kind: 'error', error: 'Not a read-only call' });
+      sendAnswer(ctx, client, request.xid, { kind: 'error', error: 'Not a read-only call' });
     } else change(ctx, name, client, request);
   }
 }
@@ -88,7 +88,12 @@ function onConnect(
 ): void {
   const { state } = ctx;
   if (client.readOnly) {
-    tell(ctx, client, { kind: 'connected', session, timeout: negotiate(state, timeout), readOnly: true });
+    sendToClient(ctx, client, {
+      kind: 'connected',
+      session,
+      timeout: negotiate(state, timeout),
+      readOnly: true,
+    });
     return;
   }
   client.underWay++;
@@ -97,7 +102,7 @@ function onConnect(
     const granted = negotiate(state, timeout);
     submit(ctx, name, 0, { kind: 'create-session', session: id, timeout: granted });
   } else if (state.role.kind === 'following') {
-    tellLeader(ctx, state.role, { kind: 'revalidate', connection: name, session });
+    sendToLeader(ctx, state.role, { kind: 'revalidate', connection: name, session });
   } else {
     touchSession(state, session);
     admit(ctx, name, session, lookUp(state.tree.sessions, session) !== undefined);
@@ -119,7 +124,7 @@ function change(
   switch (request.kind) {
     case 'sync':
       if (state.role.kind === 'following')
-        tellLeader(ctx, state.role, { kind: 'sync', connection: name, xid });
+        sendToLeader(ctx, state.role, { kind: 'sync', connection: name, xid });
       else sync(ctx, null, name, xid);
       return;
     case 'create': {
@@ -155,7 +160,7 @@ function submit(ctx: StepContext, connection: string, xid: number, change: Chang
   const { self, role } = ctx.state;
   const origin: Transaction['origin'] = { server: self, connection, xid };
   if (role.kind === 'following') {
-    tellLeader(ctx, role, { kind: 'request', transaction: { origin, change } });
+    sendToLeader(ctx, role, { kind: 'request', transaction: { origin, change } });
   } else propose(ctx, origin, change);
 }
 

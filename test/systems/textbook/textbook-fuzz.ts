@@ -11,8 +11,8 @@ import { QuorumInvariants } from './textbook-quorum.ts';
 import { SingleCopyInvariants } from './textbook-single-copy.ts';
 import { VectorClockInvariants } from './textbook-vector-clock.ts';
 
-type Tell = (anomaly: string) => void;
-const nobody: Tell = () => undefined;
+type AnomalyListener = (anomaly: string) => void;
+const nobody: AnomalyListener = () => undefined;
 
 const COMMON = {
   faults: COMMON_FAULTS,
@@ -25,7 +25,7 @@ const COMMON = {
 } satisfies Partial<FuzzSubject>;
 
 /** The textbook's majority quorum, with less patience for each node, so that an operation ends while faults last. */
-export function quorumStoreFuzz(knobs: object = {}, tell: Tell = nobody): FuzzSubject {
+export function quorumStoreFuzz(knobs: object = {}, tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = quorum;
   const invariants = () => new QuorumInvariants(tell);
   return {
@@ -37,20 +37,20 @@ export function quorumStoreFuzz(knobs: object = {}, tell: Tell = nobody): FuzzSu
   };
 }
 
-export function lastWriteFuzz(tell: Tell = nobody): FuzzSubject {
+export function lastWriteFuzz(tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = lastWriteWins;
   const invariants = () => new LastWriteInvariants(tell);
   return { ...COMMON, protocol, driver, invariants, knobs: resolveKnobs(lastWriteWins, {}, 3) };
 }
 
-export function vectorClockFuzz(tell: Tell = nobody): FuzzSubject {
+export function vectorClockFuzz(tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = vectorClock;
   const invariants = () => new VectorClockInvariants(tell);
   return { ...COMMON, protocol, driver, invariants, knobs: resolveKnobs(vectorClock, {}, 3) };
 }
 
 /** Requests come once and in order, as on a connection: without numbers of their own they could not be told apart. */
-export function singleCopyFuzz(tell: Tell = nobody): FuzzSubject {
+export function singleCopyFuzz(tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = singleCopy;
   return {
     ...COMMON,

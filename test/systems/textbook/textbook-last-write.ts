@@ -11,11 +11,11 @@ type Register = LwwRegister<Stored>;
  * began when another had been acknowledged, and are gone all the same, are told.
  */
 export class LastWriteInvariants implements Invariants {
-  readonly #tell: (anomaly: string) => void;
+  readonly #report: (anomaly: string) => void;
   readonly #latest = new Map<string, Register>();
 
   constructor(tell: (anomaly: string) => void) {
-    this.#tell = tell;
+    this.#report = tell;
   }
 
   afterInput(world: World, node: NodeId): void {
@@ -42,12 +42,13 @@ export class LastWriteInvariants implements Invariants {
       const later = writes.filter(
         (write) => write.key === key && write.invoked > (winner.returned ?? Infinity),
       );
-      if (later.length > 0) this.#tell('a later write is dropped');
+      if (later.length > 0) this.#report('a later write is dropped');
     }
     const increments = world.operations.filter(
       ({ kind, class: outcome }) => kind === 'increment' && outcome === 'ok',
     );
-    if (Number(this.#latest.get('count')?.value ?? 0) < increments.length) this.#tell('increments are lost');
+    if (Number(this.#latest.get('count')?.value ?? 0) < increments.length)
+      this.#report('increments are lost');
   }
 }
 

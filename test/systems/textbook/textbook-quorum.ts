@@ -7,10 +7,10 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
  * does not is told: writes that ended in an error and are read later, and reads that go back.
  */
 export class QuorumInvariants implements Invariants {
-  readonly #tell: (anomaly: string) => void;
+  readonly #report: (anomaly: string) => void;
 
   constructor(tell: (anomaly: string) => void) {
-    this.#tell = tell;
+    this.#report = tell;
   }
 
   afterRecovery({ operations }: World): void {
@@ -30,15 +30,15 @@ export class QuorumInvariants implements Invariants {
       if (wrong !== undefined) {
         throw new Violation('a read sees what was acknowledged before it', `${read.id} missed ${wrong.id}`);
       }
-      if (isFailed && isBefore(source, read)) this.#tell('a failed write is read');
-      if (isFailed && since.length > 0) this.#tell('a failed write hides one that came after it');
-      if (reads.some((other) => isBefore(other, read) && isLater(other, read))) this.#tell('reads go back');
+      if (isFailed && isBefore(source, read)) this.#report('a failed write is read');
+      if (isFailed && since.length > 0) this.#report('a failed write hides one that came after it');
+      if (reads.some((other) => isBefore(other, read) && isLater(other, read))) this.#report('reads go back');
     }
     const increments = operations.filter(({ kind }) => kind === 'increment');
     const values = increments.flatMap(({ class: outcome, result }) =>
       outcome === 'ok' ? [result?.value] : [],
     );
-    if (new Set(values).size < values.length) this.#tell('increments are lost');
+    if (new Set(values).size < values.length) this.#report('increments are lost');
   }
 }
 

@@ -7,10 +7,10 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
  * told another count, larger than all that were told before it began. Who cannot reach the copy is told.
  */
 export class SingleCopyInvariants implements Invariants {
-  readonly #tell: (anomaly: string) => void;
+  readonly #report: (anomaly: string) => void;
 
   constructor(tell: (anomaly: string) => void) {
-    this.#tell = tell;
+    this.#report = tell;
   }
 
   afterRecovery({ operations, setup }: World): void {
@@ -28,7 +28,7 @@ export class SingleCopyInvariants implements Invariants {
     }
     const elsewhere = operations.filter(({ node }) => node !== setup.nodes[0]);
     if (elsewhere.some(({ class: outcome, returned }) => outcome === 'info' && returned !== null)) {
-      this.#tell('who cannot reach the copy gets nothing');
+      this.#report('who cannot reach the copy gets nothing');
     }
   }
 }

@@ -13,11 +13,11 @@ type Register = MvRegister<Stored>;
  * is there, or one that had seen it. That somebody must still resolve them is told.
  */
 export class VectorClockInvariants implements Invariants {
-  readonly #tell: (anomaly: string) => void;
+  readonly #report: (anomaly: string) => void;
   readonly #written = new Map<string, { readonly key: string; readonly version: MvVersion<Stored> }>();
 
   constructor(tell: (anomaly: string) => void) {
-    this.#tell = tell;
+    this.#report = tell;
   }
 
   afterInput(world: World, node: NodeId): void {
@@ -43,7 +43,7 @@ export class VectorClockInvariants implements Invariants {
       if ((held[key] ?? []).some(({ clock }) => descends(clock, version.clock))) continue;
       throw new Violation('no write is lost unseen', `${key}=${JSON.stringify(version.value)}`);
     }
-    for (const versions of Object.values(held)) if (versions.length > 1) this.#tell('siblings are left');
+    for (const versions of Object.values(held)) if (versions.length > 1) this.#report('siblings are left');
   }
 }
 

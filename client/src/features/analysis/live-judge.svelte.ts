@@ -30,7 +30,7 @@ export class LiveJudge {
   #observation = new Observation();
   #last = 0;
   #isBehind = true;
-  #told = new Told();
+  #reported = new ReportedState();
 
   constructor(open?: () => Bench, recollection = new Recollection(open)) {
     this.#open = open;
@@ -52,20 +52,20 @@ export class LiveJudge {
     this.since = now;
     this.#observation = new Observation();
     this.recollection.forget();
-    this.#told = new Told();
+    this.#reported = new ReportedState();
   }
 
   /** Has what happened since the last time judged, or with `inFull` everything, by every model. */
   judge(simulation: Simulation, inFull = false): void {
     if (this.judging === null || this.judging.work !== null) return;
     this.judging.promises = promisesOf(simulation.class.promised);
-    this.judging.judgeLive(this.#told.news(simulation, this.#stood()), inFull);
+    this.judging.judgeLive(this.#reported.news(simulation, this.#stood()), inFull);
   }
 
   stop(): void {
     this.judging?.stop();
     // The next judge begins anew and has heard of nothing.
-    this.#told = new Told();
+    this.#reported = new ReportedState();
   }
 
   /** Operations of a time of which it is not known how the cluster stood count on no side. */
@@ -81,7 +81,7 @@ export class LiveJudge {
 type Stood = { readonly stretches: readonly Stretch[]; readonly since: number | null };
 
 /** The part of the class that the judge has been told already. */
-class Told {
+class ReportedState {
   #isFirst = true;
   #operations = 0;
   #lastId: string | null = null;

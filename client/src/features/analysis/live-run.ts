@@ -1,6 +1,6 @@
 import { cutsOf } from '../../../../shared/analysis/observation.ts';
 import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
-import { tell } from '../../../../shared/checker/tell.ts';
+import { describeWitness } from '../../../../shared/checker/describe-witness.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
 import { LiveHistory } from '../../../../shared/histories/live-history.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
@@ -109,7 +109,7 @@ export class LiveRun {
         return { ...base, verdict: 'unknown', reason: verdictReasons.needsFullHistory };
       case 'violated': {
         const { at, operations } = finding;
-        const story = tell('kv', operations, cutsOf(stretches));
+        const story = describeWitness('kv', operations, cutsOf(stretches));
         const witness = operations.flatMap((operation) => this.#operations[operation.at]?.id ?? []);
         return {
           ...base,

@@ -124,12 +124,12 @@ function recollect(text: string, progress: (share: number) => void): Recalled {
 }
 
 /** Progress told in whole percents: a worker that tells more keeps the page busy with listening. */
-function steps(tell: (share: number) => void): (share: number) => void {
+function steps(onProgress: (share: number) => void): (share: number) => void {
   let last = -1;
   return (share) => {
     const percent = Math.floor(share * 100);
     if (percent === last) return;
     last = percent;
-    tell(percent / 100);
+    onProgress(percent / 100);
   };
 }

@@ -81,10 +81,10 @@ export function compare(
   recorded: Script,
   systems: readonly { readonly id: string; readonly title: string }[],
   promises: Promises,
-  tell: (row: SystemRow) => void,
+  onRow: (row: SystemRow) => void,
 ): void {
   const asked = withBotRequests(recorded, NO_CHANGE, [stretchesOf(recorded)], true);
-  for (const { id, title } of systems) tell(rowOf(asked, id, title, promises));
+  for (const { id, title } of systems) onRow(rowOf(asked, id, title, promises));
 }
 
 function rowOf(asked: BotRun, id: string, title: string, promises: Promises): SystemRow {

@@ -6,7 +6,7 @@
   import { recordingText } from '../analysis/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../analysis/words.ts';
-  import type { ToldQuestion } from '../../text/questions.ts';
+  import type { QuestionView } from '../../text/questions.ts';
   import { fetchQuestions } from '../../net/questions.ts';
   import { fetchRecordedLesson, ownRoomOf } from '../../net/recordings.ts';
   import { drawFigures, encloseReplay } from './compose.ts';
@@ -27,7 +27,7 @@
     /** The students' names by node, as they are seated now. */
     readonly names: Readonly<Record<string, string>>;
     /** The question that a live class is being asked. */
-    readonly question?: ToldQuestion | null;
+    readonly question?: QuestionView | null;
     /** The whole recording; null where it cannot be had. */
     readonly record: () => Promise<Recording | null>;
   };

@@ -5,7 +5,7 @@ import type { View } from '../../diagrams/spacetime/view.ts';
 export type KeyMinute = { readonly view: View; readonly moments: readonly Moment[] };
 
 /** Signs that make a time worth looking at, most telling first. */
-const TELLING: readonly MomentSign[] = [
+const SIGNIFICANT: readonly MomentSign[] = [
   ...(['loss', 'divergence', 'conflict', 'refusal', 'no-quorum'] as const),
   ...(['cut', 'crash', 'leader', 'heal', 'converged', 'fault'] as const),
 ];
@@ -19,7 +19,7 @@ const LONGEST = 6000;
 /** The parts of a run in which something turned: the first of each kind of moment, close ones in one picture, in order. */
 export function keyMinutes(moments: readonly Moment[], end: number): KeyMinute[] {
   const views: View[] = [];
-  for (const kind of TELLING) {
+  for (const kind of SIGNIFICANT) {
     const first = moments.find(({ sign }) => sign === kind);
     if (first === undefined || views.some((view) => isIn(first.at, view))) continue;
     const from = Math.max(0, first.at - BEFORE);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { questionWords, type ToldQuestion } from '../../text/questions.ts';
+  import { questionWords, type QuestionView } from '../../text/questions.ts';
   import ChoiceVotes from './ChoiceVotes.svelte';
   import Fitted from './Fitted.svelte';
   import Frame from './Frame.svelte';
@@ -9,7 +9,7 @@
   import { slideWords as words } from './words.ts';
 
   /** A question of the teacher's own: the choices, then the votes, then what came true. */
-  type Props = { readonly poll: ToldQuestion; readonly title?: string; readonly join: JoinDetails };
+  type Props = { readonly poll: QuestionView; readonly title?: string; readonly join: JoinDetails };
   const { poll, title = '', join }: Props = $props();
 
   const right = $derived(poll.right ?? []);

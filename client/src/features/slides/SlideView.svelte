@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Slide } from '../../../../shared/teaching/slide.ts';
-  import type { ToldQuestion } from '../../text/questions.ts';
+  import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';
   import DebriefSlide from './by-hand/DebriefSlide.svelte';
   import MomentSlide from './by-hand/MomentSlide.svelte';
@@ -23,7 +23,7 @@
     readonly joinUrl: string;
     readonly isNewAddress?: boolean;
     /** The class's current question. It covers the slide while `slide.hasPoll`. */
-    readonly poll?: ToldQuestion | null;
+    readonly poll?: QuestionView | null;
   };
   const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
 

@@ -14,12 +14,12 @@ export type Finding = {
 const SLOW_MS = 400;
 
 /** Runs the tests one after the other and tells what is known after each. */
-export async function runChecks(tell: (findings: readonly Finding[]) => void): Promise<void> {
+export async function runChecks(onFindings: (findings: readonly Finding[]) => void): Promise<void> {
   const findings: Finding[] = [];
   const run = async (name: Finding['name'], test: () => Promise<Omit<Finding, 'name'>>): Promise<void> => {
-    tell([...findings, { name, class: 'open', text: t.running }]);
+    onFindings([...findings, { name, class: 'open', text: t.running }]);
     findings.push({ name, ...(await test()) });
-    tell([...findings]);
+    onFindings([...findings]);
   };
   let delay: number | null = null;
   let websocket = false;

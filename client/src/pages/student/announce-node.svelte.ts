@@ -17,7 +17,7 @@ const SILENCE_MS = 2000;
  */
 export function announceNode(student: StudentState): void {
   const { seat } = student;
-  const told = {
+  const announced = {
     node: '',
     ended: new Set<string>(),
     role: '',
@@ -34,9 +34,9 @@ export function announceNode(student: StudentState): void {
     const { id: node, operations } = seat.picture;
     const ended = operations.filter(({ returned }) => returned !== null);
     // Operations that ended before somebody sat here are no news.
-    const news = ended.filter(({ id }) => node === told.node && !told.ended.has(id));
-    told.node = node;
-    told.ended = new Set(ended.map(({ id }) => id));
+    const news = ended.filter(({ id }) => node === announced.node && !announced.ended.has(id));
+    announced.node = node;
+    announced.ended = new Set(ended.map(({ id }) => id));
     for (const record of news.toReversed()) announce(outcomeText(record));
   });
 
@@ -48,11 +48,11 @@ export function announceNode(student: StudentState): void {
   $effect(() => {
     const text = role;
     if (text === null) return;
-    if (!begun) told.role = text;
+    if (!begun) announced.role = text;
     begun = true;
     const timer = setTimeout(() => {
-      if (text === told.role) return;
-      told.role = text;
+      if (text === announced.role) return;
+      announced.role = text;
       announce(text);
     }, SETTLED_MS);
     return () => clearTimeout(timer);
@@ -65,9 +65,9 @@ export function announceNode(student: StudentState): void {
   });
   $effect(() => {
     const text = silence;
-    if ((text !== null) === told.silence) return;
+    if ((text !== null) === announced.silence) return;
     const timer = setTimeout(() => {
-      told.silence = text !== null;
+      announced.silence = text !== null;
       announce(text ?? t.say.allAnswer);
     }, SILENCE_MS);
     return () => clearTimeout(timer);
@@ -75,22 +75,22 @@ export function announceNode(student: StudentState): void {
 
   $effect(() => {
     const { up = true, paused = false } = seat.picture ?? {};
-    if (up === told.up && paused === told.paused) return;
-    told.up = up;
-    told.paused = paused;
+    if (up === announced.up && paused === announced.paused) return;
+    announced.up = up;
+    announced.paused = paused;
     announce(!up ? t.crashed : paused ? t.frozen : t.back);
   });
 
   $effect(() => {
     const { group } = student;
     const { held = false, ended = false } = seat.news ?? {};
-    if (held !== told.held) {
-      told.held = held;
+    if (held !== announced.held) {
+      announced.held = held;
       if (held) announce(`${t.held}. ${t.heldText}`, 'assertive');
       else announce(t.released);
     }
-    if (group !== null && group !== told.group) {
-      told.group = group;
+    if (group !== null && group !== announced.group) {
+      announced.group = group;
       announce(t.say.group(common.group(group)));
     }
     if (ended) announce(t.ended);

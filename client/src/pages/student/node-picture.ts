@@ -53,5 +53,5 @@ export function pictureOf(mirror: Mirror, nodes: readonly NodeId[], watched: Wat
   const node = { id, system, workload, up, paused, view, peers, messages: watched?.messages.rows ?? [] };
   const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
   const reasons = watched?.reasons ?? new Reasons(mirror.now);
-  return { ...node, now: mirror.now, operations: reasons.tell(operations, node) };
+  return { ...node, now: mirror.now, operations: reasons.annotate(operations, node) };
 }

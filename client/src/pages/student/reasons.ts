@@ -34,7 +34,7 @@ export class Reasons {
   }
 
   /** Operations as they are shown, with what can be said now. */
-  tell(operations: readonly OperationRecord[], node: Node): SeenOperation[] {
+  annotate(operations: readonly OperationRecord[], node: Node): SeenOperation[] {
     const seen = operations.map((record) => ({
       ...record,
       reason: this.#ended.get(record.id) ?? this.#reasonNow(record, node),

@@ -11,7 +11,7 @@ export class ShownMoment {
   readonly #stops: readonly (() => void)[];
   #engine = ENGINE_NUMBER;
   #seat: ServerPayload<'seat'> | null = null;
-  #told: ServerPayload<'moment'> = { at: null, mirror: null };
+  #payload: ServerPayload<'moment'> = { at: null, mirror: null };
 
   constructor(connection: Pick<Connection, 'on'>) {
     this.#stops = [
@@ -20,14 +20,14 @@ export class ShownMoment {
         this.#seat = seat;
         void this.#draw();
       }),
-      connection.on('moment', (told) => {
-        this.#told = told;
+      connection.on('moment', (payload) => {
+        this.#payload = payload;
         void this.#draw();
       }),
       // A class that is let go looks at the present, also where the word that ended the moment was lost.
       connection.on('class', ({ held }) => {
         if (held) return;
-        this.#told = { at: null, mirror: null };
+        this.#payload = { at: null, mirror: null };
         void this.#draw();
       }),
     ];
@@ -38,16 +38,16 @@ export class ShownMoment {
   }
 
   async #draw(): Promise<void> {
-    const { at, mirror } = this.#told;
+    const { at, mirror } = this.#payload;
     const seat = this.#seat;
     if (at === null || mirror === null || seat === null) {
       this.shown = null;
       return;
     }
-    const told = this.#told;
+    const payload = this.#payload;
     // The seat itself loads the same code, and tries again where they cannot be had.
     const runner = await loadRunner(this.#engine, seat).catch(() => null);
-    if (runner === null || told !== this.#told) return;
+    if (runner === null || payload !== this.#payload) return;
     this.shown = { at, picture: pictureOf(runner(seat, mirror), seat.nodes, null) };
   }
 }

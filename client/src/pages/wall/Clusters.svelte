@@ -36,7 +36,7 @@
 </script>
 
 <div class="clusters">
-  <Totals {clusters} told={totalsOf(clusters)} />
+  <Totals {clusters} outcomeGroups={totalsOf(clusters)} />
   <main bind:clientWidth={width} bind:clientHeight={height}>
     <ul style:--columns={columns} class={{ small: shown.length > 20 }}>
       {#each shown as cluster, index (cluster.id)}

@@ -2,7 +2,7 @@
   import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';
   import type { Watch } from '../../live/watch.svelte.ts';
-  import { fateOf, type Told } from './fates.ts';
+  import { fateOf, type OutcomeGroup } from './fates.ts';
   import { clusterNames } from './names.ts';
   import Pane from './Pane.svelte';
   import Totals from './Totals.svelte';
@@ -21,8 +21,8 @@
   let { clusters, students, code, address, textMin, watchOf, onopen }: Props = $props();
 
   const names = $derived(clusterNames(clusters));
-  const told = $derived(
-    clusters.map((cluster, index): Told => {
+  const outcomeGroups = $derived(
+    clusters.map((cluster, index): OutcomeGroup => {
       const fate = fateOf(cluster);
       return { fate, subject: names[index] ?? '', did: words.did[fate](1) };
     }),
@@ -30,7 +30,7 @@
 </script>
 
 <div class="pair">
-  <Totals {clusters} {told} aside={`${code}\n${address}`} />
+  <Totals {clusters} {outcomeGroups} aside={`${code}\n${address}`} />
   <main>
     {#each clusters as cluster, index (cluster.id)}
       <Pane

@@ -31,12 +31,12 @@
     const situation = watch?.moment?.situation ?? watch?.situation ?? null;
     const simulation = watch?.moment?.simulation ?? watch?.simulation ?? null;
     if (situation === null || simulation === null || picture === null) return null;
-    const told = withStranded(situation, simulation);
+    const situationView = withStranded(situation, simulation);
     const { groups } = picture;
     return {
-      sides: told.sides,
-      standing: standingOf(told, groups),
-      blocs: blocsOf(groups, told.sides).blocs,
+      sides: situationView.sides,
+      standing: standingOf(situationView, groups),
+      blocs: blocsOf(groups, situationView.sides).blocs,
       holdings: holdingsOf(simulation),
     };
   });

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
   import Headline from './Headline.svelte';
-  import { toneOf, type Told } from './fates.ts';
+  import { toneOf, type OutcomeGroup } from './fates.ts';
   import FateMark from './FateMark.svelte';
   import { wallWords as words } from './words.ts';
 
   /** Several clusters in one sentence across the wall; while time is held, that everybody looks up. */
   type Props = {
-    readonly told: readonly Told[];
+    readonly outcomeGroups: readonly OutcomeGroup[];
     readonly clusters: readonly ClusterNews[];
     readonly aside?: string;
   };
-  let { told, clusters, aside = '' }: Props = $props();
+  let { outcomeGroups, clusters, aside = '' }: Props = $props();
   const held = $derived(clusters.every((cluster) => cluster.held));
 </script>
 
@@ -20,11 +20,11 @@
 {:else}
   <header>
     <h1>
-      {#each told as { fate, subject, did }, index (index)}
+      {#each outcomeGroups as { fate, subject, did }, index (index)}
         <span class="part">
           {subject}
           <span class={['did', toneOf(fate)]}><FateMark {fate} size="0.85em" /> {did}</span>{index + 1 <
-          told.length
+          outcomeGroups.length
             ? ','
             : ''}
         </span>

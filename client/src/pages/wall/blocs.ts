@@ -2,7 +2,7 @@ import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { formatList } from '../../text/lists.ts';
-import type { ToldSide } from './stranded.ts';
+import type { SideView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
 /** Nodes of one group that are on the same side: the wall says of each bloc what it holds and what it can do. */
@@ -12,7 +12,7 @@ export type Bloc = {
   readonly groups: readonly string[];
   readonly nodes: readonly NodeId[];
   /** Null where none of its nodes runs. */
-  readonly side: ToldSide | null;
+  readonly side: SideView | null;
 };
 
 /** More have no room for words that can be read from the last row. */
@@ -26,7 +26,7 @@ const NAME_MAX = 16;
  */
 export function blocsOf(
   groups: readonly GroupPicture[],
-  sides: readonly ToldSide[],
+  sides: readonly SideView[],
 ): { readonly blocs: readonly Bloc[]; readonly more: number } {
   const byGroup = groups.flatMap((group): Bloc[] => {
     const parts = sides.flatMap((side): Bloc[] => {
@@ -48,8 +48,8 @@ export function blocsOf(
 }
 
 /** Sides in the order of the picture: they come by size, which changes. */
-export function inOrder(sides: readonly ToldSide[], groups: readonly GroupPicture[]): readonly ToldSide[] {
-  const placeOf = ({ nodes }: ToldSide): number =>
+export function inOrder(sides: readonly SideView[], groups: readonly GroupPicture[]): readonly SideView[] {
+  const placeOf = ({ nodes }: SideView): number =>
     groups.findIndex((group) => group.nodes.some((node) => nodes.includes(node)));
   return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
 }
@@ -58,7 +58,7 @@ export function inOrder(sides: readonly ToldSide[], groups: readonly GroupPictur
 export function sideName(
   { nodes }: Pick<Bloc, 'nodes'>,
   groups: readonly GroupPicture[],
-  sides: readonly ToldSide[],
+  sides: readonly SideView[],
 ): string {
   const names = groups.flatMap((group): readonly string[] => {
     const own = group.nodes.filter((node) => nodes.includes(node));
@@ -73,7 +73,7 @@ export function sideName(
   return text.length <= NAME_MAX ? text : words.nodes(nodes.length);
 }
 
-function nameOf(bloc: Bloc, groups: readonly GroupPicture[], sides: readonly ToldSide[]): string {
+function nameOf(bloc: Bloc, groups: readonly GroupPicture[], sides: readonly SideView[]): string {
   const [group = ''] = bloc.groups;
   const text = bloc.nodes.length === 0 ? group : sideName(bloc, groups, sides);
   return text === group ? clusterWords.group(group) : text;

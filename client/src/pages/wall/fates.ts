@@ -8,12 +8,12 @@ import { wallWords as words } from './words.ts';
 type Summary = NonNullable<ClusterNews['summary']>;
 
 /** In the order in which a sentence names them. */
-const TOLD = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-quorum'] as const;
+const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-quorum'] as const;
 /** Clusters that nobody can write to now. */
 const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 
 /** What some clusters have in common, as a part of a sentence. */
-export type Told = { readonly fate: Fate; readonly subject: string; readonly did: string };
+export type OutcomeGroup = { readonly fate: Fate; readonly subject: string; readonly did: string };
 
 export function fateOf({ summary }: ClusterNews): Fate {
   if (summary === null) return 'unseen';
@@ -66,16 +66,16 @@ export function isUneven({ headline, sides }: Summary): boolean {
 }
 
 /** All clusters in one sentence: `14 clusters lost writes, 6 had failed writes`. Those of which nothing bad is known go unsaid. */
-export function totalsOf(clusters: readonly ClusterNews[]): readonly Told[] {
+export function totalsOf(clusters: readonly ClusterNews[]): readonly OutcomeGroup[] {
   const fates = clusters.map(fateOf);
-  const told: Told[] = [];
-  for (const fate of TOLD) {
+  const outcomeGroups: OutcomeGroup[] = [];
+  for (const fate of SENTENCE_ORDER) {
     const count = fates.filter((one) => one === fate).length;
     if (count === 0) continue;
-    const subject = told.length === 0 ? words.clusters(count) : String(count);
-    told.push({ fate, subject, did: words.did[fate](count) });
+    const subject = outcomeGroups.length === 0 ? words.clusters(count) : String(count);
+    outcomeGroups.push({ fate, subject, did: words.did[fate](count) });
   }
-  if (told.length > 0) return told;
+  if (outcomeGroups.length > 0) return outcomeGroups;
   const fate = fates.includes('ok') ? 'ok' : 'ready';
   return [{ fate, subject: words.clusters(clusters.length), did: words.did[fate](clusters.length) }];
 }

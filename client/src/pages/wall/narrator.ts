@@ -2,7 +2,7 @@ import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
 import { inOrder, sideName } from './blocs.ts';
 import { formatList } from '../../text/lists.ts';
 import { standingOf } from './standing.ts';
-import type { ToldSituation } from './stranded.ts';
+import type { SituationView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
 /** A standing that lasts less is on its way to another: a vote, a message that comes late. Virtual milliseconds. */
@@ -11,12 +11,12 @@ const SETTLED_MS = 1500;
 /** Tells people who hear the wall what those who see it notice: each cut, heal and change of who can write, once. */
 export class Narrator {
   #sides: string | null = null;
-  #told = '';
+  #announced = '';
   #next = '';
   #since = 0;
 
   /** The sentences that are news now. The first look is where listening begins. `now`: virtual time. */
-  read(situation: ToldSituation, groups: readonly GroupPicture[], now: number): string[] {
+  read(situation: SituationView, groups: readonly GroupPicture[], now: number): string[] {
     const sides = inOrder(situation.sides, groups);
     const names = sides.map((side) => sideName(side, groups, sides));
     const isWhole = sides.length < 2;
@@ -33,9 +33,9 @@ export class Narrator {
       this.#next = said;
       this.#since = now;
     }
-    if (isFirst) this.#told = said;
-    else if (said !== this.#told && now - this.#since >= SETTLED_MS) {
-      this.#told = said;
+    if (isFirst) this.#announced = said;
+    else if (said !== this.#announced && now - this.#since >= SETTLED_MS) {
+      this.#announced = said;
       news.push(said);
     }
     return news;

@@ -5,7 +5,7 @@ import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { whyOf } from '../../diagrams/stage/cluster/late.ts';
 import { inOrder, sideName } from './blocs.ts';
 import type { Tone } from './headline-look.ts';
-import type { ToldSide, ToldSituation } from './stranded.ts';
+import type { SideView, SituationView } from './stranded.ts';
 import { formatList } from '../../text/lists.ts';
 import { wallWords as words } from './words.ts';
 
@@ -34,7 +34,7 @@ const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
 /** So many names have room in a line that is read from afar. */
 const NAMES_MAX = 3;
 
-export function abilityOf({ state, isStranded }: Pick<ToldSide, 'state' | 'isStranded'>): Ability {
+export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
   if (isStranded) return 'cannot';
   switch (state) {
     case 'quorum':
@@ -51,7 +51,7 @@ export function abilityOf({ state, isStranded }: Pick<ToldSide, 'state' | 'isStr
 }
 
 /** Says who can write. A part of the room that is cut off from those who can is never left out. */
-export function standingOf(situation: ToldSituation, groups: readonly GroupPicture[]): Standing {
+export function standingOf(situation: SituationView, groups: readonly GroupPicture[]): Standing {
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
   const tone = headlineTones[headline];
@@ -60,9 +60,9 @@ export function standingOf(situation: ToldSituation, groups: readonly GroupPictu
   if (headline === 'healing') return saying(words.healing);
   if (headline === 'conflicts')
     return { ...saying(words.meet(conflicts)), term: `${whole.term} ${conflicts}` };
-  const sidesThat = (ability: Ability): readonly ToldSide[] =>
+  const sidesThat = (ability: Ability): readonly SideView[] =>
     sides.filter((side) => abilityOf(side) === ability);
-  const nameAll = (some: readonly ToldSide[]): string =>
+  const nameAll = (some: readonly SideView[]): string =>
     some.length > NAMES_MAX
       ? words.sidesCounted(some.length)
       : formatList(some.map((side) => sideName(side, groups, sides)));
@@ -95,7 +95,7 @@ export function standingOf(situation: ToldSituation, groups: readonly GroupPictu
 }
 
 /** Who is meant where there is one side: everybody, or all but those whose nodes are down. */
-function runners(groups: readonly GroupPicture[], sides: readonly ToldSide[]): string {
+function runners(groups: readonly GroupPicture[], sides: readonly SideView[]): string {
   const missing = groups.flatMap(({ nodes }) =>
     nodes.filter((node) => !sides.some((side) => side.nodes.includes(node))),
   );

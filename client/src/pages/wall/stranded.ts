@@ -3,8 +3,8 @@ import type { Simulation } from '../../../../shared/engine/api.ts';
 import { wallWords as words } from './words.ts';
 
 /** A side, or the part of one whose nodes do not hear its leader. */
-export type ToldSide = SideReport & { readonly isStranded?: true };
-export type ToldSituation = Omit<Situation, 'sides'> & { readonly sides: readonly ToldSide[] };
+export type SideView = SideReport & { readonly isStranded?: true };
+export type SituationView = Omit<Situation, 'sides'> & { readonly sides: readonly SideView[] };
 
 /**
  * Nodes that hear each other by way of others are one side, and where nobody passes writes on, some of them may still
@@ -13,11 +13,11 @@ export type ToldSituation = Omit<Situation, 'sides'> & { readonly sides: readonl
 export function withStranded(
   situation: Situation,
   { world, plan }: Pick<Simulation, 'world' | 'plan'>,
-): ToldSituation {
+): SituationView {
   const { system } = plan;
   // Where keys have owners, a leader only says who owns which.
   if (!system.hasLeader || system.judgeKey !== undefined) return situation;
-  const sides = situation.sides.flatMap((side): ToldSide[] => {
+  const sides = situation.sides.flatMap((side): SideView[] => {
     const { leader, nodes } = side;
     if (leader === null) return [side];
     const far = nodes.filter(

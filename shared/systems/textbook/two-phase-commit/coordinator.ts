@@ -3,7 +3,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
 import { ERRORS, notAnAmount } from './errors.ts';
 import { ownerOf, participantsOf } from './shards.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { sendMessage, type StepContext } from './step-context.ts';
 import type {
   CrashPoint,
   Knowledge,
@@ -37,7 +37,7 @@ export function onTransfer(
   setTimer(ctx, `vote-${transaction}`, state.knobs.voteTimeout);
   for (const participant of participants) {
     const own = moves.filter(({ key }) => ownerOf(key, state.nodes) === participant);
-    tell(ctx, participant, { kind: 'prepare', transaction, participants, moves: own });
+    sendMessage(ctx, participant, { kind: 'prepare', transaction, participants, moves: own });
   }
 }
 
@@ -77,12 +77,12 @@ export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
 }
 
 /** Tells those again that have not confirmed, until all have. */
-export function tellDecision(ctx: StepContext, transaction: TransactionId): void {
+export function sendDecision(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs } = ctx.state;
   const unconfirmed = lookUp(durable.decided, transaction);
   if (unconfirmed === undefined) return;
   setTimer(ctx, `tell-${transaction}`, knobs.retryAfter);
-  for (const participant of unconfirmed) tell(ctx, participant, { kind: 'commit', transaction });
+  for (const participant of unconfirmed) sendMessage(ctx, participant, { kind: 'commit', transaction });
 }
 
 /** When all have confirmed, nobody is in doubt any more, and the coordinator may forget the transaction. */
@@ -133,19 +133,19 @@ function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransact
   mark(ctx, 'commit', `${state.self} decides to commit ${transaction}`);
   if (crashesAt(ctx, crash, 'after-deciding')) return;
   if (crash === 'after-telling-one') {
-    tell(ctx, participants[0] ?? state.self, { kind: 'commit', transaction });
+    sendMessage(ctx, participants[0] ?? state.self, { kind: 'commit', transaction });
     crashesAt(ctx, crash, 'after-telling-one');
     return;
   }
   reply(ctx, open.to, open.request, { kind: 'done', value: null, applied: true });
-  tellDecision(ctx, transaction);
+  sendDecision(ctx, transaction);
 }
 
 /** Nothing is written: whoever asks later finds no record, and takes that for an abort. */
 function abort(ctx: StepContext, transaction: TransactionId, open: OpenTransaction, reason: string): void {
   close(ctx, transaction);
   mark(ctx, 'abort', `${ctx.state.self} aborts ${transaction}: ${reason}`);
-  for (const participant of open.participants) tell(ctx, participant, { kind: 'abort', transaction });
+  for (const participant of open.participants) sendMessage(ctx, participant, { kind: 'abort', transaction });
   reply(ctx, open.to, open.request, { kind: 'error', error: reason });
 }
 

@@ -6,7 +6,7 @@ import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/s
 import type { AccountFacts } from '../../decisions.ts';
 import { ERRORS, insufficientFunds } from './errors.ts';
 import { isFree, stopWaiting, takeFree, waitForLocks, waitOf } from './locks.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { sendMessage, type StepContext } from './step-context.ts';
 import type { Branch, Message, TransactionId, TwoPhaseState, Work } from './types.ts';
 
 /** A coordinator asks for this node's vote. */
@@ -20,7 +20,7 @@ export function onPrepare(
   const outcome = lookUp(state.durable.outcomes, transaction);
   if (outcome === 'aborted') voteNo(ctx, coordinator, transaction, ERRORS.rolledBack);
   else if (lookUp(state.durable.prepared, transaction) !== undefined) {
-    tell(ctx, coordinator, { kind: 'vote-yes', transaction });
+    sendMessage(ctx, coordinator, { kind: 'vote-yes', transaction });
   } else if (outcome === undefined && waitOf(state, transaction) === null) {
     admit(ctx, { kind: 'prepare', coordinator, message });
   }
@@ -47,8 +47,8 @@ export function onCommit(ctx: StepContext, coordinator: NodeId, transaction: Tra
   else if (ctx.choose === undefined)
     assert(outcome !== 'aborted', `${transaction} is committed and was aborted`);
   // A person can commit without this node's yes.
-  else if (outcome !== 'committed') tellBreach(ctx, transaction, 'aborted', 'committed');
-  tell(ctx, coordinator, { kind: 'ack', transaction });
+  else if (outcome !== 'committed') reportBreach(ctx, transaction, 'aborted', 'committed');
+  sendMessage(ctx, coordinator, { kind: 'ack', transaction });
 }
 
 /** The coordinator has given the transaction up, so that nobody will ever ask for a vote again. */
@@ -66,14 +66,14 @@ export function onAbort(ctx: StepContext, transaction: TransactionId): void {
 
 /** Carries out what was promised and frees the accounts. */
 export function commitBranch(ctx: StepContext, transaction: TransactionId, branch: Branch): void {
-  if (branch.heuristic === 'abort') tellBreach(ctx, transaction, 'aborted', 'committed');
+  if (branch.heuristic === 'abort') reportBreach(ctx, transaction, 'aborted', 'committed');
   if (branch.heuristic === null) apply(ctx.state, branch);
   ctx.state.durable.outcomes[transaction] = 'committed';
   endBranch(ctx, transaction);
 }
 
 export function abortBranch(ctx: StepContext, transaction: TransactionId, branch: Branch): void {
-  if (branch.heuristic === 'commit') tellBreach(ctx, transaction, 'committed', 'aborted');
+  if (branch.heuristic === 'commit') reportBreach(ctx, transaction, 'committed', 'aborted');
   endBranch(ctx, transaction);
 }
 
@@ -163,11 +163,11 @@ function vote(ctx: StepContext, coordinator: NodeId, message: Message & { kind: 
   mark(ctx, 'prepare', `${ctx.state.self} is prepared for ${transaction}`);
   setTimer(ctx, `doubt-${transaction}`, ctx.state.knobs.retryAfter);
   setHeuristicTimer(ctx, transaction);
-  tell(ctx, coordinator, { kind: 'vote-yes', transaction });
+  sendMessage(ctx, coordinator, { kind: 'vote-yes', transaction });
 }
 
 function voteNo(ctx: StepContext, coordinator: NodeId, transaction: TransactionId, reason: string): void {
-  tell(ctx, coordinator, { kind: 'vote-no', transaction, reason });
+  sendMessage(ctx, coordinator, { kind: 'vote-no', transaction, reason });
 }
 
 /** The balance of an account, or why it has none. */
@@ -202,6 +202,6 @@ function letOthersIn(ctx: StepContext): void {
   for (let work = takeFree(ctx); work !== null; work = takeFree(ctx)) carryOut(ctx, work);
 }
 
-function tellBreach(ctx: StepContext, transaction: TransactionId, own: string, real: string): void {
+function reportBreach(ctx: StepContext, transaction: TransactionId, own: string, real: string): void {
   mark(ctx, 'conflict', `${ctx.state.self} ${own} ${transaction} for itself; the others ${real} it`);
 }

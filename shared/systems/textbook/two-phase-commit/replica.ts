@@ -10,7 +10,7 @@ import {
   onVoteNo,
   onVoteTimeout,
   onVoteYes,
-  tellDecision,
+  sendDecision,
 } from './coordinator.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import {
@@ -110,7 +110,7 @@ function step(
 /** Decisions are told again, and promises asked about. All other transactions that were under way are aborted. */
 function recover(ctx: StepContext): void {
   const { decided, prepared } = ctx.state.durable;
-  for (const transaction of keysOf(decided)) tellDecision(ctx, transaction);
+  for (const transaction of keysOf(decided)) sendDecision(ctx, transaction);
   for (const transaction of keysOf(prepared)) {
     setHeuristicTimer(ctx, transaction);
     onDoubt(ctx, transaction);
@@ -120,7 +120,7 @@ function recover(ctx: StepContext): void {
 function onTimer(ctx: StepContext, timer: Timer): void {
   const [, name = '', id = ''] = /^([a-z]+)-(.+)$/.exec(timer) ?? [];
   if (name === 'vote') onVoteTimeout(ctx, id);
-  else if (name === 'tell') tellDecision(ctx, id);
+  else if (name === 'tell') sendDecision(ctx, id);
   else if (name === 'doubt') onDoubt(ctx, id);
   else if (name === 'heuristic') onHeuristic(ctx, id);
   else if (name === 'lock') onLockTimeout(ctx, Number(id));

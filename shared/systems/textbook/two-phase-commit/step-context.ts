@@ -10,7 +10,7 @@ export type StepContext = StepContextOf<TwoPhaseShape> & {
 };
 
 /** Tells another node, or the participant or coordinator in this one. */
-export function tell(ctx: StepContext, to: NodeId, message: Message): void {
+export function sendMessage(ctx: StepContext, to: NodeId, message: Message): void {
   if (to === ctx.state.self) ctx.local.push(message);
   else send(ctx, to, message);
 }

@@ -4,7 +4,7 @@ import { mark, save, setTimer } from '../../common/step-context.ts';
 import { knowledgeOf } from './coordinator.ts';
 import { stopWaiting, waitOf } from './locks.ts';
 import { abortBranch, commitBranch } from './participant.ts';
-import { tell, type StepContext } from './step-context.ts';
+import { sendMessage, type StepContext } from './step-context.ts';
 import type { Knowledge, Message, TransactionId } from './types.ts';
 
 /**
@@ -19,7 +19,7 @@ export function onDoubt(ctx: StepContext, transaction: TransactionId): void {
   const { coordinator, participants } = branch;
   const peers = participants.filter((each) => each !== self && each !== coordinator);
   for (const node of [coordinator, ...(knobs.cooperative ? peers : [])]) {
-    tell(ctx, node, { kind: 'decision-request', transaction, coordinator });
+    sendMessage(ctx, node, { kind: 'decision-request', transaction, coordinator });
   }
   setTimer(ctx, `doubt-${transaction}`, knobs.retryAfter);
 }
@@ -31,7 +31,7 @@ export function onDecisionRequest(
 ): void {
   const isCoordinator = coordinator === ctx.state.self;
   const knowledge = isCoordinator ? knowledgeOf(ctx.state, transaction) : knowledgeOfPeer(ctx, transaction);
-  tell(ctx, from, { kind: 'decision-response', transaction, knowledge });
+  sendMessage(ctx, from, { kind: 'decision-response', transaction, knowledge });
 }
 
 export function onDecisionResponse(
@@ -45,7 +45,7 @@ export function onDecisionResponse(
   if (knowledge === 'committed') {
     mark(ctx, 'commit', `${self} learns from ${from} that ${transaction} is committed`);
     commitBranch(ctx, transaction, branch);
-    tell(ctx, branch.coordinator, { kind: 'ack', transaction });
+    sendMessage(ctx, branch.coordinator, { kind: 'ack', transaction });
   } else {
     mark(ctx, 'abort', `${self} learns from ${from} that ${transaction} is aborted`);
     abortBranch(ctx, transaction, branch);

@@ -30,7 +30,7 @@ export type RosterRow = {
 };
 
 /** People with the real time at which they were told, so that an absence can be counted on. */
-export type Told = {
+export type RosterSnapshot = {
   readonly people: readonly Person[];
   readonly readiness: ServerPayload<'readiness'>;
   readonly at: number;
@@ -43,8 +43,8 @@ export type Told = {
 export class Roster {
   #before: readonly RosterRow[] = [];
 
-  read(simulation: Simulation, told: Told, history: History): readonly RosterRow[] {
-    const people = new Map(told.people.map((person) => [person.node, person]));
+  read(simulation: Simulation, snapshot: RosterSnapshot, history: History): readonly RosterRow[] {
+    const people = new Map(snapshot.people.map((person) => [person.node, person]));
     const groups = new Map<NodeId, string>();
     for (const [name, members] of Object.entries(simulation.world.groups)) {
       for (const node of members) groups.set(node, name);
@@ -58,10 +58,10 @@ export class Roster {
         node,
         name: person?.name ?? null,
         presence: person?.presence ?? 'bot',
-        awaySince: person?.presence === 'away' ? told.at - person.awayMs : null,
-        slow: told.readiness.slow.includes(node),
-        polls: told.readiness.polls.includes(node),
-        forgets: told.readiness.forgets.includes(node),
+        awaySince: person?.presence === 'away' ? snapshot.at - person.awayMs : null,
+        slow: snapshot.readiness.slow.includes(node),
+        polls: snapshot.readiness.polls.includes(node),
+        forgets: snapshot.readiness.forgets.includes(node),
         agrees: person?.agrees ?? null,
         group: groups.get(node) ?? null,
         machine: !up ? 'down' : paused ? 'paused' : 'up',

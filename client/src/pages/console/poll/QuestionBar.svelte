@@ -2,13 +2,13 @@
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { questionWords, type ToldQuestion } from '../../../text/questions.ts';
+  import { questionWords, type QuestionView } from '../../../text/questions.ts';
   import { pollWords as t } from './words.ts';
 
   /** A question of the teacher's own: how it was answered so far, and what to do with it next. */
   type Props = {
     readonly classroom: ConsoleClassroom;
-    readonly question: ToldQuestion;
+    readonly question: QuestionView;
     /** For a narrow column. */
     readonly stacked?: boolean;
   };

@@ -32,7 +32,7 @@ export class Announcer {
   #before: Moment | null = null;
   /** The state of each node's side when it last settled. */
   #settled = new Map<NodeId, SideReport['state']>();
-  #told: NodeId | null = null;
+  #announced: NodeId | null = null;
   #leaderlessSince: number | null = null;
 
   /** `now`: virtual time. The first moment is where listening begins, and no news. */
@@ -40,7 +40,7 @@ export class Announcer {
     const before = this.#before;
     this.#before = moment;
     if (before === null) {
-      this.#told = moment.leader;
+      this.#announced = moment.leader;
       this.#settle(moment.situation);
       return [];
     }
@@ -54,7 +54,7 @@ export class Announcer {
   }
 
   #leaderNews(leader: NodeId | null, now: number): News[] {
-    if (leader === this.#told) {
+    if (leader === this.#announced) {
       this.#leaderlessSince = null;
       return [];
     }
@@ -63,7 +63,7 @@ export class Announcer {
       if (now - this.#leaderlessSince < LEADERLESS_MIN) return [];
     }
     this.#leaderlessSince = null;
-    this.#told = leader;
+    this.#announced = leader;
     return [{ kind: 'leader', node: leader }];
   }
 

@@ -13,7 +13,7 @@ import { FaultList, type StandingFault } from '../../../moments/faults.ts';
 import { groupOf, groupsOf, type Group } from '../groups/groups.ts';
 import { History, latest, SideTallies, type SideTally } from '../operations/history.ts';
 import { inspect, type Inspection } from '../node/inspect.ts';
-import { countHere, Roster, type RosterRow, type Told } from '../people/roster.ts';
+import { countHere, Roster, type RosterRow, type RosterSnapshot } from '../people/roster.ts';
 import { sharersOf, type Sharer } from '../people/sharers.ts';
 import { steady } from './steady.ts';
 import { Healed, type Undoing } from './undoing.svelte.ts';
@@ -68,7 +68,7 @@ export class Desk {
   readonly #sideTallies = new SideTallies();
   /** Groups without members that were put away. */
   #hidden: readonly string[] = $state.raw([]);
-  readonly #told: Told = $derived.by(() => ({
+  readonly #rosterSnapshot: RosterSnapshot = $derived.by(() => ({
     people: this.watch.people,
     readiness: this.watch.readiness,
     at: Date.now(),
@@ -110,7 +110,7 @@ export class Desk {
     this.#follow(() => {
       if (this.watch.simulation === null) return [];
       this.history.read(this.watch.simulation);
-      return this.#roster.read(this.watch.simulation, this.#told, this.history);
+      return this.#roster.read(this.watch.simulation, this.#rosterSnapshot, this.history);
     }),
   );
   readonly attendance = $derived(countHere(this.roster));

@@ -1,5 +1,5 @@
 import type { Activity } from '../../../../../shared/teaching/slide.ts';
-import type { ToldQuestion } from '../../../text/questions.ts';
+import type { QuestionView } from '../../../text/questions.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
 import { voteWords } from '../question/words.ts';
 import { lessonWords } from './words.ts';
@@ -9,14 +9,14 @@ export type LessonCard = NonNullable<Activity['card']>;
 /** The one thing that a phone shows. A new `id` interrupts whatever the student is looking at; null never does. */
 export type Focus = { readonly id: string | null } & (
   | { readonly kind: 'wait' | 'watch' }
-  | { readonly kind: 'question'; readonly question: ToldQuestion }
+  | { readonly kind: 'question'; readonly question: QuestionView }
   | { readonly kind: 'turn'; readonly card: LessonCard }
   | { readonly kind: 'goal'; readonly text: string }
   | { readonly kind: 'result'; readonly result: QuestionResult; readonly takesVotes: boolean }
 );
 
 /** Null in free play without a question. */
-export function focusOf(activity: Activity | null, question: ToldQuestion | null): Focus | null {
+export function focusOf(activity: Activity | null, question: QuestionView | null): Focus | null {
   const isOpen = question?.is === 'open' && question.kind !== 'goal';
   if (isOpen || activity === null) return question === null ? null : questionFocus(question);
   const { card, task, result, caption } = activity;
@@ -31,7 +31,7 @@ export function focusOf(activity: Activity | null, question: ToldQuestion | null
   return { kind: task === 'wait' ? 'wait' : 'watch', id: null };
 }
 
-function questionFocus(question: ToldQuestion): Focus {
+function questionFocus(question: QuestionView): Focus {
   const { number, vote, is, kind, text } = question;
   if (is === 'graded') {
     return { kind: 'result', id: `result ${text}`, result: resultOf(question), takesVotes: kind !== 'goal' };

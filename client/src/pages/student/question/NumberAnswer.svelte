@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { questionWords, type ToldQuestion } from '../../../text/questions.ts';
+  import { questionWords, type QuestionView } from '../../../text/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import { parseWholeNumber } from './parse-number.ts';
@@ -8,7 +8,7 @@
 
   /** An answer that is a whole number within a span. */
   type Props = {
-    readonly span: NonNullable<ToldQuestion['span']>;
+    readonly span: NonNullable<QuestionView['span']>;
     readonly mine: number | null;
     readonly onanswer: (answer: number) => void;
   };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { questionWords, type ToldQuestion } from '../../../text/questions.ts';
+  import { questionWords, type QuestionView } from '../../../text/questions.ts';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
   import ResultCard from './ResultCard.svelte';
@@ -8,7 +8,7 @@
   import { voteWords as t } from './words.ts';
 
   /** The class's question in any state, in a lesson or in free play. */
-  type Props = { readonly question: ToldQuestion; readonly voting: Voting };
+  type Props = { readonly question: QuestionView; readonly voting: Voting };
   let { question, voting }: Props = $props();
 
   const isOpen = $derived(question.is === 'open');

@@ -1,5 +1,5 @@
 import type { Activity } from '../../../../../shared/teaching/slide.ts';
-import { answerText, happenedIn, questionWords, type ToldQuestion } from '../../../text/questions.ts';
+import { answerText, happenedIn, questionWords, type QuestionView } from '../../../text/questions.ts';
 import { voteWords } from './words.ts';
 
 export type QuestionResult = NonNullable<Activity['result']>;
@@ -11,7 +11,7 @@ export function verdictOf({ isRight }: Pick<QuestionResult, 'isRight'>): Verdict
 }
 
 /** A graded question of the teacher's own, in the form that a lesson's result has. */
-export function resultOf(question: ToldQuestion): QuestionResult {
+export function resultOf(question: QuestionView): QuestionResult {
   const { text, span, right, mine, isRight, by, why } = question;
   const past = { ...question, unit: span?.unit ?? '', found: span?.found ?? null, right: right ?? [] };
   return {

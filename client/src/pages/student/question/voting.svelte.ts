@@ -1,4 +1,4 @@
-import type { ToldQuestion } from '../../../text/questions.ts';
+import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
@@ -9,14 +9,14 @@ export type LostVote = 'not-sent' | 'unconfirmed';
 /** A tapped answer that the server's view does not show yet. */
 type PendingVote = {
   readonly question: number;
-  readonly round: ToldQuestion['vote'];
+  readonly round: QuestionView['vote'];
   readonly choice: number;
   delivery: LostVote | 'accepted';
 };
 
 /** The class's current question and this student's answer, which is retried for as long as its round is open. */
 export class Voting {
-  #question: ToldQuestion | null = $state.raw(null);
+  #question: QuestionView | null = $state.raw(null);
   #pending: PendingVote | null = $state.raw(null);
   #lost: LostVote | null = $state(null);
   readonly #sync: SyncState;
@@ -29,12 +29,12 @@ export class Voting {
     this.#unsubscribe = connection.on('question', ({ question }) => this.#onQuestion(question));
   }
 
-  get question(): ToldQuestion | null {
+  get question(): QuestionView | null {
     return this.#question;
   }
 
   /** The question, while it takes answers. A goal takes none. */
-  get openQuestion(): ToldQuestion | null {
+  get openQuestion(): QuestionView | null {
     return this.#question?.is === 'open' && this.#question.kind !== 'goal' ? this.#question : null;
   }
 
@@ -71,7 +71,7 @@ export class Voting {
     this.#pending = null;
   }
 
-  #onQuestion(question: ToldQuestion | null): void {
+  #onQuestion(question: QuestionView | null): void {
     if (question !== null && question.number !== this.#question?.number) this.#lost = null;
     this.#question = question;
     const vote = this.#pending;

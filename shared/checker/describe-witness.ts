@@ -13,7 +13,11 @@ type Account = { readonly sentence: string; readonly operations: readonly Operat
  * says when those involved were on opposite sides of one. Every operation is named, except for the write that a stale
  * read's value came from.
  */
-export function tell(model: Model, operations: readonly Operation[], cuts: readonly Cut[] = []): string {
+export function describeWitness(
+  model: Model,
+  operations: readonly Operation[],
+  cuts: readonly Cut[] = [],
+): string {
   const isOneKey = operations.every(({ key }) => key === operations[0]?.key);
   const witness = isOneKey ? operations : operations.map(withKeyShown);
   const account = isOneKey

@@ -1,9 +1,9 @@
-import { compare, nameOfDifference, tellBoth } from './compare.ts';
+import { compare, nameOfDifference, describeBoth } from './compare.ts';
 import { reasonFor, type KnownDifference } from './known-differences.ts';
 import type { Measurement } from './measurement.ts';
 
 /** Each answer of a measured script in which the simulator differs, as lines of a terminal, and how many are equal. */
-export function tellDifferences(
+export function describeDifferences(
   name: string,
   measurement: Measurement,
   known: readonly KnownDifference[],
@@ -13,7 +13,7 @@ export function tellDifferences(
   const lines = differing.map((step) => {
     const difference = nameOfDifference(name, step);
     const isListed = reasonFor(difference, known) !== null;
-    return `${difference}${isListed ? '' : ' (not listed)'}\n    ${tellBoth(step)}\n`;
+    return `${difference}${isListed ? '' : ' (not listed)'}\n    ${describeBoth(step)}\n`;
   });
   return { text: lines.join(''), equal: steps.length - differing.length, all: steps.length };
 }

@@ -162,7 +162,7 @@ export async function createApp(parts: AppParts): Promise<App> {
       });
       const address = http.address();
       if (typeof address === 'object' && address !== null) port = address.port;
-      await sharing?.begin(port);
+      await sharing?.start(port);
       service.start();
       return port;
     },

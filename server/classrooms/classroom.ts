@@ -67,7 +67,7 @@ export class Classroom {
       ...{ id, roster, history, store, clock, nodesMax, seated },
       lesson: progress,
       instructorPace: () => this.#lessons.driver?.players[0]?.progress?.pace ?? null,
-      onBegin: (next) => this.#onActStarted(next),
+      onStart: (next) => this.#onActStarted(next),
       onGrow: (added) => this.#onClusterAdded(added),
     });
     const joinService = new JoinService(roster, history, acts, seated);

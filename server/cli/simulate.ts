@@ -74,7 +74,7 @@ function simulate(script: Script, { record, ...history }: Outputs, onProgress: P
   const simulation = runScript(
     script,
     record === undefined ? null : note,
-    (begun) => (writeHistory = historyWriter(history, begun)),
+    (started) => (writeHistory = historyWriter(history, started)),
     (now) => onProgress(now / script.until),
   );
   if (record !== undefined) writeOutput(record, lines);

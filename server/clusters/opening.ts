@@ -181,7 +181,7 @@ async function replayLast(recording: Recording, pause: Pause): Promise<Replay> {
 function checkpointerAfter({ recording, states }: Replay): Checkpointer {
   const last = recording.checkpoints.length - 1;
   const checkpointer = new Checkpointer(states.soundAt(last));
-  if (last >= 0 && !states.isSound(last)) checkpointer.beginAnew();
+  if (last >= 0 && !states.isSound(last)) checkpointer.restart();
   return checkpointer;
 }
 
@@ -191,6 +191,6 @@ function checkpointerFrom({ state }: Bookmark, { header, checkpoints }: Recordin
   const last = later.reduce((before, { delta }) => patch(before, delta) as State, state);
   const checkpointer = new Checkpointer(last);
   const digest = later.at(-1)?.digest;
-  if (digest !== undefined && engineOf(header).digest(last) !== digest) checkpointer.beginAnew();
+  if (digest !== undefined && engineOf(header).digest(last) !== digest) checkpointer.restart();
   return checkpointer;
 }

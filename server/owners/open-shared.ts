@@ -51,7 +51,7 @@ export async function openShared(
     get name() {
       return name;
     },
-    async begin(port) {
+    async start(port) {
       name = `${os.hostname()}:${port} ${run}`;
       owners.standAt(await choosePeerAddress(await peerCandidates(leases, url, port, settings), name));
     },

@@ -62,5 +62,5 @@ export type Sharing = {
   /** Names this process among them, for people who look after it. */
   readonly name: string;
   /** The server listens at this port: from now on it can have classes. Throws when others could not reach it. */
-  begin(port: number): Promise<void>;
+  start(port: number): Promise<void>;
 };

@@ -88,15 +88,15 @@ export class DamagedRecordings {
     if (header === null || header.opened === null) return false;
     const decoder = new TextDecoder();
     let before = '';
-    let hasBegun = false;
+    let hasStarted = false;
     for await (const part of (await this.#store.read(id, null))?.bytes ?? []) {
       const text = before + decoder.decode(part, { stream: true });
       if (text.includes(END)) return false;
       // A server that was killed while it opened a class leaves a recording that nobody has used.
-      hasBegun ||= USED.test(text);
+      hasStarted ||= USED.test(text);
       before = text.slice(-OVERLAP);
     }
-    return hasBegun;
+    return hasStarted;
   }
 
   /** Opens a recording to go on with it; undefined when there is none, or when the disk does not let it be opened. */

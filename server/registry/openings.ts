@@ -6,7 +6,7 @@ const AT_ONCE_MAX = 4;
 /** Work between two turns of everybody else, milliseconds. */
 const SLICE_MS = 20;
 
-type Waiting = { readonly lastUsed: number; readonly begin: () => void };
+type Waiting = { readonly lastUsed: number; readonly start: () => void };
 
 /**
  * Opens classes a slice at a time, so that those that are open already go on. After a restart many are asked for at
@@ -26,7 +26,7 @@ export class Openings {
   /** Does `work` when it is its turn. `lastUsed`: calendar milliseconds. */
   async do<T>(lastUsed: number, work: (pause: Pause) => Promise<T>): Promise<T> {
     if (this.#underWay >= AT_ONCE_MAX) {
-      await new Promise<void>((begin) => this.#waiting.push({ lastUsed, begin }));
+      await new Promise<void>((start) => this.#waiting.push({ lastUsed, start }));
     } else this.#underWay++;
     try {
       return await work(this.#pauses());
@@ -39,7 +39,7 @@ export class Openings {
   #next(): void {
     const next = this.#waiting.sort((a, b) => b.lastUsed - a.lastUsed).shift();
     if (next === undefined) this.#underWay--;
-    else next.begin();
+    else next.start();
   }
 
   #pauses(): Pause {

@@ -7,7 +7,7 @@ import { drawBelow } from '../secrets.ts';
 import { alone } from '../owners/alone.ts';
 import type { Owners, Sharing } from '../owners/owners.ts';
 import { StoreError, type Pause, type Store } from '../stores/store.ts';
-import { beginClass, type Beginning } from '../classrooms/setup/begin-class.ts';
+import { startClass, type ClassOptions } from '../classrooms/setup/start-class.ts';
 import { Classroom } from '../classrooms/classroom.ts';
 import { CodeIndex } from './code-index.ts';
 import type { Codes } from '../owners/codes.ts';
@@ -78,13 +78,13 @@ export class Registry {
   }
 
   /** Throws TooManyClassrooms, StoreError, Draining. */
-  async create(header: Header, beginning?: Beginning): Promise<{ code: RoomCode; secret: string }> {
+  async create(header: Header, classOptions?: ClassOptions): Promise<{ code: RoomCode; secret: string }> {
     this.#refuseWhenDraining();
     await this.#makeRoom();
     const code = await this.#codes.take(header.id);
     try {
       return await this.#asOwner(header.id, async () => {
-        const { stored, opened, secret } = await beginClass(this.store, header, code, beginning);
+        const { stored, opened, secret } = await startClass(this.store, header, code, classOptions);
         // Shared, it is opened where its people come to, so that none of them has to be passed on.
         if (this.#isShared) await opened.log.close();
         else this.#open.set(code, new Classroom(stored, [opened], this.#parts));

@@ -111,7 +111,7 @@ export class Checkpointer {
   }
 
   /** Lets the next checkpoint keep its whole state: what the recording has of the last one cannot be used. */
-  beginAnew(): void {
+  restart(): void {
     this.#last = null;
   }
 }

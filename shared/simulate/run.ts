@@ -23,14 +23,14 @@ const SLICE = 10_000;
 export function runScript(
   script: Script,
   record: ((line: Line) => void) | null = null,
-  begin: ((simulation: Simulation) => void) | null = null,
+  start: ((simulation: Simulation) => void) | null = null,
   pass: ((now: number) => void) | null = null,
 ): Simulation {
   const { header, entries, places } = compileScript(script);
   const simulation = createSimulation(header);
-  begin?.(simulation);
+  start?.(simulation);
   const recorder = record === null ? null : new Recorder(simulation, record);
-  recorder?.begin();
+  recorder?.start();
   const step = (at: number) => {
     recorder?.checkpointsUntil(at);
     simulation.advance(at);
@@ -66,7 +66,7 @@ class Recorder {
     this.#checkpointer = new Checkpointer(null);
   }
 
-  begin(): void {
+  start(): void {
     this.#record(headerLine(this.#simulation.header));
   }
 

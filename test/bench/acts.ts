@@ -17,16 +17,16 @@ export const acts: Bench = {
       const instructor = await server.openConsole(room);
       await crowd.do('join', server.url, room.code, STUDENTS);
       await crowd.do('openScreens', server.url, room.code, CLUSTERS);
-      const beginAct = async (forms: readonly object[]): Promise<number> => {
+      const startAct = async (forms: readonly object[]): Promise<number> => {
         const act = v.parse(Cue, { kind: 'act', forms, overflow: 'share' });
         return Math.max(...(await crowd.delays('seat', STUDENTS, () => cue(instructor, act))));
       };
       const firstKb = server.memoryKb();
       const times: number[] = [];
       for (let act = 0; act < ACTS; act++)
-        times.push(await beginAct([{ system: act % 2 === 0 ? 'dynamo' : 'etcd', nodes: STUDENTS }]));
+        times.push(await startAct([{ system: act % 2 === 0 ? 'dynamo' : 'etcd', nodes: STUDENTS }]));
       const growth = server.memoryKb() / firstKb;
-      const splitMs = await beginAct(Array.from({ length: CLUSTERS }, () => ({ system: 'etcd', nodes: 10 })));
+      const splitMs = await startAct(Array.from({ length: CLUSTERS }, () => ({ system: 'etcd', nodes: 10 })));
       await crowd.do('spreadScreens');
       const cutMs = percentile(await cutDelays(instructor, crowd, CLUSTERS), 0.99);
       return [

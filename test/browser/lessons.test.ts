@@ -9,7 +9,7 @@ describe('a lesson with', () => {
   const stage = new SteppedStage();
 
   test('MongoDB: what only the old primary has is rolled back', async () => {
-    const lesson = await Lesson.begin(stage, 'mongodb');
+    const lesson = await Lesson.start(stage, 'mongodb');
     const { desk } = lesson;
     await desk.getByText('leader: n1').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
@@ -52,7 +52,7 @@ describe('a lesson with', () => {
   });
 
   test('Redis Cluster: a failover forgets what only the old master had', async () => {
-    const lesson = await Lesson.begin(stage, 'redis-cluster');
+    const lesson = await Lesson.start(stage, 'redis-cluster');
     // n2 is the master of the key's slot, and n5 its replica.
     const [ada, grace] = [lesson.at('n1'), lesson.at('n2')];
     await operate(ada, 'Write', 'red');
@@ -98,7 +98,7 @@ describe('a lesson with', () => {
   });
 
   test('Cassandra: the level of each statement decides, and then the later clock', async () => {
-    const lesson = await Lesson.begin(stage, 'cassandra');
+    const lesson = await Lesson.start(stage, 'cassandra');
     // Two of the key's three replicas, n1 and n2, are on one side; n4 is on the other.
     const [ada, barbara, radia] = [lesson.at('n1'), lesson.at('n3'), lesson.at('n4')];
     await operate(barbara, 'Write', 'red');
@@ -146,7 +146,7 @@ describe('a lesson with', () => {
   });
 
   test('CouchDB: everybody goes on, the longer history wins, and somebody merges', async () => {
-    const lesson = await Lesson.begin(stage, 'couchdb');
+    const lesson = await Lesson.start(stage, 'couchdb');
     const [ada, grace, barbara] = [lesson.at('n1'), lesson.at('n2'), lesson.at('n3')];
     await operate(ada, 'Write', 'red');
     await latestOperation(ada, /write colour = red.*OK.*HTTP 201/s);

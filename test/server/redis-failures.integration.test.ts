@@ -9,7 +9,7 @@ import { SAFE, startRedis, type RedisServer } from '../support/redis-server.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 /** A class on a Redis of its own, with one student who writes. */
-async function begin() {
+async function start() {
   const server = await startRedis();
   const redis = await connectRedis(server.url);
   onTestFinished(() => redis.close());
@@ -87,7 +87,7 @@ const pause = async (server: RedisServer, ms: number) => {
 };
 
 test('a Redis that pauses for a moment holds the class up, and no longer', async () => {
-  const { server, request: ask, write, kept } = await begin();
+  const { server, request: ask, write, kept } = await start();
   await write(3);
   const paused = pause(server, 1200);
   const during = ask(newRef(), 'during the pause');
@@ -98,7 +98,7 @@ test('a Redis that pauses for a moment holds the class up, and no longer', async
 });
 
 test('after a pause in which the class was given up, it goes on with all that was answered', async () => {
-  const { server, write, comeBack, kept } = await begin();
+  const { server, write, comeBack, kept } = await start();
   await write(5);
   await pause(server, 6000);
   await comeBack();
@@ -107,7 +107,7 @@ test('after a pause in which the class was given up, it goes on with all that wa
 });
 
 test('a Redis that is killed and has its file comes back with all that was answered', async () => {
-  const { server, write, comeBack, kept } = await begin();
+  const { server, write, comeBack, kept } = await start();
   await write(10);
   await server.signal('SIGKILL');
   await server.start();
@@ -117,7 +117,7 @@ test('a Redis that is killed and has its file comes back with all that was answe
 });
 
 test('a Redis that comes back without its file has lost the class, and the server serves new ones', async () => {
-  const { server, app, room, write } = await begin();
+  const { server, app, room, write } = await start();
   await write(3);
   await server.signal('SIGKILL');
   await server.start([...SAFE, '--appenddirname', 'another']);
@@ -130,7 +130,7 @@ test('a Redis that comes back without its file has lost the class, and the serve
 });
 
 test('a full Redis takes no commands, and the class goes on by itself when there is room', async () => {
-  const { redis, app, request: ask, write, kept } = await begin();
+  const { redis, app, request: ask, write, kept } = await start();
   await write(3);
   await redis.send(['CONFIG', 'SET', 'maxmemory', '1']);
   const refused = await ask(newRef(), 'too much');
@@ -147,7 +147,7 @@ test('a full Redis takes no commands, and the class goes on by itself when there
 });
 
 test('a Redis that is nearly full takes no new class, and has room for those that go on', async () => {
-  const { redis, app, write, kept } = await begin();
+  const { redis, app, write, kept } = await start();
   const used = Number(/^used_memory:(\d+)/m.exec(String(await redis.send(['INFO', 'memory'])))?.[1]);
   await redis.send(['CONFIG', 'SET', 'maxmemory', String(Math.floor(used * 1.2))]);
   await expect(openClass(app.url)).rejects.toThrow(/Redis has used \d\d % of its maxmemory/);
@@ -158,7 +158,7 @@ test('a Redis that is nearly full takes no new class, and has room for those tha
 });
 
 test('a Redis that evicts deletes the class', async () => {
-  const { redis, app, room, write } = await begin();
+  const { redis, app, room, write } = await start();
   await write(3);
   await redis.send(['CONFIG', 'SET', 'maxmemory-policy', 'allkeys-random']);
   await redis.send(['CONFIG', 'SET', 'maxmemory', '1']);
@@ -171,7 +171,7 @@ test('a Redis that evicts deletes the class', async () => {
 });
 
 test('a replica that is promoted without the last writes: the class is shorter, and never spliced', async () => {
-  const { server, redis, write, comeBack, kept } = await begin();
+  const { server, redis, write, comeBack, kept } = await start();
   const replica = await startRedis([...SAFE, '--replicaof', '127.0.0.1', String(server.port)]);
   const promoted: Redis = await connectRedis(replica.url);
   onTestFinished(() => promoted.close());

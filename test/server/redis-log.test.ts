@@ -13,7 +13,7 @@ const silence = () => {
   throw new RedisSilence('no answer');
 };
 
-async function begin() {
+async function start() {
   const clock = new FakeClock();
   const model = new RedisModel(clock);
   const mine = { classroom: ID, token: 'x 1' };
@@ -25,7 +25,7 @@ async function begin() {
 }
 
 test('an append whose answer is lost is sent again, and is there once', async () => {
-  const { clock, model, store, log } = await begin();
+  const { clock, model, store, log } = await start();
   model.answersLost = 3;
   const appended = log.append(texts.slice(1, 3));
   await clock.pass(1000);
@@ -36,7 +36,7 @@ test('an append whose answer is lost is sent again, and is there once', async ()
 });
 
 test('an append that nobody answers for four seconds is unknown, and the log takes nothing more', async () => {
-  const { clock, model, log } = await begin();
+  const { clock, model, log } = await start();
   model.onOrder = silence;
   const appended = log.append(texts.slice(1, 2));
   const failed = expect(appended).rejects.toMatchObject({ kind: 'unknown' });
@@ -48,7 +48,7 @@ test('an append that nobody answers for four seconds is unknown, and the log tak
 });
 
 test('a process that was frozen writes nothing after another one has taken the class', async () => {
-  const { clock, model, store, log } = await begin();
+  const { clock, model, store, log } = await start();
   await clock.pass(600_001);
   const other = { classroom: ID, token: 'y 2' };
   await model.order(other, { verb: 'take', forMs: 600_000 });
@@ -58,7 +58,7 @@ test('a process that was frozen writes nothing after another one has taken the c
 });
 
 test('a long recording is packed while it grows, and read while it is packed', async () => {
-  const { model, store, log } = await begin();
+  const { model, store, log } = await start();
   const line = (i: number) => `${i} ${'Zoë '.repeat(10_000)}`;
   const written = [texts[0] ?? ''];
   const packed: Order[] = [];

@@ -11,7 +11,7 @@ describe.each(SYSTEMS.map(({ id }, row) => [id, row] as const))(
   'a class that comes back from the disk: %s',
   (system, row) => {
     test.each(sweepRow(WORKLOADS, row).map(({ id }) => id))('%s', async (workload) => {
-      const lesson = await ReopenedClass.begin({ ...headerFor(system, 3), workload, groups: {} });
+      const lesson = await ReopenedClass.start({ ...headerFor(system, 3), workload, groups: {} });
       await lesson.live(11_000);
       await lesson.reopen();
       expect(lesson.opened.wrongCheckpoint).toBeNull();

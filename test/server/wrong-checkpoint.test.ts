@@ -65,7 +65,7 @@ test('the replay shows what the entries say, whatever a checkpoint keeps; verify
 });
 
 test('a checkpoint that cannot be taken is left out, and the next one can be used again', async () => {
-  const lesson = await ReopenedClass.begin(headerFor('etcd', 3));
+  const lesson = await ReopenedClass.start(headerFor('etcd', 3));
   await lesson.live(11_000);
   const { simulation } = lesson.opened;
   const state = vi.spyOn(simulation, 'state', 'get').mockImplementationOnce(() => {
@@ -81,7 +81,7 @@ test('a checkpoint that cannot be taken is left out, and the next one can be use
 });
 
 test('a checkpoint that cannot be written as text is left out, and its entries are written', async () => {
-  const lesson = await ReopenedClass.begin(headerFor('etcd', 3));
+  const lesson = await ReopenedClass.start(headerFor('etcd', 3));
   const stringify = vi.spyOn(JSON, 'stringify').mockImplementation(((value: { line?: string } | null) => {
     if (value?.line === 'checkpoint') throw new RangeError('Invalid string length');
     return original(value);

@@ -26,7 +26,7 @@ const CUES: readonly ClientPayload<'cue'>['cue'][] = [
 export class Instructor extends Screen {
   readonly #nodes: readonly string[];
   #secret: string;
-  #hasBegun = false;
+  #hasStarted = false;
   /** The next point of the lesson that is given; null where there is none. */
   #point: number | null = null;
   #slide: ServerPayload<'slide'> = { slide: null, notes: null };
@@ -99,8 +99,8 @@ export class Instructor extends Screen {
     const { chance } = this.world;
     if (!this.isOnline) return;
     // Most classes go fast: more happens between two ends of the server.
-    const act = this.#hasBegun ? chance(25) : 1;
-    this.#hasBegun = true;
+    const act = this.#hasStarted ? chance(25) : 1;
+    this.#hasStarted = true;
     switch (act) {
       case 0:
         return this.#hold();

@@ -74,11 +74,11 @@ export class School {
   }
 
   /** Null when nobody hears of a class: it may be there all the same. */
-  async #create({ header, beginning }: Opening): Promise<Awaited<ReturnType<Registry['create']>> | null> {
+  async #create({ header, classOptions }: Opening): Promise<Awaited<ReturnType<Registry['create']>> | null> {
     const { machine } = this.#world;
     while (this.#lives.server === null) await machine.wait(100);
     const { registry } = this.#lives.server.service;
-    const made = registry.create(header, { ...beginning, overflow: 'refuse' }).catch((error: unknown) => {
+    const made = registry.create(header, { ...classOptions, overflow: 'refuse' }).catch((error: unknown) => {
       if (error instanceof TooManyClassrooms) machine.saw('a class too many');
       return null;
     });

@@ -19,7 +19,7 @@ export class Lesson {
     this.#students = students;
   }
 
-  static async begin(stage: SteppedStage, system: string): Promise<Lesson> {
+  static async start(stage: SteppedStage, system: string): Promise<Lesson> {
     const room = await stage.open({ system, nodes: NAMES.length, groups: 2, seed: 7 });
     onTestFinished(() => room.close());
     const [desk, wall, ...pages] = await Promise.all([

@@ -27,13 +27,13 @@ export class QuorumCluster {
 
   /** Asks, lets time pass until the answer is there (two and a half seconds at most) and returns it. */
   request(node: NodeId, kind: OperationRequest['kind'], key: string, value?: string): OperationRecord {
-    const record = this.begin(node, kind, key, value);
+    const record = this.start(node, kind, key, value);
     for (let i = 0; i < 250 && record.returned === null; i++) this.pass(10);
     return record;
   }
 
   /** Asks without waiting. */
-  begin(node: NodeId, kind: OperationRequest['kind'], key: string, value?: string): OperationRecord {
+  start(node: NodeId, kind: OperationRequest['kind'], key: string, value?: string): OperationRecord {
     const operation = { kind, key, ...(value === undefined ? {} : { value }) };
     this.world.apply({ kind: 'operate', node, operation });
     return this.world.operations.at(-1) as OperationRecord;

@@ -44,7 +44,7 @@ export class ReopenedClass {
   }
 
   /** A class that begins. */
-  static begin(header: Header): Promise<ReopenedClass> {
+  static start(header: Header): Promise<ReopenedClass> {
     return ReopenedClass.of(textOf([headerLine(header)]));
   }
 

@@ -40,13 +40,13 @@ export class RingCluster {
     rest: Rest = {},
     limit = 15_000,
   ): OperationRecord {
-    const record = this.begin(node, kind, key, rest);
+    const record = this.start(node, kind, key, rest);
     for (let time = 0; time < limit && record.returned === null; time += 10) this.pass(10);
     return record;
   }
 
   /** Asks without waiting. */
-  begin(node: NodeId, kind: OperationRequest['kind'], key: string, rest: Rest = {}): OperationRecord {
+  start(node: NodeId, kind: OperationRequest['kind'], key: string, rest: Rest = {}): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation: { kind, key, ...rest } });
     return this.world.operations.at(-1) as OperationRecord;
   }

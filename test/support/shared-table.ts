@@ -20,7 +20,7 @@ export class SharedTable {
       codes: this.#shared(),
       assets: { publish: () => Promise.resolve(), find: () => Promise.resolve(null) },
       name: `server ${++this.#size}`,
-      begin(port) {
+      start(port) {
         address = `127.0.0.1:${port}`;
         return Promise.resolve();
       },

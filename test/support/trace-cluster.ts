@@ -89,12 +89,12 @@ export class TraceCluster {
 
   start(ids: readonly NodeId[]): void {
     for (const id of ids) this.#boot(id, ids, 1);
-    for (const id of ids) this.#begin(id);
+    for (const id of ids) this.#start(id);
   }
 
   restart(id: NodeId): void {
     this.#boot(id, [...this.#nodes.keys()], this.#node(id).incarnation + 1);
-    this.#begin(id);
+    this.#start(id);
   }
 
   crash(id: NodeId): void {
@@ -182,7 +182,7 @@ export class TraceCluster {
     });
   }
 
-  #begin(id: NodeId): void {
+  #start(id: NodeId): void {
     this.#stepReplica(id, { kind: 'start' });
     this.#stepDriver(id, { kind: 'start' });
   }

@@ -38,7 +38,7 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('a killed s
 
 describe('etcd', () => {
   /** n1 leads three members, and the server of n3 is down. */
-  function begin(): EtcdCluster {
+  function start(): EtcdCluster {
     const cluster = new EtcdCluster(3, 1);
     cluster.elect();
     cluster.world.apply(kill('n3'));
@@ -46,7 +46,7 @@ describe('etcd', () => {
   }
 
   test('a write at a killed server is done once that is back, in time for the client', () => {
-    const cluster = begin();
+    const cluster = start();
     const write = cluster.write('n3', 'x', 'red');
     cluster.wait(6000);
     expect(write.returned).toBeNull();
@@ -57,7 +57,7 @@ describe('etcd', () => {
   });
 
   test('it has certainly not been done where nobody listened until the deadline', () => {
-    const cluster = begin();
+    const cluster = start();
     const write = cluster.write('n3', 'x', 'red');
     cluster.wait(10_000);
     expect(write).toMatchObject({ class: 'fail', error: 'context deadline exceeded' });

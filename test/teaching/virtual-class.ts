@@ -144,10 +144,10 @@ export class VirtualClass {
   static async open(given, students = 0): Promise<VirtualClass> {
     const room = new VirtualClass();
     room.#start();
-    const { header, beginning } = given.form
+    const { header, classOptions } = given.form
       ? openingFrom(given.form, 300, room.clock.wall())
       : openingWithLesson(await room.#load(given), 300, room.clock.wall());
-    const { code, secret } = await room.#registry.create(header, beginning);
+    const { code, secret } = await room.#registry.create(header, classOptions);
     [room.#code, room.#secret] = [code, secret];
     await room.#connectAll();
     for (let i = 0; i < students; i++) await room.join();

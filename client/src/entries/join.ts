@@ -1,4 +1,4 @@
 import Join from './Join.svelte';
-import { begin } from './page.ts';
+import { startPage } from './page.ts';
 
-begin(Join);
+startPage(Join);

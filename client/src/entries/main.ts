@@ -1,4 +1,4 @@
 import App from './App.svelte';
-import { begin } from './page.ts';
+import { startPage } from './page.ts';
 
-begin(App);
+startPage(App);

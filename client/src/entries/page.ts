@@ -8,7 +8,7 @@ import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
 
 /** Begins a page: its look, its address, and what it shows. */
-export function begin<Props extends object>(component: Component<Props>, props = {} as Props): void {
+export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
   const target = document.getElementById('app');
   theme.start();
   // The page's file says which browsers it needs. In one that is older that stays, in place of a page that breaks later.

@@ -1,7 +1,7 @@
 import { InstructorKey } from '../net/instructor-key.ts';
 import { portTransport } from '../net/port-transport.ts';
 import { useLocalTransport } from '../net/transport.ts';
-import { begin } from './page.ts';
+import { startPage } from './page.ts';
 import { downloadApiLinks } from '../pages/solo/downloads.ts';
 import { paneHost, paneTarget, type PaneHost } from '../pages/solo/pane-host.ts';
 import Phone from '../pages/solo/Phone.svelte';
@@ -22,7 +22,7 @@ async function start(host: PaneHost): Promise<void> {
   useLocalTransport(portTransport(host.post));
   downloadApiLinks();
   router.confine(target.kind === 'page' ? target.path : '/', host.navigate);
-  if (target.kind === 'phone') return begin(Phone, { host, index: target.index });
+  if (target.kind === 'phone') return startPage(Phone, { host, index: target.index });
   new InstructorKey(code).store(secret);
-  begin((await import('./App.svelte')).default);
+  startPage((await import('./App.svelte')).default);
 }

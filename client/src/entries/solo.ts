@@ -1,4 +1,4 @@
-import { begin } from './page.ts';
+import { startPage } from './page.ts';
 import Solo from '../pages/solo/Solo.svelte';
 
-begin(Solo);
+startPage(Solo);

@@ -131,7 +131,7 @@ export class Watch {
       missingEngine(payload.header) === null ? null : { payload, scene: null };
     this.#arriving = arriving;
     if (arriving === null) {
-      this.#begin(payload);
+      this.#start(payload);
       return;
     }
     this.#live = null;
@@ -148,11 +148,11 @@ export class Watch {
     // A newer recording came while the engine was loaded: this one is worth nothing.
     if (this.#arriving !== arriving) return;
     this.#arriving = null;
-    this.#begin(arriving.payload);
+    this.#start(arriving.payload);
     if (arriving.scene !== null) this.takeMoment(arriving.scene);
   }
 
-  #begin(payload: ServerPayload<'recording'>): void {
+  #start(payload: ServerPayload<'recording'>): void {
     try {
       this.#live = new LiveSimulation(payload);
     } catch (error) {

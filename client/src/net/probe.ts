@@ -9,10 +9,10 @@ export async function measureDelay(): Promise<number | null> {
   const times: number[] = [];
   try {
     for (let i = 0; i < 5; i++) {
-      const begun = performance.now();
+      const started = performance.now();
       const response = await fetch(serverPath('/healthz'), { cache: 'no-store' });
       if (!response.ok) return null;
-      times.push(performance.now() - begun);
+      times.push(performance.now() - started);
     }
   } catch {
     return null;

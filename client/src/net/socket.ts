@@ -122,14 +122,14 @@ export class LastingSocket implements ClassSocket {
     const engine = manager.engine as typeof manager.engine | undefined;
     if (manager._readyState !== 'opening' || engine === undefined) return;
     engine.once('close', () => {
-      if (manager.engine !== engine || manager._readyState !== 'opening' || !this.#beginWithPolling()) return;
+      if (manager.engine !== engine || manager._readyState !== 'opening' || !this.#startWithPolling()) return;
       this.#socket.disconnect();
       this.#connect();
     });
   }
 
   /** False when that is so already. */
-  #beginWithPolling(): boolean {
+  #startWithPolling(): boolean {
     const options = this.#socket.io.opts;
     if (options.transports?.[0] !== 'websocket') return false;
     options.transports = ['polling', 'websocket'];
@@ -150,7 +150,7 @@ export class LastingSocket implements ClassSocket {
       return;
     }
     // A network that swallows the WebSocket handshake without a word: begin with the other transport.
-    if (error.message === 'timeout') this.#beginWithPolling();
+    if (error.message === 'timeout') this.#startWithPolling();
     if (this.#status.kind === 'connecting') this.#become({ kind: 'connecting', failed: true });
     // A refusal without a word that this page knows: Socket.IO would leave it at that.
     if (!this.#socket.active) this.#later(CROWDED_MS);

@@ -36,10 +36,10 @@ export function remember(name: string, text: string | null, scope: 'browser' | '
 }
 
 /** Everything this browser remembers under names that begin so. */
-export function recallAll(beginning: string): { readonly name: string; readonly text: string }[] {
+export function recallAll(prefix: string): { readonly name: string; readonly text: string }[] {
   try {
     return Object.keys(localStorage)
-      .filter((key) => key.startsWith(PREFIX + beginning))
+      .filter((key) => key.startsWith(PREFIX + prefix))
       .map((key) => ({ name: key.slice(PREFIX.length), text: localStorage.getItem(key) ?? '' }));
   } catch {
     return [];

@@ -20,7 +20,7 @@ export class Hosts {
 
   static async open(names: readonly string[]): Promise<Hosts> {
     const waiting = [wait(), ...names.map(wait)];
-    await Promise.all(waiting.map(begun));
+    await Promise.all(waiting.map(started));
     const [middle = [], ...places] = waiting.map(placeOf);
     const all = names.map((name, index): Host => {
       return { name, address: `10.77.0.${index + 1}`, place: places[index] ?? [] };
@@ -68,7 +68,7 @@ function wait(): ChildProcess {
   return start(['unshare', '--net'], ['sh', '-c', 'echo; exec sleep infinity']);
 }
 
-function begun(child: ChildProcess): Promise<void> {
+function started(child: ChildProcess): Promise<void> {
   return new Promise((resolve, reject) => {
     child.stdout?.once('data', () => resolve());
     child.stderr?.once('data', (data: Buffer) => reject(new Error(data.toString().trim())));

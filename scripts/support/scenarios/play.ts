@@ -53,12 +53,12 @@ export function play(subject: Subject, scenario: Scenario): Played {
   run.settle(TIMEOUT_MS);
   if (before.some((id) => run.record(id).class !== 'ok')) throw new Error('nothing could be written before');
 
-  const begun = simulation.now;
-  run.command(...scenario.begin(cast));
+  const started = simulation.now;
+  run.command(...scenario.start(cast));
   const phase = (name: When, at: number) => {
-    run.until(begun + at);
+    run.until(started + at);
     return scenario.clients.map((client, index) => {
-      run.until(begun + at + index * BETWEEN_CLIENTS);
+      run.until(started + at + index * BETWEEN_CLIENTS);
       const read = run.read(client, plan[name]);
       run.until(simulation.now + READ_FIRST);
       const alone = run.write(client, own[index]?.[name] ?? '', `${client.name}, ${name}`);
@@ -67,7 +67,7 @@ export function play(subject: Subject, scenario: Scenario): Played {
   };
   const soon = phase('soon', SOON);
   const late = phase('late', LATE);
-  run.settle(begun + LASTS_AT_MOST);
+  run.settle(started + LASTS_AT_MOST);
   run.command(...scenario.end(cast));
   run.until(simulation.now + AFTER_HEAL);
   const readAll = (key: string) => scenario.clients.map((client) => run.read(client, key));

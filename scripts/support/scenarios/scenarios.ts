@@ -18,7 +18,7 @@ export type Scenario = {
   readonly nodes: number;
   /** In the order in which they ask: who may expect an answer first. */
   readonly clients: readonly Client[];
-  readonly begin: (cast: Cast) => readonly ClusterCommand[];
+  readonly start: (cast: Cast) => readonly ClusterCommand[];
   readonly end: (cast: Cast) => readonly ClusterCommand[];
 };
 
@@ -29,7 +29,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Partition into three nodes and two. The decider (in rings, two of the three owners) is on the larger side.',
     nodes: 5,
     clients: [client('majority', 0), client('minority', 2)],
-    begin: (cast) => [cutOff(cast, [2, 4])],
+    start: (cast) => [cutOff(cast, [2, 4])],
     end: () => [HEAL],
   },
   {
@@ -37,7 +37,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Partition into three nodes and two. The decider (in rings, two of the three owners) is on the smaller side.',
     nodes: 5,
     clients: [client('majority', 2), client('minority', 0)],
-    begin: (cast) => [cutOff(cast, [0, 1])],
+    start: (cast) => [cutOff(cast, [0, 1])],
     end: () => [HEAL],
   },
   {
@@ -45,7 +45,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Partition into two equal halves.',
     nodes: 4,
     clients: [client('first two', 0), client('other two', 2)],
-    begin: (cast) => [cutOff(cast, [0, 1])],
+    start: (cast) => [cutOff(cast, [0, 1])],
     end: () => [HEAL],
   },
   {
@@ -53,7 +53,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'The decider is isolated from the other four nodes.',
     nodes: 5,
     clients: [client('others', 1), client('decider', 0)],
-    begin: (cast) => [cutOff(cast, [0])],
+    start: (cast) => [cutOff(cast, [0])],
     end: () => [HEAL],
   },
   {
@@ -61,7 +61,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'One-way partition: the decider can receive but not send.',
     nodes: 5,
     clients: [client('others', 1), client('decider', 0)],
-    begin: (cast) => [oneWay(cast, [0], [1, 2, 3, 4, 5])],
+    start: (cast) => [oneWay(cast, [0], [1, 2, 3, 4, 5])],
     end: () => [HEAL],
   },
   {
@@ -69,7 +69,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'One-way partition: the decider can send but not receive.',
     nodes: 5,
     clients: [client('others', 1), client('decider', 0)],
-    begin: (cast) => [oneWay(cast, [1, 2, 3, 4, 5], [0])],
+    start: (cast) => [oneWay(cast, [1, 2, 3, 4, 5], [0])],
     end: () => [HEAL],
   },
   {
@@ -77,7 +77,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'One-way partition: messages from the decider (the sender) to one node (the receiver) are lost. All other links are up.',
     nodes: 5,
     clients: [client('others', 1), client('sender', 0), client('receiver', 2)],
-    begin: (cast) => [oneWay(cast, [0], [2])],
+    start: (cast) => [oneWay(cast, [0], [2])],
     end: () => [HEAL],
   },
   {
@@ -85,7 +85,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Bridge: A is the decider. B can reach A and C, which cannot reach each other.',
     nodes: 3,
     clients: [client('B', 1), client('A', 0), client('C', 2)],
-    begin: (cast) => [{ kind: 'cut', from: some(cast, [0]), to: some(cast, [2]), oneWay: false }],
+    start: (cast) => [{ kind: 'cut', from: some(cast, [0]), to: some(cast, [2]), oneWay: false }],
     end: () => [HEAL],
   },
   {
@@ -93,7 +93,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Star: every node can reach only the hub, which is not the decider.',
     nodes: 5,
     clients: [client('hub', 1), client('decider', 0), client('spoke', 2)],
-    begin: (cast) => [
+    start: (cast) => [
       { kind: 'shape', shape: 'star', nodes: [at(cast, 1), ...cast.filter((_, i) => i !== 1)] },
     ],
     end: () => [HEAL],
@@ -103,7 +103,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'The decider crashes and is restarted.',
     nodes: 5,
     clients: [client('others', 1), client('crashed', 0)],
-    begin: (cast) => [{ kind: 'crash', node: at(cast, 0), disk: 'kept' }],
+    start: (cast) => [{ kind: 'crash', node: at(cast, 0), disk: 'kept' }],
     end: (cast) => [{ kind: 'restart', node: at(cast, 0) }],
   },
   {
@@ -111,7 +111,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Slow links: messages to or from the decider take 200 ms instead of 10.',
     nodes: 5,
     clients: [client('others', 1), client('slow', 0)],
-    begin: (cast) => [slow(cast, 200)],
+    start: (cast) => [slow(cast, 200)],
     end: (cast) => [slow(cast, 10)],
   },
   {
@@ -119,7 +119,7 @@ export const SCENARIOS: readonly Scenario[] = [
     text: 'Clock skew: the decider’s clock is an hour ahead. No link is cut.',
     nodes: 5,
     clients: [client('ahead', 0), client('others', 1)],
-    begin: (cast) => [{ kind: 'skew', node: at(cast, 0), offset: 3_600_000 }],
+    start: (cast) => [{ kind: 'skew', node: at(cast, 0), offset: 3_600_000 }],
     end: (cast) => [{ kind: 'skew', node: at(cast, 0), offset: 0 }],
   },
 ];

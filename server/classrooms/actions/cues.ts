@@ -49,7 +49,7 @@ export class Cues {
     const { stored, act, acts, lessons, legacyLessons, polls, screenSessions } = this.#deps;
     switch (cue.kind) {
       case 'act':
-        return acts.begin(cue, ref);
+        return acts.start(cue, ref);
       case 'overflow':
         await stored.history.changeCurrent(() => ({ overflow: cue.overflow }));
         return { ok: true };

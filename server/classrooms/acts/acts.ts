@@ -12,7 +12,7 @@ import { refusal, type RequestResult } from '../../clusters/recording/request-re
 import type { PersonId } from '../../clusters/seats/audience.ts';
 import { groupsBy } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
-import type { Beginning } from '../setup/begin-class.ts';
+import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealRoles, type Guest, type Table } from '../seating/dealing.ts';
 import { OpeningError } from '../setup/opening-error.ts';
 import { drawSeed, headerOf } from '../setup/opening-form.ts';
@@ -40,13 +40,13 @@ export interface ActsDeps {
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
   readonly instructorPace: () => number | null;
   /** An act is on the disk: everybody goes over to its clusters. */
-  readonly onBegin: (opened: readonly Opened[]) => void;
+  readonly onStart: (opened: readonly Opened[]) => void;
   /** Another cluster has joined the act that goes on. */
   readonly onGrow: (opened: Opened) => void;
 }
 
 /** What is played next: a cluster for each form, and what else a class can begin with. */
-export type NextAct = Omit<Beginning, 'overflow'> & {
+export type NextAct = Omit<ClassOptions, 'overflow'> & {
   readonly forms: readonly OpeningForm[];
   readonly overflow: Overflow;
   /** A lesson deals its roles anew unless this is set. */
@@ -89,13 +89,13 @@ export class Acts {
   }
 
   /** Ends what is played and begins a cluster for each form, with the same people. Throws StoreError. */
-  async begin(next: NextAct, ref: string): Promise<RequestResult<object>> {
+  async start(next: NextAct, ref: string): Promise<RequestResult<object>> {
     while (this.#change !== null && this.#change.ref !== ref) await this.settled();
     if (this.#change !== null) return this.#change.done;
     if (this.#deps.history.all.some((act) => act.ref === ref)) return { ok: true };
     return this.#only(ref, async () => {
       await Promise.allSettled(this.#seating);
-      return this.#begin(next, ref);
+      return this.#start(next, ref);
     });
   }
 
@@ -118,7 +118,7 @@ export class Acts {
     }
   }
 
-  async #begin(next: NextAct, ref: string): Promise<RequestResult<object>> {
+  async #start(next: NextAct, ref: string): Promise<RequestResult<object>> {
     const { forms, overflow, lesson = null, commands = [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
@@ -155,9 +155,9 @@ export class Acts {
       ...commands,
     ]);
     await this.#orRemove(opened, () =>
-      history.begin({ clusters: headers.map(({ id }) => id), overflow, ref }, places, lesson),
+      history.start({ clusters: headers.map(({ id }) => id), overflow, ref }, places, lesson),
     );
-    this.#deps.onBegin(opened);
+    this.#deps.onStart(opened);
     return { ok: true };
   }
 

@@ -10,7 +10,7 @@ import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { openingGroups } from '../../../shared/workloads/opening-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime } from '../../clock.ts';
-import type { Beginning } from './begin-class.ts';
+import type { ClassOptions } from './start-class.ts';
 import { clusterOfLesson } from './opening-lesson.ts';
 import { OpeningError } from './opening-error.ts';
 import { drawBelow } from '../../secrets.ts';
@@ -21,20 +21,20 @@ export type Drawn = { readonly id: string; readonly seed: number };
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
 const Opening = v.strictObject({ ...OpeningForm.entries, overflow: v.optional(Overflow) });
 /** The recording that a new classroom begins, and what else it begins with. */
-export type ClassOpening = { readonly header: Header; readonly beginning: Beginning };
+export type ClassOpening = { readonly header: Header; readonly classOptions: ClassOptions };
 
 /** `body`: a form as it was posted. Throws OpeningError. */
 export function openingFrom(body: unknown, nodesMax: number, wall: number): ClassOpening {
   const parsed = v.safeParse(Opening, body ?? {});
   if (!parsed.success) throw new OpeningError(complaint(parsed.issues));
   const { overflow, ...form } = parsed.output;
-  return { header: firstHeader(form, nodesMax, wall), beginning: { overflow } };
+  return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow } };
 }
 
 /** Throws OpeningError. */
 export function openingWithLesson(lesson: Lesson, nodesMax: number, wall: number): ClassOpening {
   const { form, commands } = clusterOfLesson(lesson);
-  return { header: firstHeader(form, nodesMax, wall), beginning: { overflow: 'grow', lesson, commands } };
+  return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow: 'grow', lesson, commands } };
 }
 
 function firstHeader(form: OpeningForm, nodesMax: number, wall: number): Header {

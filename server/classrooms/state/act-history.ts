@@ -49,7 +49,7 @@ export class ActHistory {
    * Begins the next act in one write: everybody moves to their new place, and whoever has none is absent or has left. A poll that still
    * waits for its outcome stays on the screens, unless a lesson begins.
    */
-  begin(
+  start(
     act: Pick<Act, 'clusters' | 'overflow' | 'ref'>,
     places: ReadonlyMap<PersonId, Place>,
     lesson: Lesson | null,

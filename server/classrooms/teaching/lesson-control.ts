@@ -54,7 +54,7 @@ export class LessonControl {
   /** Begins a lesson as the next act. Throws StoreError. */
   give(lesson: Lesson, ref: string, keepsSeats = false): Promise<RequestResult<object>> {
     const { form, commands } = clusterOfLesson(lesson);
-    return this.#deps.acts.begin({ forms: [form], overflow: 'grow', lesson, commands, keepsSeats }, ref);
+    return this.#deps.acts.start({ forms: [form], overflow: 'grow', lesson, commands, keepsSeats }, ref);
   }
 
   /** Throws StoreError and Cancelled. */
@@ -69,7 +69,7 @@ export class LessonControl {
           return this.give(driver.plan.lesson, ref);
         case 'free-play': {
           const { form, commands } = clusterOfLesson(driver.plan.lesson);
-          return this.#deps.acts.begin({ forms: [form], overflow: 'grow', commands }, ref);
+          return this.#deps.acts.start({ forms: [form], overflow: 'grow', commands }, ref);
         }
         case 'next':
           if (isCurrent) await (await this.#leaveLobby(driver)).next();

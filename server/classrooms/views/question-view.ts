@@ -76,7 +76,7 @@ export function watcherQuestion(
   const { asked } = shown;
   const isGoal = asked.question.goal !== undefined;
   // A wall shows a goal large until somebody begins to try.
-  const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasBegun(asked, clusters);
+  const isNew = !isInstructor && isGoal && asked.is === 'closed' && !hasStarted(asked, clusters);
   const { votes, count, of } = turnout(asked, roster);
   return {
     ...commonPart(isNew ? { ...shown, asked: { ...asked, is: 'open' } } : shown, allGrades(asked)),
@@ -112,7 +112,7 @@ function commonPart(
   };
 }
 
-function hasBegun({ askedAt }: AskedQuestion, clusters: readonly Cluster[]): boolean {
+function hasStarted({ askedAt }: AskedQuestion, clusters: readonly Cluster[]): boolean {
   return clusters.some(({ id, sequencer }) => {
     const last = sequencer.simulation.world.operations.at(-1);
     return last !== undefined && last.invoked >= (askedAt[id]?.at ?? 0);

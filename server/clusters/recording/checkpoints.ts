@@ -97,7 +97,7 @@ export class Checkpoints {
   /** Goes on without the last one, on which nothing can be built then. */
   leaveOut(error: unknown): void {
     this.#made = null;
-    this.#checkpointer.beginAnew();
+    this.#checkpointer.restart();
     this.#reportSkipped(error);
   }
 

@@ -85,7 +85,7 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
   try {
     const given = v.safeParse(WithLesson, body);
     const lesson = given.success ? await loadLesson(context, given.output.lesson, request.signal) : null;
-    const { header, beginning } =
+    const { header, classOptions } =
       lesson === null
         ? openingFrom(body, config.MAX_NODES, clock.wall())
         : openingWithLesson(lesson, config.MAX_NODES, clock.wall());
@@ -95,7 +95,7 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
         'too-fast',
         'Too many classrooms were opened from this address. Try again later.',
       );
-    const { code, secret } = await registry.create(header, beginning);
+    const { code, secret } = await registry.create(header, classOptions);
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
     if (error instanceof OpeningError) throw new ApiError(400, 'refused', error.message);

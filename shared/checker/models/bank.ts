@@ -102,7 +102,7 @@ function read(accounts: Accounts, balances: Table<number>, untouched: Account): 
     if (typeof balance !== 'number') return null;
     const first = balance - account.moved;
     if (account.first === first) continue;
-    if (account.first !== null || !canBegin(account, first)) return null;
+    if (account.first !== null || !canStart(account, first)) return null;
     next = { ...next, [name]: { ...account, first, below: null } };
   }
   return next;
@@ -112,7 +112,7 @@ function move(accounts: Accounts, name: string, amount: number, untouched: Accou
   const account = lookUp(accounts, name) ?? untouched;
   const moved = account.moved + amount;
   const lowest = Math.min(account.lowest, moved);
-  if (account.first === null ? !canBegin(account, -lowest) : account.first + moved < 0) return null;
+  if (account.first === null ? !canStart(account, -lowest) : account.first + moved < 0) return null;
   return { ...accounts, [name]: { ...account, moved, lowest } };
 }
 
@@ -122,11 +122,11 @@ function fallShort(accounts: Accounts, name: string, amount: number, untouched: 
   if (account.first !== null) return account.first + account.moved < amount ? accounts : null;
   const below = Math.min(account.below ?? Infinity, amount - account.moved);
   if (below === account.below) return accounts;
-  if (!canBegin({ ...account, below }, -account.lowest)) return null;
+  if (!canStart({ ...account, below }, -account.lowest)) return null;
   return { ...accounts, [name]: { ...account, below } };
 }
 
 /** True if it can have held this at first and never less than nothing. */
-function canBegin({ lowest, below }: Account, first: number): boolean {
+function canStart({ lowest, below }: Account, first: number): boolean {
   return first + lowest >= 0 && (below === null || first < below);
 }

@@ -22,7 +22,7 @@ export function onToolRequest(ctx: StepContext, tool: Tool, request: ToolRequest
   } else if (request.again) {
     // This node has crashed meanwhile, and the tool's connection with it.
     answerTool(ctx, tool, { kind: 'move-failed', class: 'info', error: BROKEN_PIPE });
-  } else begin(ctx, tool, request);
+  } else startTool(ctx, tool, request);
 }
 
 /**
@@ -65,7 +65,7 @@ export function onMovementMessage(ctx: StepContext, from: NodeId, message: Movem
   }
 }
 
-function begin(ctx: StepContext, tool: Tool, request: ToolRequest): void {
+function startTool(ctx: StepContext, tool: Tool, request: ToolRequest): void {
   switch (request.kind) {
     case 'join':
     case 'leave':

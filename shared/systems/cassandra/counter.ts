@@ -4,7 +4,7 @@ import { blockFor, type Consistency } from './consistency.ts';
 import { rowOf } from './storage.ts';
 import { setTimer } from '../common/step-context.ts';
 import {
-  begin,
+  startWork,
   endWork,
   isAlive,
   nextId,
@@ -41,7 +41,7 @@ export function startIncrement(
     leadIncrement(ctx, requester, key, by, consistency);
     return;
   }
-  const work: IncrementWork = begin(ctx, {
+  const work: IncrementWork = startWork(ctx, {
     kind: 'increment',
     id: nextId(state),
     asker: requester,

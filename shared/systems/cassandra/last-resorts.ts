@@ -26,7 +26,7 @@ export function forceRemovals(ctx: StepContext, tool: Tool): void {
   if (removal?.stage === 'announce') {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(removal.node), 'info'));
   }
-  begin(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCED });
+  startLastResort(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCED });
 }
 
 /**
@@ -37,12 +37,12 @@ export function startAssassination(ctx: StepContext, tool: Tool, node: NodeId): 
   const { state, now } = ctx;
   if (isRefused(ctx, tool)) return;
   if (!state.nodes.includes(node) || statusOf(state, node) === null) {
-    begin(ctx, { tool, victim: null, until: now + ASSASSINATED });
+    startLastResort(ctx, { tool, victim: null, until: now + ASSASSINATED });
     return;
   }
   mark(ctx, 'role', `${state.self}: assassinates ${node}: waits whether it is heard of`);
   const victim = { node, heartbeat: heartbeatOf(state, node) };
-  begin(ctx, { tool, victim, until: now + RING_DELAY });
+  startLastResort(ctx, { tool, victim, until: now + RING_DELAY });
 }
 
 export function onLastResortTimer(ctx: StepContext): void {
@@ -61,7 +61,7 @@ export function endLastResorts(ctx: StepContext, reply: Reply): void {
 const FORCED = 2000;
 const ASSASSINATED = 4000;
 
-function begin(ctx: StepContext, resort: LastResort): void {
+function startLastResort(ctx: StepContext, resort: LastResort): void {
   ctx.state.lastResorts = [...(ctx.state.lastResorts ?? []), resort];
   answerTool(ctx, resort.tool, { kind: 'moving' });
   lookAgain(ctx, 'last-resort');
@@ -77,7 +77,7 @@ function proceed(ctx: StepContext, resort: LastResort): void {
   }
   strikeOff(ctx, victim.node);
   drop(ctx.state, resort);
-  begin(ctx, { tool, victim: null, until: ctx.now + ASSASSINATED });
+  startLastResort(ctx, { tool, victim: null, until: ctx.now + ASSASSINATED });
 }
 
 function drop(state: CassandraState, resort: LastResort): void {

@@ -33,7 +33,7 @@ export function startMovement(ctx: StepContext, tool: Tool, kind: 'join' | 'leav
   } else if (statusOf(state, state.self) === 'JOINING') {
     state.movement = { ...movement, stage: 'announce', until: now };
   } else {
-    beginAnew(ctx);
+    restartMovement(ctx);
     state.movement = { ...movement, stage: 'contact', until: now + RING_DELAY };
     askAround(ctx);
   }
@@ -109,7 +109,7 @@ export function recoverMovement(ctx: StepContext): void {
 }
 
 /** A new node has nothing, and knows nobody to be up. */
-function beginAnew(ctx: StepContext): void {
+function restartMovement(ctx: StepContext): void {
   const { self, nodes, durable, down } = ctx.state;
   for (const key of keysOf(durable.rows)) delete durable.rows[key];
   for (const key of keysOf(durable.paxos)) delete durable.paxos[key];

@@ -7,7 +7,7 @@ import { startReadRepair } from './read-repair.ts';
 import { digestOf } from './storage.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import {
-  begin,
+  startWork,
   endWork,
   isAlive,
   nextId,
@@ -41,7 +41,7 @@ export function startRead(
     respond(ctx, requester, { kind: 'unavailable', consistency, required, alive: replicas.length });
     return;
   }
-  const work: ReadWork = begin(ctx, {
+  const work: ReadWork = startWork(ctx, {
     kind: 'read',
     id: nextId(state),
     asker: requester,

@@ -8,7 +8,7 @@ import type { Entries, RepairMessage } from './messages.ts';
 import { applyLate, rowOf } from './storage.ts';
 import { mark, setTimer } from '../common/step-context.ts';
 import {
-  begin,
+  startWork,
   endWork,
   isAlive,
   nextId,
@@ -34,7 +34,7 @@ export function startRepair(ctx: StepContext, requester: Requester): void {
     respond(ctx, requester, { kind: 'repair-failed', class: 'fail', error: `Endpoint not alive: ${dead}` });
     return;
   }
-  const work: RepairWork = begin(ctx, {
+  const work: RepairWork = startWork(ctx, {
     kind: 'repair',
     id: nextId(state),
     asker: requester,

@@ -69,7 +69,7 @@ export function isAlive(state: CassandraState, node: NodeId): boolean {
   return lookUp(state.down, node) === undefined;
 }
 
-export function begin<W extends Work>(ctx: StepContext, work: W): W {
+export function startWork<W extends Work>(ctx: StepContext, work: W): W {
   ctx.state.work[work.id] = work;
   return work;
 }

@@ -8,7 +8,7 @@ import { isAfter, isSame, newestOf, NO_BALLOT, restamped } from './paxos.ts';
 import { startRead } from './read.ts';
 import { setTimer } from '../common/step-context.ts';
 import {
-  begin,
+  startWork,
   chance,
   endWork,
   isAlive,
@@ -62,7 +62,7 @@ export function startTransaction(
     });
     return;
   }
-  const work: TransactionWork = begin(ctx, {
+  const work: TransactionWork = startWork(ctx, {
     kind: 'transaction',
     id: nextId(state),
     asker: requester,

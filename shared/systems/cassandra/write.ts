@@ -5,7 +5,7 @@ import { cellsOf } from './columns.ts';
 import { keepHint } from './hints.ts';
 import { setTimer } from '../common/step-context.ts';
 import {
-  begin,
+  startWork,
   endWork,
   isAlive,
   nextId,
@@ -93,7 +93,7 @@ function sendWrite(
   const up = replicas.filter((node) => isAlive(state, node));
   const id = nextId(state);
   const required = requiredFor(state, key, consistency);
-  const work: WriteWork = begin(ctx, {
+  const work: WriteWork = startWork(ctx, {
     kind: 'write',
     id,
     asker: requester,

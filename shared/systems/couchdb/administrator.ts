@@ -177,13 +177,13 @@ function givenUp({ errands: tasks }: Change): Outcome {
 function end(state: AdministratorState, change: Change, outcome: Outcome): Output[] {
   const { operation } = change;
   delete state.changes?.[operation.id];
-  const hasBegun = EDITS.some((kind) => timesDone(change, kind) > 0);
+  const hasStarted = EDITS.some((kind) => timesDone(change, kind) > 0);
   return [
     { kind: 'cancel-timer', timer: `change-${operation.id}` },
     {
       kind: 'finish',
       id: operation.id,
-      outcome: outcome.class === 'fail' && hasBegun ? { ...outcome, class: 'info' } : outcome,
+      outcome: outcome.class === 'fail' && hasStarted ? { ...outcome, class: 'info' } : outcome,
     },
   ];
 }

@@ -65,7 +65,7 @@ function step(
   switch (input.kind) {
     case 'operation':
       if (isMembershipChange(input.operation.kind)) return startChange(state, input.operation, now);
-      return begin(state, input.operation, 1);
+      return startOperation(state, input.operation, 1);
     case 'reply': {
       const pending = lookUp(state.pending, String(input.id));
       if (pending === undefined) return onChangeReply(state, input.id, input.reply, now) ?? [];
@@ -82,7 +82,7 @@ function step(
   }
 }
 
-function begin(state: CouchDriverState, operation: Operation, attempts: number): Output[] {
+function startOperation(state: CouchDriverState, operation: Operation, attempts: number): Output[] {
   const { kind, key } = operation;
   if (kind === 'sync') return sendRequest(state, { operation, attempts, put: null }, { kind: 'replicate' });
   const named = operation.options?.['rev'];
@@ -137,7 +137,7 @@ function onError(
     attempts < ATTEMPTS_MAX &&
     (kind === 'add' || kind === 'remove')
   ) {
-    return begin(state, operation, attempts + 1);
+    return startOperation(state, operation, attempts + 1);
   }
   const isWrite = put !== null || kind === 'sync';
   return finish(operation, { class: isWrite ? reply.class : 'fail', error: reply.error });

@@ -36,7 +36,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
     },
     ...{ quorum: w ?? majority(ctx), taken: [] },
   };
-  begin(ctx, work);
+  startWork(ctx, work);
   for (const node of waiting) {
     if (node !== ctx.state.self) send(ctx, node, { kind: 'update', id: work.id, edit });
   }
@@ -64,7 +64,7 @@ export function startOpen(ctx: StepContext, requester: Requester, { key, r, bran
     waiting,
     found: [],
   };
-  begin(ctx, work);
+  startWork(ctx, work);
   for (const node of waiting) if (node !== state.self) send(ctx, node, { kind: 'get', id: work.id, key });
   if (waiting.includes(state.self)) onGot(ctx, state.self, work.id, documentAt(state, key));
   else settle(ctx, work);
@@ -168,7 +168,7 @@ function readRepair(ctx: StepContext, key: string, found: Open['found'], all: Do
   }
 }
 
-function begin(ctx: StepContext, work: Update | Open): void {
+function startWork(ctx: StepContext, work: Update | Open): void {
   callLost(ctx, copiesAt(ctx.state, work.key));
   ctx.state.work[String(work.id)] = work;
   setTimer(ctx, `wait-${work.id}`, REQUEST_TIMEOUT);

@@ -57,7 +57,7 @@ export const dynamoDriver: Driver<DynamoDriverShape> = {
 function step(state: DynamoDriverState, input: DriverInput<DynamoDriverShape>): Output[] {
   switch (input.kind) {
     case 'operation':
-      return begin(state, input.operation);
+      return startOperation(state, input.operation);
     case 'reply':
       return onReply(state, input.id, input.reply);
     case 'disconnected':
@@ -72,7 +72,7 @@ function step(state: DynamoDriverState, input: DriverInput<DynamoDriverShape>): 
   }
 }
 
-function begin(state: DynamoDriverState, operation: Operation): Output[] {
+function startOperation(state: DynamoDriverState, operation: Operation): Output[] {
   const { kind, key } = operation;
   if (kind === 'join' || kind === 'leave') {
     const request: Request = { kind: 'change', node: key, joins: kind === 'join' };

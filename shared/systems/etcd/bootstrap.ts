@@ -10,7 +10,7 @@ const BOOTSTRAP_TIMEOUT = 1000;
  * A founding member that starts on an empty disk first asks its peers whether it has run before, and exits if it has
  * (etcdserver, isMemberBootstrapped). It takes no part in Raft until then.
  */
-export function beginBootstrap(ctx: StepContext): void {
+export function startBootstrap(ctx: StepContext): void {
   for (const other of ctx.state.others) send(ctx, other, { kind: 'bootstrap-check' });
   setTimer(ctx, 'bootstrap', BOOTSTRAP_TIMEOUT);
 }

@@ -52,7 +52,7 @@ function step(
 ): Output[] {
   switch (input.kind) {
     case 'operation':
-      return begin(state, input.operation, now);
+      return startOperation(state, input.operation, now);
     case 'reply':
       return onReply(state, input.id, input.reply, random);
     case 'timer':
@@ -66,7 +66,7 @@ function step(
   }
 }
 
-function begin(state: EtcdDriverState, operation: Operation, now: number): Output[] {
+function startOperation(state: EtcdDriverState, operation: Operation, now: number): Output[] {
   const until = now + state.deadlineMs;
   const open: OpenOperation = { operation, until, harmless: true, asked: null, request: 0, attempts: 0 };
   state.open[operation.id] = open;

@@ -31,7 +31,7 @@ export function expireLeases(ctx: StepContext): void {
 }
 
 /** A lease is granted; its leader begins to count. */
-export function beginLease(ctx: StepContext, lease: string, ttl: number): void {
+export function startLease(ctx: StepContext, lease: string, ttl: number): void {
   const { state, now } = ctx;
   if (state.role !== 'leader') return;
   (state.leaseExpiry ??= {})[lease] = now + ttl;

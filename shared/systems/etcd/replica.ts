@@ -1,7 +1,7 @@
 import { freeze } from '../../base/json.ts';
 import { below } from '../../base/random.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { beginBootstrap, endBootstrap } from './bootstrap.ts';
+import { startBootstrap, endBootstrap } from './bootstrap.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { becomeFollower, tickElection, timeOutElection } from './election.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
@@ -161,7 +161,7 @@ function onStart(ctx: StepContext): void {
   updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = ctx.now));
   // Processes are not started in step with each other, so neither are their clocks' ticks.
   setTimer(ctx, 'tick', 1 + below(ctx.random >>> 8, state.heartbeatMs));
-  if (state.isBootstrapping === true) beginBootstrap(ctx);
+  if (state.isBootstrapping === true) startBootstrap(ctx);
   if (state.membership !== undefined) publish(ctx);
 }
 

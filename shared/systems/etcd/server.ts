@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { beginLease, forgetExpiry, onKeepAlive } from './leases.ts';
+import { startLease, forgetExpiry, onKeepAlive } from './leases.ts';
 import { changeMembers, CONNECTION_REFUSED, isMemberChange } from './member-change.ts';
 import { refuseChange } from './member-health.ts';
 import { afterChange } from './members.ts';
@@ -175,7 +175,7 @@ function applyNext(ctx: StepContext): void {
     return;
   }
   const answer = applyCommand(state.store, command);
-  if (command.kind === 'lease-grant') beginLease(ctx, command.lease, command.ttl);
+  if (command.kind === 'lease-grant') startLease(ctx, command.lease, command.ttl);
   const request = takePending(state, id);
   if (request === null) return;
   cancelTimer(ctx, `request-${Number(id.slice(id.lastIndexOf('/') + 1))}`);

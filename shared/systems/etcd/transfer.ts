@@ -17,7 +17,7 @@ export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node
   if (state.role !== 'leader') refuse('etcdserver: not leader');
   else if (!votersOf(state).includes(node)) refuse('etcdserver: bad leader transferee');
   else {
-    beginTransfer(ctx, node);
+    startTransfer(ctx, node);
     (state.moves ??= []).push({ to, request, node });
     reportMoved(ctx);
   }
@@ -46,7 +46,7 @@ export function giveUpTransfer(ctx: StepContext): void {
  * The leader hands over (Ongaro 2014 §3.10; raft.go, MsgTransferLeader): it takes no proposals any more, sends the other what
  * that lacks, and has it stand for election at once. Leadership itself is won by votes, as ever, so nothing is at risk.
  */
-function beginTransfer(ctx: StepContext, node: NodeId): void {
+function startTransfer(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   if (state.transferee === node) return;
   delete state.transferee;

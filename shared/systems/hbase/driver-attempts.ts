@@ -37,7 +37,7 @@ export type Step = {
 };
 
 /** An operation begins: the server of its row is asked, or looked up first. */
-export function begin(step: Step, operation: Operation): void {
+export function startOperation(step: Step, operation: Operation): void {
   const open: OpenOperation = {
     operation,
     region: regionOf(operation.key),

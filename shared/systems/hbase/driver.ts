@@ -14,7 +14,7 @@ import {
 import {
   askSecondaries,
   attempt,
-  begin,
+  startOperation,
   CALLS_PER_ATTEMPT,
   failAttempt,
   finish,
@@ -78,7 +78,7 @@ function take(step: Step, input: DriverInput<HBaseDriver>): void {
     case 'start':
       return;
     case 'operation':
-      begin(step, input.operation);
+      startOperation(step, input.operation);
       return;
     case 'reply':
       if (input.reply.kind === 'coordination') {

@@ -57,14 +57,14 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
   if (master === null) return;
   switch (purpose.kind) {
     case 'stand':
-      if (answer.kind === 'znode') begin(ctx);
+      if (answer.kind === 'znode') startMaster(ctx);
       else callZooKeeper(ctx, { kind: 'exists', path: 'master', watch: true }, { kind: 'watch-master' });
       return;
     case 'watch-master':
       if (answer.kind !== 'znode') return;
       if (answer.znode === null) stand(ctx);
       // It was created, and the connection broke before the answer came.
-      else if (answer.znode.owner === ctx.state.client.session) begin(ctx);
+      else if (answer.znode.owner === ctx.state.client.session) startMaster(ctx);
       return;
     case 'list-logs':
       master.logs = namesOf(answer);
@@ -121,7 +121,7 @@ export function onRegionOpened(ctx: StepContext, message: HBaseMessage & { kind:
   publish(ctx, message.region, opening);
 }
 
-function begin(ctx: StepContext): void {
+function startMaster(ctx: StepContext): void {
   const { state } = ctx;
   state.master = { ...createMaster(), active: true };
   mark(ctx, 'leader', `${state.self} is the active master`);

@@ -13,7 +13,7 @@ const NOOP_MS = 10_000;
  * answered or failed: one that is cut off, a primary say, costs up to ten seconds
  * (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
  */
-export function beginCatchUp(ctx: StepContext): void {
+export function startCatchUp(ctx: StepContext): void {
   const { state } = ctx;
   const limit = state.knobs.catchUpTimeoutMillis;
   if (limit >= 0) setTimer(ctx, 'catch-up', limit);

@@ -26,7 +26,7 @@ const RECONNECT_MS = 6000;
 const INITIAL_SYNC_MS = 3000;
 
 /** A member in STARTUP2 acknowledges nothing until its initial sync is over. */
-export function beginInitialSync(ctx: StepContext): void {
+export function startInitialSync(ctx: StepContext): void {
   ctx.state.looksLater = true;
   setTimer(ctx, 'look', INITIAL_SYNC_MS);
 }

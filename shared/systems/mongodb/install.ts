@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { comparePlaces, placeOf, type ReplicaSet } from './config.ts';
 import { resetElectionTimer } from './election-timer.ts';
-import { beginInitialSync, closeCursors } from './fetch.ts';
+import { startInitialSync, closeCursors } from './fetch.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import { createPeer } from './state.ts';
 import { cancelTimer, save } from '../common/step-context.ts';
@@ -68,7 +68,7 @@ function leave(ctx: StepContext): void {
 function enter(ctx: StepContext): void {
   const { state } = ctx;
   state.role = state.log.length === 0 ? 'startup' : 'secondary';
-  if (state.role === 'startup') beginInitialSync(ctx);
+  if (state.role === 'startup') startInitialSync(ctx);
   const doing = state.role === 'startup' ? 'in STARTUP2 and copies everything' : 'SECONDARY again';
   mark(ctx, 'members', `${state.self} is in the configuration: it is ${doing}`);
   resetElectionTimer(ctx);

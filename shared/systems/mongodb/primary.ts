@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { beginCatchUp } from './catch-up.ts';
+import { startCatchUp } from './catch-up.ts';
 import { resetElectionTimer } from './election-timer.ts';
 import { isStale } from './positions.ts';
 import { cancelTimer } from '../common/step-context.ts';
@@ -19,7 +19,7 @@ export function becomePrimary(ctx: StepContext, voters: readonly NodeId[]): void
   cancelTimer(ctx, 'takeover');
   leaveSource(ctx);
   mark(ctx, 'leader', `${state.self} is primary of term ${state.term}, elected by ${voters.join(', ')}`);
-  beginCatchUp(ctx);
+  startCatchUp(ctx);
 }
 
 /** A higher term ends the time of whoever is primary or stands for election. */

@@ -19,7 +19,7 @@ import {
 import { resetElectionTimer } from './election-timer.ts';
 import {
   answerAwaiting,
-  beginInitialSync,
+  startInitialSync,
   keepPulling,
   onAwaitTimer,
   onBatch,
@@ -130,7 +130,7 @@ function onStart(ctx: StepContext): void {
   const { state } = ctx;
   for (const other of state.others) sendHeartbeat(ctx, other);
   if (state.role === 'removed') return;
-  if (state.role === 'startup') beginInitialSync(ctx);
+  if (state.role === 'startup') startInitialSync(ctx);
   if (state.others.length === 0) onElectionTimer(ctx);
   else resetElectionTimer(ctx);
   if (isInitiator(state)) setTimer(ctx, 'election', INITIATE_MS);

@@ -3,9 +3,9 @@ import { isAdministration } from '../../sim/operation.ts';
 import type { Driver, DriverInput } from '../../sim/driver.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import { describeReply, describeRequest } from './describe.ts';
-import { begin, JEDIS_ERRORS, onDisconnected, onReply, onTimer } from './jedis-client.ts';
+import { startOperation, JEDIS_ERRORS, onDisconnected, onReply, onTimer } from './jedis-client.ts';
 import type { JedisDriverShape, JedisDriverState, JedisOutput } from './jedis-types.ts';
-import { beginTool, onToolDisconnected, onToolReply, onToolTimer, ownsRequest } from './redis-cli.ts';
+import { startTool, onToolDisconnected, onToolReply, onToolTimer, ownsRequest } from './redis-cli.ts';
 
 /**
  * Jedis 5's cluster client, configured with the node it sits at (ClusterCommandExecutor). It knows which master
@@ -41,8 +41,8 @@ function step(
     case 'start':
       return [{ kind: 'request', to: state.self, id: ++state.requests, request: { kind: 'slots' } }];
     case 'operation':
-      if (isAdministration(input.operation.kind)) return beginTool(state, input.operation, env);
-      return begin(state, input.operation, env);
+      if (isAdministration(input.operation.kind)) return startTool(state, input.operation, env);
+      return startOperation(state, input.operation, env);
     case 'reply':
       if (ownsRequest(state, input.id)) return onToolReply(state, input.id, input.reply, env);
       return onReply(state, input.from, input.id, input.reply, env);

@@ -23,7 +23,11 @@ export const JEDIS_ERRORS = {
 } as const;
 
 /** Begins an operation. */
-export function begin(state: JedisDriverState, operation: Operation, env: StepEnvironment): JedisOutput[] {
+export function startOperation(
+  state: JedisDriverState,
+  operation: Operation,
+  env: StepEnvironment,
+): JedisOutput[] {
   const open: OpenOperation = {
     operation,
     command: commandOf(operation),

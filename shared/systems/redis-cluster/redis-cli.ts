@@ -27,7 +27,7 @@ export const TOOL_ERRORS = {
 } as const;
 
 /** Begins what an administrator asks: `redis-cli --cluster` with reshard, fix, add-node or del-node. */
-export function beginTool(
+export function startTool(
   state: JedisDriverState,
   operation: Operation,
   env: StepEnvironment,

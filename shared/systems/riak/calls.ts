@@ -3,14 +3,14 @@ import type { NodeId } from '../../sim/operation.ts';
 import { send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import { REQUEST_TIMEOUT, SETUP_TIME } from './constants.ts';
-import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
+import { startWork, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Call } from './admin-types.ts';
 import type { Requester, CallWork, Reply } from './types.ts';
 
 /** Asks another node for what an administrator's command needs of it; Erlang connects the two if it must. */
 export function callNode(ctx: StepContext, requester: Requester, to: NodeId, call: Call): void {
   const work: CallWork = { kind: 'call', id: nextId(ctx.state), asker: requester, to, call };
-  begin(ctx, work, isSetUp(ctx, work) ? REQUEST_TIMEOUT : SETUP_TIME);
+  startWork(ctx, work, isSetUp(ctx, work) ? REQUEST_TIMEOUT : SETUP_TIME);
   send(ctx, to, { kind: 'call', id: work.id, call });
 }
 

@@ -61,7 +61,7 @@ function step(
     case 'operation':
       return isMembershipChange(input.operation.kind)
         ? startChange(state, input.operation, now)
-        : begin(state, input.operation);
+        : startOperation(state, input.operation);
     case 'reply':
       return onChangeReply(state, input.id, input.reply, now) ?? onReply(state, input.id, input.reply);
     case 'timer':
@@ -77,7 +77,7 @@ function step(
   }
 }
 
-function begin(state: RiakDriverState, operation: Operation): Output[] {
+function startOperation(state: RiakDriverState, operation: Operation): Output[] {
   const { kind, key } = operation;
   const type = typeOf(operation);
   if (kind === 'read' || kind === 'delete') return fetch(state, operation);

@@ -7,7 +7,7 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { startPut } from './put.ts';
-import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
+import { startWork, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
@@ -29,7 +29,7 @@ export function routePut(ctx: StepContext, requester: Requester & { kind: 'drive
     asked: [],
     taken: false,
   };
-  begin(ctx, work, COORDINATOR_TIMEOUT);
+  startWork(ctx, work, COORDINATOR_TIMEOUT);
   hand(ctx, work, candidates);
 }
 

@@ -6,7 +6,7 @@ import { insufficientVnodes, valuesInvalid, REQUEST_TIMED_OUT, unsatisfied } fro
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
-import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
+import { startWork, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ContactedPlace, GetRequest, GetWork, Needs, Reply } from './types.ts';
 import { absorb, heldAt } from './vnode.ts';
 
@@ -27,7 +27,7 @@ export function startGet(ctx: StepContext, requester: Requester, { key, wanted }
   }
   const id = nextId(state);
   const work: GetWork = { kind: 'get', id, asker: requester, key, places, needs, found: {}, told: false };
-  begin(ctx, work);
+  startWork(ctx, work);
   for (const place of places) {
     if (place.node === state.self) note(work, place, heldAt(state, place.partition, key)?.entry ?? null);
     else send(ctx, place.node, { kind: 'get', id, partition: place.partition, key });

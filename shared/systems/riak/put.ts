@@ -13,7 +13,7 @@ import {
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
-import { begin, endWork, nextId, respond, type StepContext } from './step-context.ts';
+import { startWork, endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, ContactedPlace, Needs, PutRequest, PutWork, Reply } from './types.ts';
 import { actorFor, heldAt, keep, replicate } from './vnode.ts';
 
@@ -58,7 +58,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
     places,
     needs,
   };
-  begin(ctx, work);
+  startWork(ctx, work);
   askOthers(ctx, work);
   proceed(ctx, work);
 }

@@ -6,7 +6,7 @@ import type { Requester, Reply, RiakShape, RiakState, Work } from './types.ts';
 export type StepContext = StepContextOf<RiakShape>;
 
 /** Notes new work and how long it may take. */
-export function begin(ctx: StepContext, work: Work, limit = REQUEST_TIMEOUT): void {
+export function startWork(ctx: StepContext, work: Work, limit = REQUEST_TIMEOUT): void {
   ctx.state.work[work.id] = work;
   setTimer(ctx, `wait-${work.id}`, limit);
 }

@@ -78,7 +78,7 @@ export const quorumStoreDriver: Driver<QuorumDriverShape> = {
 function step(state: QuorumDriverState, input: DriverInput<QuorumDriverShape>): Output[] {
   switch (input.kind) {
     case 'operation':
-      return begin(state, input.operation);
+      return startOperation(state, input.operation);
     case 'reply':
       return onReply(state, String(input.id), input.reply);
     case 'timer':
@@ -96,7 +96,7 @@ function step(state: QuorumDriverState, input: DriverInput<QuorumDriverShape>): 
   }
 }
 
-function begin(state: QuorumDriverState, operation: Operation): Output[] {
+function startOperation(state: QuorumDriverState, operation: Operation): Output[] {
   const edit = editOf(operation);
   if (edit === null || mustRead(edit) || state.knobs.versions === 'writer') {
     return askNext(state, { operation, pass: { kind: 'read' }, asked: 0, answers: 0, latest: null });

@@ -102,7 +102,7 @@ function onSwept(ctx: ClientContext, job: Job): void {
       end(ctx, job, { class: 'fail', error: JOB_ERRORS.noServers });
       return;
     case 'check':
-      begin(ctx, job);
+      runJob(ctx, job);
       return;
     case 'interim':
       startBatch(ctx, job);
@@ -131,7 +131,7 @@ function check(ctx: ClientContext, job: Job, current: Cluster): void {
   sweep(ctx, job, 'check', isRepair(job) ? nodes : nodes.filter(isAsked));
 }
 
-function begin(ctx: ClientContext, job: Job): void {
+function runJob(ctx: ClientContext, job: Job): void {
   const { nodes, knobs } = ctx.state;
   const { kind, key } = job.operation;
   const [current = job.setting] = job.clusters;

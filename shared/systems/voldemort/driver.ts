@@ -101,11 +101,11 @@ function startTask(ctx: ClientContext, operation: Operation): void {
   const task = createTask(operation);
   ctx.state.tasks[operation.id] = task;
   if (ctx.state.isNew === true) proceed(ctx, task, bootstrap(ctx, task));
-  else proceed(ctx, task, begin(ctx, task));
+  else proceed(ctx, task, startOperation(ctx, task));
 }
 
 /** `put(key, Versioned)` goes out at once, over the version read last; everything else reads first. */
-function begin(ctx: ClientContext, task: Task): Ended | null {
+function startOperation(ctx: ClientContext, task: Task): Ended | null {
   const { kind, key, value = null, options } = task.operation;
   const read = lookUp(ctx.state.read, key);
   if (kind === 'write' && options?.['versioned'] === true && read !== undefined) {
@@ -136,7 +136,7 @@ function onBootstrap(
   ctx.state.cluster = reply.metadata.cluster;
   delete ctx.state.isNew;
   const { refreshes } = task;
-  if (refreshes === undefined) return begin(ctx, task);
+  if (refreshes === undefined) return startOperation(ctx, task);
   if (refreshes < REFRESHES_MAX) return startAgain(ctx, task);
   return { kind: 'failed', class: 'fail', error: `${REFRESHES_MAX} metadata refresh attempts failed.` };
 }

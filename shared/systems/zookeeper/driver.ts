@@ -103,7 +103,7 @@ function take(step: Step, input: DriverInput<ZooKeeperDriver>): void {
     case 'start':
       return;
     case 'operation':
-      begin(step, input.operation);
+      startOperation(step, input.operation);
       return;
     case 'reply':
       onServerFrame(step.client, input.from, input.id, input.reply);
@@ -119,7 +119,7 @@ function take(step: Step, input: DriverInput<ZooKeeperDriver>): void {
   }
 }
 
-function begin(step: Step, operation: Operation): void {
+function startOperation(step: Step, operation: Operation): void {
   const open: OpenOperation = {
     operation,
     asked: null,

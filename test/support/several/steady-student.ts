@@ -41,7 +41,7 @@ export class SteadyStudent {
   }
 
   /** Takes a seat, and begins to write. */
-  async begin(): Promise<void> {
+  async start(): Promise<void> {
     const ref = newRef();
     const joined = (await this.#insist('join', { ref, name: null })) as Joined;
     this.#token = joined.token;

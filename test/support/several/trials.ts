@@ -83,7 +83,7 @@ export class Trials {
       // It is served where somebody comes first.
       await connectScreen(first?.server.url ?? '', room.code);
       const student = new SteadyStudent(this.#fleet.url, room.code);
-      await student.begin();
+      await student.start();
       this.#classes.push({ room, student });
     }
   }

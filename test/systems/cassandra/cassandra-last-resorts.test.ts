@@ -32,7 +32,7 @@ function abandoned(): RingCluster {
   const cluster = started();
   cluster.crash('n5');
   cluster.pass(30_000);
-  cluster.begin('n1', 'leave', 'n5', { options: { command: 'removenode' } });
+  cluster.start('n1', 'leave', 'n5', { options: { command: 'removenode' } });
   cluster.pass(30_500);
   cluster.cut(['n2'], ['n1', 'n3', 'n4']);
   cluster.pass(1000);
@@ -61,7 +61,7 @@ describe('nodetool removenode force', () => {
 
   test('takes a node that is being decommissioned off the ring, too', () => {
     const cluster = started();
-    const decommission = cluster.begin('n4', 'leave', 'n4');
+    const decommission = cluster.start('n4', 'leave', 'n4');
     cluster.pass(10_000);
     expect(nodetool(cluster, 'removenode force', 'n5', 'n1').class).toBe('ok');
     cluster.pass(10_000);
@@ -77,7 +77,7 @@ describe('nodetool removenode force', () => {
     const cluster = started();
     cluster.crash('n5');
     cluster.pass(30_000);
-    const removal = cluster.begin('n1', 'leave', 'n5', { options: { command: 'removenode' } });
+    const removal = cluster.start('n1', 'leave', 'n5', { options: { command: 'removenode' } });
     cluster.pass(5000);
     expect(nodetool(cluster, 'removenode force', 'n5', 'n1').class).toBe('ok');
     expect(removal).toMatchObject({
@@ -116,7 +116,7 @@ describe('nodetool assassinate', () => {
     }
     cluster.crash('n5');
     cluster.pass(30_000);
-    const record = cluster.begin('n1', 'leave', 'n5', { options: { command: 'assassinate' } });
+    const record = cluster.start('n1', 'leave', 'n5', { options: { command: 'assassinate' } });
     cluster.pass(5000);
     cluster.restart('n5');
     cluster.pass(30_000);

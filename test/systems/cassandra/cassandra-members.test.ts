@@ -61,7 +61,7 @@ describe('a node bootstraps', () => {
 
   test('and is sent what is written meanwhile: a quorum and the new one have it', () => {
     const cluster = started();
-    const join = cluster.begin('n1', 'join', 'n6');
+    const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(20_000);
     const moving = ownedBy('n6', [...FIVE, 'n6']);
     const [key = ''] = moving;
@@ -86,7 +86,7 @@ describe('a node bootstraps', () => {
 
   test('one at a time', () => {
     const cluster = started(2);
-    cluster.begin('n1', 'join', 'n6');
+    cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
     expect(change(cluster, 'join', 'n7')).toMatchObject({
       class: 'fail',
@@ -131,7 +131,7 @@ describe('a node bootstraps', () => {
 
   test('and is forgotten when it dies on the way in', () => {
     const cluster = started();
-    cluster.begin('n1', 'join', 'n6');
+    cluster.start('n1', 'join', 'n6');
     cluster.pass(10_000);
     cluster.crash('n6');
     cluster.pass(90_000);
@@ -143,7 +143,7 @@ describe('a node bootstraps', () => {
 
   test('and says so again to those who have forgotten it while it was silent', () => {
     const cluster = started();
-    const join = cluster.begin('n6', 'join', 'n6');
+    const join = cluster.start('n6', 'join', 'n6');
     cluster.pass(10_000);
     cluster.cut(['n6'], FIVE);
     cluster.pass(80_000);
@@ -156,9 +156,9 @@ describe('a node bootstraps', () => {
 
   test('and gives up when somebody who was to give it rows has left instead', () => {
     const cluster = started();
-    const join = cluster.begin('n1', 'join', 'n6');
+    const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
-    const leave = cluster.begin('n1', 'leave', 'n5');
+    const leave = cluster.start('n1', 'leave', 'n5');
     cluster.pass(15_000);
     cluster.cut(['n5'], ['n6']);
     cluster.pass(25_000);
@@ -172,7 +172,7 @@ describe('a node bootstraps', () => {
 
   test('but who crashes on the way is not asked once more by the tool, whose connection is lost', () => {
     const cluster = started();
-    const join = cluster.begin('n1', 'join', 'n6');
+    const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
     cluster.crash('n6');
     cluster.restart('n6');
@@ -211,7 +211,7 @@ describe('a node is decommissioned', () => {
 
   test('and what is asked of it meanwhile is refused', () => {
     const cluster = started();
-    const leave = cluster.begin('n1', 'leave', 'n2');
+    const leave = cluster.start('n1', 'leave', 'n2');
     cluster.pass(10_000);
     expect(change(cluster, 'leave', 'n2')).toMatchObject({
       class: 'fail',
@@ -228,7 +228,7 @@ describe('a node is decommissioned', () => {
 
   test('and says so for half a minute, so that all hear of it', () => {
     const cluster = started();
-    const leave = cluster.begin('n1', 'leave', 'n2');
+    const leave = cluster.start('n1', 'leave', 'n2');
     while (statusAt(cluster, 'n2', 'n2') !== 'LEFT') cluster.pass(1);
     cluster.cut(['n2'], ['n1', 'n3', 'n4', 'n5']);
     cluster.pass(12_000);
@@ -267,7 +267,7 @@ describe('a node is decommissioned', () => {
   test('not where two at once would leave fewer nodes than replicas', () => {
     const cluster = new RingCluster(cassandra, 4);
     cluster.pass(3000);
-    const first = cluster.begin('n1', 'leave', 'n2');
+    const first = cluster.start('n1', 'leave', 'n2');
     cluster.pass(5000);
     expect(change(cluster, 'leave', 'n3')).toMatchObject({
       class: 'fail',
@@ -290,7 +290,7 @@ describe('a node is decommissioned', () => {
 
   test('during a cut: the streams fail, it stays on its way out, and can be asked again', () => {
     const cluster = started();
-    const leave = cluster.begin('n1', 'leave', 'n2');
+    const leave = cluster.start('n1', 'leave', 'n2');
     cluster.pass(20_000);
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
     while (leave.returned === null) cluster.pass(1000);

@@ -53,7 +53,7 @@ describe('nodetool removenode', () => {
     expect(errorOf('n5', 'n6')).toBe(
       "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.",
     );
-    cluster.begin('n1', 'leave', 'n5', REMOVE);
+    cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(2000);
     expect(errorOf('n5')).toBe(
       "error: This node is already processing a removal. Wait for it to complete, or use 'removenode force' if this has failed.",
@@ -62,7 +62,7 @@ describe('nodetool removenode', () => {
 
   test('ends when the node starts again before anybody was told', () => {
     const cluster = started();
-    const removal = cluster.begin('n1', 'leave', 'n5', REMOVE);
+    const removal = cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(10_000);
     cluster.restart('n5');
     cluster.pass(30_000);
@@ -89,7 +89,7 @@ describe('nodetool removenode', () => {
 
   test('ends everywhere when it was asked at several nodes at once', () => {
     const cluster = started();
-    const removals = ['n1', 'n2', 'n3'].map((node) => cluster.begin(node, 'leave', 'n5', REMOVE));
+    const removals = ['n1', 'n2', 'n3'].map((node) => cluster.start(node, 'leave', 'n5', REMOVE));
     cluster.pass(60_000);
     expect(removals.map((removal) => removal.class)).toEqual(['ok', 'ok', 'ok']);
     for (const node of FOUR) expect(cluster.world.view(node).members?.voters).toEqual(FOUR);
@@ -97,9 +97,9 @@ describe('nodetool removenode', () => {
 
   test('ends with an error where the node has been removed meanwhile, and does not bring it back', () => {
     const cluster = started();
-    const first = cluster.begin('n1', 'leave', 'n5', REMOVE);
+    const first = cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(15_000);
-    const second = cluster.begin('n2', 'leave', 'n5', REMOVE);
+    const second = cluster.start('n2', 'leave', 'n5', REMOVE);
     cluster.pass(40_000);
     expect([first.class, second.class]).toEqual(['ok', 'fail']);
     expect(second.error).toBe('error: Endpoint n5 generation changed while trying to remove it');
@@ -108,7 +108,7 @@ describe('nodetool removenode', () => {
 
   test('ends where it was asked when that node is removed itself', () => {
     const cluster = started();
-    const removal = cluster.begin('n4', 'leave', 'n5', REMOVE);
+    const removal = cluster.start('n4', 'leave', 'n5', REMOVE);
     cluster.pass(28_000);
     cluster.cut(['n4'], ['n1', 'n2', 'n3', 'n6']);
     cluster.pass(25_000);
@@ -121,7 +121,7 @@ describe('nodetool removenode', () => {
 
   test('may be asked at another node when the first has crashed over it', () => {
     const cluster = started();
-    cluster.begin('n1', 'leave', 'n5', REMOVE);
+    cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(30_500);
     cluster.cut(['n2'], ['n1', 'n3', 'n4']);
     cluster.pass(1000);
@@ -138,12 +138,12 @@ describe('nodetool removenode', () => {
     const cluster = started();
     cluster.restart('n5');
     cluster.pass(10_000);
-    const bootstrap = cluster.begin('n6', 'join', 'n6');
+    const bootstrap = cluster.start('n6', 'join', 'n6');
     cluster.pass(25_000);
     cluster.cut(['n5'], [...FOUR, 'n6']);
     cluster.pass(30_000);
     expect(bootstrap.returned).toBeNull();
-    cluster.begin('n1', 'leave', 'n5', REMOVE);
+    cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(30_500);
     cluster.cut(['n1'], ['n2']);
     cluster.pass(500);

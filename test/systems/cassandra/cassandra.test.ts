@@ -23,8 +23,8 @@ describe('conformance', () => {
     cluster.pass(3000);
     cluster.cut(left, right);
     cluster.pass(5000);
-    const write = cluster.begin('n4', 'write', key, { value: 'a', ...at('QUORUM') });
-    const read = cluster.begin('n4', 'read', key, at('QUORUM'));
+    const write = cluster.start('n4', 'write', key, { value: 'a', ...at('QUORUM') });
+    const read = cluster.start('n4', 'read', key, at('QUORUM'));
     cluster.pass(5100);
     expect(summary(write)).toEqual(['info', timeout('QUORUM', 1), 2]);
     expect(summary(read)).toEqual(['fail', readTimeout(1), 5]);
@@ -312,8 +312,8 @@ describe('the table of scenarios', () => {
 describe('lightweight transactions', () => {
   test('of two who compare and set the same value one is applied, the other finds it', () => {
     const cluster = new RingCluster(cassandra, 5);
-    const first = cluster.begin('n1', 'cas', 'seat', { expected: null, value: 'ann' });
-    const second = cluster.begin('n4', 'cas', 'seat', { expected: null, value: 'bob' });
+    const first = cluster.start('n1', 'cas', 'seat', { expected: null, value: 'ann' });
+    const second = cluster.start('n4', 'cas', 'seat', { expected: null, value: 'bob' });
     cluster.pass(3000);
     const results = [first, second].map(({ result }) => result);
     expect(results).toContainEqual({ applied: true });
@@ -346,7 +346,7 @@ describe('lightweight transactions', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     // n2 and n3 take the proposal, but n1 hears no answer to it: the writer does not know.
-    const write = cluster.begin('n1', 'cas', 'seat', { expected: null, value: 'ann' });
+    const write = cluster.start('n1', 'cas', 'seat', { expected: null, value: 'ann' });
     for (let steps = 0; steps < 500 && !cluster.world.flights().some(isProposal); steps++) cluster.pass(1);
     cluster.cut(['n2', 'n3'], ['n1'], true);
     cluster.pass(3000);

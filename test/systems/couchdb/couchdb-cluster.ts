@@ -33,7 +33,7 @@ export class CouchCluster extends RingCluster {
 
   /** An administrator at a node, who is more patient than a client: five minutes for every step. */
   change(node: NodeId, kind: 'join' | 'leave', key: NodeId, options: Options = {}): OperationRecord {
-    const record = this.begin(node, kind, key, { options });
+    const record = this.start(node, kind, key, { options });
     for (let i = 0; i < 2000 && record.returned === null; i++) this.pass(1000);
     return record;
   }
@@ -45,7 +45,7 @@ export class CouchCluster extends RingCluster {
     key: string,
     rest: { readonly value?: Value; readonly expected?: Value; readonly options?: Options } = {},
   ): OperationRecord {
-    const record = this.begin(node, kind, key, rest);
+    const record = this.start(node, kind, key, rest);
     for (let i = 0; i < 13_000 && record.returned === null; i++) this.pass(10);
     return record;
   }

@@ -54,7 +54,7 @@ describe('a node joins a cluster', () => {
     const cluster = started();
     expect(cluster.world.view('n4').role).toBe('spare');
     expect(cluster.read('n4', 'k1')).toMatchObject({ class: 'fail', error: 'connect ECONNREFUSED' });
-    const record = cluster.begin('n2', 'join', 'n4');
+    const record = cluster.start('n2', 'join', 'n4');
     while (record.returned === null) {
       cluster.pass(5);
       expect(cluster.read('n1', 'k1').result?.value).toBe('old');
@@ -147,7 +147,7 @@ describe('a node joins a cluster', () => {
 
   test('and crashes half-way: whoever asks again goes on from there', () => {
     const cluster = started();
-    cluster.begin('n2', 'join', 'n4');
+    cluster.start('n2', 'join', 'n4');
     while (stateOf(cluster, 'n4').durable.cluster?.maintenance !== true) cluster.pass(5);
     cluster.crash('n2');
     cluster.pass(NOTICED);
@@ -182,9 +182,9 @@ describe('a node leaves a cluster', () => {
     const missed = [true, false].map((maintenance) => {
       const cluster = started({ q: 1, n: 1 });
       const reads = [];
-      const record = cluster.begin('n2', 'leave', 'n1', { options: { maintenance } });
+      const record = cluster.start('n2', 'leave', 'n1', { options: { maintenance } });
       while (record.returned === null) {
-        reads.push(cluster.begin('n3', 'read', 'k1', { options: { r: 1 } }));
+        reads.push(cluster.start('n3', 'read', 'k1', { options: { r: 1 } }));
         cluster.pass(4);
       }
       cluster.pass(1000);
@@ -270,10 +270,10 @@ test('two administrators who work against each other silence one node each at mo
   const cluster = new CouchCluster(4, { mode: 'cluster', q: 4, n: 2 });
   cluster.pass(1000);
   for (const key of KEYS) cluster.write('n1', key, 'old');
-  const changes = [cluster.begin('n4', 'leave', 'n1')];
+  const changes = [cluster.start('n4', 'leave', 'n1')];
   // Long enough that the second finds the first one half-way.
   cluster.pass(2000);
-  changes.push(cluster.begin('n3', 'join', 'n1'));
+  changes.push(cluster.start('n3', 'join', 'n1'));
   const isSilent = (node: string) => stateOf(cluster, node).durable.cluster?.maintenance === true;
   for (let open = 2; open > 0; open = changes.filter(({ returned }) => returned === null).length) {
     expect(FOUR.filter(isSilent).length).toBeLessThanOrEqual(open);

@@ -232,7 +232,7 @@ describe('peers', () => {
     expect(peers.winners('order')).toEqual(['tea', 'tea', 'tea']);
     peers.world.apply({ kind: 'isolate', node: 'n1' });
     peers.write('n1', 'order', 'milk');
-    const failed = peers.begin('n1', 'sync', 'order');
+    const failed = peers.start('n1', 'sync', 'order');
     peers.pass(200_000);
     expect([failed.class, failed.error]).toEqual([
       'info',
@@ -269,8 +269,8 @@ describe('a cluster', () => {
     cluster.write('n1', 'order', 'tea');
     cluster.cut(['n1', 'n2'], ['n3']);
     const [read, write] = [
-      cluster.begin('n3', 'read', 'order'),
-      cluster.begin('n3', 'write', 'x', { value: 1 }),
+      cluster.start('n3', 'read', 'order'),
+      cluster.start('n3', 'write', 'x', { value: 1 }),
     ];
     expect(cluster.write('n1', 'order', 'milk').result?.status).toBe(201);
     cluster.pass(2 * NOTICED);
@@ -320,7 +320,7 @@ describe('a cluster', () => {
     const conflicts: number[] = [];
     for (let round = 1; round <= 30; round++) {
       const key = `key${round}`;
-      const records = ['n1', 'n2', 'n3'].map((node) => cluster.begin(node, 'write', key, { value: node }));
+      const records = ['n1', 'n2', 'n3'].map((node) => cluster.start(node, 'write', key, { value: node }));
       cluster.pass(20_000);
       for (const { result, error } of records) statuses.add(error ?? result?.status);
       conflicts.push(cluster.read('n1', key).result?.conflicts?.length ?? 0);
@@ -333,7 +333,7 @@ describe('a cluster', () => {
     const cluster = new CouchCluster(3, { mode: 'cluster' });
     const conflicts = Array.from({ length: 30 }, (_, round) => {
       const key = `key${round}`;
-      for (const node of ['n1', 'n2', 'n3']) cluster.begin(node, 'write', key, { value: node });
+      for (const node of ['n1', 'n2', 'n3']) cluster.start(node, 'write', key, { value: node });
       cluster.pass(500);
       return [1, 2].map(() => {
         const { result } = cluster.read('n1', key, { r: 3 });

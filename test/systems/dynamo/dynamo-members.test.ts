@@ -60,8 +60,8 @@ describe('a node joins', () => {
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5', 'n6']);
     cluster.request('n1', 'leave', 'n5');
     cluster.pass(5000);
-    cluster.begin('n1', 'join', 'n5');
-    cluster.begin('n3', 'leave', 'n5');
+    cluster.start('n1', 'join', 'n5');
+    cluster.start('n3', 'leave', 'n5');
     cluster.heal();
     cluster.pass(20_000);
     for (const node of FIVE) {

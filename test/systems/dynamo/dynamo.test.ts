@@ -173,8 +173,8 @@ describe('faults', () => {
     // Neither n1 nor n4 has seen the other's write; both writes go to n1.
     cluster.request('n1', 'read', 'order');
     cluster.request('n4', 'read', 'order');
-    cluster.begin('n1', 'write', 'order', 'tea');
-    cluster.begin('n4', 'write', 'order', 'milk');
+    cluster.start('n1', 'write', 'order', 'tea');
+    cluster.start('n4', 'write', 'order', 'milk');
     cluster.pass(2000);
     expect(describeVersions(cluster.disk('n1').data['order'] as Copies)).toBe('n1:1 | n1:2');
     expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk', 'tea']);

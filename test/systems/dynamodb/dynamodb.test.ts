@@ -45,7 +45,7 @@ describe('conformance', () => {
     const table = new DynamoDbCluster(6, TWO_REGIONS);
     table.write('n1', 'likes', 10);
     table.pass(2000);
-    const both = ['n1', 'n4'].map((node) => table.begin(node, 'increment', 'likes', { value: 1 }));
+    const both = ['n1', 'n4'].map((node) => table.start(node, 'increment', 'likes', { value: 1 }));
     table.pass(3000);
     expect(both.map(({ class: outcome, result }) => [outcome, result?.value])).toEqual([
       ['ok', 11],
@@ -199,7 +199,7 @@ describe('global tables', () => {
     const table = new DynamoDbCluster(3, { mode: 'global-strong' });
     const outcomes = new Set<string | null>();
     for (let round = 1; round <= 10; round++) {
-      const both = ['n1', 'n2', 'n3'].map((node) => table.begin(node, 'increment', 'likes', { value: 1 }));
+      const both = ['n1', 'n2', 'n3'].map((node) => table.start(node, 'increment', 'likes', { value: 1 }));
       table.pass(1000);
       for (const { class: outcome, error } of both)
         outcomes.add(outcome === 'ok' ? 'ok' : `${outcome} ${error}`);

@@ -54,7 +54,7 @@ describe('the Go client', () => {
     const step = (input: DriverInput<EtcdDriver>): DriverOutput<EtcdDriver>[] =>
       etcdDriver.step(state, input, { now: 0, random: 3 });
     return {
-      begin: (request: OperationRequest) =>
+      start: (request: OperationRequest) =>
         step({ kind: 'operation', operation: { id: 'n1-1', ...request } }),
       answer: (id: number, reply: Reply) => step({ kind: 'reply', from: 'n1', id, reply }),
       fire: (timer: EtcdDriver['timer']) => step({ kind: 'timer', timer }),
@@ -64,7 +64,7 @@ describe('the Go client', () => {
   }
 
   test('tries a read again after about 25 ms when the member was unavailable', () => {
-    const { begin, answer, fire } = client();
+    const { start: begin, answer, fire } = client();
     begin({ kind: 'read', key: 'x' });
     expect(answer(1, unavailable)).toEqual([{ kind: 'set-timer', timer: 'retry-n1-1', after: 26 }]);
     const request = { kind: 'range', key: 'x', serializable: false, until: 5000 };
@@ -72,7 +72,7 @@ describe('the Go client', () => {
   });
 
   test('does not try a change again: it could be done twice', () => {
-    const { begin, answer } = client();
+    const { start: begin, answer } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     const outcome = { class: 'info', error: 'etcdserver: leader changed' };
     expect(answer(1, unavailable)).toContainEqual({ kind: 'finish', id: 'n1-1', outcome });
@@ -81,12 +81,12 @@ describe('the Go client', () => {
   test('a cart is unknown only once its transaction was sent', () => {
     const error = 'context deadline exceeded';
     const reading = client();
-    reading.begin({ kind: 'add', key: 'cart', value: 'milk' });
+    reading.start({ kind: 'add', key: 'cart', value: 'milk' });
     const failed = { kind: 'finish', id: 'n1-1', outcome: { class: 'fail', error } };
     expect(reading.fire('deadline-n1-1')).toContainEqual(failed);
 
     const writing = client();
-    writing.begin({ kind: 'add', key: 'cart', value: 'milk' });
+    writing.start({ kind: 'add', key: 'cart', value: 'milk' });
     const [sent] = writing.answer(1, { kind: 'range', value: ['tea'], modified: 4, revision: 9 });
     expect(sent).toMatchObject({ request: { kind: 'put-if', modified: 4, value: ['tea', 'milk'] } });
     const unknown = { kind: 'finish', id: 'n1-1', outcome: { class: 'info', error } };
@@ -94,7 +94,7 @@ describe('the Go client', () => {
   });
 
   test('dials on where nobody listens, as gRPC does: after one second, and each time 1.6 times as long', () => {
-    const { begin, fire, refuse } = client();
+    const { start: begin, fire, refuse } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     const pauses: unknown[] = [];
     for (let id = 1; id <= 13; id++) {
@@ -115,7 +115,7 @@ describe('the Go client', () => {
 
   test('a call whose connection breaks: a change ends, a read goes on, another node does not matter', () => {
     const writing = client();
-    writing.begin({ kind: 'write', key: 'x', value: 1 });
+    writing.start({ kind: 'write', key: 'x', value: 1 });
     expect(writing.disconnect('n2')).toEqual([]);
     const error = 'rpc error: code = Unavailable desc = error reading from server: EOF';
     expect(writing.disconnect()).toContainEqual({
@@ -124,12 +124,12 @@ describe('the Go client', () => {
       outcome: { class: 'info', error },
     });
     const reading = client();
-    reading.begin({ kind: 'read', key: 'x' });
+    reading.start({ kind: 'read', key: 'x' });
     expect(reading.disconnect()).toEqual([{ kind: 'set-timer', timer: 'retry-n1-1', after: 26 }]);
   });
 
   test('an answer that comes after the end is ignored', () => {
-    const { begin, answer, fire } = client();
+    const { start: begin, answer, fire } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     fire('deadline-n1-1');
     expect(answer(1, { kind: 'put', revision: 2 })).toEqual([]);

@@ -67,7 +67,7 @@ export class HBaseCluster {
     this.world.apply({ kind: 'heal', between: null });
   }
 
-  begin(node: NodeId, operation: OperationRequest): OperationRecord {
+  start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
     assert(record !== undefined, 'an operation has a record');
@@ -76,7 +76,7 @@ export class HBaseCluster {
 
   /** Asks, and lets time pass until the answer is there, or `limit` milliseconds. */
   request(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
-    const record = this.begin(node, operation);
+    const record = this.start(node, operation);
     for (let waited = 0; waited < limit && record.returned === null; waited += 10) this.pass(10);
     return record;
   }

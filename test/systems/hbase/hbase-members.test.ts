@@ -139,10 +139,10 @@ describe('a region server is stopped gracefully', () => {
 
   test('while others write: every acknowledged write is there', () => {
     const cluster = started();
-    const leave = cluster.begin('n1', { kind: 'leave', key: 'n4' });
+    const leave = cluster.start('n1', { kind: 'leave', key: 'n4' });
     const writes: OperationRecord[] = [];
     for (let i = 0; leave.returned === null; i++) {
-      writes.push(cluster.begin('n3', { kind: 'write', key: `j${i}`, value: `${i}` }));
+      writes.push(cluster.start('n3', { kind: 'write', key: `j${i}`, value: `${i}` }));
       cluster.pass(2);
     }
     cluster.pass(30_000);
@@ -164,7 +164,7 @@ describe('a region server is stopped gracefully', () => {
     const cluster = started();
     expect(change(cluster, 'join', 'n5').class).toBe('ok');
     for (const node of ['n1', 'n2', 'n3']) expect(change(cluster, 'leave', node).class).toBe('ok');
-    const leave = cluster.begin('n1', { kind: 'leave', key: 'n4' });
+    const leave = cluster.start('n1', { kind: 'leave', key: 'n4' });
     cluster.pass(30);
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.pass(PERIOD);

@@ -6,7 +6,7 @@ import { hbase } from '../../../shared/systems/hbase/hbase.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes: ZooKeeper and the masters on n1 to n3, the log of n5 on n5 to n7. */
-function begin(): HBaseCluster {
+function start(): HBaseCluster {
   const cluster = new HBaseCluster(7, { sessionTimeout: 4000, selfAbortAfter: 4000 });
   cluster.open();
   cluster.pass(1000);
@@ -27,7 +27,7 @@ function namedServer(cluster: HBaseCluster, region: string): unknown {
 
 describe('a server that was restarted', () => {
   test('takes no call that means the one before it, though it has the region open and nobody knows yet', () => {
-    const cluster = begin();
+    const cluster = start();
     const region = regionOf('motto');
     expect([cluster.owner('motto'), namedServer(cluster, region)]).toEqual(['n5', 'n5:1:1']);
     expect(cluster.write('n4', 'motto', 'red').class).toBe('ok');
@@ -36,7 +36,7 @@ describe('a server that was restarted', () => {
     while (!(cluster.state('n5').server.regions[region]?.open ?? false)) cluster.pass(1);
     // The master dies before it makes that known.
     cluster.world.apply({ kind: 'crash', node: activeMaster(cluster), disk: 'kept' });
-    const write = cluster.begin('n4', { kind: 'write', key: 'motto', value: 'blue' });
+    const write = cluster.start('n4', { kind: 'write', key: 'motto', value: 'blue' });
     cluster.pass(500);
     expect([namedServer(cluster, region), write.returned]).toEqual(['n5:1:1', null]);
     cluster.pass(30_000);
@@ -47,7 +47,7 @@ describe('a server that was restarted', () => {
 
 describe("a dead server's log", () => {
   test('is kept as long as a region may be made known as that of the server', () => {
-    const cluster = begin();
+    const cluster = start();
     const state = structuredClone(cluster.state(activeMaster(cluster)));
     const { openings, recoveries, servers, regions } = state.master as Master;
     const [region = ''] = REGIONS;
@@ -70,7 +70,7 @@ describe("a dead server's log", () => {
 
 /** The active master, and how it hears that a region was closed by its server after so many changes. */
 function masterWithRegion() {
-  const cluster = begin();
+  const cluster = start();
   const state = structuredClone(cluster.state(activeMaster(cluster)));
   const master = state.master as Master;
   const [region = ''] = REGIONS;
@@ -102,7 +102,7 @@ test('a region that a former master has closed where it was about to open is ope
 });
 
 test('a region that others have had meanwhile is taken as they left it, though more had changed here', () => {
-  const cluster = begin();
+  const cluster = start();
   const state = structuredClone(cluster.state('n5'));
   const { server } = state;
   const [region = ''] = Object.keys(server.regions);
@@ -120,7 +120,7 @@ test('a region that others have had meanwhile is taken as they left it, though m
 });
 
 test('a region that comes back to a server that has given it away is served only once that is made known', () => {
-  const cluster = begin();
+  const cluster = start();
   const state = structuredClone(cluster.state('n5'));
   const { server } = state;
   const [region = ''] = Object.keys(server.regions);

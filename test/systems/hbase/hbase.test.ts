@@ -4,7 +4,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes; ZooKeeper on n1 to n3; `motto` is served by n5, `jar` by n4. */
-function begin(knobs: object = {}): HBaseCluster {
+function onStart(knobs: object = {}): HBaseCluster {
   const cluster = new HBaseCluster(7, knobs);
   cluster.open();
   expect([cluster.owner('motto'), cluster.owner('jar')]).toEqual(['n5', 'n4']);
@@ -15,9 +15,9 @@ function begin(knobs: object = {}): HBaseCluster {
 
 describe('conformance', () => {
   test('[HB1] a server that was paused for longer than its session has lost its regions, and its log refuses it', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'pause', node: 'n5' });
-    const old = cluster.begin('n6', { kind: 'write', key: 'motto', value: 'meanwhile' });
+    const old = cluster.start('n6', { kind: 'write', key: 'motto', value: 'meanwhile' });
     cluster.pass(50_000);
     expect(cluster.owner('motto')).not.toBe('n5');
     const before = cluster.read('n7', 'motto', 60_000);
@@ -41,13 +41,13 @@ describe('conformance', () => {
   });
 
   test('[HB2] the keys of a lost server, and only those, are unavailable for the session timeout at least', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'isolate', node: 'n5' });
     const start = cluster.world.now;
-    const lost = cluster.begin('n6', { kind: 'write', key: 'motto', value: 'blue' });
+    const lost = cluster.start('n6', { kind: 'write', key: 'motto', value: 'blue' });
     expect(cluster.write('n6', 'apple', 'blue').class).toBe('ok');
     // n5 also keeps a copy of n4's log: there a write waits for the socket's timeout, and then goes on without n5.
-    const delayed = cluster.begin('n6', { kind: 'write', key: 'jar', value: 'blue' });
+    const delayed = cluster.start('n6', { kind: 'write', key: 'jar', value: 'blue' });
     cluster.pass(30_000);
     expect(lost.returned).toBeNull();
     expect(cluster.holders('m-p')).toEqual(['n5']);
@@ -69,7 +69,7 @@ describe('conformance', () => {
 
 /** n4 and its data nodes go on, but ZooKeeper does not hear n4; somebody writes while its region is moved. */
 function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; lost: boolean } {
-  const cluster = begin({ fenceBeforeReplay, selfAbortAfter: 600_000 });
+  const cluster = onStart({ fenceBeforeReplay, selfAbortAfter: 600_000 });
   const active = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
   cluster.cut(['n4'], ['n1', 'n2', 'n3']);
   const others = cluster.nodes.filter((node) => node !== active);
@@ -83,7 +83,7 @@ function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; 
   const isRecovering = () => Object.keys(cluster.state(active).master?.recoveries ?? {}).length > 0;
   for (let i = 0; i < 12_000 && !isRecovering(); i++) cluster.pass(10);
   const writes = Array.from({ length: 200 }, (_, i) => {
-    const write = cluster.begin('n6', { kind: 'write', key: `j${i}`, value: 'x' });
+    const write = cluster.start('n6', { kind: 'write', key: `j${i}`, value: 'x' });
     cluster.pass(5);
     return write;
   });
@@ -96,14 +96,14 @@ function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; 
 
 describe('faults', () => {
   test('a lost data node is replaced: writes go on', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'crash', node: 'n6', disk: 'kept' });
     expect(cluster.write('n1', 'jar', 'blue').class).toBe('ok');
     expect(cluster.state('n4').server.wal.pipeline).toEqual(['n4', 'n5', 'n7']);
   });
 
   test('the crash of a node moves its regions, with everything that was acknowledged', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.pass(60_000);
     expect(cluster.read('n6', 'motto', 60_000).result?.value).toBe('red');
@@ -113,7 +113,7 @@ describe('faults', () => {
   });
 
   test('the crash of the active master stops no reads and writes; another takes over', () => {
-    const cluster = begin();
+    const cluster = onStart();
     const master = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
     cluster.world.apply({ kind: 'crash', node: master, disk: 'kept' });
     expect(cluster.write('n6', 'motto', 'blue').class).toBe('ok');
@@ -125,10 +125,10 @@ describe('faults', () => {
   });
 
   test('whoever is cut off with the server reads on until it gives up, and cannot write', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(['n5'], ['n1', 'n2', 'n3', 'n4', 'n6', 'n7']);
     cluster.read('n5', 'motto', 100);
-    const write = cluster.begin('n5', { kind: 'write', key: 'motto', value: 'alone' });
+    const write = cluster.start('n5', { kind: 'write', key: 'motto', value: 'alone' });
     cluster.pass(20_000);
     expect(write.returned).toBeNull();
     expect(cluster.holders('m-p')).toEqual(['n5']);
@@ -137,7 +137,7 @@ describe('faults', () => {
   });
 
   test('a timeline read is answered by a secondary, and says that it may be old', () => {
-    const cluster = begin();
+    const cluster = onStart();
     const ask = { kind: 'read', key: 'motto', options: { timeline: true } } as const;
     expect(cluster.request('n1', ask).class).toBe('ok');
     cluster.world.apply({ kind: 'isolate', node: 'n5' });
@@ -150,9 +150,9 @@ describe('faults', () => {
 
 describe('operations', () => {
   test('counters, lists, sets and conditional writes take place at the server of the row', () => {
-    const cluster = begin();
-    for (const node of cluster.nodes) cluster.begin(node, { kind: 'increment', key: 'count', value: 2 });
-    for (const node of cluster.nodes) cluster.begin(node, { kind: 'add', key: 'set', value: node });
+    const cluster = onStart();
+    for (const node of cluster.nodes) cluster.start(node, { kind: 'increment', key: 'count', value: 2 });
+    for (const node of cluster.nodes) cluster.start(node, { kind: 'add', key: 'set', value: node });
     cluster.pass(2000);
     expect(cluster.read('n1', 'count').result?.value).toBe(14);
     expect(cluster.request('n1', { kind: 'remove', key: 'set', value: 'n7' }).class).toBe('ok');
@@ -168,7 +168,7 @@ describe('operations', () => {
   });
 
   test('the side is told how many regions it serves, and each key for itself', () => {
-    const cluster = begin();
+    const cluster = onStart();
     const members = (nodes: readonly string[]) =>
       nodes.map((node) => ({ node, view: cluster.world.view(node) }));
     const knobs = resolveKnobs(hbase, {}, 7);

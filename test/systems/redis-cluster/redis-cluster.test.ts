@@ -10,7 +10,7 @@ const DOWN = 'CLUSTERDOWN The cluster is down';
 /** Writes new keys of n1's slots at a node every half second and returns those acknowledged. */
 function writeOn(cluster: RedisCluster, node: string, keys: readonly string[], every = 500): string[] {
   const records = keys.map((key) => {
-    const record = cluster.begin(node, { kind: 'write', key, value: 'in the cut' });
+    const record = cluster.start(node, { kind: 'write', key, value: 'in the cut' });
     cluster.pass(every);
     return record;
   });
@@ -265,7 +265,7 @@ describe('scenarios', () => {
       oneWay: false,
       delay: 3000,
     });
-    const record = cluster.begin('n1', { kind: 'write', key: cluster.key(0), value: 1 });
+    const record = cluster.start('n1', { kind: 'write', key: cluster.key(0), value: 1 });
     expect(record).toMatchObject({ class: 'ok', returned: record.invoked });
     expect(cluster.state('n4').replication.offset).toBe(0);
     cluster.pass(10_000);

@@ -45,14 +45,14 @@ export class RedisCluster {
   }
 
   /** Asks without waiting. */
-  begin(node: NodeId, operation: OperationRequest): OperationRecord {
+  start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     return this.world.operations.at(-1) as OperationRecord;
   }
 
   /** Asks and lets time pass until the answer is there, or too much of it has passed. */
   request(node: NodeId, operation: OperationRequest, limit = 20_000): OperationRecord {
-    const record = this.begin(node, operation);
+    const record = this.start(node, operation);
     for (let time = 0; time < limit && record.returned === null; time += 50) this.pass(50);
     return record;
   }

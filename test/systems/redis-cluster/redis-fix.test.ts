@@ -8,7 +8,7 @@ describe('redis-cli --cluster fix', () => {
     const cluster = new RedisCluster({ nodeTimeout: 5000 });
     cluster.pass(1000);
     for (let i = 0; i < 12; i++) cluster.write('n1', `k${i}{b}`, 'red');
-    cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     while (Object.keys(cluster.state('n2').data).length === 0) cluster.pass(1);
     cluster.pass(25);
     cluster.crash('n1');
@@ -34,7 +34,7 @@ describe('redis-cli --cluster fix', () => {
     const cluster = new RedisCluster({ nodeTimeout: 2000 });
     cluster.pass(1000);
     cluster.cut(['n3'], cluster.others('n3'));
-    const fix = cluster.begin('n6', { kind: 'reshard', key: 'b', to: 'n1', options: { fix: true } });
+    const fix = cluster.start('n6', { kind: 'reshard', key: 'b', to: 'n1', options: { fix: true } });
     cluster.until(() => cluster.isMaster('n6'));
     cluster.heal();
     cluster.cut(['n3'], ['n6']);

@@ -202,7 +202,7 @@ describe('what nodes know of each other', () => {
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     cluster.pass(1000);
-    cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     // n1’s replica learns that ten keys are gone; the other two are still to come.
     while (Object.keys(cluster.state('n4').data).length > 2) cluster.pass(1);
     cluster.crash('n1');

@@ -40,8 +40,8 @@ describe('a slot moves', () => {
   test('while clients write to it, and nothing of theirs is lost', () => {
     const cluster = started();
     const writes = Array.from({ length: 60 }, (_, i) => {
-      if (i === 10) cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
-      const record = cluster.begin(`n${(i % 6) + 1}`, { kind: 'write', key: `w${i}{b}`, value: i });
+      if (i === 10) cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+      const record = cluster.start(`n${(i % 6) + 1}`, { kind: 'write', key: `w${i}{b}`, value: i });
       cluster.pass(7);
       return record;
     });
@@ -109,7 +109,7 @@ describe('a reshard that is broken off', () => {
 
   test('costs the old owner its place when MIGRATE holds it up for longer than the node timeout', () => {
     const cluster = broken();
-    cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     cluster.until(() => cluster.isMaster('n4'));
     expect(cluster.world.view('n1').facts).toContainEqual(['blocked', 'MIGRATE to n2']);
     cluster.heal();
@@ -126,7 +126,7 @@ describe('a reshard that is broken off', () => {
 
   test('with the node at which the tool runs is unknown to the end', () => {
     const cluster = broken({ nodeTimeout: 100_000 });
-    const record = cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    const record = cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     cluster.pass(500);
     cluster.crash('n3');
     expect(record).toMatchObject({ class: 'info', error: 'Unexpected end of stream.' });
@@ -148,7 +148,7 @@ describe('a reshard that is broken off', () => {
     const cluster = started({ nodeTimeout: 2000 });
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
-    const record = cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    const record = cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     while (Object.keys(cluster.state('n2').data).length === 0) cluster.pass(1);
     cluster.pass(25);
     cluster.crash('n1');
@@ -184,7 +184,7 @@ describe('after a slot has moved', () => {
     const cluster = started({ nodeTimeout: 2000, appendOnly: true });
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
-    cluster.begin('n3', { kind: 'reshard', key: 'b', to: 'n2' });
+    cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     while (Object.keys(cluster.state('n5').data).length < 10) cluster.pass(1);
     cluster.crash('n2');
     cluster.until(() => cluster.isMaster('n5'));

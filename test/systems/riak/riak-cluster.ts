@@ -31,14 +31,14 @@ export class RiakCluster extends RingCluster {
     key: string,
     rest: { readonly value?: Value; readonly options?: Options } = {},
   ): OperationRecord {
-    const record = this.begin(node, kind, key, rest);
+    const record = this.start(node, kind, key, rest);
     for (let i = 0; i < 6500 && record.returned === null; i++) this.pass(10);
     return record;
   }
 
   /** An administrator at a node, who is more patient than a client. */
   change(node: NodeId, kind: 'join' | 'leave', key: NodeId, options: Options = {}): OperationRecord {
-    const record = this.begin(node, kind, key, { options });
+    const record = this.start(node, kind, key, { options });
     for (let i = 0; i < 200 && record.returned === null; i++) this.pass(1000);
     return record;
   }

@@ -255,7 +255,7 @@ describe('a node leaves', () => {
     const cluster = started();
     cluster.cut(['n3'], ['n1', 'n2', 'n4', 'n5']);
     change(cluster, 'join', 'n5');
-    const leave = cluster.begin('n2', 'leave', 'n4');
+    const leave = cluster.start('n2', 'leave', 'n4');
     cluster.pass(5000);
     cluster.crash('n1');
     cluster.restart('n1');

@@ -230,8 +230,8 @@ describe('scenarios', () => {
     const outcomes = new Set<string>();
     const key =
       someKeys.find((name) => cluster.owners(name).filter((node) => right.includes(node)).length === 1) ?? '';
-    const early = cluster.begin('n4', 'read', key);
-    const earlyWrite = cluster.begin(
+    const early = cluster.start('n4', 'read', key);
+    const earlyWrite = cluster.start(
       cluster.owners(key).find((node) => right.includes(node)) ?? '',
       'write',
       key,

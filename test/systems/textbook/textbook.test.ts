@@ -67,8 +67,8 @@ describe('majority quorum', () => {
 
   test('read, change, write is no transaction: two increments at once count as one', () => {
     const cluster = new RingCluster(quorum, 3);
-    cluster.begin('n1', 'increment', 'likes');
-    cluster.begin('n2', 'increment', 'likes');
+    cluster.start('n1', 'increment', 'likes');
+    cluster.start('n2', 'increment', 'likes');
     cluster.pass(1000);
     expect(cluster.request('n3', 'read', 'likes').result?.value).toBe(1);
   });

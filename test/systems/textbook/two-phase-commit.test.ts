@@ -31,13 +31,13 @@ class Bank {
     this.pass(100);
   }
 
-  begin(node: NodeId, operation: OperationRequest): OperationRecord {
+  start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     return this.world.operations.at(-1) as OperationRecord;
   }
 
   request(node: NodeId, operation: OperationRequest): OperationRecord {
-    const record = this.begin(node, operation);
+    const record = this.start(node, operation);
     while (record.returned === null) this.pass(10);
     return record;
   }
@@ -157,7 +157,7 @@ describe('locks', () => {
 
   test('who waits goes on when the transfer is over, and sees what it has left', () => {
     const cluster = new Bank();
-    cluster.begin('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
+    cluster.start('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
     cluster.pass(15);
     expect(told(cluster.read('n1', 'alice'))).toEqual(['ok', 70, 15]);
   });
@@ -214,7 +214,7 @@ describe('partitions: every account is where its node is', () => {
 
   test('a cut between vote and decision: acknowledged, and locked at the one that was not told until the heal', () => {
     const cluster = new Bank({ cooperative: false });
-    const transfer = cluster.begin('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
+    const transfer = cluster.start('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
     cluster.pass(15);
     cluster.cut(['n4'], ['n3'], true);
     cluster.pass(1000);
@@ -333,7 +333,7 @@ describe('the bank', () => {
     for (let i = 0; i < 120; i++) {
       const random = draw(5, i);
       const node = `n${1 + (random % 5)}`;
-      if (cluster.world.node(node).up) cluster.begin(node, drawRequest(bank, random));
+      if (cluster.world.node(node).up) cluster.start(node, drawRequest(bank, random));
       if (i % 20 === 5) cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
       if (i % 20 === 8) cluster.crash('n3');
       if (i % 20 === 13) cluster.restart('n3');

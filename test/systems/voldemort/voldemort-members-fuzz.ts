@@ -116,7 +116,7 @@ class MembersInvariants implements Invariants {
 
   afterInput(world: World, node: NodeId): void {
     while (this.#asked < world.operations.length)
-      this.#begin(world.operations[this.#asked++] as OperationRecord);
+      this.#start(world.operations[this.#asked++] as OperationRecord);
     if (this.#isChanging || this.#open.some(({ kind }) => isAdministration(kind))) this.#lookAtTools();
     const done = this.#open.filter(({ returned }) => returned !== null);
     if (done.length === 0) return;
@@ -153,7 +153,7 @@ class MembersInvariants implements Invariants {
     for (const operation of world.operations.filter(isKept)) this.#checkStays(operation);
   }
 
-  #begin(operation: OperationRecord): void {
+  #start(operation: OperationRecord): void {
     this.#open.push(operation);
     this.#values.add(`${operation.key} ${String(operation.value)}`);
     if (!isMembershipChange(operation.kind)) {

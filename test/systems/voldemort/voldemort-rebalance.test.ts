@@ -23,7 +23,7 @@ describe('while partitions change hands', () => {
     const cluster = started();
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
-    cluster.begin('n3', 'join', 'n6');
+    cluster.start('n3', 'join', 'n6');
     untilChanged(cluster);
     expect(cluster.world.view('n6').data[MOVED]).toBeUndefined();
     expect(cluster.request('n6', 'read', MOVED).result?.value).toBe('old');
@@ -38,7 +38,7 @@ describe('while partitions change hands', () => {
     const cluster = started({ requiredReads: 3 });
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
-    cluster.begin('n3', 'join', 'n6');
+    cluster.start('n3', 'join', 'n6');
     untilChanged(cluster);
     cluster.cut(['n6'], ['n5']);
     expect(cluster.request('n2', 'read', MOVED)).toMatchObject({
@@ -51,7 +51,7 @@ describe('while partitions change hands', () => {
     const cluster = started();
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
-    const join = cluster.begin('n3', 'join', 'n6');
+    const join = cluster.start('n3', 'join', 'n6');
     untilChanged(cluster);
     expect(cluster.request('n6', 'delete', MOVED).class).toBe('ok');
     for (let i = 0; i < 400 && join.returned === null; i++) cluster.pass(1000);
@@ -107,7 +107,7 @@ describe('what goes wrong', () => {
 
   test('a server that is cut off when all are to change: those that have go back, and it can be tried again', () => {
     const cluster = started();
-    const join = cluster.begin('n3', 'join', 'n6', QUICK);
+    const join = cluster.start('n3', 'join', 'n6', QUICK);
     for (let i = 0; i < 1000 && (stateOf(cluster, 'n1').durable.cluster?.version ?? 0) < 2; i++)
       cluster.pass(10);
     cluster.cut(['n4'], ['n1', 'n2', 'n3', 'n5', 'n6']);
@@ -124,7 +124,7 @@ describe('what goes wrong', () => {
 
   test('a donor that is cut off: all go back, and who was to fetch stays in its state until that is cleared', () => {
     const cluster = started();
-    const join = cluster.begin('n3', 'join', 'n6', QUICK);
+    const join = cluster.start('n3', 'join', 'n6', QUICK);
     untilChanged(cluster);
     cluster.cut(['n1'], ['n6']);
     for (let i = 0; i < 200 && join.returned === null; i++) cluster.pass(1000);
@@ -146,7 +146,7 @@ describe('what goes wrong', () => {
 
   test('an administrator who is lost in the middle: the servers stay as they are, and go back when that is cleared', () => {
     const cluster = started();
-    cluster.begin('n3', 'join', 'n6');
+    cluster.start('n3', 'join', 'n6');
     untilChanged(cluster);
     cluster.crash('n3');
     cluster.restart('n3');
@@ -160,7 +160,7 @@ describe('what goes wrong', () => {
 
   test('an administrator who is lost before the new server has heard of it: it hears when that is cleared', () => {
     const cluster = started();
-    cluster.begin('n5', 'join', 'n6', QUICK);
+    cluster.start('n5', 'join', 'n6', QUICK);
     for (let i = 0; i < 1000 && stateOf(cluster, 'n1').durable.cluster === undefined; i++) cluster.pass(10);
     cluster.cut(['n6'], FIVE);
     cluster.pass(5000);
@@ -177,7 +177,7 @@ describe('what goes wrong', () => {
   test('batch by batch: what was moved before the one that fails stays moved', () => {
     const cluster = started();
     const options = { proxyPause: 5, batchSize: 2 };
-    const join = cluster.begin('n3', 'join', 'n6', { options });
+    const join = cluster.start('n3', 'join', 'n6', { options });
     for (let i = 0; i < 600 && (stateOf(cluster, 'n1').durable.cluster?.version ?? 0) < 3; i++)
       cluster.pass(100);
     cluster.crash('n6');

@@ -155,7 +155,7 @@ describe('the system', () => {
   test('compare and set: of two at the same version the master refuses the second, which then finds the first', () => {
     const cluster = new RingCluster(voldemort, 5);
     const [one, two] = ['n1', 'n4'].map((node) =>
-      cluster.begin(node, 'cas', 'seat', { expected: null, value: node }),
+      cluster.start(node, 'cas', 'seat', { expected: null, value: node }),
     );
     cluster.pass(1000);
     expect([one?.result?.applied, two?.result?.applied].sort()).toEqual([false, true]);

@@ -70,7 +70,7 @@ export class ZooKeeperCluster {
   }
 
   /** Asks without waiting; the answer is written into the record. */
-  begin(node: NodeId, operation: OperationRequest): OperationRecord {
+  start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
     assert(record !== undefined, 'an operation has a record');
@@ -79,7 +79,7 @@ export class ZooKeeperCluster {
 
   /** Asks, and lets time pass until the answer is there, or `limit` milliseconds. */
   request(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
-    const record = this.begin(node, operation);
+    const record = this.start(node, operation);
     for (let waited = 0; waited < limit && record.returned === null; waited += 10) this.pass(10);
     return record;
   }

@@ -8,7 +8,7 @@ const minority = ['n1', 'n2'];
 const majority = ['n3', 'n4', 'n5'];
 
 /** Five servers, led by n5 as the highest id, with a key that everybody has. */
-function begin(knobs: object = {}): ZooKeeperCluster {
+function onStart(knobs: object = {}): ZooKeeperCluster {
   const cluster = new ZooKeeperCluster(5, knobs);
   expect(cluster.elect()).toBe('n5');
   expect(cluster.write('n5', 'colour', 'red').class).toBe('ok');
@@ -19,7 +19,7 @@ function begin(knobs: object = {}): ZooKeeperCluster {
 
 describe('conformance', () => {
   test('[ZK1] a read at another server may miss a write that was acknowledged; after a write or a sync there it may not', () => {
-    const cluster = begin();
+    const cluster = onStart();
     // n1 hears of everything two seconds late, but it hears of it.
     cluster.world.apply({
       kind: 'link',
@@ -42,7 +42,7 @@ describe('conformance', () => {
   });
 
   test('[ZK2] the side of the old leader reads on for syncLimit ticks, stale; then it serves nobody', () => {
-    const cluster = begin();
+    const cluster = onStart();
     const [far, near] = [
       ['n1', 'n2', 'n3'],
       ['n4', 'n5'],
@@ -52,7 +52,7 @@ describe('conformance', () => {
     const start = cluster.world.now;
     cluster.pass(3000);
     expect(cluster.read('n4', 'colour')).toMatchObject({ class: 'ok', result: { value: 'red' } });
-    const write = cluster.begin('n5', { kind: 'write', key: 'colour', value: 'lost' });
+    const write = cluster.start('n5', { kind: 'write', key: 'colour', value: 'lost' });
     cluster.pass(start + 12_500 - cluster.world.now);
     expect(write).toMatchObject({ class: 'info', error: LOST });
     expect(cluster.write('n1', 'colour', 'new').class).toBe('ok');
@@ -60,9 +60,9 @@ describe('conformance', () => {
   });
 
   test('[ZK3] a client that is cut off loses its lock without hearing of it; the token tells it from the next holder', () => {
-    const cluster = begin();
+    const cluster = onStart();
     const first = cluster.request('n1', { kind: 'lock', key: 'door' });
-    const second = cluster.begin('n4', { kind: 'lock', key: 'door' });
+    const second = cluster.start('n4', { kind: 'lock', key: 'door' });
     cluster.cut(minority, majority);
     cluster.pass(20_000);
     expect(second.returned).toBeNull();
@@ -81,7 +81,7 @@ describe('conformance', () => {
   });
 
   test('[ZK3] the ephemeral znode of a client that is cut off goes with its session, on the side of the quorum', () => {
-    const cluster = begin({ sessionTimeout: 8000 });
+    const cluster = onStart({ sessionTimeout: 8000 });
     const create = { kind: 'create', key: 'here', value: 'n1', options: { ephemeral: true } } as const;
     expect(cluster.request('n1', create).class).toBe('ok');
     expect(cluster.request('n2', create)).toMatchObject({ error: 'KeeperErrorCode = NodeExists for /here' });
@@ -92,10 +92,10 @@ describe('conformance', () => {
   });
 
   test('[ZK4] a proposal that the old leader alone has logged is cut off when it rejoins', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(['n5'], ['n1', 'n2', 'n3', 'n4']);
-    const write = cluster.begin('n5', { kind: 'write', key: 'colour', value: 'alone' });
-    const create = cluster.begin('n5', { kind: 'create', key: 'shade', value: 'alone' });
+    const write = cluster.start('n5', { kind: 'write', key: 'colour', value: 'alone' });
+    const create = cluster.start('n5', { kind: 'create', key: 'shade', value: 'alone' });
     cluster.pass(15_000);
     expect(cluster.held('n5', 'colour')).toBe('alone');
     expect(cluster.held('n5', 'shade')).toBe('alone');
@@ -111,10 +111,10 @@ describe('conformance', () => {
 
 describe('faults', () => {
   test('S1: the majority goes on; the minority reads stale values, then refuses', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(minority, majority);
     expect(cluster.write('n3', 'colour', 'blue').class).toBe('ok');
-    const hanging = cluster.begin('n2', { kind: 'write', key: 'colour', value: 'green' });
+    const hanging = cluster.start('n2', { kind: 'write', key: 'colour', value: 'green' });
     expect(cluster.read('n1', 'colour').result?.value).toBe('red');
     cluster.pass(12_000);
     expect(hanging).toMatchObject({ class: 'info', error: LOST });
@@ -127,7 +127,7 @@ describe('faults', () => {
   });
 
   test('S2: with the leader in the minority the others elect one after ten seconds or so', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(['n1', 'n2', 'n3'], ['n4', 'n5']);
     cluster.pass(9000);
     expect(cluster.leader()).toBe('n5');
@@ -146,7 +146,7 @@ describe('faults', () => {
   });
 
   test.each([true, false])('S5: one dead direction is a lost connection (leader cannot send: %s)', (deaf) => {
-    const cluster = begin();
+    const cluster = onStart();
     const others = cluster.others('n5');
     if (deaf) cluster.cut(['n5'], others, true);
     else cluster.cut(others, ['n5'], true);
@@ -158,7 +158,7 @@ describe('faults', () => {
 
   test('S5b: a leader that hears nobody may be elected again, and is then waited for in vain', () => {
     const electedAfter = [0, 1000].map((phase) => {
-      const cluster = begin();
+      const cluster = onStart();
       cluster.pass(phase);
       const begun = cluster.world.now;
       cluster.cut(cluster.others('n5'), ['n5'], true);
@@ -182,7 +182,7 @@ describe('faults', () => {
   });
 
   test('S7: a crash of the leader is noticed at once, and another leads within a second', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.pass(1000);
     expect(cluster.leader()).toBe('n4');
@@ -190,7 +190,7 @@ describe('faults', () => {
   });
 
   test('S9: clocks play no part', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.world.apply({ kind: 'skew', node: 'n5', offset: 3_600_000 });
     cluster.pass(30_000);
     expect(cluster.leader()).toBe('n5');
@@ -198,7 +198,7 @@ describe('faults', () => {
   });
 
   test('read-only mode: without a leader reads go on, and writes say why not', () => {
-    const cluster = begin({ readOnlyMode: true });
+    const cluster = onStart({ readOnlyMode: true });
     cluster.cut(minority, majority);
     // The client tries all servers in turn before it comes to its own again.
     cluster.pass(40_000);
@@ -212,9 +212,9 @@ describe('faults', () => {
 
 describe('clients', () => {
   test('a cart is a conditional write, a cas says what it found, and a watch tells of the next change', () => {
-    const cluster = begin();
-    const watch = cluster.begin('n2', { kind: 'watch', key: 'colour' });
-    for (const node of cluster.nodes) cluster.begin(node, { kind: 'add', key: 'cart', value: node });
+    const cluster = onStart();
+    const watch = cluster.start('n2', { kind: 'watch', key: 'colour' });
+    for (const node of cluster.nodes) cluster.start(node, { kind: 'add', key: 'cart', value: node });
     cluster.pass(1000);
     expect([...((cluster.held('n3', 'cart') as string[] | null) ?? [])].sort()).toEqual(cluster.nodes);
     const wrong = cluster.request('n4', { kind: 'cas', key: 'colour', expected: 'blue', value: 'pink' });
@@ -226,7 +226,7 @@ describe('clients', () => {
   });
 
   test('a client that has moved never goes back: a server behind what it has seen does not take it', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(['n1'], cluster.others('n1'));
     expect(cluster.write('n2', 'colour', 'blue').class).toBe('ok');
     const client = (cluster.world.node('n2').driver as { client: { zxid: number } }).client;
@@ -234,12 +234,12 @@ describe('clients', () => {
   });
 
   test('each error that an operation ended with is in the table, with its class', () => {
-    const cluster = begin();
+    const cluster = onStart();
     cluster.cut(minority, majority);
-    cluster.begin('n1', { kind: 'write', key: 'p', value: 'x' });
-    cluster.begin('n2', { kind: 'unlock', key: 'p' });
+    cluster.start('n1', { kind: 'write', key: 'p', value: 'x' });
+    cluster.start('n2', { kind: 'unlock', key: 'p' });
     cluster.request('n3', { kind: 'create', key: 'p', value: 1 });
-    cluster.begin('n4', { kind: 'create', key: 'p', value: 1 });
+    cluster.start('n4', { kind: 'create', key: 'p', value: 1 });
     cluster.pass(60_000);
     const failed = cluster.world.operations.filter(({ error }) => error !== null);
     expect(failed.length).toBe(3);

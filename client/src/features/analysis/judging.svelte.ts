@@ -62,13 +62,13 @@ export class Judging {
 
   #request(order: Order): void {
     this.failure = null;
-    this.#bench ??= this.#begin();
+    this.#bench ??= this.#start();
     this.#orders.push(order.kind);
     this.work ??= { kind: order.kind, share: 0 };
     this.#bench.post(order);
   }
 
-  #begin(): Bench {
+  #start(): Bench {
     const bench = this.#open();
     bench.onreport = (report) => this.#take(report);
     return bench;

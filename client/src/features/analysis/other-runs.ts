@@ -68,7 +68,7 @@ export function playOther(
     ...(isMoved ? [watch(recorded, wanted).stretches] : []),
   ];
   const asked = withBotRequests(recorded, wanted, stood, isCompared);
-  const half = (begun: number) => (share: number) => progress(begun + share / 2);
+  const half = (started: number) => (share: number) => progress(started + share / 2);
   const other = play(asked, promises, asked.bots === null ? progress : half(0));
   if (asked.bots === null) return { ...other, bots: null };
   const original = judgeScript(asked.script, promises, half(0.5));

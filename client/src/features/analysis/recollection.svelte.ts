@@ -27,9 +27,9 @@ export class Recollection {
   async recall(id: string): Promise<void> {
     if (this.share !== null) return;
     this.share = 0;
-    const begun = this.#forgotten;
+    const started = this.#forgotten;
     const text = await this.#fetch(id);
-    if (begun !== this.#forgotten) return;
+    if (started !== this.#forgotten) return;
     if (text === null) {
       this.share = null;
       return;

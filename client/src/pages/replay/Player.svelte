@@ -7,7 +7,7 @@
   import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
   import { replayWords as words } from './words.ts';
   import { spacetimeWords } from '../../diagrams/spacetime/words.ts';
-  import { beginningOf } from './beginning.ts';
+  import { startTimeOf } from './start-time.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import type { ViewChoice } from '../../diagrams/stage/scene/view-choice.ts';
   import ViewSelect from '../../diagrams/stage/scene/ViewSelect.svelte';
@@ -43,7 +43,7 @@
   onMount(() => {
     const [first] = scenes;
     if (first !== undefined) view = 'auto';
-    run.seek(first === undefined ? beginningOf(run.recording) : lastMomentOf(first, run.end));
+    run.seek(first === undefined ? startTimeOf(run.recording) : lastMomentOf(first, run.end));
     reveal(new URLSearchParams(location.search).get('node'));
     return run.start();
   });

@@ -20,7 +20,7 @@ export class Hearing {
     return this.#times.get(`${node} ${from}`) ?? null;
   }
 
-  beginAt(at: number): void {
+  startAt(at: number): void {
     this.#times.clear();
     this.#since = at;
   }

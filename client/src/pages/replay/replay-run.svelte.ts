@@ -126,7 +126,7 @@ export class ReplayRun {
     this.simulation.world.observe = null;
     const cameThere = this.#attempt(() => {
       this.#replay.seek(start);
-      this.#hearing.beginAt(start);
+      this.#hearing.startAt(start);
       this.simulation.world.observe = this.#observe;
       this.#replay.play(target);
     });

@@ -27,7 +27,7 @@ export function announceNode(student: StudentState): void {
     held: false,
     silence: false,
   };
-  let begun = false;
+  let started = false;
 
   $effect(() => {
     if (seat.picture === null) return;
@@ -48,8 +48,8 @@ export function announceNode(student: StudentState): void {
   $effect(() => {
     const text = role;
     if (text === null) return;
-    if (!begun) announced.role = text;
-    begun = true;
+    if (!started) announced.role = text;
+    started = true;
     const timer = setTimeout(() => {
       if (text === announced.role) return;
       announced.role = text;

@@ -25,12 +25,12 @@ export type SeenOperation = OperationRecord & {
 
 /** The reasons as they were when operations ended: a minute later everybody answers again. */
 export class Reasons {
-  readonly #begun: number;
+  readonly #startedAt: number;
   #ended: ReadonlyMap<string, string> = new Map();
 
   /** `begun`: operations that had ended by then were not watched. Virtual time. */
-  constructor(begun: number) {
-    this.#begun = begun;
+  constructor(startedAt: number) {
+    this.#startedAt = startedAt;
   }
 
   /** Operations as they are shown, with what can be said now. */
@@ -46,7 +46,7 @@ export class Reasons {
   }
 
   #reasonNow(record: OperationRecord, node: Node): string {
-    return record.returned !== null && record.returned <= this.#begun ? '' : reasonOf(record, node);
+    return record.returned !== null && record.returned <= this.#startedAt ? '' : reasonOf(record, node);
   }
 }
 

@@ -130,7 +130,7 @@ export class Seat {
   #onSeat(seat: ServerPayload<'seat'>): void {
     const runner = loadedRunner(this.#engine, seat);
     if (runner !== undefined) {
-      this.#begin(seat, runner);
+      this.#start(seat, runner);
       return;
     }
     const arriving: Arriving = { seat, frames: [] };
@@ -149,11 +149,11 @@ export class Seat {
     // A newer seat came while the code was loaded: this one is worth nothing.
     if (this.#arriving !== arriving) return;
     this.#arriving = null;
-    this.#begin(arriving.seat, runner);
+    this.#start(arriving.seat, runner);
     for (const frame of arriving.frames) this.#onFrame(frame);
   }
 
-  #begin(seat: ServerPayload<'seat'>, runner: Runner): void {
+  #start(seat: ServerPayload<'seat'>, runner: Runner): void {
     this.#arriving = null;
     try {
       const mirror = runner(seat, seat.mirror);

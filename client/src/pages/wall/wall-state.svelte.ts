@@ -26,8 +26,8 @@ export class Wall {
   /** True while J has turned the join card round: on while the class runs, off in the lobby. */
   #turned = $state(false);
   /** Latched: a class that has begun does not go back to its lobby when all is healed. */
-  #begun = $state(false);
-  #actBegins = $state(false);
+  #hasStarted = $state(false);
+  #isActStarting = $state(false);
   /** The other one of two clusters side by side. */
   #second: Sight | null = $state.raw(null);
   #secondOf: string | null = null;
@@ -57,8 +57,8 @@ export class Wall {
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.watch.simulation?.header.id;
-    if (this.#actBegins || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
-    if (news?.ended !== true && this.#begun === this.#turned && !isSolo) return 'join';
+    if (this.#isActStarting || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
+    if (news?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
     if (this.#large !== null && this.#first.shows === this.#large) return 'one';
     return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
   });
@@ -105,8 +105,8 @@ export class Wall {
 
   /** Sees to what follows from the news: the end of the lobby, and a second socket for a second picture. To be called whenever there are any. */
   notice(): void {
-    if (!this.#begun && this.#hasBegun()) {
-      this.#begun = true;
+    if (!this.#hasStarted && this.#hasActStarted()) {
+      this.#hasStarted = true;
       this.#turned = false;
     }
     const { news, onWall } = this.classroom;
@@ -140,7 +140,7 @@ export class Wall {
   }
 
   /** True once anything has happened to a cluster: before, the wall is there for joining. */
-  #hasBegun(): boolean {
+  #hasActStarted(): boolean {
     const { news } = this.classroom;
     const isElsewhere = news?.clusters.some(({ summary }) => {
       const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
@@ -165,9 +165,9 @@ export class Wall {
     if (before.act !== act || before.wall !== this.#known.wall) this.enlarge(null);
     if (ended && !before.ended) this.#turned = false;
     if (before.act === act) return;
-    this.#actBegins = true;
+    this.#isActStarting = true;
     clearTimeout(this.#actTimer);
-    this.#actTimer = setTimeout(() => (this.#actBegins = false), ACT_MS);
+    this.#actTimer = setTimeout(() => (this.#isActStarting = false), ACT_MS);
   }
 }
 

@@ -44,7 +44,7 @@ export const leaseDriver: Driver<LeaseDriverShape> = {
 function step(state: LeaseDriverState, input: DriverInput<LeaseDriverShape>): Output[] {
   switch (input.kind) {
     case 'operation':
-      return begin(state, input.operation);
+      return startOperation(state, input.operation);
     case 'reply':
       return onReply(state, input.id, input.reply);
     case 'timer':
@@ -58,7 +58,7 @@ function step(state: LeaseDriverState, input: DriverInput<LeaseDriverShape>): Ou
   }
 }
 
-function begin(state: LeaseDriverState, operation: Operation): Output[] {
+function startOperation(state: LeaseDriverState, operation: Operation): Output[] {
   const { id, kind, key } = operation;
   if (kind === 'unlock') {
     const token = lookUp(state.held, key);

@@ -57,7 +57,7 @@ function step(state: PrimaryDriverState, input: DriverInput<PrimaryDriverShape>)
     case 'start':
       return [];
     case 'operation':
-      return begin(state, input.operation);
+      return startOperation(state, input.operation);
     case 'reply':
       return onReply(state, input.id, input.reply);
     case 'timer': {
@@ -78,7 +78,7 @@ function step(state: PrimaryDriverState, input: DriverInput<PrimaryDriverShape>)
   }
 }
 
-function begin(state: PrimaryDriverState, operation: Operation): Output[] {
+function startOperation(state: PrimaryDriverState, operation: Operation): Output[] {
   const command = commandOf(operation);
   const open: Open = { operation, command, request: 0, asked: state.self, redirects: 0 };
   state.open[operation.id] = open;

@@ -47,7 +47,7 @@ function step(state: TwoPhaseDriverState, input: DriverInput<TwoPhaseDriverShape
     case 'start':
       return [];
     case 'operation':
-      return begin(state, input.operation);
+      return startOperation(state, input.operation);
     case 'reply':
       return finish(state, String(input.id), (operation) => outcomeOf(operation, input.reply));
     case 'timer':
@@ -65,7 +65,7 @@ function step(state: TwoPhaseDriverState, input: DriverInput<TwoPhaseDriverShape
   }
 }
 
-function begin(state: TwoPhaseDriverState, operation: Operation): Output[] {
+function startOperation(state: TwoPhaseDriverState, operation: Operation): Output[] {
   const { self, nodes, knobs } = state;
   const id = ++state.requests;
   const isTransfer = operation.kind === 'transfer';

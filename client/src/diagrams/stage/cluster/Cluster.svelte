@@ -209,7 +209,7 @@
             transform={`translate(${spot.x} ${spot.y})`}
             onfocus={() => (roving = node.id)}
             onkeydown={(event) => onNodeKey(event, node)}
-            onpointerdown={(event) => onmove && drag.begin(event, node.id)}
+            onpointerdown={(event) => onmove && drag.start(event, node.id)}
             onpointermove={(event) => drag.move(event)}
             onpointercancel={() => drag.cancel()}
             onpointerup={() => (wasDragged = drag.end())}

@@ -25,7 +25,7 @@ export class Drag {
     this.#host = host;
   }
 
-  begin(event: PointerEvent, node: NodeId): void {
+  start(event: PointerEvent, node: NodeId): void {
     if (event.button !== 0) return;
     this.#start = { node, x: event.clientX, y: event.clientY };
     if (event.currentTarget instanceof Element) event.currentTarget.setPointerCapture(event.pointerId);

@@ -13,12 +13,12 @@
   const { classroom } = $derived(desk);
   const { cues, news } = $derived(classroom);
 
-  async function begin({ forms, overflow }: OpeningDraft): Promise<string | null> {
+  async function startAct({ forms, overflow }: OpeningDraft): Promise<string | null> {
     if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
     const act = (news?.act ?? 0) + 1;
     if (!(await cues.act(forms, overflow))) return cues.refusal('act');
     classroom.overlay = null;
-    toasts.show(words.begun(act));
+    toasts.show(words.started(act));
     return null;
   }
 </script>
@@ -33,8 +33,8 @@
     <ClusterForm
       pairs
       start={startOf(news, desk.watch.simulation)}
-      submit={[words.begin, words.beginning]}
-      onsubmit={begin}
+      submit={[words.start, words.starting]}
+      onsubmit={startAct}
     >
       {#snippet outlook({ forms, overflow }: OpeningDraft)}
         <p role="status">{words.outlook(outlookOf(forms, overflow, news))}</p>

@@ -9,13 +9,13 @@ const NODES = { one: 'node', other: 'nodes' };
 /** Words about what a class plays: its acts, its clusters, and who finds no free node. */
 export const actWords = {
   next: 'Next act',
-  begin: 'Start the next act',
-  beginning: 'Starting…',
+  start: 'Start the next act',
+  starting: 'Starting…',
   /** The act that goes on ends with it. */
   text: 'This ends the current act and saves its recording. The room code stays the same, so nobody has to rejoin.',
   /** The tab with how the acts went that are over. */
   results: 'Acts so far',
-  begun: (act: number): string => `Act ${act} has started.`,
+  started: (act: number): string => `Act ${act} has started.`,
 
   outlook: ({ people, waiting, clusters, keeps, nodes }: Outlook): string => {
     const sentences = [

@@ -22,7 +22,7 @@
   let renaming = $state(false);
   let name = $state('');
 
-  function beginRenaming(): void {
+  function startRenaming(): void {
     name = ownName ?? '';
     renaming = true;
   }
@@ -75,7 +75,7 @@
     <div class="row">
       <Button size="s" onclick={() => desk.select(row.node)}>{rosterWords.inspect}</Button>
       {#if isPerson}
-        <Button size="s" onclick={beginRenaming}>{rosterWords.rename}</Button>
+        <Button size="s" onclick={startRenaming}>{rosterWords.rename}</Button>
         <Button size="s" title={removeText} onclick={() => send('remove')}>{rosterWords.remove}</Button>
         <Button size="s" tone="danger" title={rosterWords.blockText} onclick={() => send('block')}>
           {rosterWords.block}

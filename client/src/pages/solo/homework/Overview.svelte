@@ -23,7 +23,7 @@
   const t = homeworkWords.overview;
   const { lessons } = $derived(assignment);
   const unfinished = $derived(lessons.filter(({ key }) => progress.results[key]?.isFinished !== true));
-  const hasBegun = $derived(lessons.some(({ key }) => progress.results[key] !== undefined));
+  const hasStarted = $derived(lessons.some(({ key }) => progress.results[key] !== undefined));
   let error = $state<string | null>(null);
   let savedAs = $state<string | null>(null);
   let isClearing = $state(false);
@@ -76,7 +76,7 @@
         </li>
       {/each}
     </ol>
-    {#if hasBegun}
+    {#if hasStarted}
       <form class="card" onsubmit={save} novalidate>
         <h2>{t.handIn}</h2>
         <Field label={t.name} bind:value={progress.name} {error} maxlength={NAME_MAX} autocomplete="name" />

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginningOf } from '../../client/src/pages/replay/beginning.ts';
+import { startTimeOf } from '../../client/src/pages/replay/start-time.ts';
 import { CUT_AB } from './console-support.ts';
 
 const seat = { kind: 'seat', node: 'n1', by: 'student' } as const;
@@ -9,8 +9,8 @@ const entriesOf = (...commands: [number, object][]) => ({
 });
 
 test('a replay opens shortly before the first fault, or the first request', () => {
-  expect(beginningOf(entriesOf([500, seat], [9000, operate], [60_000, CUT_AB]))).toBe(58_000);
-  expect(beginningOf(entriesOf([500, seat], [9000, operate]))).toBe(7000);
-  expect(beginningOf(entriesOf([500, seat], [900, operate]))).toBe(0);
-  expect(beginningOf(entriesOf([500, seat]))).toBe(0);
+  expect(startTimeOf(entriesOf([500, seat], [9000, operate], [60_000, CUT_AB]))).toBe(58_000);
+  expect(startTimeOf(entriesOf([500, seat], [9000, operate]))).toBe(7000);
+  expect(startTimeOf(entriesOf([500, seat], [900, operate]))).toBe(0);
+  expect(startTimeOf(entriesOf([500, seat]))).toBe(0);
 });

@@ -8,7 +8,7 @@ const BEFORE = 2000;
  * Where a replay opens, virtual milliseconds: shortly before the first fault, or else the first request. Before that a class
  * joins, and a viewer would look at a picture in which nothing happens.
  */
-export function beginningOf({ entries }: Pick<Recording, 'entries'>): number {
+export function startTimeOf({ entries }: Pick<Recording, 'entries'>): number {
   const first =
     entries.find(({ command }) => isFault(command)) ??
     entries.find(({ command }) => command.kind === 'operate');

@@ -7,7 +7,7 @@ import type { Store } from '../../stores/store.ts';
 import { StoredClassroom } from '../state/stored-classroom.ts';
 
 /** What a class begins with, besides its first cluster. */
-export type Beginning = {
+export type ClassOptions = {
   readonly overflow?: Overflow | undefined;
   readonly lesson?: Lesson | undefined;
   /** What holds in the cluster from its first moment. */
@@ -15,11 +15,11 @@ export type Beginning = {
 };
 
 /** Begins a class: its recording and its list of people, both or none. Throws StoreError. */
-export async function beginClass(
+export async function startClass(
   store: Store,
   header: Header,
   code: string,
-  { overflow, lesson, commands }: Beginning = {},
+  { overflow, lesson, commands }: ClassOptions = {},
 ): Promise<{ stored: StoredClassroom; opened: Opened; secret: string }> {
   const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson);
   const opened = await createRecording(store, header, commands);

@@ -8,7 +8,7 @@ import { adopt, type Released } from '../shared/engine/released.ts';
 const shelf = globalThis as { quorumCallEngines?: Readonly<Record<number, Released>> };
 
 /** Sees to it that a recording can be played here: loads its engine unless that is the program's own. */
-export async function bringEngine(header: Pick<Header, 'engine'>): Promise<void> {
+export async function loadEngine(header: Pick<Header, 'engine'>): Promise<void> {
   const missing = missingEngine(header);
   if (missing !== null) addEngine(await readEngine(missing));
 }

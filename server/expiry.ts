@@ -16,12 +16,12 @@ export function retentionOf(config: Pick<Config, 'RETENTION_DAYS' | 'RETENTION_M
 }
 
 /** The operator's current limits apply, even if the instructor chose `keepDays` under earlier ones. */
-export function keptDays(keepDays: number | null, { days, maxDays }: RetentionPolicy): number {
+export function retentionDays(keepDays: number | null, { days, maxDays }: RetentionPolicy): number {
   return Math.min(maxDays, Math.max(days, keepDays ?? days));
 }
 
 export function expiryOf(touched: number, keepDays: number | null, policy: RetentionPolicy): number {
-  return touched + Math.max(1, 24 * keptDays(keepDays, policy)) * HOUR_MS;
+  return touched + Math.max(1, 24 * retentionDays(keepDays, policy)) * HOUR_MS;
 }
 
 export function usageByClass(recordings: readonly StoredRecording[]): ClassUsage[] {

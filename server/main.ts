@@ -38,12 +38,12 @@ async function start(): Promise<void> {
     for (const fault of await checkRedis(REDIS_URL, REDIS_UNCHECKED === 'yes'))
       log.warn({ fault }, 'this Redis may lose acknowledged writes');
   }
-  const kept =
+  const storage =
     REDIS_URL === undefined
       ? { store: await openFileStore(folder) }
       : await openShared(REDIS_URL, config, realClock, log);
   const dev = process.argv.includes('--dev');
-  const app = await createApp({ config, clock: realClock, log, ...kept, root: projectRoot(), dev });
+  const app = await createApp({ config, clock: realClock, log, ...storage, root: projectRoot(), dev });
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => stop(app));
   process.on('SIGHUP', () => {
     // A terminal that was closed or an SSH line that broke must not end a class. Windows ends the process soon after.

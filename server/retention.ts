@@ -45,17 +45,17 @@ export class Retention {
       if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings older than an hour');
       return;
     }
-    const [kept, aside] = [await store.list(), await store.aside.list()];
-    const written = [...kept, ...aside].map(({ touched }) => touched);
+    const [stored, aside] = [await store.list(), await store.aside.list()];
+    const written = [...stored, ...aside].map(({ touched }) => touched);
     if (this.#calendar.isDoubtful(written, days * DAY_MS)) {
       if (!this.#warned) {
-        const facts = { date: new Date(now).toISOString(), recordings: kept.length };
+        const facts = { date: new Date(now).toISOString(), recordings: stored.length };
         log.warn(facts, 'the system date is far from that of the newest recording; retention is paused');
       }
       this.#warned = true;
       return;
     }
-    await this.#renew(kept, now);
+    await this.#renew(stored, now);
     const taken = await this.#takeExpired(now, (id, isLast) => this.#setAside(id, isLast, now));
     if (taken > 0) {
       const facts = { recordings: taken, deletedInDays: SET_ASIDE_DAYS };
@@ -104,10 +104,10 @@ export class Retention {
   }
 
   /** Recordings that were written to before they were opened, by a date that was wrong, count as of today. */
-  async #renew(kept: readonly StoredRecording[], now: number): Promise<void> {
+  async #renew(stored: readonly StoredRecording[], now: number): Promise<void> {
     const { registry, log } = this.#parts;
     let count = 0;
-    for (const { id, touched } of kept) {
+    for (const { id, touched } of stored) {
       const opened = openedOn(id);
       if (opened === null || touched >= opened - DAY_MS) continue;
       await registry.store.aside.renew(id, now);
@@ -131,7 +131,7 @@ export class Retention {
     for (const { id, touched } of await registry.store.aside.list()) {
       if (touched > now + DAY_MS) {
         // Only a wrong date can have set it aside tomorrow.
-        await registry.store.aside.bringBack(id, now);
+        await registry.store.aside.restore(id, now);
         back++;
       } else if (touched < now - SET_ASIDE_DAYS * DAY_MS) {
         await registry.store.aside.remove(id);

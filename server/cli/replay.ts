@@ -1,11 +1,11 @@
 import { HeaderError } from '../../shared/engine/header.ts';
 import { playedBy } from '../../shared/engine/released.ts';
-import { readBrought } from '../../shared/recording/brought.ts';
+import { readImported } from '../../shared/recording/imported.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../shared/recording/replay.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
 import { outcomeOf } from '../../shared/simulate/outcome.ts';
-import { bringEngine } from '../engines.ts';
+import { loadEngine } from '../engines.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
@@ -34,7 +34,7 @@ await runProgram(MANUAL, async (args, onProgress) => {
   const { file, at, verify, ...history } = readArguments(args);
   checkFormat(history);
   const recording = read(file);
-  await bringEngine(recording.header);
+  await loadEngine(recording.header);
   return verify ? report(file, recording) : replay(file, recording, at, history, onProgress);
 });
 
@@ -65,14 +65,14 @@ function readArguments(args: string[]): Arguments {
 
 /** A recording without a fault. A torn end would be harmless, but somebody should know before trusting a result. */
 function read(file: string): Recording {
-  const { recording, damage, mended } = readBrought(readRecordingInput(file));
+  const { recording, damage, repairs } = readImported(readRecordingInput(file));
   if (damage !== null) {
     const last = recording?.entries.at(-1)?.seq ?? 0;
     throw new ProgramError(1, `${file}, line ${damage.line}, after entry ${last}: ${damage.message}`);
   }
   if (recording === null) throw new ProgramError(1, `${file}: is not a recording`);
-  if (mended.length > 0) {
-    const what = mended.join(' and ');
+  if (repairs.length > 0) {
+    const what = repairs.join(' and ');
     process.stderr.write(`${file}: was saved again with ${what}; its content is unchanged\n`);
   }
   const { engine } = recording.header;

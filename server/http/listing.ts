@@ -1,7 +1,7 @@
 import { belongingOf } from '../../shared/classroom/recording-id.ts';
 import type { ClassSummary, ListedRecording } from '../../shared/wire/class-list.ts';
 import { isoTime } from '../clock.ts';
-import { expiryOf, keptDays, retentionOf, type ClassUsage } from '../expiry.ts';
+import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../expiry.ts';
 import { StoreError, type StoredRecording } from '../stores/store.ts';
 import type { ApiContext } from './context.ts';
 import { classById } from './find-class.ts';
@@ -55,7 +55,7 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     opened: header?.opened ?? null,
     touched: isoTime(touched),
     expires: isoTime(expiryOf(touched, keepDays, policy)),
-    keepDays: keptDays(keepDays, policy),
+    keepDays: retentionDays(keepDays, policy),
     keepDaysMin: policy.days,
     keepDaysMax: policy.maxDays,
     lessons: [...new Set(stored?.history.all.flatMap(({ lesson }) => lesson?.title ?? []))],

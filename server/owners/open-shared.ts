@@ -3,7 +3,7 @@ import os from 'node:os';
 import type { Clock } from '../clock.ts';
 import type { Log } from '../log.ts';
 import { storeErrorOf } from '../stores/insist.ts';
-import { RedisKept } from '../stores/kept.ts';
+import { RedisRecordingReader } from '../stores/redis-reader.ts';
 import { RedisOwned } from '../stores/owned.ts';
 import { PROBE } from '../stores/redis-keys.ts';
 import { RedisStore } from '../stores/redis-store.ts';
@@ -26,11 +26,11 @@ export async function openShared(
   const [line, leases] = await Promise.all([connect(url), connect(url)]);
   const owners = new RedisOwners(new RedisOwned(leases), clock, thisMachine(log));
   const assets = new RedisAssets(line, clock);
-  const parts = { owned: new RedisOwned(line), kept: new RedisKept(line), clock };
+  const parts = { owned: new RedisOwned(line), reader: new RedisRecordingReader(line), clock };
   const store = new RedisStore(
     { ...parts, holdingOf: (id) => owners.holdingOf(id) },
     {
-      async assure() {
+      async verify() {
         await Promise.all([probe(line), probe(leases)]);
       },
       close() {

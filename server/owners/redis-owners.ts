@@ -26,7 +26,7 @@ type Lease = {
   readonly holding: Holding;
   readonly nonce: string;
   /** When the last order was sent that Redis has answered with a yes; null before the first, and while it is left. */
-  keptAt: number | null;
+  renewedAt: number | null;
   loss: Loss | null;
 };
 
@@ -75,7 +75,7 @@ export class RedisOwners implements SharedOwners {
     const now = this.#clock.now();
     return Math.max(
       0,
-      ...[...this.#leases.values()].map(({ keptAt }) => (keptAt === null ? 0 : now - keptAt)),
+      ...[...this.#leases.values()].map(({ renewedAt }) => (renewedAt === null ? 0 : now - renewedAt)),
     );
   }
 
@@ -92,7 +92,7 @@ export class RedisOwners implements SharedOwners {
     const nonce = `${randomBytes(16).toString('hex')}.${this.#machine.id}`;
     const holding = { classroom: id, token: `${this.#address} ${nonce}` };
     // Known before Redis knows: others may read it there and ask us before the answer is back.
-    const lease: Lease = { holding, nonce, keptAt: null, loss: null };
+    const lease: Lease = { holding, nonce, renewedAt: null, loss: null };
     this.#leases.set(id, lease);
     try {
       const isOurs = await this.#order(lease);
@@ -108,7 +108,7 @@ export class RedisOwners implements SharedOwners {
   async leave(id: string): Promise<void> {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
-    lease.keptAt = null;
+    lease.renewedAt = null;
     // Unanswered, it ends by itself.
     await this.#owned.order(lease.holding, { verb: 'leave' }).catch(() => undefined);
     this.#leases.delete(id);
@@ -116,9 +116,9 @@ export class RedisOwners implements SharedOwners {
 
   holds(id: string): boolean {
     const lease = this.#leases.get(id);
-    if (lease === undefined || lease.keptAt === null || lease.loss !== null) return false;
+    if (lease === undefined || lease.renewedAt === null || lease.loss !== null) return false;
     // By the clock, and not by a timer: after a standstill of the whole process other events come first.
-    return this.#clock.now() - lease.keptAt < LEASE_MS;
+    return this.#clock.now() - lease.renewedAt < LEASE_MS;
   }
 
   isOwn(id: string, nonce: string): boolean {
@@ -162,7 +162,7 @@ export class RedisOwners implements SharedOwners {
       const sentAt = this.#clock.now();
       try {
         const outcome = await this.#owned.order(lease.holding, { verb: 'take', forMs: LEASE_MS });
-        lease.keptAt = sentAt;
+        lease.renewedAt = sentAt;
         return outcome === 'done';
       } catch (error) {
         if (tries === TAKES_MAX)
@@ -175,7 +175,7 @@ export class RedisOwners implements SharedOwners {
   /** All orders go out together, and their answers come back together. */
   #renew(): void {
     for (const [id, lease] of this.#leases) {
-      if (lease.keptAt === null) continue;
+      if (lease.renewedAt === null) continue;
       if (lease.loss === null && this.holds(id)) void this.#keep(id, lease);
       else this.#lose(id, lease, 'cut-off');
     }
@@ -192,8 +192,8 @@ export class RedisOwners implements SharedOwners {
     const order = { verb: 'keep', forMs: LEASE_MS } as const;
     const outcome = await this.#owned.order(lease.holding, order).catch(() => null);
     // No answer, or it was left meanwhile.
-    if (outcome === null || lease.keptAt === null || lease.loss !== null) return;
-    if (outcome === 'done') lease.keptAt = Math.max(lease.keptAt, sentAt);
+    if (outcome === null || lease.renewedAt === null || lease.loss !== null) return;
+    if (outcome === 'done') lease.renewedAt = Math.max(lease.renewedAt, sentAt);
     else this.#lose(id, lease, 'replaced');
   }
 }

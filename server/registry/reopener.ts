@@ -1,4 +1,4 @@
-import { bringEngine } from '../engines.ts';
+import { loadEngine } from '../engines.ts';
 import { describeError, type Log } from '../log.ts';
 import { loadBookmark, type Bookmark } from '../clusters/recording/bookmark.ts';
 import { CannotOpen, continueRecording, type Opened } from '../clusters/opening.ts';
@@ -84,7 +84,7 @@ export class Reopener {
         return null;
       }
       await makeRoom();
-      if (recording !== null) await bringEngine(recording.header);
+      if (recording !== null) await loadEngine(recording.header);
       const opened = await continueRecording(found, id, bookmark, pause);
       this.#reportCheckpoint(id, opened);
       return opened;

@@ -65,7 +65,7 @@ const nothing = (): Promise<undefined> => Promise.resolve(undefined);
 const NOTHING_ASIDE: Aside = {
   list: () => Promise.resolve([]),
   put: nothing,
-  bringBack: nothing,
+  restore: nothing,
   remove: nothing,
   renew: nothing,
   keep: nothing,

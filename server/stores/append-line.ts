@@ -11,7 +11,7 @@ export async function appendLine(
   file: string,
   line: string,
   at: number,
-  assure: () => Promise<void>,
+  verify: () => Promise<void>,
 ): Promise<boolean> {
   // Opened before `assure`: a process that freezes after that check cannot reach the file that its successor writes.
   const handle = await disk.open(file, 'r+').catch((error: unknown) => {
@@ -22,7 +22,7 @@ export async function appendLine(
   try {
     const { size } = await handle.stat();
     if (size !== at) return false;
-    const log = new FileLog(handle, size, assure);
+    const log = new FileLog(handle, size, verify);
     await log.append([line]);
     await log.sync().catch(async (error: unknown) => {
       // The change is refused, so a restart must not find it.

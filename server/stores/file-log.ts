@@ -12,14 +12,14 @@ export interface LogFile {
   datasync(): Promise<void>;
   truncate(length: number): Promise<void>;
   /** Resolves when the file is still at its place, or again. Not called beside a write. Throws StoreError. */
-  assure?(): Promise<void>;
+  verify?(): Promise<void>;
   close(): Promise<void>;
 }
 
 /** One recording in one file, a line an entry. `length` is where the last whole line ends. */
 export class FileLog implements RecordingLog {
   readonly #file: LogFile;
-  readonly #assure: () => Promise<void>;
+  readonly #verify: () => Promise<void>;
   #length: number;
   /** Where that begins which no sync has saved yet. */
   #synced: number;
@@ -28,11 +28,11 @@ export class FileLog implements RecordingLog {
   #broken: string | null = null;
 
   /** `assure` throws StoreError when this process may not write any more. */
-  constructor(file: LogFile, length: number, assure: () => Promise<void>) {
+  constructor(file: LogFile, length: number, verify: () => Promise<void>) {
     this.#file = file;
     this.#length = length;
     this.#synced = length;
-    this.#assure = assure;
+    this.#verify = verify;
   }
 
   get length(): number {
@@ -41,8 +41,8 @@ export class FileLog implements RecordingLog {
 
   async append(lines: readonly string[]): Promise<void> {
     this.#refuseWhenBroken();
-    await this.#assure();
-    await this.#file.assure?.();
+    await this.#verify();
+    await this.#file.verify?.();
     if (this.#hasRest) await this.#cutBack();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     this.#hasRest = true;
@@ -50,14 +50,14 @@ export class FileLog implements RecordingLog {
       await this.#writeAll(bytes);
     } catch (error) {
       this.#refuseWhenBroken();
-      await this.#assure();
+      await this.#verify();
       await this.#cutBack();
       throw new StoreError('unwritable', `the recording cannot be written: ${reasonOf(error)}`);
     }
     // A process that was frozen on the way may have lost its folder, and somebody may have deleted the file: then
     // nobody would ever read this line.
-    await this.#assure();
-    await this.#file.assure?.();
+    await this.#verify();
+    await this.#file.verify?.();
     this.#length += bytes.length;
     this.#hasRest = false;
   }
@@ -65,14 +65,14 @@ export class FileLog implements RecordingLog {
   async sync(): Promise<void> {
     this.#refuseWhenBroken();
     await this.#save(this.#length);
-    await this.#assure();
+    await this.#verify();
   }
 
   async close(): Promise<void> {
     const wasWell = this.#broken === null;
     this.#broken ??= 'the recording is closed';
     try {
-      if (wasWell) await this.#file.assure?.();
+      if (wasWell) await this.#file.verify?.();
     } finally {
       await this.#file.close();
     }

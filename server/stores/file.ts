@@ -6,7 +6,7 @@ import { appendLine } from './append-line.ts';
 import { FileLog, type LogFile } from './file-log.ts';
 import { lockFolder, type FolderLock } from './folder-lock.ts';
 import { FolderWatch } from './folder-watch.ts';
-import { KeptFile, type Handle } from './kept-file.ts';
+import { RecoverableFile, type Handle } from './recoverable-file.ts';
 import { SetAside } from './set-aside.ts';
 import { AT_ONCE, canGoOn, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
@@ -47,25 +47,25 @@ export async function openFileStore(
 }
 
 /** A side file's text without its last line break, and the open recordings of its classroom. */
-type KeptSide = { text: string | undefined; readonly recordings: Set<string> };
+type CachedSideFile = { text: string | undefined; readonly recordings: Set<string> };
 
 class FileStore implements Store {
   readonly aside: SetAside;
   readonly #folder: string;
   readonly #disk: Disk;
   readonly #lock: FolderLock;
-  readonly #assure: () => Promise<void>;
+  readonly #verify: () => Promise<void>;
   readonly #watch: FolderWatch;
   /** The side files of the classrooms that have a recording open, to restore them if the folder is deleted. */
-  readonly #sides = new Map<string, KeptSide>();
+  readonly #sides = new Map<string, CachedSideFile>();
 
   constructor(folder: string, disk: Disk, lock: FolderLock, clock: Clock) {
     this.#folder = folder;
     this.#disk = disk;
     this.#lock = lock;
-    this.#assure = () => lock.assure();
-    this.#watch = new FolderWatch(this.#assure, clock);
-    this.aside = new SetAside(folder, disk, this.#assure);
+    this.#verify = () => lock.verify();
+    this.#watch = new FolderWatch(this.#verify, clock);
+    this.aside = new SetAside(folder, disk, this.#verify);
   }
 
   onTrouble(listener: (reason: string | null) => void): void {
@@ -90,13 +90,13 @@ class FileStore implements Store {
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {
     const file = this.#log(id);
-    await this.#assure();
+    await this.#verify();
     let opened: LogFile | undefined;
     try {
       const handle = await this.#disk.open(file, 'wx+');
       opened = handle;
       opened = await this.#keep(id, handle);
-      const log = new FileLog(opened, 0, this.#assure);
+      const log = new FileLog(opened, 0, this.#verify);
       await log.append(lines);
       await log.sync();
       await this.#syncFolder();
@@ -116,17 +116,17 @@ class FileStore implements Store {
     if (bytes === undefined) return undefined;
     const { whole, reading, valid } = await readStored(bytes, how);
     if (!canGoOn(reading)) return { whole, reading, bytes: valid, log: null };
-    await this.#assure();
+    await this.#verify();
     const handle = await this.#disk.open(this.#log(id), 'r+').catch((error: unknown) => {
       throw cannot('unwritable', this.#log(id), 'be opened for writing', error);
     });
-    let file: KeptFile | undefined;
+    let file: RecoverableFile | undefined;
     try {
       file = await this.#keep(id, handle);
       // A write of the one before may still be under way, frozen with it: it ends in a file without a name.
       if (this.#lock.tookFromSilent) await file.renew();
       const length = await makeEndSafe(file, bytes, valid, (rest) => this.aside.keep(`${id}-rest`, rest));
-      return { whole, reading, bytes: valid, log: new FileLog(file, length, this.#assure) };
+      return { whole, reading, bytes: valid, log: new FileLog(file, length, this.#verify) };
     } catch (error) {
       await (file ?? handle).close().catch(() => undefined);
       throw cannot('unwritable', this.#log(id), 'be opened for writing', error);
@@ -169,7 +169,7 @@ class FileStore implements Store {
   }
 
   async appendSide(id: string, line: string, at: number): Promise<boolean> {
-    const isAppended = await appendLine(this.#disk, this.#side(id), line, at, this.#assure).catch(
+    const isAppended = await appendLine(this.#disk, this.#side(id), line, at, this.#verify).catch(
       (error: unknown) => {
         throw new StoreError('unwritable', `the people file cannot be written: ${reasonOf(error)}`);
       },
@@ -186,13 +186,13 @@ class FileStore implements Store {
   async writeBookmark(id: string, lines: readonly string[] | null): Promise<void> {
     const file = this.#bookmark(id);
     if (lines !== null) return this.#replace(file, lines, 'the bookmark');
-    await this.#assure();
+    await this.#verify();
     await this.#disk.rm(file, { force: true });
   }
 
   async remove(id: string, withSide: boolean): Promise<void> {
     if (!isId(id)) return;
-    await this.#assure();
+    await this.#verify();
     const files = [this.#bookmark(id), ...(withSide ? [this.#side(id)] : []), this.#log(id)];
     for (const file of files) {
       for (const name of [temporary(file), file]) {
@@ -216,7 +216,7 @@ class FileStore implements Store {
   }
 
   /** Keeps the file of a class that goes on at its place, with what lies beside it. */
-  async #keep(id: string, handle: Handle): Promise<KeptFile> {
+  async #keep(id: string, handle: Handle): Promise<RecoverableFile> {
     const file = this.#log(id);
     const { ino } = await this.#disk.stat(file);
     const classroom = classroomOf(id);
@@ -224,7 +224,7 @@ class FileStore implements Store {
     const side = this.#sides.get(classroom) ?? { text, recordings: new Set() };
     this.#sides.set(classroom, side);
     side.recordings.add(id);
-    return new KeptFile(this.#disk, file, handle, ino, {
+    return new RecoverableFile(this.#disk, file, handle, ino, {
       returned: async () => {
         if ((await this.readSide(id)) === undefined && side.text !== undefined)
           await this.writeSide(id, side.text);
@@ -246,9 +246,9 @@ class FileStore implements Store {
   }
 
   async #replace(file: string, lines: readonly string[], what: string): Promise<void> {
-    await this.#assure();
+    await this.#verify();
     try {
-      await replaceFile(this.#disk, file, lines, this.#assure);
+      await replaceFile(this.#disk, file, lines, this.#verify);
       await this.#syncFolder();
     } catch (error) {
       throw new StoreError('unwritable', `${what} cannot be written: ${reasonOf(error)}`);

@@ -26,7 +26,7 @@ const GIVE_WAY_MS = 5;
 /** A folder that this process alone writes to. */
 export interface FolderLock {
   /** Resolves when the folder is still ours, for some moments at least. Throws StoreError when it is not. */
-  assure(): Promise<void>;
+  verify(): Promise<void>;
   /** Whether the one before may be frozen and not dead, with a write still under way. */
   readonly tookFromSilent: boolean;
   release(): Promise<void>;
@@ -63,7 +63,7 @@ class Held implements FolderLock {
     return this.#taken.fromSilent;
   }
 
-  async assure(): Promise<void> {
+  async verify(): Promise<void> {
     if (this.#pulse.isFresh) return;
     await (this.#looking ??= this.#look().finally(() => (this.#looking = null)));
   }

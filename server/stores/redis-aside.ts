@@ -17,11 +17,11 @@ export class RedisAside implements Aside {
   }
 
   async list(): Promise<{ id: string; touched: number }[]> {
-    const { kept, clock } = this.#parts;
-    return readPatiently(clock, 'the list of recordings set aside', () => kept.list('aside', null));
+    const { reader: stored, clock } = this.#parts;
+    return readPatiently(clock, 'the list of recordings set aside', () => stored.list('aside', null));
   }
 
-  bringBack(id: string, now: number): Promise<void> {
+  restore(id: string, now: number): Promise<void> {
     return this.#order({ verb: 'bring-back', log: id, at: now });
   }
 

@@ -2,7 +2,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Clock } from '../clock.ts';
 import { insist } from './insist.ts';
-import type { Kept } from './kept.ts';
+import type { RecordingReader } from './redis-reader.ts';
 import type { Holding, Owned } from './owned.ts';
 import { StoreError, type RecordingLog } from './store.ts';
 
@@ -13,7 +13,7 @@ const pack = promisify(gzip);
 
 export type RedisParts = {
   readonly owned: Owned;
-  readonly kept: Kept;
+  readonly reader: RecordingReader;
   readonly clock: Clock;
   /** As whom this process writes to a class that it serves; null where it does not. */
   readonly holdingOf: (classroom: string) => Holding | null;
@@ -83,7 +83,7 @@ export class RedisLog implements RecordingLog {
   async #pack(): Promise<void> {
     const [place, size] = [this.#packed, this.#length - this.#packed];
     try {
-      const found = await this.#parts.kept.find(this.#id, null);
+      const found = await this.#parts.reader.find(this.#id, null);
       if (found?.packedSize !== place || found.text.length < size) return;
       const bytes = await pack(found.text.subarray(0, size));
       await insist(this.#parts, this.#holding, { verb: 'pack', log: this.#id, place, size, bytes });

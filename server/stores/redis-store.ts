@@ -5,7 +5,7 @@ import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { LINE_BREAK } from './chain.ts';
 import { FolderWatch } from './folder-watch.ts';
 import { asPassingOwner, insist, readPatiently } from './insist.ts';
-import type { KeptRecording } from './kept.ts';
+import type { RecordingBytes } from './redis-reader.ts';
 import type { Holding, Order } from './owned.ts';
 import { AT_ONCE, canGoOn, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
@@ -39,10 +39,10 @@ export class RedisStore implements Store {
   #puts = 0;
 
   /** `assure` throws when Redis cannot be written to; `close` ends the line to it. */
-  constructor(parts: RedisParts, line: { assure(): Promise<void>; close(): void }) {
+  constructor(parts: RedisParts, line: { verify(): Promise<void>; close(): void }) {
     this.#parts = parts;
     // A busy disk can hold Redis up for a second. Classes that wait so long need not be told.
-    this.#watch = new FolderWatch(() => line.assure().catch(() => line.assure()), parts.clock);
+    this.#watch = new FolderWatch(() => line.verify().catch(() => line.verify()), parts.clock);
     this.#close = () => line.close();
     this.aside = new RedisAside(parts);
   }
@@ -52,7 +52,7 @@ export class RedisStore implements Store {
   }
 
   list(newestMax: number | null = null): Promise<StoredRecording[]> {
-    return this.#read('the list of recordings', () => this.#parts.kept.list('here', newestMax));
+    return this.#read('the list of recordings', () => this.#parts.reader.list('here', newestMax));
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {
@@ -132,7 +132,7 @@ export class RedisStore implements Store {
   }
 
   stamp(id: string): Promise<string> {
-    return this.#read(id, () => this.#parts.kept.stamp(id));
+    return this.#read(id, () => this.#parts.reader.stamp(id));
   }
 
   async remove(id: string, withSide: boolean): Promise<void> {
@@ -148,7 +148,7 @@ export class RedisStore implements Store {
 
   /** New classes must leave those that go on the room that they need. */
   async #demandRoom(): Promise<void> {
-    const fullness = await this.#read('the memory usage of Redis', () => this.#parts.kept.fullness());
+    const fullness = await this.#read('the memory usage of Redis', () => this.#parts.reader.fullness());
     if (fullness < FULL_FROM) return;
     const percent = Math.floor(100 * fullness);
     throw new StoreError(
@@ -175,20 +175,20 @@ export class RedisStore implements Store {
   }
 
   #beside(id: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    return this.#read(id, () => this.#parts.kept.beside(id, what));
+    return this.#read(id, () => this.#parts.reader.beside(id, what));
   }
 
-  #find(id: string, bytesMax: number | null): Promise<KeptRecording | null> {
-    return this.#read(id, () => this.#parts.kept.find(id, bytesMax));
+  #find(id: string, bytesMax: number | null): Promise<RecordingBytes | null> {
+    return this.#read(id, () => this.#parts.reader.find(id, bytesMax));
   }
 
-  async #unpacked(id: string, found: KeptRecording): Promise<Buffer> {
+  async #unpacked(id: string, found: RecordingBytes): Promise<Buffer> {
     const pieces: Buffer[] = [];
     for await (const piece of this.#packed(id, found.packedLength)) pieces.push(piece);
     return pieces.length === 0 ? Buffer.alloc(0) : unpack(Buffer.concat(pieces));
   }
 
-  async *#bytesOf(id: string, { packedLength, text }: KeptRecording): AsyncGenerator<Buffer> {
+  async *#bytesOf(id: string, { packedLength, text }: RecordingBytes): AsyncGenerator<Buffer> {
     if (packedLength > 0) {
       const packed = Readable.from(this.#packed(id, packedLength));
       const unpacked = createGunzip();
@@ -203,7 +203,7 @@ export class RedisStore implements Store {
     let piece = PIECE.first;
     for (let from = 0; from < length; from += piece, piece = Math.min(4 * piece, PIECE.most)) {
       const to = Math.min(from + piece, length);
-      const bytes = await this.#read(id, () => this.#parts.kept.packed(id, from, to));
+      const bytes = await this.#read(id, () => this.#parts.reader.packed(id, from, to));
       if (bytes.length < to - from)
         throw new StoreError('unreadable', `${id} was deleted while it was being read`);
       yield bytes;

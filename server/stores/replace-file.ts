@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Disk } from './disk.ts';
 import { FileLog } from './file-log.ts';
-import { writeWhole } from './kept-file.ts';
+import { writeWhole } from './recoverable-file.ts';
 import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, StoreError } from './store.ts';
 
@@ -16,12 +16,12 @@ export async function replaceFile(
   disk: Disk,
   file: string,
   lines: readonly string[],
-  assure: () => Promise<void>,
+  verify: () => Promise<void>,
 ): Promise<void> {
   try {
     const handle = await disk.open(temporary(file), 'w');
     try {
-      const log = new FileLog(handle, 0, assure);
+      const log = new FileLog(handle, 0, verify);
       for (const piece of piecesOf(lines)) await log.append(piece);
       // The name must not come to stand for a file whose content is still only in memory.
       await log.sync();

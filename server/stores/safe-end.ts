@@ -1,13 +1,13 @@
 import { UNSYNCED_MAX } from '../../shared/recording/read.ts';
 import { LINE_BREAK } from './chain.ts';
-import { writeWhole, type KeptFile } from './kept-file.ts';
+import { writeWhole, type RecoverableFile } from './recoverable-file.ts';
 
 /**
  * Makes the end of a recording safe before anything follows it: what is not valid is cut off, and the rest is on the
  * disk. `keep` is given whole lines that were cut off. Returns where the next line begins.
  */
 export async function makeEndSafe(
-  file: KeptFile,
+  file: RecoverableFile,
   bytes: Uint8Array,
   valid: number,
   keep: (rest: Uint8Array) => Promise<void>,

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Disk } from './disk.ts';
-import { writeWhole } from './kept-file.ts';
+import { writeWhole } from './recoverable-file.ts';
 import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, type Aside } from './store.ts';
 
@@ -14,18 +14,18 @@ export class SetAside implements Aside {
   readonly #above: string;
   readonly #folder: string;
   readonly #disk: Disk;
-  readonly #assure: () => Promise<void>;
+  readonly #verify: () => Promise<void>;
 
   /** `assure` throws when this process may not write any more. */
-  constructor(folder: string, disk: Disk, assure: () => Promise<void>) {
+  constructor(folder: string, disk: Disk, verify: () => Promise<void>) {
     this.#above = folder;
     this.#folder = path.join(folder, SET_ASIDE_FOLDER);
     this.#disk = disk;
-    this.#assure = assure;
+    this.#verify = verify;
   }
 
   async put(id: string, side: 'with it' | 'deleted' | 'stays', now: number): Promise<void> {
-    await this.#assure();
+    await this.#verify();
     const [recording, people] = filesOf(id);
     await this.#disk.mkdir(this.#folder, { recursive: true });
     // A short cut into a class that goes on: one that is brought back is opened without.
@@ -60,8 +60,8 @@ export class SetAside implements Aside {
     return found;
   }
 
-  async bringBack(id: string, now: number): Promise<void> {
-    await this.#assure();
+  async restore(id: string, now: number): Promise<void> {
+    await this.#verify();
     const [recording, people] = filesOf(id);
     await this.#date(path.join(this.#folder, recording), now);
     for (const file of [people, recording]) {
@@ -74,13 +74,13 @@ export class SetAside implements Aside {
   }
 
   async remove(id: string): Promise<void> {
-    await this.#assure();
+    await this.#verify();
     for (const file of filesOf(id)) await this.#disk.rm(path.join(this.#folder, file), { force: true });
     await this.#removeEmpty();
   }
 
   async renew(id: string, now: number): Promise<void> {
-    await this.#assure();
+    await this.#verify();
     await this.#date(path.join(this.#above, id + ENDING), now);
   }
 

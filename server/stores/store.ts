@@ -59,7 +59,7 @@ export interface Aside {
   /** `touched` is when one was set aside. */
   list(): Promise<Pick<StoredRecording, 'id' | 'touched'>[]>;
   /** Lists one with the others again, as if it were of today. */
-  bringBack(id: string, now: number): Promise<void>;
+  restore(id: string, now: number): Promise<void>;
   remove(id: string): Promise<void>;
   /** Lets one that is not set aside count as of today. */
   renew(id: string, now: number): Promise<void>;

@@ -27,7 +27,7 @@ export function copiesOf(key: string, run: Run, views: ReadonlyMap<NodeId, Repli
   const copies = new Map<NodeId, Copy>();
   for (const { node, view, values } of found) {
     const isOwner = owners?.includes(node) ?? (systemFor(system, key).judgeKey === undefined || !isSomewhere);
-    const standIn = keptForOthers(view).includes(key) ? lastHeard(key, node, run) : undefined;
+    const standIn = storedForOthers(view).includes(key) ? lastHeard(key, node, run) : undefined;
     if (values.length > 0) copies.set(node, { values, isStandIn: false });
     else if (standIn !== undefined) copies.set(node, { values: [standIn], isStandIn: true });
     else if (isOwner && !WITHOUT_COPIES.includes(view.role)) copies.set(node, { values, isStandIn: false });
@@ -44,7 +44,7 @@ export function openingValue({ offers }: Workload, key: string): number | null {
 }
 
 /** The keys of which a node keeps something for others, until they can be reached: Dynamo's stand-ins, Cassandra's hints. */
-export function keptForOthers({ facts }: ReplicaView): readonly string[] {
+export function storedForOthers({ facts }: ReplicaView): readonly string[] {
   return facts.flatMap(([label, text]) => (/^(kept|hints) for /.test(label) ? text.split(', ') : []));
 }
 

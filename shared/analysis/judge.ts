@@ -8,9 +8,9 @@ import type { Operation } from '../checker/history.ts';
 import { timeOf, type Judgement } from '../checker/judgement.ts';
 import { lostWrites } from '../checker/losses.ts';
 import {
-  keptAvailability,
+  availabilityResult,
   score,
-  type Kept,
+  type TargetResult,
   type Promises,
   type Scorecard,
   type Stretch,
@@ -67,7 +67,7 @@ export type RunJudgement = {
   readonly verdicts: readonly Verdict[];
   readonly mishaps: readonly Mishap[];
   readonly scorecard: Scorecard;
-  readonly promises: { readonly availability: Kept | null; readonly window: Kept | null };
+  readonly promises: { readonly availability: TargetResult | null; readonly window: TargetResult | null };
   /** Keys of which no rule says what is right, each with the reason. */
   readonly untested: Judgeable['untested'];
   readonly stale: readonly string[];
@@ -87,7 +87,7 @@ const REPORTED_MAX = 20;
 
 /** Findings that take long in a long run: everything but the verdicts and the plain counts. */
 export type Findings = Pick<RunJudgement, 'mishaps' | 'untested' | 'stale' | 'lost'> & {
-  readonly window: Kept | null;
+  readonly window: TargetResult | null;
 };
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
@@ -141,7 +141,7 @@ export function count(
     stretches,
     groups,
   });
-  const kept = availability === null ? null : keptAvailability(scorecard.everybody, availability);
+  const kept = availability === null ? null : availabilityResult(scorecard.everybody, availability);
   return {
     ...found,
     scorecard,
@@ -188,7 +188,7 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
     untested: judgeable.untested,
     stale: [...new Set(stale.flatMap((anomaly) => anomaly.operations.slice(-1).map(idOf)))],
     lost: [...new Set((losses ?? unseenWrites(found)).map(idOf))],
-    window: window === null ? null : keptWindow(judgeable, window),
+    window: window === null ? null : windowResult(judgeable, window),
   };
 }
 
@@ -247,7 +247,7 @@ function firstOfEach(mishaps: readonly Mishap[]): Mishap[] {
     });
 }
 
-function keptWindow({ parts }: Judgeable, bound: number): Kept {
-  const KEPT = { ok: 'kept', violated: 'broken', unknown: 'unknown', vacuous: 'not tested' } as const;
-  return KEPT[checkParts(parts, 'bounded-staleness', { bound }).verdict];
+function windowResult({ parts }: Judgeable, bound: number): TargetResult {
+  const RESULTS = { ok: 'kept', violated: 'broken', unknown: 'unknown', vacuous: 'not tested' } as const;
+  return RESULTS[checkParts(parts, 'bounded-staleness', { bound }).verdict];
 }

@@ -1,7 +1,7 @@
 import { lostWrites } from '../checker/losses.ts';
 import { heldBy } from './observation.ts';
 import type { Simulation } from '../engine/api.ts';
-import { keptForOthers } from './copies.ts';
+import { storedForOthers } from './copies.ts';
 import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations } from '../sim/operation.ts';
 
@@ -17,7 +17,7 @@ export function lostLately(simulation: Simulation): ReadonlySet<string> {
   const lost = parts.flatMap(({ history }) => lostWrites(history, held));
   // What a node keeps for another one is on its way, though no replica has it.
   const onTheWay = new Set(
-    simulation.header.nodes.flatMap((node) => keptForOthers(simulation.world.view(node))),
+    simulation.header.nodes.flatMap((node) => storedForOthers(simulation.world.view(node))),
   );
   const found = lost.flatMap(({ at }) => operations[at] ?? []);
   return new Set(found.flatMap(({ id, key }) => (onTheWay.has(key) ? [] : [id])));

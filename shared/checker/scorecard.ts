@@ -100,10 +100,10 @@ export type Promises = {
 };
 
 /** The end of a promise; `unknown`: a checker could not decide it. */
-export type Kept = 'kept' | 'broken' | 'not tested' | 'unknown';
+export type TargetResult = 'kept' | 'broken' | 'not tested' | 'unknown';
 
 /** Says whether a promised share was reached. Without any operation nothing was tested. */
-export function keptAvailability({ availability }: Tally, promised: number): Kept {
+export function availabilityResult({ availability }: Tally, promised: number): TargetResult {
   if (availability === null) return 'not tested';
   return availability >= promised ? 'kept' : 'broken';
 }

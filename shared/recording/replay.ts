@@ -2,7 +2,7 @@ import type { Entry } from '../engine/command.ts';
 import type { Simulation, State } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Checkpoint } from './codec.ts';
-import { KeptStates, type KeptState } from './kept-states.ts';
+import { StateCache, type CachedState } from './state-cache.ts';
 import { endOf, type Recording } from './recording.ts';
 
 /** What one seek folds at most: an hour of 30 nodes without any checkpoint, some ten seconds of work. */
@@ -36,7 +36,7 @@ export class ReplayError extends Error {
  */
 export class Replay {
   readonly recording: Recording;
-  readonly states: KeptStates;
+  readonly states: StateCache;
   readonly #start: State | null;
   #simulation: Simulation;
   /** Checkpoints passed so far by going forward. */
@@ -46,7 +46,7 @@ export class Replay {
   /** `start`: a later state to begin from instead of the recording's beginning, as a late watcher is given. */
   constructor(recording: Recording, start: State | null = null) {
     this.recording = recording;
-    this.states = new KeptStates(recording);
+    this.states = new StateCache(recording);
     this.#start = start;
     this.#simulation = createSimulation(recording.header, start);
   }
@@ -73,9 +73,9 @@ export class Replay {
     const { now } = this.#simulation;
     const isBehind = at < now;
     if (isBehind || this.#timeOf(this.states.indexBefore(at)) > now) {
-      const kept = this.states.before(at);
-      if (isBehind || this.#timeOf(kept?.index ?? -1) > now) {
-        if (kept !== null && this.#jump(kept, at, eventsMax)) return this.#simulation;
+      const cached = this.states.before(at);
+      if (isBehind || this.#timeOf(cached?.index ?? -1) > now) {
+        if (cached !== null && this.#jump(cached, at, eventsMax)) return this.#simulation;
         this.#restart();
       }
     }
@@ -133,7 +133,7 @@ export class Replay {
   }
 
   /** Goes on from what a checkpoint kept. False when that cannot be used. */
-  #jump({ index, state }: KeptState, at: number, eventsMax: number): boolean {
+  #jump({ index, state }: CachedState, at: number, eventsMax: number): boolean {
     try {
       this.#simulation = createSimulation(this.recording.header, state);
       this.#passed = index + 1;

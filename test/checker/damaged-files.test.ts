@@ -7,7 +7,7 @@ import { toEdn } from '../../shared/checker/formats/to-edn.ts';
 import { HistoryError, MODELS } from '../../shared/checker/history.ts';
 import { partsOf } from '../../shared/checker/parts.ts';
 import { readHistory } from '../../shared/checker/read-history.ts';
-import { readBrought } from '../../shared/recording/brought.ts';
+import { readImported } from '../../shared/recording/imported.ts';
 import { parseScript, ScriptError } from '../../shared/simulate/script.ts';
 import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { LessonError } from '../../shared/teaching/lesson-error.ts';
@@ -118,9 +118,9 @@ test('a lesson with a key in Hindi is read, and a damaged copy is read or refuse
 
 test('a damaged recording keeps the entries before the damage, and no others', () => {
   const original = fixture('golden/etcd-6.jsonl').split('\n').slice(0, 12).join('\n') + '\n';
-  const { entries } = readBrought({ text: original, isClean: true }).recording;
+  const { entries } = readImported({ text: original, isClean: true }).recording;
   for (const text of mutations(original)) {
-    const { recording, damage } = readBrought({ text, isClean: true });
+    const { recording, damage } = readImported({ text, isClean: true });
     if (recording === null) expect(damage?.line).toBeGreaterThan(0);
     else expect(recording.entries).toEqual(entries.slice(0, recording.entries.length));
   }

@@ -3,7 +3,7 @@ import type { HistoryLine } from '../../shared/checker/history.ts';
 import { lostWrites } from '../../shared/checker/losses.ts';
 import { prepare } from '../../shared/checker/prepare.ts';
 import {
-  keptAvailability,
+  availabilityResult,
   score,
   timeOf,
   type ScoredOperation,
@@ -103,9 +103,9 @@ describe('a scorecard', () => {
 
   test('keeps promises by what was reached', () => {
     const { everybody } = score({ operations: [asked('n1', 0, 1)], stretches, groups: [] });
-    expect(keptAvailability(everybody, 0.99)).toBe('kept');
-    expect(keptAvailability({ ...everybody, availability: 0.98 }, 0.99)).toBe('broken');
-    expect(keptAvailability({ ...everybody, availability: null }, 0.99)).toBe('not tested');
+    expect(availabilityResult(everybody, 0.99)).toBe('kept');
+    expect(availabilityResult({ ...everybody, availability: 0.98 }, 0.99)).toBe('broken');
+    expect(availabilityResult({ ...everybody, availability: null }, 0.99)).toBe('not tested');
   });
 });
 

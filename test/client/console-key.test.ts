@@ -25,10 +25,10 @@ test('the private link carries the key in the fragment, which no server is sent'
 });
 
 test('the link is kept until the key is changed', () => {
-  expect(key.isKept(SECRET)).toBe(false);
-  key.setKept(SECRET);
-  expect(key.isKept(SECRET)).toBe(true);
-  expect(key.isKept('another-secret-of-some-length')).toBe(false);
+  expect(key.isSaved(SECRET)).toBe(false);
+  key.markSaved(SECRET);
+  expect(key.isSaved(SECRET)).toBe(true);
+  expect(key.isSaved('another-secret-of-some-length')).toBe(false);
 });
 
 test('a pasted link, fragment or key is read; anything else is not', () => {

@@ -3,17 +3,17 @@ import { Shortcuts } from '../../client/src/pages/console/controls/shortcuts.sve
 
 const cut = vi.fn();
 const hold = vi.fn();
-const remember = vi.fn();
+const save = vi.fn();
 let shortcuts: Shortcuts;
 
 beforeEach(() => {
   document.body.replaceChildren();
-  for (const mock of [cut, hold, remember]) mock.mockClear();
+  for (const mock of [cut, hold, save]) mock.mockClear();
   const list = [
     { key: 'c', label: 'C', text: 'cut', run: cut },
     { key: ' ', label: 'Space', text: 'hold', run: hold },
   ];
-  shortcuts = new Shortcuts(list, true, remember);
+  shortcuts = new Shortcuts(list, true, save);
 });
 
 /** Presses a key on an element of that tag, as a browser would tell the window. */
@@ -68,6 +68,6 @@ describe('single keys', () => {
     shortcuts.enabled = false;
     expect(press('c')).toBe(false);
     expect(shortcuts.labelOf('c')).toBeUndefined();
-    expect(remember).toHaveBeenCalledWith(false);
+    expect(save).toHaveBeenCalledWith(false);
   });
 });

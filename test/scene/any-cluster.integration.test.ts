@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bringEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/engines.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';
@@ -64,7 +64,7 @@ test.each(sweepCases(GOLDEN, (_, index) => index % 5 === 0))(
   'the released recording %s is drawn in every view',
   async (file) => {
     const recording = golden(file);
-    await bringEngine(recording.header);
+    await loadEngine(recording.header);
     const replay = new Replay(recording);
     for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
   },

@@ -158,7 +158,7 @@ describe('a bookmark goes', () => {
     await store.remove('a', true);
     await store.aside.put('b', 'with it', Date.now());
     expect((await readdir(folder)).filter((name) => /^[ab]/.test(name))).toEqual([]);
-    await store.aside.bringBack('b', Date.now());
+    await store.aside.restore('b', Date.now());
     expect(await store.readBookmark('b')).toBeUndefined();
     await store.close();
   });

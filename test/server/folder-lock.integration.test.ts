@@ -55,7 +55,7 @@ describe('one server at a folder', () => {
     await expect(takeFolder(folder, place)).rejects.toThrow(
       /^DATA_DIR: .+ is locked by process \d+ on .+, another container or machine, since .+\. Stop that server/,
     );
-    await lock.assure();
+    await lock.verify();
     await lock.release();
     expect(await locksIn(folder)).toEqual([]);
   });
@@ -72,7 +72,7 @@ describe('one server at a folder', () => {
     const folder = await temporaryFolder();
     const lock = await lockFolder(folder);
     for (const name of await locksIn(folder)) await rm(path.join(folder, name));
-    await expect.poll(() => lock.assure().then(() => locksIn(folder)), { timeout: 10_000 }).toHaveLength(1);
+    await expect.poll(() => lock.verify().then(() => locksIn(folder)), { timeout: 10_000 }).toHaveLength(1);
     await expect(takeFolder(folder, here)).rejects.toThrow('is locked by');
     await lock.release();
   });
@@ -80,7 +80,7 @@ describe('one server at a folder', () => {
   test('whoever has lost a folder may not write to it, and can say why', async () => {
     const folder = await temporaryFolder();
     const lock = await lockFolder(folder);
-    await lock.assure();
+    await lock.verify();
     const [name = ''] = await locksIn(folder);
     // The other one has found it silent, and leaves a mark.
     const entry = path.join(folder, name);
@@ -89,7 +89,7 @@ describe('one server at a folder', () => {
     await handle.write('x', 0);
     await handle.close();
     await expect
-      .poll(() => lock.assure().catch(String), { timeout: 10_000 })
+      .poll(() => lock.verify().catch(String), { timeout: 10_000 })
       .toMatch(/was taken over by another server.+ has stopped writing/);
     await lock.release();
   });

@@ -25,7 +25,7 @@ function windowsDisk() {
 }
 
 test('on Windows a recording reopens after a takeover from a silent server', async () => {
-  const lock = { assure: async () => undefined, release: async () => undefined, tookFromSilent: true };
+  const lock = { verify: async () => undefined, release: async () => undefined, tookFromSilent: true };
   const store = await openFileStore(await temporaryFolder(), windowsDisk(), {
     lock: async () => lock,
     clock: realClock,

@@ -18,8 +18,8 @@ async function start() {
   const model = new RedisModel(clock);
   const mine = { classroom: ID, token: 'x 1' };
   await model.order(mine, { verb: 'take', forMs: 600_000 });
-  const line = { assure: () => Promise.resolve(), close: () => undefined };
-  const store = new RedisStore({ owned: model, kept: model, clock, holdingOf: () => mine }, line);
+  const line = { verify: () => Promise.resolve(), close: () => undefined };
+  const store = new RedisStore({ owned: model, reader: model, clock, holdingOf: () => mine }, line);
   const log = await store.create(ID, texts.slice(0, 1));
   return { clock, model, store, log };
 }

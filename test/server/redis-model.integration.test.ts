@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { realClock } from '../../server/clock.ts';
-import { RedisKept } from '../../server/stores/kept.ts';
+import { RedisRecordingReader } from '../../server/stores/redis-reader.ts';
 import { RedisOwned, type Holding, type Order } from '../../server/stores/owned.ts';
 import { connectRedis } from '../../server/stores/redis.ts';
 import { RedisModel } from '../support/redis-model.ts';
@@ -86,14 +86,14 @@ test('the model in memory answers random orders as the script does, and has the 
   await fc.assert(
     fc.asyncProperty(orders, async (all) => {
       await redis.send(['FLUSHALL']);
-      const real = { owned: new RedisOwned(redis), kept: new RedisKept(redis) };
+      const real = { owned: new RedisOwned(redis), reader: new RedisRecordingReader(redis) };
       const model = new RedisModel(realClock);
       for (const [as, one] of all) {
         const outcome = await real.owned.order(as, one);
         seen.add(`${one.verb}: ${outcome}`);
         expect(await model.order(as, one), JSON.stringify(one)).toBe(outcome);
       }
-      const [expected, found] = await Promise.all([whole(model, model), whole(real.owned, real.kept)]);
+      const [expected, found] = await Promise.all([whole(model, model), whole(real.owned, real.reader)]);
       expect(found).toEqual(expected);
     }),
     { seed: 19, numRuns: 60 },
@@ -108,7 +108,7 @@ test('the model in memory answers random orders as the script does, and has the 
 /** Everything that can be read; of times only those that an order named. */
 async function whole(
   owned: Pick<RedisOwned, 'ownerOf'>,
-  kept: Pick<RedisKept, 'list' | 'find' | 'beside' | 'packed'>,
+  kept: Pick<RedisRecordingReader, 'list' | 'find' | 'beside' | 'packed'>,
 ) {
   const lists = await Promise.all([kept.list('here', null), kept.list('aside', null)]);
   const logs = await Promise.all(

@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import { asPassingOwner, insist } from '../../server/stores/insist.ts';
-import { RedisKept, type Kept } from '../../server/stores/kept.ts';
+import { RedisRecordingReader, type RecordingReader } from '../../server/stores/redis-reader.ts';
 import { RedisOwned, type Holding, type Owned } from '../../server/stores/owned.ts';
 import { readText } from '../../server/stores/read-text.ts';
 import { RedisStore } from '../../server/stores/redis-store.ts';
@@ -30,7 +30,7 @@ type Place = {
 async function folder(): Promise<Place> {
   const path = await temporaryFolder();
   const disk = new FaultyDisk();
-  const lock = { assure: () => Promise.resolve(), release: () => Promise.resolve(), tookFromSilent: false };
+  const lock = { verify: () => Promise.resolve(), release: () => Promise.resolve(), tookFromSilent: false };
   return {
     async live() {
       const store = await openFileStore(path, disk.disk, {
@@ -50,7 +50,11 @@ async function folder(): Promise<Place> {
 }
 
 /** Lives of a process that holds the class by another token each time. */
-function inRedis(parts: { owned: Owned; kept: Kept; clock: Clock }): Pick<Place, 'live' | 'put'> {
+function inRedis(parts: {
+  owned: Owned;
+  reader: RecordingReader;
+  clock: Clock;
+}): Pick<Place, 'live' | 'put'> {
   let holding: Holding | null = null;
   let lives = 0;
   return {
@@ -58,7 +62,7 @@ function inRedis(parts: { owned: Owned; kept: Kept; clock: Clock }): Pick<Place,
       if (holding !== null) await parts.owned.order(holding, { verb: 'leave' });
       const mine: Holding = (holding = { classroom: ID, token: `x ${++lives}` });
       await insist(parts, mine, { verb: 'take', forMs: 600_000 });
-      const line = { assure: () => Promise.resolve(), close: () => undefined };
+      const line = { verify: () => Promise.resolve(), close: () => undefined };
       const store = new RedisStore(
         { ...parts, holdingOf: (classroom) => (classroom === ID ? mine : null) },
         line,
@@ -79,7 +83,7 @@ async function redis(): Promise<Place> {
   const line = await connectRedis(server.url);
   onTestFinished(() => line.close());
   return {
-    ...inRedis({ owned: new RedisOwned(line), kept: new RedisKept(line), clock: realClock }),
+    ...inRedis({ owned: new RedisOwned(line), reader: new RedisRecordingReader(line), clock: realClock }),
     setFull: async (isFull) => void (await line.send(['CONFIG', 'SET', 'maxmemory', isFull ? '1' : '0'])),
   };
 }
@@ -87,7 +91,7 @@ async function redis(): Promise<Place> {
 function model(): Promise<Place> {
   const all = new RedisModel(realClock);
   return Promise.resolve({
-    ...inRedis({ owned: all, kept: all, clock: realClock }),
+    ...inRedis({ owned: all, reader: all, clock: realClock }),
     setFull(isFull) {
       const refuse = () => {
         throw new RedisRefusal('OOM command not allowed');
@@ -235,7 +239,7 @@ describe.each([
       undefined,
     ]);
     expect(await store.aside.list()).toMatchObject([{ id: ID, touched: 2_000_000 }]);
-    await store.aside.bringBack(ID, 3_000_000);
+    await store.aside.restore(ID, 3_000_000);
     expect([await readText(store, ID), await store.readSide(ID)]).toEqual([whole(5), '{}\n']);
     await store.aside.put(ID, 'deleted', 4_000_000);
     await store.aside.keep(`${ID}-rest`, Buffer.from('rest'));

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { bringEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/engines.ts';
 import { encodeLine } from '../../shared/recording/codec.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { readRecording } from '../../shared/recording/read.ts';
@@ -18,7 +18,7 @@ const WRONG = { line: 125, at: 30_000 };
 const original = JSON.stringify;
 
 /** The engine of that release. */
-beforeAll(() => bringEngine({ engine: 5 }));
+beforeAll(() => loadEngine({ engine: 5 }));
 
 /** The recording, and a quiet time after it: so long that a class is opened from its last checkpoint. */
 async function read(): Promise<{ text: string; recording: Recording }> {

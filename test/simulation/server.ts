@@ -58,7 +58,7 @@ export async function startServer(parts: {
   };
   // Two servers at one folder are tested with real processes: here there is always one.
   const lock: FolderLock = {
-    async assure() {
+    async verify() {
       if (!parts.disk.troubles.isThere) throw new StoreError('unwritable', 'the folder is not there');
     },
     release: () => Promise.resolve(),

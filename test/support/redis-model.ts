@@ -1,6 +1,6 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Clock } from '../../server/clock.ts';
-import type { Kept, KeptRecording } from '../../server/stores/kept.ts';
+import type { RecordingReader, RecordingBytes } from '../../server/stores/redis-reader.ts';
 import type { Holding, Order, Outcome, Owned } from '../../server/stores/owned.ts';
 import { RedisSilence } from '../../server/stores/redis.ts';
 import type { StoredRecording } from '../../server/stores/store.ts';
@@ -11,7 +11,7 @@ type Put = { token: string; number: number; text: Buffer };
 const EMPTY = Buffer.alloc(0);
 
 /** What the scripts do, in memory: a second telling of the same rules, to which tests hold the first one. */
-export class RedisModel implements Owned, Kept {
+export class RedisModel implements Owned, RecordingReader {
   readonly #clock: Clock;
   readonly #owners = new Map<string, { token: string; until: number }>();
   readonly #recordings = new Map<string, Recording>();
@@ -55,7 +55,7 @@ export class RedisModel implements Owned, Kept {
     return Promise.resolve(found.slice(0, max ?? found.length));
   }
 
-  find(log: string, bytesMax: number | null): Promise<KeptRecording | null> {
+  find(log: string, bytesMax: number | null): Promise<RecordingBytes | null> {
     if (!this.#here.has(log)) return Promise.resolve(null);
     const { packedSize, packed, text } = this.#recordings.get(log) ?? {
       packedSize: 0,

@@ -10,7 +10,7 @@ import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
 import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
 import { InFlight } from '../diagrams/stage/cluster/in-flight.ts';
 import type { Connection } from '../net/connection.ts';
-import { bringEngine } from '../net/engine-for.ts';
+import { loadEngine } from '../net/engine-for.ts';
 import { everyFrame, NEWS_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { follow, lagOf, type Following } from './follow.ts';
 import { LiveSimulation } from './live-simulation.ts';
@@ -135,7 +135,7 @@ export class Watch {
       return;
     }
     this.#live = null;
-    bringEngine(payload.header).then(
+    loadEngine(payload.header).then(
       () => this.#arrive(arriving),
       (error: unknown) => {
         if (this.#arriving === arriving)

@@ -1,9 +1,9 @@
 import { addEngine, missingEngine } from '../../../shared/engine/engines.ts';
 import type { Header } from '../../../shared/engine/header.ts';
-import { loadEngine } from './engines.ts';
+import { importEngine } from './engines.ts';
 
 /** Sees to it that a recording can be played here: loads its engine unless that is the page's own. */
-export async function bringEngine(header: Pick<Header, 'engine'>): Promise<void> {
+export async function loadEngine(header: Pick<Header, 'engine'>): Promise<void> {
   const missing = missingEngine(header);
-  if (missing !== null) addEngine(await loadEngine(missing));
+  if (missing !== null) addEngine(await importEngine(missing));
 }

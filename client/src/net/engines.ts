@@ -8,7 +8,7 @@ const loading = new Map<number, Promise<Engine>>();
 let attempts = 0;
 
 /** Loads a released engine from this server, once. Throws when it cannot be had now. */
-export function loadEngine(number: number): Promise<Engine> {
+export function importEngine(number: number): Promise<Engine> {
   const known = loading.get(number);
   if (known !== undefined) return known;
   const coming = load(number);

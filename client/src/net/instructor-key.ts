@@ -1,5 +1,5 @@
 import { pathOf } from '../ui/router.ts';
-import { recall, recallAll, remember } from '../ui/storage.ts';
+import { readStorage, listStorage, writeStorage } from '../ui/storage.ts';
 
 const PREFIX = 'instructor:';
 /** Secrets that this page has used, by room code, for browsers that store nothing. */
@@ -7,7 +7,7 @@ const used = new Map<string, string>();
 
 /** Every instructor secret that this browser has. */
 export function knownSecrets(): string[] {
-  return [...new Set([...used.values(), ...recallAll(PREFIX).map(({ text }) => text)])];
+  return [...new Set([...used.values(), ...listStorage(PREFIX).map(({ text }) => text)])];
 }
 
 /** The instructor's secret of one classroom, as this browser keeps it. */
@@ -20,7 +20,7 @@ export class InstructorKey {
 
   /** The secret: from the address's fragment, or as this browser remembers it. */
   take(place: Location): string | null {
-    return readKey(place.hash) ?? recall(this.#name);
+    return readKey(place.hash) ?? readStorage(this.#name);
   }
 
   /**
@@ -34,8 +34,8 @@ export class InstructorKey {
   /** False if this browser stores nothing. */
   store(secret: string): boolean {
     used.set(this.#code, secret);
-    remember(this.#name, secret);
-    return recall(this.#name) === secret;
+    writeStorage(this.#name, secret);
+    return readStorage(this.#name) === secret;
   }
 
   /** The private link that opens the console anywhere. */
@@ -44,19 +44,19 @@ export class InstructorKey {
   }
 
   /** True once the person has said that they keep the link with this secret. */
-  isKept(secret: string): boolean {
-    return recall(this.#keptName) === mark(secret);
+  isSaved(secret: string): boolean {
+    return readStorage(this.#savedFlagKey) === mark(secret);
   }
 
-  setKept(secret: string): void {
-    remember(this.#keptName, mark(secret));
+  markSaved(secret: string): void {
+    writeStorage(this.#savedFlagKey, mark(secret));
   }
 
   get #name(): string {
     return PREFIX + this.#code;
   }
 
-  get #keptName(): string {
+  get #savedFlagKey(): string {
     return `instructor-kept:${this.#code}`;
   }
 }

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { Membership, PROOFS_MAX } from '../../../shared/wire/class-list.ts';
 import { Token } from '../../../shared/wire/event.ts';
-import { recallAll } from '../ui/storage.ts';
+import { listStorage } from '../ui/storage.ts';
 import { call } from './http.ts';
 import { knownSecrets } from './instructor-key.ts';
 import { withJson } from './reply.ts';
@@ -16,7 +16,7 @@ const Reply = v.object({ membership: v.nullable(Membership) });
  */
 export async function findMembership(id: string): Promise<Membership | null> {
   const path = `/api/classes/${encodeURIComponent(classroomOf(id))}/membership`;
-  const all = [...knownSecrets(), ...recallAll('seat:').map(({ text }) => text)].filter((one) =>
+  const all = [...knownSecrets(), ...listStorage('seat:').map(({ text }) => text)].filter((one) =>
     v.is(Token, one),
   );
   for (let at = 0; at < all.length; at += PROOFS_MAX) {

@@ -1,4 +1,4 @@
-import { recall, remember } from '../ui/storage.ts';
+import { readStorage, writeStorage } from '../ui/storage.ts';
 import { sendRequest, wrapRequests } from './transport.ts';
 
 const NAME = 'sign-in';
@@ -8,13 +8,13 @@ let unstored: string | null = null;
 let prompt: (() => Promise<boolean>) | null = null;
 
 export function signInToken(): string | null {
-  return recall(NAME) ?? unstored;
+  return readStorage(NAME) ?? unstored;
 }
 
 /** Null signs out. */
 export function setSignInToken(token: string | null): void {
-  remember(NAME, token);
-  unstored = recall(NAME) === token ? null : token;
+  writeStorage(NAME, token);
+  unstored = readStorage(NAME) === token ? null : token;
 }
 
 /** Registers the page's sign-in form. `ask` resolves to false if the person closes it. */

@@ -1,5 +1,5 @@
 /** Safari reads the file only some time after the click, and Firefox follows links in the page alone. */
-const KEPT_MS = 60_000;
+const RETENTION_MS = 60_000;
 
 /** Hands a text to the person as a file. */
 export function saveText(name: string, type: string, text: string): void {
@@ -14,5 +14,5 @@ export function saveBlob(name: string, blob: Blob): void {
   document.body.append(link);
   link.click();
   link.remove();
-  setTimeout(() => URL.revokeObjectURL(url), KEPT_MS);
+  setTimeout(() => URL.revokeObjectURL(url), RETENTION_MS);
 }

@@ -12,7 +12,7 @@ export function keepInMemory(code: string): void {
 }
 
 /** A text that this browser remembers under a name; null where it remembers nothing or may not. */
-export function recall(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
+export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
   if (isInMemory(name, scope)) return memory.get(name) ?? null;
   try {
     return area(scope).getItem(PREFIX + name);
@@ -25,7 +25,7 @@ export function recall(name: string, scope: 'browser' | 'tab' = 'browser'): stri
  * Remembers a text, or forgets it with null. Browsers may forbid storage altogether: then the page works
  * until it is closed, which is better than not at all.
  */
-export function remember(name: string, text: string | null, scope: 'browser' | 'tab' = 'browser'): void {
+export function writeStorage(name: string, text: string | null, scope: 'browser' | 'tab' = 'browser'): void {
   if (isInMemory(name, scope)) return void memory.set(name, text);
   try {
     if (text === null) area(scope).removeItem(PREFIX + name);
@@ -36,7 +36,7 @@ export function remember(name: string, text: string | null, scope: 'browser' | '
 }
 
 /** Everything this browser remembers under names that begin so. */
-export function recallAll(prefix: string): { readonly name: string; readonly text: string }[] {
+export function listStorage(prefix: string): { readonly name: string; readonly text: string }[] {
   try {
     return Object.keys(localStorage)
       .filter((key) => key.startsWith(PREFIX + prefix))

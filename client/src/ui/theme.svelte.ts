@@ -1,4 +1,4 @@
-import { recall, remember } from './storage.ts';
+import { readStorage, writeStorage } from './storage.ts';
 
 export type ThemeChoice = 'auto' | 'light' | 'dark';
 
@@ -16,7 +16,7 @@ class Theme {
 
   /** Sets the theme before anything is drawn, and follows the device from then on. */
   start(): void {
-    const stored = recall('theme');
+    const stored = readStorage('theme');
     if (stored === 'light' || stored === 'dark') this.#choice = stored;
     const device = matchMedia('(prefers-color-scheme: dark)');
     this.#deviceIsDark = device.matches;
@@ -29,7 +29,7 @@ class Theme {
 
   choose(choice: ThemeChoice): void {
     this.#choice = choice;
-    remember('theme', choice === 'auto' ? null : choice);
+    writeStorage('theme', choice === 'auto' ? null : choice);
     this.#apply();
   }
 

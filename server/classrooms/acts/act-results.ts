@@ -5,7 +5,7 @@ import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { Background } from '../../clusters/background.ts';
-import { bringEngine } from '../../engines.ts';
+import { loadEngine } from '../../engines.ts';
 import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -65,7 +65,7 @@ export async function restoreResults(
     if (recordings.length === 0 || (isLast && ended.length < clusters.length)) continue;
     const simulations: Simulation[] = [];
     for (const recording of recordings) {
-      await bringEngine(recording.header);
+      await loadEngine(recording.header);
       simulations.push(await background.run(replayToEnd(recording)));
     }
     await history.conclude(index + 1, await resultsOf(simulations, () => background.pause()));

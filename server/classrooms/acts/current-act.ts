@@ -128,7 +128,7 @@ export class CurrentAct {
         const seat = this.seatOf(person);
         // They left a moment ago, or were sent away.
         if (seat === null) connection.sendAway('draining', 0);
-        else seat.seated.roll.bringOver(person, seat.node, connection);
+        else seat.seated.roll.carryOver(person, seat.node, connection);
       }
     }
     this.#leave(this.#end(before, this.#history.number - 1));

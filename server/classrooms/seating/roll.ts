@@ -63,9 +63,9 @@ export class Roll {
   }
 
   /** Somebody comes over from the act before. */
-  bringOver(person: PersonId, node: NodeId, connection: Connection): void {
+  carryOver(person: PersonId, node: NodeId, connection: Connection): void {
     this.#unconfirmed.seated(person);
-    this.#cluster.seats.bringOver({ person, node, connection });
+    this.#cluster.seats.carryOver({ person, node, connection });
   }
 
   /** The browser of somebody who sits there may be gone now, but should be there. */

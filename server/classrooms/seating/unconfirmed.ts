@@ -14,7 +14,7 @@ const SAYS_SO_MS = 3000;
 export class Unconfirmed {
   readonly #roster: Roster;
   readonly #clock: Clock;
-  readonly #keptMs: number;
+  readonly #retentionMs: number;
   readonly #giveUp: (person: PersonId) => Promise<void>;
   readonly #timers = new Map<PersonId, () => void>();
   /** Seats that were confirmed while it could not be written down. */
@@ -23,11 +23,16 @@ export class Unconfirmed {
   readonly #seatedAt = new Map<PersonId, number>();
   #closed = false;
 
-  /** `keptMs`: how long a seat waits without its browser, real milliseconds. */
-  constructor(roster: Roster, clock: Clock, keptMs: number, giveUp: (person: PersonId) => Promise<void>) {
+  /** `retentionMs`: how long a seat waits without its browser, real milliseconds. */
+  constructor(
+    roster: Roster,
+    clock: Clock,
+    retentionMs: number,
+    giveUp: (person: PersonId) => Promise<void>,
+  ) {
     this.#roster = roster;
     this.#clock = clock;
-    this.#keptMs = keptMs;
+    this.#retentionMs = retentionMs;
     this.#giveUp = giveUp;
   }
 
@@ -85,7 +90,7 @@ export class Unconfirmed {
   #wait(person: PersonId): void {
     this.returned(person);
     if (this.#closed) return;
-    const cancel = this.#clock.after(this.#keptMs, () => {
+    const cancel = this.#clock.after(this.#retentionMs, () => {
       this.#timers.delete(person);
       const settled = this.#heard.has(person) ? this.confirm(person) : this.#giveUp(person);
       settled.catch(() => this.#wait(person));

@@ -11,8 +11,8 @@ type Sent = {
 };
 
 /** Inputs kept for a browser that comes back, and for how long, in real milliseconds. */
-const KEPT_INPUTS = 1000;
-const KEPT_MS = 10_000;
+const RETAINED_INPUTS = 1000;
+const RETENTION_MS = 10_000;
 /** How often a browser hears that time passes when nothing happens to its node. */
 const SILENCE_MS = 1000;
 const REPORT_EVERY_MS = 5000;
@@ -37,7 +37,7 @@ export class Feed {
   #pending: unknown[] = [];
   #count = 0;
   #sent: Sent[] = [];
-  #kept = 0;
+  #retained = 0;
   #sentAt = 0;
   #shownTo = -1;
   #reportAt: number;
@@ -146,15 +146,15 @@ export class Feed {
   #remember(realNow: number): void {
     if (this.#count > 0) {
       this.#sent.push({ before: this.#before, count: this.#count, flat: this.#pending, at: realNow });
-      this.#kept += this.#count;
+      this.#retained += this.#count;
       this.#before += this.#count;
       this.#pending = [];
       this.#count = 0;
     }
     let dropped = 0;
     for (const { at, count } of this.#sent) {
-      if (this.#kept <= KEPT_INPUTS && at >= realNow - KEPT_MS) break;
-      this.#kept -= count;
+      if (this.#retained <= RETAINED_INPUTS && at >= realNow - RETENTION_MS) break;
+      this.#retained -= count;
       dropped++;
     }
     if (dropped > 0) this.#sent.splice(0, dropped);

@@ -51,7 +51,7 @@ export class Presence {
     this.#settle(node);
     if (this.#simulation.class.seats[node]?.is === 'away')
       this.#record({ kind: 'presence', node, is: 'here' }, null);
-    this.#bringBack(node);
+    this.#restore(node);
   }
 
   departed(node: NodeId, timeoutMs = 0): void {
@@ -69,7 +69,7 @@ export class Presence {
   /** The seat is a bot's again: the node goes on. */
   vacated(node: NodeId): void {
     this.#settle(node);
-    this.#bringBack(node);
+    this.#restore(node);
   }
 
   /** Follows the recording: an instructor may have resumed, restarted or stopped a node meanwhile. */
@@ -77,7 +77,7 @@ export class Presence {
     noteStopped(this.#stopped, command, ref);
     // The browser may have come back while its node's loss was on its way into the recording.
     if ('node' in command && this.#stopped.has(command.node) && !this.#goneSince.has(command.node)) {
-      this.#bringBack(command.node);
+      this.#restore(command.node);
     }
   }
 
@@ -113,7 +113,7 @@ export class Presence {
     this.#record(policy === 'pause' ? { kind: 'pause', node } : { kind: 'crash', node, disk: 'kept' }, ref);
   }
 
-  #bringBack(node: NodeId): void {
+  #restore(node: NodeId): void {
     const how = this.#stopped.get(node);
     this.#stopped.delete(node);
     const { up, paused } = this.#simulation.world.node(node);

@@ -48,7 +48,7 @@ export class Seats {
   }
 
   /** Seats browsers that were elsewhere until now. There may be hundreds: each is sent its node in its turn. */
-  bringOver(sitting: Sitting): void {
+  carryOver(sitting: Sitting): void {
     this.#sit(sitting);
     const { person, node, connection } = sitting;
     this.#feeds.open(person, node, this.#clock.now()).attachBehind(connection);

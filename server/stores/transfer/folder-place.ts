@@ -11,7 +11,7 @@ import type { Place, Shelf } from './place.ts';
 const NO_LOCK: Keeper = {
   lock: () =>
     Promise.resolve({
-      assure: () => Promise.resolve(),
+      verify: () => Promise.resolve(),
       release: () => Promise.resolve(),
       tookFromSilent: false,
     }),

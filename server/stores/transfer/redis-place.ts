@@ -3,7 +3,7 @@ import { gzip } from 'node:zlib';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock } from '../../clock.ts';
 import { asPassingOwner, insist, readPatiently, storeErrorOf } from '../insist.ts';
-import { RedisKept } from '../kept.ts';
+import { RedisRecordingReader } from '../redis-reader.ts';
 import { RedisOwned, type Holding, type Owned } from '../owned.ts';
 import { CODES } from '../redis-keys.ts';
 import type { RedisParts } from '../redis-log.ts';
@@ -37,14 +37,14 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
   const held = new Map<string, Holding>();
   const parts: RedisParts = {
     owned: splitOrders(new RedisOwned(redis), new RedisOwned(leases)),
-    kept: new RedisKept(redis),
+    reader: new RedisRecordingReader(redis),
     clock: realClock,
     holdingOf: (classroom) => held.get(classroom) ?? null,
   };
   return {
-    store: new RedisStore(parts, { assure: () => Promise.resolve(), close }),
+    store: new RedisStore(parts, { verify: () => Promise.resolve(), close }),
     active: await shelfOf(parts),
-    setAside: await shelfOf({ ...parts, kept: new RedisKept(redis, 'aside') }),
+    setAside: await shelfOf({ ...parts, reader: new RedisRecordingReader(redis, 'aside') }),
     hold: (classroom, task) =>
       asPassingOwner(parts, classroom, async (holding) => {
         held.set(classroom, holding);
@@ -91,7 +91,7 @@ function splitOrders(data: Owned, leases: Owned): Owned {
 }
 
 async function shelfOf(parts: RedisParts): Promise<Shelf> {
-  const store = new RedisStore(parts, { assure: () => Promise.resolve(), close: () => undefined });
+  const store = new RedisStore(parts, { verify: () => Promise.resolve(), close: () => undefined });
   // Stops its health check; the connection belongs to the place.
   await store.close();
   return {
@@ -99,7 +99,7 @@ async function shelfOf(parts: RedisParts): Promise<Shelf> {
     read: (id, bytesMax) => store.read(id, bytesMax),
     readSide: (id) => store.readSide(id),
     async sizeOf(id) {
-      const found = await readPatiently(parts.clock, id, () => parts.kept.find(id, 0));
+      const found = await readPatiently(parts.clock, id, () => parts.reader.find(id, 0));
       return found === null ? null : found.packedSize + found.textLength;
     },
   };

@@ -75,12 +75,12 @@ export async function classesSetAside(place: Place, reader: PeopleReader): Promi
   const classes: Restorable[] = [];
   for (const [id, recordings] of byClass(await listSetAside(place))) {
     const code = reader.codeIn((await place.setAside.readSide(id)) ?? '');
-    classes.push({ id, code, plan: () => planBringBack(place, id, recordings) });
+    classes.push({ id, code, plan: () => planRestoreAside(place, id, recordings) });
   }
   return classes;
 }
 
-async function planBringBack(
+async function planRestoreAside(
   place: Place,
   classroom: string,
   recordings: readonly { readonly id: string }[],
@@ -99,7 +99,7 @@ async function planBringBack(
   return {
     recordings: missing.length,
     async apply() {
-      for (const { id } of missing) await place.store.aside.bringBack(id, realClock.wall());
+      for (const { id } of missing) await place.store.aside.restore(id, realClock.wall());
     },
   };
 }
@@ -118,12 +118,12 @@ async function planFromBackup(backup: BackupFolder, entry: ClassEntry, to: Place
     if ((await readBytes(to.setAside, id))?.equals(bytes) === false) isBackupCurrent = false;
   }
   // A set-aside copy is at least as new as any backup, but its names are gone.
-  const bringBack = await planBringBack(to, entry.id, setAside);
+  const restore = await planRestoreAside(to, entry.id, setAside);
 
   return {
     recordings: missing.length,
     async apply() {
-      await bringBack?.apply();
+      await restore?.apply();
       for (const { id, sha256 } of await missingFrom(to, missing)) {
         const bytes = await backup.read(recordingFile(id), sha256);
         await to.put(id, bytes, (await readStored(bytes, AT_ONCE)).valid, realClock.wall());

@@ -58,11 +58,11 @@ export type Durable = { readonly groups: Table<DurableGroup> };
 export type DurableGroup = {
   /** The highest ballot it has promised. A ballot names its leader: see `leaderOf`. */
   ballot: number;
-  readonly items: Table<Kept>;
+  readonly items: Table<StoredItems>;
 };
 
 /** The latest that was accepted, and the latest known to be on a majority: what eventually consistent reads see. */
-export type Kept = { readonly accepted: Item; readonly committed: Item | null };
+export type StoredItems = { readonly accepted: Item; readonly committed: Item | null };
 
 export type Item = {
   readonly value: Stored;

@@ -21,9 +21,9 @@ export function onSlopFailed(
   keepSomewhere(ctx, { owner, key, write, tried: [...tried, node] });
 }
 
-type Kept = Omit<Call & { purpose: 'slop' }, 'node' | 'purpose'>;
+type StoredHint = Omit<Call & { purpose: 'slop' }, 'node' | 'purpose'>;
 
-function keepSomewhere(ctx: ClientContext, slop: Kept): void {
+function keepSomewhere(ctx: ClientContext, slop: StoredHint): void {
   const { state } = ctx;
   const { owner, key, write, tried } = slop;
   const owners = ownersOf(state, key);

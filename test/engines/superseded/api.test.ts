@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LiveSimulation } from '../../../client/src/live/live-simulation.ts';
 import { carryOut, type Order, type Report } from '../../../client/src/features/analysis/orders.ts';
-import { bringEngine } from '../../../server/engines.ts';
+import { loadEngine } from '../../../server/engines.ts';
 import { assess } from '../../../shared/analysis/situation.ts';
 import { engineOf, createSimulation } from '../../../shared/engine/engines.ts';
 import { HeaderError } from '../../../shared/engine/header.ts';
@@ -19,7 +19,7 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   const end = endOf(recording);
   const script = { header: recording.header, entries: recording.entries, until: end };
   const promises = { availability: null, window: null };
-  beforeAll(() => bringEngine({ engine: number }));
+  beforeAll(() => loadEngine({ engine: number }));
 
   const reports = (order: Order): Report[] => {
     const said: Report[] = [];

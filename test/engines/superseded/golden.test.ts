@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { bringEngine } from '../../../server/engines.ts';
+import { loadEngine } from '../../../server/engines.ts';
 import { currentEngine, engineOf } from '../../../shared/engine/engines.ts';
 import { playedBy, RELEASED } from '../../../shared/engine/released.ts';
 import { endOf } from '../../../shared/recording/recording.ts';
@@ -9,7 +9,7 @@ import { DIGESTS, REPLAYED_DIFFERENTLY, GOLDEN, golden } from '../../support/gol
 import { ENGINE_NUMBER } from '../../support/next-engine.ts';
 
 beforeAll(async () => {
-  for (const engine of RELEASED) await bringEngine({ engine });
+  for (const engine of RELEASED) await loadEngine({ engine });
 });
 
 describe('what was recorded is played for ever, by the engine that its header names', () => {

@@ -4,7 +4,7 @@ import { Turns } from '../../../server/registry/turns.ts';
 import type { Clock } from '../../../server/clock.ts';
 import { Recorder } from '../../../server/clusters/recording/recorder.ts';
 import { RedisOwners } from '../../../server/owners/redis-owners.ts';
-import type { Kept } from '../../../server/stores/kept.ts';
+import type { RecordingReader } from '../../../server/stores/redis-reader.ts';
 import type { Owned } from '../../../server/stores/owned.ts';
 import { RedisStore } from '../../../server/stores/redis-store.ts';
 import { RedisSilence } from '../../../server/stores/redis.ts';
@@ -73,7 +73,7 @@ export class Rival {
       mustLeave: () => void this.#turns.take('class', () => this.#letGo()),
     });
     // After these, something is packed or unpacked in a thread.
-    const kept: Kept = {
+    const reader: RecordingReader = {
       list: (where, max) => model.list(where, max),
       beside: (log, what) => model.beside(log, what),
       stamp: (log) => model.stamp(log),
@@ -88,11 +88,11 @@ export class Rival {
     };
     const parts = {
       owned,
-      kept,
+      reader,
       clock: this.#clock,
       holdingOf: (id: string) => this.owners.holdingOf(id),
     };
-    this.#store = new RedisStore(parts, { assure: () => Promise.resolve(), close: () => undefined });
+    this.#store = new RedisStore(parts, { verify: () => Promise.resolve(), close: () => undefined });
   }
 
   /** Whether it waits for the real world: virtual time must stand meanwhile. */

@@ -32,7 +32,7 @@ const SLOT_WIDTH = 4;
 /** Heads and crosses reach so far over the end of an arrow. Pixels. */
 const MARGIN = 14;
 /** Tiles kept beside those in view. */
-const KEPT_MAX = 60;
+const CACHED_MAX = 60;
 
 /** Tiles of one zoom. */
 type Shelf = { readonly msPerPixel: number; readonly tiles: Map<number, Tile>; scale: number };
@@ -68,7 +68,7 @@ export function tilesOf(
     tiles.push(tile);
   }
   for (const index of shelf.tiles.keys()) {
-    if (shelf.tiles.size <= KEPT_MAX + tiles.length) break;
+    if (shelf.tiles.size <= CACHED_MAX + tiles.length) break;
     shelf.tiles.delete(index);
   }
   return { tiles, scale: shelf.scale };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Kept, Promises } from '../../../../shared/checker/scorecard.ts';
+  import type { TargetResult, Promises } from '../../../../shared/checker/scorecard.ts';
   import type { Judging } from './judging.svelte.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
@@ -22,7 +22,7 @@
   }
 </script>
 
-{#snippet outcome(which: Kept | null)}
+{#snippet outcome(which: TargetResult | null)}
   {#if which !== null}
     <span class="outcome"><VerdictMark verdict={marks[which]} /> {words.kept[which]}</span>
   {/if}

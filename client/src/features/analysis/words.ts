@@ -1,5 +1,5 @@
 import type { Consistency } from '../../../../shared/checker/check.ts';
-import type { Kept } from '../../../../shared/checker/scorecard.ts';
+import type { TargetResult } from '../../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
 import type { Mishap, Verdict } from '../../../../shared/analysis/judge.ts';
 import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
@@ -172,7 +172,7 @@ export const judgeWords = {
     broken: 'violated',
     'not tested': 'not tested',
     unknown: 'undecided',
-  } satisfies Record<Kept, string>,
+  } satisfies Record<TargetResult, string>,
 
   whatIf: 'What if…',
   differentFrom: 'Branch from',

@@ -1,5 +1,5 @@
 import '../../ui/array-copies.ts';
-import { bringEngine } from '../../net/engine-for.ts';
+import { loadEngine } from '../../net/engine-for.ts';
 import { LiveRun } from './live-run.ts';
 import { carryOut, headerIn, type Order, type Report } from './orders.ts';
 
@@ -11,7 +11,7 @@ let before = Promise.resolve();
 /** The judge's own thread: checking a long history must not hold up the picture. */
 self.addEventListener('message', ({ data: order }: MessageEvent<Order>) => {
   before = before
-    .then(() => bringEngine(headerIn(order)))
+    .then(() => loadEngine(headerIn(order)))
     .then(
       () => carryOut(order, report, live),
       (error: unknown) => report({ kind: 'failed', message: String(error) }),

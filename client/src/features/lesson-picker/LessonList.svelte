@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { recall, remember } from '../../ui/storage.ts';
+  import { readStorage, writeStorage } from '../../ui/storage.ts';
   import { common } from '../../text/common.ts';
   import type { CatalogueEntry } from './catalogue.ts';
   import HomeworkLink from './HomeworkLink.svelte';
@@ -27,10 +27,10 @@
   };
   let { given, hasLinks, onchoose, toolbar, status }: Props = $props();
 
-  const KEPT = 'lessons-order';
+  const STORAGE_KEY = 'lessons-order';
   const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
   const catalogue = import('./catalogue.ts');
-  let order = $state<Order>(orders.find(({ value }) => value === recall(KEPT))?.value ?? 'topic');
+  let order = $state<Order>(orders.find(({ value }) => value === readStorage(STORAGE_KEY))?.value ?? 'topic');
   let query = $state('');
 
   const isSearching = $derived(query.trim() !== '');
@@ -49,7 +49,7 @@
     bind:value={order}
     onchange={(chosen) => {
       query = '';
-      remember(KEPT, chosen);
+      writeStorage(STORAGE_KEY, chosen);
     }}
   />
   {@render toolbar()}

@@ -1,7 +1,7 @@
 import { duration } from '../../text/format.ts';
 import { check as t } from './words.ts';
 import { measureDelay, probeTransport } from '../../net/probe.ts';
-import { recall, remember } from '../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** The result of one test. `info`: it works in another way, or will be less comfortable. */
 export type Finding = {
@@ -53,10 +53,10 @@ function describeDelay(delay: number | null): Omit<Finding, 'name'> {
 }
 
 function checkStorage(): Omit<Finding, 'name'> {
-  remember('check', 'yes');
-  const kept = recall('check') === 'yes';
-  remember('check', null);
-  return kept ? { class: 'ok', text: t.results.yes } : { class: 'info', text: t.results.storageNo };
+  writeStorage('check', 'yes');
+  const stored = readStorage('check') === 'yes';
+  writeStorage('check', null);
+  return stored ? { class: 'ok', text: t.results.yes } : { class: 'info', text: t.results.storageNo };
 }
 
 function checkAwake(): Omit<Finding, 'name'> {

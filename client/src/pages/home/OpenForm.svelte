@@ -4,7 +4,7 @@
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { OpeningDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import { opening } from '../../features/cluster-setup/words.ts';
-  import { rememberClassroom } from '../../features/lesson-picker/recent.ts';
+  import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
   import { home as t } from './words.ts';
 
   /** The instructor's way in. */
@@ -13,7 +13,7 @@
     if (form === undefined) return null;
     try {
       const opened = await openClassroom({ ...form, overflow });
-      rememberClassroom({ code: opened.code, title: system?.title ?? '', openedAt: Date.now() });
+      saveRecentClassroom({ code: opened.code, title: system?.title ?? '', openedAt: Date.now() });
       goToConsole(opened);
       return null;
     } catch (error) {

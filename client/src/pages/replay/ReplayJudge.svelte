@@ -1,10 +1,10 @@
 <script module lang="ts">
   /** Verdicts stay while one looks at another panel. */
-  const kept = new WeakMap<ReplayRun, Judging>();
+  const cached = new WeakMap<ReplayRun, Judging>();
 
   function judgingOf(run: ReplayRun): Judging {
-    const judging = kept.get(run) ?? new Judging(promisedIn(run.recording.entries));
-    kept.set(run, judging);
+    const judging = cached.get(run) ?? new Judging(promisedIn(run.recording.entries));
+    cached.set(run, judging);
     return judging;
   }
 </script>

@@ -1,9 +1,9 @@
 import { HeaderError } from '../../../../shared/engine/header.ts';
 import { FileTextError } from '../../../../shared/base/file-text.ts';
-import { readBrought } from '../../../../shared/recording/brought.ts';
+import { readImported } from '../../../../shared/recording/imported.ts';
 import type { Damage } from '../../../../shared/recording/read.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-import { bringEngine } from '../../net/engine-for.ts';
+import { loadEngine } from '../../net/engine-for.ts';
 import { fetchOfClass } from '../../net/membership.ts';
 import { fetchRecordedLesson } from '../../net/recordings.ts';
 import { readRecordingFile } from '../../ui/read-file.ts';
@@ -32,14 +32,14 @@ export async function openFile(file: File): Promise<Opened> {
 
 /** Opens a recording's text, whatever it holds: files come from anywhere. `isClean`: all of it was UTF-8. */
 export async function openText(text: string, isClean = true): Promise<Opened> {
-  const { recording, damage, mended } = readBrought({ text, isClean });
+  const { recording, damage, repairs } = readImported({ text, isClean });
   if (recording === null) return { run: null, complaint: `${complain(damage)} ${words.unplayable}`.trim() };
   try {
-    await bringEngine(recording.header);
+    await loadEngine(recording.header);
     const run = new ReplayRun(recording);
     const complaint =
       damage === null ? null : `${complain(damage)} ${words.playable(recording.entries.length, run.end)}`;
-    return { run, complaint, ...(mended.length === 0 ? {} : { note: words.mended(mended) }) };
+    return { run, complaint, ...(repairs.length === 0 ? {} : { note: words.repaired(repairs) }) };
   } catch (error) {
     // A header may be well-formed and still name what only a later version knows; a checkpoint may be forged.
     const why = error instanceof HeaderError || error instanceof Error ? error.message : String(error);

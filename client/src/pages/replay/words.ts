@@ -1,4 +1,4 @@
-import type { Mended } from '../../../../shared/recording/brought.ts';
+import type { Repair } from '../../../../shared/recording/imported.ts';
 import type { Damage } from '../../../../shared/recording/read.ts';
 import { clockTime, counted } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
@@ -20,7 +20,7 @@ export const replayWords = {
   choose: 'Choose a file',
 
   unreadable: (file: string, why: string): string => `${file} ${why}.`,
-  mended: (what: readonly Mended[]): string =>
+  repaired: (what: readonly Repair[]): string =>
     `This file was re-saved with ${formatList(what)}. Its content is unchanged.`,
 
   damageTitle: 'This recording is damaged.',

@@ -6,7 +6,7 @@ import { SeatedNode } from '../../../../shared/engine/seated.ts';
 import { isNative } from '../../../../shared/workloads/definition.ts';
 import loaders from '../../../../shared/workloads/index.ts?loaders';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
-import { loadEngine } from '../../net/engines.ts';
+import { importEngine } from '../../net/engines.ts';
 import { loadSystem } from './systems.ts';
 
 /** Each workload is a file of its own, too. */
@@ -46,7 +46,7 @@ async function ownRunner(choice: Choice): Promise<Runner> {
 }
 
 async function otherRunner(number: number): Promise<Runner> {
-  const engine = await loadEngine(number);
+  const engine = await importEngine(number);
   return (choice, seat) => engine.mirror(choice, seat);
 }
 

@@ -1,5 +1,5 @@
 import { newRequestId } from '../../net/request-id.ts';
-import { recall, remember } from '../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** A tab that is open answers within a few milliseconds. */
 const ANSWER_MS = 200;
@@ -13,7 +13,7 @@ export class SeatTab {
   readonly #id = newRequestId();
   readonly #channel: BroadcastChannel;
   readonly #release = (): void => {
-    if (recall(this.#name) === this.#id) remember(this.#name, null);
+    if (readStorage(this.#name) === this.#id) writeStorage(this.#name, null);
   };
 
   constructor(code: string) {
@@ -28,12 +28,12 @@ export class SeatTab {
 
   /** The seat is this tab's from now on. */
   take(): void {
-    remember(this.#name, this.#id);
+    writeStorage(this.#name, this.#id);
   }
 
   /** Takes the seat unless it belongs to another tab that is open. */
   async takeIfFree(): Promise<boolean> {
-    const holder = recall(this.#name);
+    const holder = readStorage(this.#name);
     if (holder !== null && holder !== this.#id && (await this.#isOpen(holder))) return false;
     this.take();
     return true;

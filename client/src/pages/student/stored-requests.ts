@@ -1,22 +1,22 @@
 import * as v from 'valibot';
 import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
-import { recall, remember } from '../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../ui/storage.ts';
 
-const Kept = v.object({ place: v.string(), asks: v.array(STUDENT_EVENTS.client.operate.schema) });
-type StoredRequest = v.InferOutput<typeof Kept>['asks'][number];
+const StoredRequests = v.object({ place: v.string(), asks: v.array(STUDENT_EVENTS.client.operate.schema) });
+type StoredRequest = v.InferOutput<typeof StoredRequests>['asks'][number];
 
 const NAME = 'asks';
 
 /** Keeps in this tab what was asked of a node and has not happened: phones load a page anew that was long out of sight. */
 export function storeRequests(place: string, requests: readonly StoredRequest[]): void {
-  remember(NAME, requests.length === 0 ? null : JSON.stringify({ place, asks: requests }), 'tab');
+  writeStorage(NAME, requests.length === 0 ? null : JSON.stringify({ place, asks: requests }), 'tab');
 }
 
 /** The asks that were kept, unless they are of another node or of another life of the server. */
 export function readStoredRequests(place: string): readonly StoredRequest[] {
   try {
-    const kept = v.safeParse(Kept, JSON.parse(recall(NAME, 'tab') ?? ''));
-    return kept.success && kept.output.place === place ? kept.output.asks : [];
+    const stored = v.safeParse(StoredRequests, JSON.parse(readStorage(NAME, 'tab') ?? ''));
+    return stored.success && stored.output.place === place ? stored.output.asks : [];
   } catch {
     return [];
   }

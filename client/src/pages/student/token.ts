@@ -1,4 +1,4 @@
-import { recall, remember } from '../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** Where the token that keeps a seat is remembered: for each classroom, in the browser or in this tab alone. */
 export class SeatToken {
@@ -17,10 +17,10 @@ export class SeatToken {
   }
 
   get value(): string | null {
-    return recall(this.#name, this.#scope);
+    return readStorage(this.#name, this.#scope);
   }
 
   set value(token: string | null) {
-    remember(this.#name, token, this.#scope);
+    writeStorage(this.#name, token, this.#scope);
   }
 }

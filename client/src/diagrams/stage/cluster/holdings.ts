@@ -45,7 +45,7 @@ export function holdingsOf(run: Run): Holdings {
     [...views.keys()].map((node) => [node, new Map<string, readonly ShownValue[] | null>()]),
   );
   for (const key of keys) {
-    const kept = keptUnder(key, run, views);
+    const kept = storedUnder(key, run, views);
     const texts = [...kept.values()].flat().flatMap(({ text, isBlank }) => (isBlank ? [] : [text]));
     const colours = coloursOf(texts);
     for (const [node, shown] of at) {
@@ -59,13 +59,17 @@ export function holdingsOf(run: Run): Holdings {
   return { keys, at };
 }
 
-type Kept = { readonly text: string; readonly items: readonly string[] | null; readonly isBlank: boolean };
+type StoredValue = {
+  readonly text: string;
+  readonly items: readonly string[] | null;
+  readonly isBlank: boolean;
+};
 
-function keptUnder(
+function storedUnder(
   key: string,
   run: Run,
   views: ReadonlyMap<NodeId, ReplicaView>,
-): Map<NodeId, readonly Kept[]> {
+): Map<NodeId, readonly StoredValue[]> {
   const isList = systemFor(run.plan.system, key).kinds.includes('append');
   const blank = blankOf(run.plan.workload, key);
   return new Map(
@@ -76,7 +80,7 @@ function keptUnder(
   );
 }
 
-function keep(value: Stored, isList: boolean): Kept {
+function keep(value: Stored, isList: boolean): StoredValue {
   if (value === null || typeof value !== 'object')
     return { text: String(value ?? words.nothing), items: null, isBlank: value === null };
   const texts = value.map(String);
@@ -86,7 +90,7 @@ function keep(value: Stored, isList: boolean): Kept {
 }
 
 /** How a key reads that nobody has written: an application takes money and goods for granted. */
-function blankOf(workload: Workload, key: string): Kept {
+function blankOf(workload: Workload, key: string): StoredValue {
   const kind = workload.offers.find(({ keys }) => keys.includes(key))?.kind;
   const number = openingValue(workload, key);
   if (number !== null) return { text: String(number), items: null, isBlank: false };

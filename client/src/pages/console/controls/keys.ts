@@ -1,9 +1,9 @@
 import { consoleWords } from '../words.ts';
 import type { Controls } from './controls.ts';
 import { Shortcuts, type Shortcut } from './shortcuts.svelte.ts';
-import { recall, remember } from '../../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
-const KEPT = 'shortcuts';
+const STORAGE_KEY = 'shortcuts';
 
 /** The console's single keys. This browser remembers for all classrooms whether they are on. */
 export function consoleKeys(controls: Controls): Shortcuts {
@@ -21,5 +21,7 @@ export function consoleKeys(controls: Controls): Shortcuts {
     { key: 'l', label: 'L', text: words.lock, run: controls.lock },
     { key: '?', label: '?', text: words.help, run: controls.help },
   ];
-  return new Shortcuts(list, recall(KEPT) !== 'off', (enabled) => remember(KEPT, enabled ? null : 'off'));
+  return new Shortcuts(list, readStorage(STORAGE_KEY) !== 'off', (enabled) =>
+    writeStorage(STORAGE_KEY, enabled ? null : 'off'),
+  );
 }

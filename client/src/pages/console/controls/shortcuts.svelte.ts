@@ -21,15 +21,15 @@ const PRESSABLE =
  */
 export class Shortcuts {
   readonly #list: readonly Shortcut[];
-  readonly #remember: (enabled: boolean) => void;
+  readonly #save: (enabled: boolean) => void;
   #enabled: boolean = $state(true);
   /** The button that was clicked last and may still have the focus. */
   #clicked: Element | null = null;
 
-  constructor(list: readonly Shortcut[], enabled: boolean, remember: (enabled: boolean) => void) {
+  constructor(list: readonly Shortcut[], enabled: boolean, save: (enabled: boolean) => void) {
     this.#list = list;
     this.#enabled = enabled;
-    this.#remember = remember;
+    this.#save = save;
   }
 
   get list(): readonly Shortcut[] {
@@ -42,7 +42,7 @@ export class Shortcuts {
 
   set enabled(enabled: boolean) {
     this.#enabled = enabled;
-    this.#remember(enabled);
+    this.#save(enabled);
   }
 
   /** The shown key of a shortcut, e.g. for `aria-keyshortcuts`; undefined while they are off. */

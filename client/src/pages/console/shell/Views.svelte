@@ -32,10 +32,10 @@
   const { lesson, shownView } = $derived(classroom);
   const joinUrl = $derived(desk.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }));
   let savedSecret = $state<string | null>(null);
-  const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isKept(secret));
+  const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isSaved(secret));
 
   function markLinkSaved(): void {
-    key.setKept(secret);
+    key.markSaved(secret);
     savedSecret = secret;
     classroom.setOverlay('private-link', false);
   }

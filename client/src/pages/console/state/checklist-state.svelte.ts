@@ -13,7 +13,7 @@ type Progress = {
   readonly act: number;
 };
 
-type Kept = { readonly done: readonly Step[]; readonly hidden: boolean };
+type StoredChecklist = { readonly done: readonly Step[]; readonly hidden: boolean };
 
 /**
  * The checklist of a first lesson. Steps tick themselves off by what the class does, stay ticked over a
@@ -25,9 +25,9 @@ export class Checklist {
   #hidden: boolean = $state(false);
 
   /** `kept`: what `keep` was last given in this browser; null at first. */
-  constructor(kept: string | null, keep: (text: string) => void) {
+  constructor(stored: string | null, keep: (text: string) => void) {
     this.#keep = keep;
-    const { done, hidden } = read(kept);
+    const { done, hidden } = read(stored);
     this.#done = done;
     this.#hidden = hidden;
   }
@@ -65,14 +65,14 @@ export class Checklist {
   }
 
   #save(): void {
-    this.#keep(JSON.stringify({ done: this.#done, hidden: this.#hidden } satisfies Kept));
+    this.#keep(JSON.stringify({ done: this.#done, hidden: this.#hidden } satisfies StoredChecklist));
   }
 }
 
 /** Reads what was kept; anything else than that is an empty list. */
-function read(kept: string | null): Kept {
+function read(stored: string | null): StoredChecklist {
   try {
-    const value: unknown = JSON.parse(kept ?? '{}');
+    const value: unknown = JSON.parse(stored ?? '{}');
     if (typeof value !== 'object' || value === null) return { done: [], hidden: false };
     const done = 'done' in value && Array.isArray(value.done) ? value.done : [];
     return {

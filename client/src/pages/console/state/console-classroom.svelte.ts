@@ -1,7 +1,7 @@
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
-import { recall, remember } from '../../../ui/storage.ts';
+import { readStorage, writeStorage } from '../../../ui/storage.ts';
 import { isSolo } from '../../../ui/site.ts';
 import { Checklist } from './checklist-state.svelte.ts';
 import { Cues } from './cues.svelte.ts';
@@ -44,9 +44,10 @@ export class ConsoleClassroom extends ClassroomState {
     this.cues = new Cues(connection);
     this.lessonControls = new LessonControls(this, this.cues, connection);
     this.#view =
-      VIEWS.find((view) => view === recall(`view:${code}`, 'tab')) ?? (isSolo ? 'controls' : 'presenter');
-    const kept = `checklist:${code}`;
-    this.checklist = new Checklist(recall(kept), (text) => remember(kept, text));
+      VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??
+      (isSolo ? 'controls' : 'presenter');
+    const storageKey = `checklist:${code}`;
+    this.checklist = new Checklist(readStorage(storageKey), (text) => writeStorage(storageKey, text));
   }
 
   /** The view that the teacher has chosen. It survives a reload, which must not put the notes on a mirrored screen. */
@@ -56,7 +57,7 @@ export class ConsoleClassroom extends ClassroomState {
 
   set view(view: View) {
     this.#view = view;
-    remember(`view:${this.code}`, view, 'tab');
+    writeStorage(`view:${this.code}`, view, 'tab');
   }
 
   get shownView(): View {

@@ -10,7 +10,7 @@ import {
 import { TurningPoints } from '../../../moments/turning-points.ts';
 
 /** More than anybody looks through while a class goes on. */
-const KEPT = 300;
+const MOMENTS_MAX = 300;
 
 /**
  * The moments of a class that goes on: what people did, who led, and what turned while this page watched. They stay when
@@ -42,6 +42,6 @@ export class LiveMoments {
     if (known === this.#known) return;
     this.#known = known;
     const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal];
-    this.list = inOrder(all.filter(({ sign }) => sign !== null)).slice(-KEPT);
+    this.list = inOrder(all.filter(({ sign }) => sign !== null)).slice(-MOMENTS_MAX);
   }
 }

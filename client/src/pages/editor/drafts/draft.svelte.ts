@@ -41,7 +41,7 @@ export class Draft {
   /** Stores the changes since the last call. Successive changes in one `field` are undone together. */
   commit(field: object | null): void {
     if (this.json === this.#committed) return;
-    if (field === null || field !== this.#lastField) this.#remember();
+    if (field === null || field !== this.#lastField) this.#pushHistory();
     this.#lastField = field;
     this.#committed = this.json;
     this.#save();
@@ -63,11 +63,11 @@ export class Draft {
     this.#stored = stored;
     this.conflict = stored === null ? 'deleted' : null;
     if (stored === null) return;
-    this.#remember();
+    this.#pushHistory();
     this.#show(stored);
   }
 
-  #remember(): void {
+  #pushHistory(): void {
     this.#history = [...this.#history.slice(1 - UNDO_MAX), this.#committed];
   }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { newRequestId } from '../../../net/request-id.ts';
-import { recall, recallAll, remember } from '../../../ui/storage.ts';
+import { readStorage, listStorage, writeStorage } from '../../../ui/storage.ts';
 import { LessonResult, mergeResults, RESULT_FORMAT, RESULT_VERSION, type ResultFile } from './result-file.ts';
 
 const PREFIX = 'homework:';
@@ -16,7 +16,7 @@ export class HomeworkProgress {
   results: Readonly<Record<string, LessonResult | undefined>> = $state.raw({});
   /** The browser has not stored all results. */
   isUnstored = $state(false);
-  #name = $state(recall(NAME) ?? '');
+  #name = $state(readStorage(NAME) ?? '');
   #browser = newRequestId();
   #isInFile = true;
 
@@ -30,7 +30,7 @@ export class HomeworkProgress {
 
   set name(name: string) {
     this.#name = name;
-    remember(NAME, name);
+    writeStorage(NAME, name);
   }
 
   /** Leaving the page now would lose answers. */
@@ -46,7 +46,7 @@ export class HomeworkProgress {
 
   #load(): void {
     const results = { ...this.results };
-    for (const { name, text } of recallAll(RESULT)) {
+    for (const { name, text } of listStorage(RESULT)) {
       const [key, stored] = [name.slice(RESULT.length), v.safeParse(StoredResult, text)];
       if (stored.success) results[key] = mergeResults(stored.output, results[key] ?? stored.output);
     }
@@ -67,8 +67,8 @@ export class HomeworkProgress {
   /** The file to hand in for these lessons. */
   toFile(keys: readonly string[], now: Date): ResultFile {
     this.#load();
-    this.#browser = recall(BROWSER) ?? this.#browser;
-    remember(BROWSER, this.#browser);
+    this.#browser = readStorage(BROWSER) ?? this.#browser;
+    writeStorage(BROWSER, this.#browser);
     this.#isInFile = true;
     return {
       format: RESULT_FORMAT,
@@ -82,7 +82,7 @@ export class HomeworkProgress {
 
   /** Forgets this student, for the next one at a shared computer. */
   clear(): void {
-    for (const { name } of recallAll(PREFIX)) remember(name, null);
+    for (const { name } of listStorage(PREFIX)) writeStorage(name, null);
     this.results = {};
     this.isUnstored = false;
     this.#name = '';
@@ -91,6 +91,6 @@ export class HomeworkProgress {
 }
 
 function store(name: string, text: string): boolean {
-  if (recall(name) !== text) remember(name, text);
-  return recall(name) === text;
+  if (readStorage(name) !== text) writeStorage(name, text);
+  return readStorage(name) === text;
 }

@@ -3,7 +3,7 @@
   import { common } from '../../../text/common.ts';
   import { join as t } from '../../../text/join.ts';
   import { laterCards } from '../cards.ts';
-  import { recall, remember } from '../../../ui/storage.ts';
+  import { readStorage, writeStorage } from '../../../ui/storage.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -28,7 +28,7 @@
 
   // svelte-ignore state_referenced_locally
   let entered = $state(typed);
-  let name = $state(recall('name') ?? '');
+  let name = $state(readStorage('name') ?? '');
   let wrongCode = $state(false);
   let nameField = $state<HTMLInputElement>();
 
@@ -36,7 +36,7 @@
     event.preventDefault();
     wrongCode = code === null && parseRoomCode(entered) === null;
     if (wrongCode) return;
-    remember('name', name.trim() === '' ? null : name.trim());
+    writeStorage('name', name.trim() === '' ? null : name.trim());
     onjoin(code ?? entered, name);
   }
 

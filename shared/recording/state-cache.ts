@@ -8,7 +8,7 @@ import type { Recording } from './recording.ts';
 const KEEP_EVERY = 6;
 
 /** A checkpoint by its place among the others, and the state it keeps. */
-export type KeptState = { readonly index: number; readonly state: State };
+export type CachedState = { readonly index: number; readonly state: State };
 
 /** A state that was worked out in order; null where that cannot be done. */
 type Reached = { readonly index: number; readonly state: State | null };
@@ -17,10 +17,10 @@ type Reached = { readonly index: number; readonly state: State | null };
  * The states that a recording's checkpoints keep, each worked out from the one before. They are a short cut and never
  * an authority: a state without the digest that its checkpoint names is passed over. The recording may still grow.
  */
-export class KeptStates {
+export class StateCache {
   readonly #recording: Recording;
   /** The state at every so many checkpoints, from the start on, as far as they were needed. */
-  readonly #kept: (State | null)[] = [];
+  readonly #cached: (State | null)[] = [];
   #reached: Reached | null = null;
   /** Whether the state at a checkpoint has its digest, where that was asked. */
   readonly #sound = new Map<number, boolean>();
@@ -44,7 +44,7 @@ export class KeptStates {
   }
 
   /** A state to begin from at or before a time, as late as one is found that can be trusted; null for none. */
-  before(at: number): KeptState | null {
+  before(at: number): CachedState | null {
     let sound = -1;
     let unsound = this.indexBefore(at) + 1;
     // A wrong state spoils those that are worked out from it: the last sound one is found by halves.
@@ -98,7 +98,7 @@ export class KeptStates {
     const reached = this.#reach(index);
     if (reached.index === index) return reached.state;
     const place = Math.floor(index / KEEP_EVERY);
-    let state = this.#kept[place] ?? null;
+    let state = this.#cached[place] ?? null;
     for (let i = place * KEEP_EVERY + 1; i <= index; i++) state = this.#patched(state, i);
     return state;
   }
@@ -115,7 +115,7 @@ export class KeptStates {
   }
 
   #keep(index: number, state: State | null): Reached {
-    if (index % KEEP_EVERY === 0) this.#kept.push(state);
+    if (index % KEEP_EVERY === 0) this.#cached.push(state);
     return (this.#reached = { index, state });
   }
 

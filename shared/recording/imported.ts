@@ -4,45 +4,45 @@ import { chainIn, isIntact } from './codec.ts';
 import { readRecording, type Damage, type Reading } from './read.ts';
 
 /** What an editor did to a recording without changing anything that it says. */
-export type Mended = 'different line endings' | 'blank lines' | 'different whitespace';
+export type Repair = 'different line endings' | 'blank lines' | 'different whitespace';
 
 /** A reading of a file that somebody brings: `mended` says what was put back to how it had been written. */
-export type Brought = Reading & { readonly mended: readonly Mended[] };
+export type ImportedRecording = Reading & { readonly repairs: readonly Repair[] };
 
 /**
  * Reads a recording that may have been opened in an editor and saved again: with the line ends of Windows, with empty
  * lines, or with other spaces in its JSON. All of that is put back, and the chain proves that nothing else was changed.
  * Where something was, the damage says what.
  */
-export function readBrought({ text, isClean }: FileText): Brought {
-  const mended: Mended[] = [];
+export function readImported({ text, isClean }: FileText): ImportedRecording {
+  const repairs: Repair[] = [];
   let plain = text;
   if (plain.includes('\r')) {
     plain = plain.replace(/\r\n?/g, '\n');
-    mended.push('different line endings');
+    repairs.push('different line endings');
   }
   const numbers: number[] | null = EMPTY_LINE.test(plain) ? [] : null;
   if (numbers !== null) {
     plain = withoutEmptyLines(plain, numbers);
-    mended.push('blank lines');
+    repairs.push('blank lines');
   }
   const reading = readRecording(plain);
   const { damage } = reading;
-  if (damage === null) return { ...reading, mended };
+  if (damage === null) return { ...reading, repairs };
   const other = reading.recording === null ? otherThanRecording(plain) : null;
-  if (other !== null) return { ...reading, damage: { ...damage, message: other, torn: false }, mended };
-  if (damage.torn) return { ...reading, mended };
+  if (other !== null) return { ...reading, damage: { ...damage, message: other, torn: false }, repairs };
+  if (damage.torn) return { ...reading, repairs };
   const lines = plain.split('\n');
   const respaced = lines.map(respace);
   if (respaced[damage.line - 1] !== lines[damage.line - 1]) {
     const again = readRecording(respaced.join('\n'));
-    if (again.damage === null) return { ...again, mended: [...mended, 'different whitespace'] };
+    if (again.damage === null) return { ...again, repairs: [...repairs, 'different whitespace'] };
   }
   const message = isClean ? causeOf(damage, reading, lines) : ENCODING;
   return {
     ...reading,
     damage: { ...damage, line: numbers?.[damage.line - 1] ?? damage.line, message },
-    mended,
+    repairs,
   };
 }
 

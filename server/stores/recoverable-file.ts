@@ -16,7 +16,7 @@ const PIECE = 1024 * 1024;
  * The file of a class that goes on. Whoever deletes it, or its whole folder, takes only its name away: while it is
  * open its content is there, and comes back to its place as soon as that can be written.
  */
-export class KeptFile implements LogFile {
+export class RecoverableFile implements LogFile {
   readonly #disk: Disk;
   readonly #file: string;
   readonly #listener: FileListener;
@@ -49,7 +49,7 @@ export class KeptFile implements LogFile {
   }
 
   /** Resolves when the file is where the next start will look for it. Throws StoreError. */
-  async assure(): Promise<void> {
+  async verify(): Promise<void> {
     const there = await inodeAt(this.#disk, this.#file);
     if (there === this.#inode) return;
     const ours = await this.#handle.stat().catch(() => null);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeFile, FILE_BYTES_MAX, textOfFile } from '../../shared/base/file-text.ts';
-import { readBrought } from '../../shared/recording/brought.ts';
+import { readImported } from '../../shared/recording/imported.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { headerFor, recordSome, textOf } from '../support/recordings.ts';
 
@@ -8,7 +8,7 @@ const text = textOf(recordSome(headerFor('etcd', 3, 9), 900, 300));
 const whole = readRecording(text).recording;
 const lines = text.trimEnd().split('\n');
 
-const open = (saved: string | Uint8Array) => readBrought(decodeFile(Buffer.from(saved)));
+const open = (saved: string | Uint8Array) => readImported(decodeFile(Buffer.from(saved)));
 const spaced = (line: string) => JSON.stringify(JSON.parse(line), null, 1).replaceAll('\n', ' ');
 
 describe('a recording that an editor saved again', () => {
@@ -20,8 +20,8 @@ describe('a recording that an editor saved again', () => {
     ['without its last line end', text.trimEnd(), []],
     ['with an empty line between any two', lines.join('\r\n\r\n'), ['different line endings', 'blank lines']],
     ['with other spaces in its JSON', lines.map(spaced).join('\n'), ['different whitespace']],
-  ])('%s says what it said', (_, saved, mended) => {
-    expect(open(saved)).toMatchObject({ recording: whole, damage: null, mended });
+  ])('%s says what it said', (_, saved, repairs) => {
+    expect(open(saved)).toMatchObject({ recording: whole, damage: null, repairs });
   });
 
   const third = lines.findIndex((line) => line.includes('"seq":3') && line.includes('"entry"'));

@@ -7,7 +7,7 @@ import type { StoredRecording } from './store.ts';
  * A recording as it was at one moment: `packedSize` bytes are packed, in `packedLength` bytes, and `textLength` follow. Of
  * these `text` has as many as were asked for.
  */
-export type KeptRecording = {
+export type RecordingBytes = {
   readonly packedSize: number;
   readonly packedLength: number;
   readonly textLength: number;
@@ -15,11 +15,11 @@ export type KeptRecording = {
 };
 
 /** What anybody can read, whose class it ever is. Throws RedisRefusal and RedisSilence. */
-export interface Kept {
+export interface RecordingReader {
   /** The newest first; all of them where `max` is null. */
   list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]>;
   /** `bytesMax`: how much of the recording is wanted, from its beginning; null for all. */
-  find(log: string, bytesMax: number | null): Promise<KeptRecording | null>;
+  find(log: string, bytesMax: number | null): Promise<RecordingBytes | null>;
   /** Packed bytes from one place to before another. They only ever grow. */
   packed(log: string, from: number, to: number): Promise<Buffer>;
   beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null>;
@@ -57,7 +57,7 @@ for line = 1, tonumber(found[2] or 0) do parts[line + 1] = redis.call('HGET', KE
 return table.concat(parts)
 `);
 
-export class RedisKept implements Kept {
+export class RedisRecordingReader implements RecordingReader {
   readonly #redis: Redis;
   readonly #isAside: boolean;
 
@@ -78,7 +78,7 @@ export class RedisKept implements Kept {
     });
   }
 
-  async find(log: string, bytesMax: number | null): Promise<KeptRecording | null> {
+  async find(log: string, bytesMax: number | null): Promise<RecordingBytes | null> {
     const { text, packed } = keysOf(log);
     const wanted = String(bytesMax ?? Number.MAX_SAFE_INTEGER);
     const found = await FIND.run(

@@ -13,7 +13,7 @@ import type { Log } from './log.ts';
 import { createMetrics } from './metrics.ts';
 import { joinAddresses, serverAddresses } from './network/addresses.ts';
 import { followNetwork, type Look } from './network/machine.ts';
-import { Front } from './owners/front.ts';
+import { OwnerRouter } from './owners/owner-router.ts';
 import type { Sharing } from './owners/owners.ts';
 import { HANDLERS, type Handlers } from './sockets/handlers.ts';
 import { createService } from './service.ts';
@@ -22,7 +22,7 @@ import type { Store } from './stores/store.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
 /** Everything a server is made of that touches the world outside. */
-export interface AppParts {
+export interface AppDeps {
   readonly config: Config;
   readonly clock: Clock;
   readonly log: Log;
@@ -58,8 +58,8 @@ const CONNECTIONS_MAX = 10_000;
 const GOODBYE_MS = 1000;
 
 /** Wires a server. Nothing listens yet. */
-export async function createApp(parts: AppParts): Promise<App> {
-  const { config, clock, log, store, sharing = null } = parts;
+export async function createApp(deps: AppDeps): Promise<App> {
+  const { config, clock, log, store, sharing = null } = deps;
   const metrics = createMetrics();
   const web = express();
   const http = createServer({ maxHeaderSize: 16_384, keepAliveTimeout: 5000 }, web);
@@ -76,7 +76,7 @@ export async function createApp(parts: AppParts): Promise<App> {
   });
 
   let port = config.PORT;
-  const network = await followNetwork(clock, parts.look);
+  const network = await followNetwork(clock, deps.look);
   const standing = () => ({
     host: config.HOST,
     port,
@@ -92,7 +92,7 @@ export async function createApp(parts: AppParts): Promise<App> {
     sharing,
     classroomGauge: metrics.classroom,
     gauge: metrics.gauge,
-    handlers: parts.handlers ?? HANDLERS,
+    handlers: deps.handlers ?? HANDLERS,
     transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
     joinUrls: (code, openedAt) => joinAddresses(serverAddresses(standing(), openedAt), code),
   });
@@ -104,10 +104,10 @@ export async function createApp(parts: AppParts): Promise<App> {
       ? 'the server is at its limit: try again later'
       : null;
 
-  const front =
+  const ownerRouter =
     sharing === null
       ? null
-      : new Front(http, {
+      : new OwnerRouter(http, {
           owners: sharing.owners,
           clock,
           trustedProxies: config.TRUSTED_PROXIES,
@@ -116,26 +116,26 @@ export async function createApp(parts: AppParts): Promise<App> {
           open: (code) => registry.find(code),
         });
   if (sharing !== null) metrics.watchOwners(sharing.owners);
-  if (front !== null)
+  if (ownerRouter !== null)
     metrics.show(
       'passed_on',
       'Requests and connections forwarded to the server that owns the class',
-      () => front.passing,
+      () => ownerRouter.passing,
     );
   const base = config.PUBLIC_URL === undefined ? '' : new URL(config.PUBLIC_URL).pathname.replace(/\/$/, '');
   if (base !== '') answerBelow(http, base);
   const pages =
-    parts.dev === true
-      ? await sourcePages(parts.root, http)
-      : await builtPages(parts.root, base, sharing?.assets);
+    deps.dev === true
+      ? await sourcePages(deps.root, http)
+      : await builtPages(deps.root, base, sharing?.assets);
   const monitor = {
     health() {
-      const { trouble } = service;
+      const { problem } = service;
       const owned = sharing === null ? {} : { server: sharing.name, classes: sharing.owners.size };
-      return trouble === null ? { ok: true, ...owned } : { ok: false, reason: trouble, ...owned };
+      return problem === null ? { ok: true, ...owned } : { ok: false, reason: problem, ...owned };
     },
     readiness() {
-      const reason = registry.isDraining ? 'the server is shutting down' : service.storeTrouble;
+      const reason = registry.isDraining ? 'the server is shutting down' : service.storeProblem;
       return { ready: reason === null, server: sharing?.name, reason };
     },
     metrics: () => metrics.text(),
@@ -143,7 +143,7 @@ export async function createApp(parts: AppParts): Promise<App> {
   const owners = sharing?.owners ?? null;
   const api = createApi({ config, clock, log, registry, guard, signIn, library, owners, monitor, overload });
   web.disable('x-powered-by');
-  web.use(securityHeaders(parts.dev === true));
+  web.use(securityHeaders(deps.dev === true));
   web.use(demandOwnHost(isOwnHost));
   web.use(mountApi(api, config.TRUSTED_PROXIES));
   web.use(pages.router);
@@ -171,7 +171,7 @@ export async function createApp(parts: AppParts): Promise<App> {
       await service.drain();
       // A browser that does not answer a WebSocket's goodbye would hold the end up for half a minute.
       const cancel = clock.after(GOODBYE_MS, () => lines.forEach((line) => line.destroy()));
-      front?.close();
+      ownerRouter?.close();
       await service.close();
       cancel();
       http.closeAllConnections();

@@ -1,6 +1,6 @@
 import { RetryableError } from './registry/not-now.ts';
 import { describeError } from './log.ts';
-import { Retention, type RetentionParts } from './retention.ts';
+import { Retention, type RetentionDeps } from './retention.ts';
 
 const HOUR_MS = 3600 * 1000;
 const SWEEP_EVERY_MS = 30_000;
@@ -11,17 +11,17 @@ const RETURN_MS = 10_000;
 
 /** Work that nobody asks for and that must be done: idle classrooms leave memory, old recordings the disk. */
 export class Housekeeping {
-  readonly #parts: RetentionParts;
+  readonly #deps: RetentionDeps;
   readonly #retention: Retention;
   readonly #cancels: (() => void)[] = [];
 
-  constructor(parts: RetentionParts) {
-    this.#parts = parts;
-    this.#retention = new Retention(parts);
+  constructor(deps: RetentionDeps) {
+    this.#deps = deps;
+    this.#retention = new Retention(deps);
   }
 
   start(): void {
-    const { clock, registry } = this.#parts;
+    const { clock, registry } = this.#deps;
     const retain = () => this.#safely(() => this.#retention.sweep());
     this.#cancels.push(
       clock.every(SWEEP_EVERY_MS, () => this.#safely(() => registry.sweep())),
@@ -38,7 +38,7 @@ export class Housekeeping {
   #safely(task: () => Promise<void>): void {
     task().catch((error: unknown) => {
       if (error instanceof RetryableError) return;
-      this.#parts.log.error(describeError(error), 'housekeeping failed');
+      this.#deps.log.error(describeError(error), 'housekeeping failed');
     });
   }
 }

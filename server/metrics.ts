@@ -1,6 +1,6 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { Counter, Gauge, Histogram, Registry as Metrics } from 'prom-client';
-import type { ClusterGauge } from './clusters/cluster-parts.ts';
+import type { ClusterGauge } from './clusters/cluster-deps.ts';
 import type { Registry } from './registry/registry.ts';
 import type { SharedOwners } from './owners/owners.ts';
 import type { SocketGauge } from './sockets/gauge.ts';

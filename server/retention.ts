@@ -12,7 +12,7 @@ const DAY_MS = 24 * 3600 * 1000;
 /** How long a recording can be brought back after its time was over. */
 const SET_ASIDE_DAYS = 7;
 
-export interface RetentionParts {
+export interface RetentionDeps {
   readonly registry: Registry;
   readonly clock: Clock;
   readonly log: Log;
@@ -24,17 +24,17 @@ export interface RetentionParts {
  * recordings are set aside first, and none is while the date is in doubt. Their names go at once.
  */
 export class Retention {
-  readonly #parts: RetentionParts;
+  readonly #deps: RetentionDeps;
   readonly #calendar: Calendar;
   #warned = false;
 
-  constructor(parts: RetentionParts) {
-    this.#parts = parts;
-    this.#calendar = new Calendar(parts.clock);
+  constructor(deps: RetentionDeps) {
+    this.#deps = deps;
+    this.#calendar = new Calendar(deps.clock);
   }
 
   async sweep(): Promise<void> {
-    const { clock, registry, log, policy } = this.#parts;
+    const { clock, registry, log, policy } = this.#deps;
     const { days } = policy;
     const { store } = registry;
     const now = clock.wall();
@@ -66,7 +66,7 @@ export class Retention {
 
   /** Removes the recordings of expired classes. `isLast`: the class has no other recording left. Returns how many. */
   async #takeExpired(now: number, take: (id: string, isLast: boolean) => Promise<void>): Promise<number> {
-    const { registry, log } = this.#parts;
+    const { registry, log } = this.#deps;
     let count = 0;
     for (const usage of usageByClass(await registry.store.list())) {
       if (!(await this.#hasExpired(usage, now))) continue;
@@ -88,7 +88,7 @@ export class Retention {
   }
 
   async #hasExpired({ id, touched }: ClassUsage, now: number): Promise<boolean> {
-    const { registry, policy, log } = this.#parts;
+    const { registry, policy, log } = this.#deps;
     if (expiryOf(touched, null, policy) >= now) return false;
     if (expiryOf(touched, policy.maxDays, policy) < now) return true;
     try {
@@ -105,7 +105,7 @@ export class Retention {
 
   /** Recordings that were written to before they were opened, by a date that was wrong, count as of today. */
   async #renew(stored: readonly StoredRecording[], now: number): Promise<void> {
-    const { registry, log } = this.#parts;
+    const { registry, log } = this.#deps;
     let count = 0;
     for (const { id, touched } of stored) {
       const opened = openedOn(id);
@@ -118,7 +118,7 @@ export class Retention {
   }
 
   async #setAside(id: string, isLast: boolean, now: number): Promise<void> {
-    const { store } = this.#parts.registry;
+    const { store } = this.#deps.registry;
     const people = await ClassroomFile.load(store, id);
     // Its class can still go on when it is brought back, but nobody's name is kept for longer.
     await people?.change(withoutNames);
@@ -126,7 +126,7 @@ export class Retention {
   }
 
   async #tidySetAside(now: number): Promise<void> {
-    const { registry, log } = this.#parts;
+    const { registry, log } = this.#deps;
     let [deleted, back] = [0, 0];
     for (const { id, touched } of await registry.store.aside.list()) {
       if (touched > now + DAY_MS) {

@@ -5,9 +5,9 @@ import { SignIn } from './access/sign-in.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
 import { LessonLibrary } from './classrooms/teaching/lesson-library.ts';
-import type { ClusterGauge } from './clusters/cluster-parts.ts';
+import type { ClusterGauge } from './clusters/cluster-deps.ts';
 import type { Clock } from './clock.ts';
-import { troubleOf } from './clusters/recording/health.ts';
+import { problemOf } from './clusters/recording/health.ts';
 import type { Config } from './config.ts';
 import { retentionOf } from './expiry.ts';
 import { CodeGuard } from './guard.ts';
@@ -19,7 +19,7 @@ import type { SocketGauge } from './sockets/gauge.ts';
 import type { Handlers } from './sockets/handlers.ts';
 import type { Store } from './stores/store.ts';
 
-export interface ServiceParts {
+export interface ServiceDeps {
   readonly config: Config;
   readonly clock: Clock;
   readonly log: Log;
@@ -41,9 +41,9 @@ export interface Service {
   readonly signIn: SignIn;
   readonly library: LessonLibrary;
   /** Why recordings cannot be written at present; null when they can. */
-  readonly trouble: string | null;
+  readonly problem: string | null;
   /** Why none at all can be written, whose class it ever is. */
-  readonly storeTrouble: string | null;
+  readonly storeProblem: string | null;
   /** Begins to look for the classes that are there, and to tidy up now and then. */
   start(): void;
   /** Writes everything down, and sends everybody away to come back later. */
@@ -52,8 +52,8 @@ export interface Service {
   close(): Promise<void>;
 }
 
-export function createService(parts: ServiceParts): Service {
-  const { config, clock, log, store, handlers, gauge } = parts;
+export function createService(deps: ServiceDeps): Service {
+  const { config, clock, log, store, handlers, gauge } = deps;
   hashBy(sha256);
   const library = new LessonLibrary();
   const registry = new Registry(
@@ -61,33 +61,33 @@ export function createService(parts: ServiceParts): Service {
     {
       clock,
       log,
-      gauge: parts.classroomGauge,
+      gauge: deps.classroomGauge,
       settings: {
         awayAfterMs: config.AWAY_AFTER_MS,
         lossAfterMs: config.LOSS_AFTER_MS,
         unconfirmedAfterMs: config.UNCONFIRMED_AFTER_MS,
         idleAfterMs: config.IDLE_AFTER_MS,
       },
-      joinUrls: parts.joinUrls,
-      serverName: () => parts.sharing?.name ?? null,
-      killServer: config.KILLABLE === 'yes' && parts.sharing !== null ? () => platform.crash() : null,
+      joinUrls: deps.joinUrls,
+      serverName: () => deps.sharing?.name ?? null,
+      killServer: config.KILLABLE === 'yes' && deps.sharing !== null ? () => platform.crash() : null,
       nodesMax: { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES },
       library,
       store,
     },
     { roomsMax: config.MAX_CLASSROOMS, unloadAfterMs: config.UNLOAD_AFTER_MS },
-    parts.sharing,
+    deps.sharing,
   );
-  parts.sharing?.owners.listen({
+  deps.sharing?.owners.listen({
     taken: () => undefined,
     lost: (why) =>
       log.warn({ why }, 'lost the lease for a class; it resumes on the next server that opens it'),
     dismissed: () => log.warn('the owner of a class is not responding; revoked its lease'),
     mustLeave: (id) => void registry.giveUp(id),
   });
-  let trouble: string | null = null;
-  store.onTrouble?.((reason) => {
-    trouble = reason;
+  let problem: string | null = null;
+  store.onProblem?.((reason) => {
+    problem = reason;
     if (reason === null) log.warn('recordings can be written again');
     else log.error({ reason }, 'recordings cannot be written');
     // A class that is held writes nothing by which it would notice.
@@ -98,20 +98,20 @@ export function createService(parts: ServiceParts): Service {
   const guard = new CodeGuard(clock, config.FAILED_CODES_PER_MINUTE);
   const signIn = new SignIn(config.INSTRUCTOR_PASSWORD, clock);
   const gateway = new Gateway({ clock, log, registry, guard, signIn, handlers, gauge });
-  const transport = parts.transport(gateway);
+  const transport = deps.transport(gateway);
   const housekeeping = new Housekeeping({ registry, clock, log, policy: retentionOf(config) });
   return {
     registry,
     guard,
     signIn,
     library,
-    get storeTrouble() {
-      return trouble;
+    get storeProblem() {
+      return problem;
     },
-    get trouble() {
+    get problem() {
       const clusters = registry.classrooms.flatMap((classroom) => classroom.act.clusters);
       const healths = clusters.map(({ sequencer }) => sequencer.health);
-      return trouble ?? healths.map(troubleOf).find((one) => one !== null) ?? null;
+      return problem ?? healths.map(problemOf).find((one) => one !== null) ?? null;
     },
     start() {
       registry.start();

@@ -26,7 +26,7 @@ const NAMED = {
   Name,
 };
 
-const OBSTACLES =
+const RESUME_ERRORS =
   'A class that cannot be resumed is also refused as `ended`. The `obstacle` in the response to `GET ' +
   '/api/classrooms/CODE` says why: `damaged` (with the `line` of its recording), recorded by another ' +
   "`version`, `swapped` with another class's file, `unwritable`, an unreadable `people` file, or " +
@@ -43,7 +43,7 @@ export function wireText(): string {
     '## Connecting',
     'Sent as Socket.IO’s `auth`:',
     code(text.explain(Hello).trimStart()),
-    `A refused connection gets \`connect_error\` with one of these messages: ${list(CONNECTION_REFUSALS)}. ${OBSTACLES}`,
+    `A refused connection gets \`connect_error\` with one of these messages: ${list(CONNECTION_REFUSALS)}. ${RESUME_ERRORS}`,
     '## From a browser to the server',
     'Each event may request an acknowledgement, which carries the reply or a `Refusal`. A refusal ' +
       'always means that nothing was changed. Rate limits are per socket: events per second, and burst ' +

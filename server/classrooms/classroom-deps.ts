@@ -1,8 +1,8 @@
-import type { ClusterParts, ClusterSettings } from '../clusters/cluster-parts.ts';
+import type { ClusterDeps, ClusterSettings } from '../clusters/cluster-deps.ts';
 import type { LessonLibrary } from './teaching/lesson-library.ts';
 
 /** What a classroom needs from the server around it. */
-export interface ClassroomDeps extends ClusterParts {
+export interface ClassroomDeps extends ClusterDeps {
   readonly settings: ClusterSettings & { readonly unconfirmedAfterMs: number };
   /** Where students join, the best address first. `openedAt`: where the instructor has opened the console. */
   readonly joinUrls: (code: string, openedAt: string | null) => string[];

@@ -21,7 +21,7 @@ import { Grader } from './teaching/grader.ts';
 import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
 import { Consoles } from './views/consoles.ts';
-import { Onlookers } from './views/onlookers.ts';
+import { ScreenConnections } from './views/screen-connections.ts';
 import { Screens } from './views/screens.ts';
 import type { ViewSources } from './views/snapshot.ts';
 
@@ -42,7 +42,7 @@ export class Classroom {
   readonly consoles: Consoles;
   readonly legacyLessons: LegacyLessonAdapter;
   readonly #deps: ClassroomDeps;
-  readonly #onlookers = new Onlookers();
+  readonly #screenConnections = new ScreenConnections();
   readonly #background: Background;
   readonly #acts: Acts;
   readonly #joinService: JoinService;
@@ -86,21 +86,21 @@ export class Classroom {
     this.#goals = new Goals({ questions, history, clusters, grader, clock });
     this.legacyLessons = legacyLessons;
 
-    const onlookers = this.#onlookers;
-    const screens = new Screens(() => this.#viewSources(), onlookers, legacyLessons, clock);
+    const screenConnections = this.#screenConnections;
+    const screens = new Screens(() => this.#viewSources(), screenConnections, legacyLessons, clock);
     this.#screens = screens;
     this.#tallies = new Tallies(roster, clock);
-    this.consoles = new Consoles(stored.keys, onlookers, clock);
+    this.consoles = new Consoles(stored.keys, screenConnections, clock);
 
     const act = new CurrentAct(stored, opened, deps, {
-      isAttended: () => onlookers.size > 0 || clusters().some(({ connected }) => connected > 0),
+      isAttended: () => screenConnections.size > 0 || clusters().some(({ connected }) => connected > 0),
       decisionLimitMs: () => stored.decisionLimit.ms,
       applied: ({ cluster }, entries) => this.#onApplied(cluster, entries),
       healthChanged: () => screens.publishAll(),
       ended: () => this.#onClusterEnded(),
       ticked: ({ cluster }, now) => this.#onTick(cluster, now),
     });
-    const screenSessions = new ScreenSessions({ act, onlookers, consoles: this.consoles, screens });
+    const screenSessions = new ScreenSessions({ act, screenConnections, consoles: this.consoles, screens });
     this.act = act;
     this.screenSessions = screenSessions;
     lessons.start();
@@ -194,7 +194,7 @@ export class Classroom {
       isPodiumShown: this.screenSessions.isPodiumShown,
       waiting: () => this.#joinService.waiting,
       joinUrls: () => this.#joinUrls(),
-      isInstructorHere: () => this.#onlookers.instructors > 0,
+      isInstructorHere: () => this.#screenConnections.instructors > 0,
       owner: name === null ? null : { name, killable: this.#deps.killServer !== null },
     };
   }

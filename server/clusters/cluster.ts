@@ -4,13 +4,13 @@ import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { newSecret } from '../secrets.ts';
 import { readText } from '../stores/read-text.ts';
-import type { ClusterHost, ClusterParts } from './cluster-parts.ts';
+import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
 import { DecisionGate } from './decision-gate.ts';
 import type { Opened } from './opening.ts';
 import { Pacer } from './pacer.ts';
-import { Pulse } from './pulse.ts';
+import { Ticker } from './ticker.ts';
 import type { RequestResult } from './recording/request-result.ts';
-import { createScribe } from './recording/create-scribe.ts';
+import { createRecordingWriter } from './recording/create-recording-writer.ts';
 import { OperationNames } from './recording/operation-names.ts';
 import { Sequencer } from './recording/sequencer.ts';
 import type { Connection, GoneReason, PersonId } from './seats/audience.ts';
@@ -19,7 +19,7 @@ import { Feeds } from './seats/feeds.ts';
 import { Presence } from './seats/presence.ts';
 import { Seats, type Sitting } from './seats/seats.ts';
 import { Showing } from './showing.ts';
-import { Watchers } from './watchers.ts';
+import { RecordingSubscribers } from './recording-subscribers.ts';
 
 /** Commands that may wait for the next frame: there can be thousands of them a second. */
 const UNHURRIED: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
@@ -38,32 +38,32 @@ export class Cluster {
   readonly showing: Showing;
   readonly seats: Seats;
   readonly presence: Presence;
-  readonly watchers: Watchers;
-  readonly #parts: ClusterParts;
+  readonly subscribers: RecordingSubscribers;
+  readonly #deps: ClusterDeps;
   readonly #host: ClusterHost;
   readonly #pacer: Pacer;
   readonly #feeds: Feeds;
   readonly #operationNames: OperationNames;
-  readonly #pulse: Pulse;
+  readonly #ticker: Ticker;
 
-  constructor(opened: Opened, parts: ClusterParts, host: ClusterHost) {
-    this.#parts = parts;
+  constructor(opened: Opened, deps: ClusterDeps, host: ClusterHost) {
+    this.#deps = deps;
     this.#host = host;
-    const { clock, settings, store } = parts;
+    const { clock, settings, store } = deps;
     const { simulation } = opened;
-    const scribe = createScribe(opened, parts, {
+    const writer = createRecordingWriter(opened, deps, {
       computedMs: () => this.#pacer.computedMs,
       onBroken: (error) => this.sequencer.stop(error.message, true),
     });
     this.sequencer = new Sequencer({
       simulation,
-      scribe,
+      writer,
       requestIds: opened.requestIds,
       clock,
       listener: {
         betweenBatches: () => this.#pacer.pass(),
         applied: (entries) => {
-          scribe.applied(entries);
+          writer.applied(entries);
           this.#applied(entries);
         },
         healthChanged: (health) => host.healthChanged(health),
@@ -75,7 +75,7 @@ export class Cluster {
         : null;
     this.#pacer = new Pacer(this.sequencer, clock, this.decisions);
     this.bots = new Bots(this.sequencer, clock);
-    this.watchers = new Watchers(simulation, this.run, clock);
+    this.subscribers = new RecordingSubscribers(simulation, this.run, clock);
     this.#feeds = new Feeds({
       simulation,
       run: this.run,
@@ -89,8 +89,8 @@ export class Cluster {
     const read = () => readText(store, this.id);
     this.#operationNames = new OperationNames(simulation, read);
     this.seats = new Seats(this.#feeds, this.presence, clock);
-    this.showing = new Showing(simulation, this.seats, this.watchers, clock, read);
-    this.#pulse = new Pulse(clock, settings.idleAfterMs, {
+    this.showing = new Showing(simulation, this.seats, this.subscribers, clock, read);
+    this.#ticker = new Ticker(clock, settings.idleAfterMs, {
       isAttended: () => host.isAttended(),
       run: (on) => this.#pacer.run(on),
       tick: (count) => this.#tick(count),
@@ -123,12 +123,12 @@ export class Cluster {
   }
 
   get connected(): number {
-    return this.seats.connected + this.watchers.size;
+    return this.seats.connected + this.subscribers.size;
   }
 
   /** How long nobody has been here, real milliseconds. */
   get idleMs(): number {
-    return this.#pulse.idleMs;
+    return this.#ticker.idleMs;
   }
 
   /** Lets time pass up to a moment, virtual milliseconds, and no further; null: on and on. */
@@ -138,19 +138,19 @@ export class Cluster {
 
   /** Somebody comes: time goes on. */
   wake(): void {
-    this.#pulse.wake();
+    this.#ticker.wake();
   }
 
   watch(connection: Connection, role: 'instructor' | 'screen'): void {
-    this.watchers.attach(connection, role);
-    this.showing.greetWatcher(connection);
-    this.#pulse.wake();
+    this.subscribers.attach(connection, role);
+    this.showing.greetSubscriber(connection);
+    this.#ticker.wake();
   }
 
   detach(connection: Connection, person: PersonId | null): void {
-    this.#pulse.seen();
+    this.#ticker.seen();
     if (person !== null) this.seats.detach(person, connection);
-    this.watchers.detach(connection);
+    this.subscribers.detach(connection);
   }
 
   submit(command: Command, ref: string, durable: boolean): Promise<RequestResult<{ seq: number }>> {
@@ -171,9 +171,9 @@ export class Cluster {
   report(person: PersonId, node: NodeId, { inputs, digest }: ClientPayload<'digest'>): boolean {
     const agrees = this.seats.report(person, inputs, digest);
     if (!agrees) {
-      this.#parts.gauge.disagreed();
+      this.#deps.gauge.disagreed();
       const facts = { recording: this.id, node, inputs };
-      this.#parts.log.warn(facts, "a browser's node state differs from the server's");
+      this.#deps.log.warn(facts, "a browser's node state differs from the server's");
     }
     return agrees;
   }
@@ -181,13 +181,13 @@ export class Cluster {
   async step(by: 'event' | 'frame'): Promise<number> {
     const now = await this.#pacer.step(by);
     this.#feeds.flushAll();
-    this.watchers.tick(this.#parts.clock.now());
+    this.subscribers.tick(this.#deps.clock.now());
     return now;
   }
 
   sendAllAway(reason: GoneReason, retryAfterMs: () => number | undefined): void {
     this.seats.notify(({ connection }) => connection.sendAway(reason, retryAfterMs()));
-    this.watchers.notifyAll((connection) => connection.sendAway(reason, retryAfterMs()));
+    this.subscribers.notifyAll((connection) => connection.sendAway(reason, retryAfterMs()));
   }
 
   /** Lets go of everybody's browser, without a word: they go on elsewhere. */
@@ -198,20 +198,20 @@ export class Cluster {
 
   /** Writes down everything and lets go of the recording. */
   async close(): Promise<void> {
-    this.#pulse.stop();
+    this.#ticker.stop();
     this.presence.close();
     this.#feeds.close();
     await this.sequencer.close();
   }
 
   #applied(entries: readonly Entry[]): void {
-    this.#parts.gauge.recorded(entries.length);
+    this.#deps.gauge.recorded(entries.length);
     this.#operationNames.applied(entries);
     for (const { command, ref } of entries) {
       this.presence.applied(command, ref);
       if (command.kind === 'decide' || command.kind === 'seat') this.decisions?.clearMisses(command.node);
     }
-    this.watchers.applied(
+    this.subscribers.applied(
       entries,
       entries.some(({ command }) => !UNHURRIED.has(command.kind)),
     );
@@ -222,13 +222,13 @@ export class Cluster {
   }
 
   #tick(count: number): void {
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     const { simulation, health } = this.sequencer;
     this.decisions?.tick(now, !simulation.class.held && health.kind === 'well');
     this.#pacer.tick();
     this.bots.tick();
     this.#feeds.flush();
-    if (count % 2 === 0) this.watchers.tick(now);
+    if (count % 2 === 0) this.subscribers.tick(now);
     this.#host.ticked(now);
   }
 }

@@ -7,10 +7,10 @@ import { engineOf, createSimulation } from '../../shared/engine/engines.ts';
 import { HeaderError, type Header } from '../../shared/engine/header.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
-import type { Obstacle } from '../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../shared/wire/resume-error.ts';
 import type { OpenedRecording, Pause, RecordingLog, Store } from '../stores/store.ts';
 import { noteHeard, type HeardTable } from './seats/feeds.ts';
-import { BookmarkError, type Bookmark } from './recording/bookmark.ts';
+import { SnapshotError, type RestartSnapshot } from './recording/restart-snapshot.ts';
 import { noteStopped } from './seats/presence.ts';
 import { RequestIds } from './recording/request-ids.ts';
 
@@ -25,7 +25,7 @@ export type Opened = {
   readonly heard: HeardTable;
   readonly stopped: Map<NodeId, 'pause' | 'crash'>;
   /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
-  readonly bookmarked: number | null;
+  readonly snapshotOffset: number | null;
   /** The first checkpoint that does not agree with the entries; they decide. Null when all agree. */
   readonly wrongCheckpoint: { readonly seq: number; readonly at: number } | null;
 };
@@ -33,11 +33,11 @@ export type Opened = {
 /** Why a recording cannot be gone on with. It stays as it is, to be looked at. */
 export class CannotOpen extends Error {
   override readonly name = 'CannotOpen';
-  readonly obstacle: Obstacle;
+  readonly resumeError: ResumeError;
 
-  constructor(obstacle: Obstacle, message: string) {
+  constructor(resumeError: ResumeError, message: string) {
     super(message);
-    this.obstacle = obstacle;
+    this.resumeError = resumeError;
   }
 }
 
@@ -50,7 +50,7 @@ const REPLAYED_AGAIN = 120_000;
 /** Folded between two pauses, virtual milliseconds. */
 const STRIDE = 10;
 
-const VERSION: Obstacle = { kind: 'version' };
+const VERSION: ResumeError = { kind: 'version' };
 
 /** Begins a recording, with commands that hold from its first moment. Throws StoreError. */
 export async function createRecording(
@@ -83,26 +83,26 @@ export async function createRecording(
     requestIds: new RequestIds(),
     heard: new Map(),
     stopped: new Map(),
-    bookmarked: 0,
+    snapshotOffset: 0,
     wrongCheckpoint: null,
   };
 }
 
 /**
  * Goes on with a recording: folds it to the last moment that anybody may have seen. `name`: its own. `bookmark`: what it was read from,
- * when that is not its beginning. Throws CannotOpen, and BookmarkError when the recording says another thing.
+ * when that is not its beginning. Throws CannotOpen, and SnapshotError when the recording says another thing.
  */
 export async function continueRecording(
   found: OpenedRecording,
   name: string,
-  bookmark: Bookmark | null,
+  snapshot: RestartSnapshot | null,
   pause: Pause,
 ): Promise<Opened> {
   const { recording, chain, damage } = found.reading;
   if (recording === null || found.log === null) {
     if (damage === null) throw new CannotOpen({ kind: 'damaged', line: 1 }, 'it has no header');
-    const obstacle = damage.code === 'newer' ? VERSION : ({ kind: 'damaged', line: damage.line } as const);
-    throw new CannotOpen(obstacle, `line ${damage.line} ${damage.message}`);
+    const resumeError = damage.code === 'newer' ? VERSION : ({ kind: 'damaged', line: damage.line } as const);
+    throw new CannotOpen(resumeError, `line ${damage.line} ${damage.message}`);
   }
   const { id } = recording.header;
   if (id !== name) {
@@ -111,61 +111,61 @@ export async function continueRecording(
       `the file contains the recording ${id}: restore the original file names`,
     );
   }
-  const requestIds = new RequestIds(bookmark?.references);
-  const stopped: Opened['stopped'] = new Map(bookmark?.stopped);
+  const requestIds = new RequestIds(snapshot?.references);
+  const stopped: Opened['stopped'] = new Map(snapshot?.stopped);
   for (const { command, ref, seq } of recording.entries) {
     noteStopped(stopped, command, ref);
     if (ref !== null) requestIds.recorded(ref, seq);
   }
-  const heard: HeardTable = bookmark?.heard ?? new Map<NodeId, Map<NodeId, number>>();
-  const replay = await refold(recording, bookmark, heard, pause);
+  const heard: HeardTable = snapshot?.heard ?? new Map<NodeId, Map<NodeId, number>>();
+  const replay = await refold(recording, snapshot, heard, pause);
   return {
     simulation: replay.simulation,
     log: found.log,
     chain,
-    checkpointer: bookmark === null ? checkpointerAfter(replay) : checkpointerFrom(bookmark, recording),
+    checkpointer: snapshot === null ? checkpointerAfter(replay) : checkpointerFrom(snapshot, recording),
     lastCheckpoint: recording.checkpoints.at(-1)?.at ?? 0,
     requestIds,
     heard,
     stopped,
-    bookmarked: bookmark?.place.bytes ?? null,
+    snapshotOffset: snapshot?.place.bytes ?? null,
     wrongCheckpoint: replay.states.firstUnsound ?? replay.disagreement,
   };
 }
 
-/** Folds to the end, and notes who hears from whom. Throws CannotOpen, and BookmarkError. */
+/** Folds to the end, and notes who hears from whom. Throws CannotOpen, and SnapshotError. */
 async function refold(
   recording: Recording,
-  bookmark: Bookmark | null,
+  snapshot: RestartSnapshot | null,
   heard: HeardTable,
   pause: Pause,
 ): Promise<Replay> {
   try {
-    const replay = bookmark === null ? await replayLast(recording, pause) : replayFrom(recording, bookmark);
+    const replay = snapshot === null ? await replayLast(recording, pause) : replayFrom(recording, snapshot);
     replay.simulation.world.onInput = (node, input) => noteHeard(heard, node, input);
     // The entry that promised the last moments may lie before the bookmark.
-    const end = bookmark === null ? replay.end : Math.max(replay.end, replay.simulation.class.horizon);
+    const end = snapshot === null ? replay.end : Math.max(replay.end, replay.simulation.class.horizon);
     while (replay.simulation.now < end) {
       replay.play(Math.min(end, replay.simulation.now + STRIDE));
       await pause();
     }
     return replay;
   } catch (error) {
-    if (error instanceof BookmarkError) throw error;
-    const obstacle = error instanceof HeaderError ? VERSION : ({ kind: 'unplayable' } as const);
+    if (error instanceof SnapshotError) throw error;
+    const resumeError = error instanceof HeaderError ? VERSION : ({ kind: 'unplayable' } as const);
     const reason = error instanceof Error ? error.message : 'unknown';
-    throw new CannotOpen(obstacle, `it cannot be replayed: ${reason}`);
+    throw new CannotOpen(resumeError, `it cannot be replayed: ${reason}`);
   }
 }
 
-/** The rest of a recording, from the bookmark's state on. Throws BookmarkError when its checkpoint has another digest. */
-function replayFrom(recording: Recording, { state }: Bookmark): Replay {
+/** The rest of a recording, from the bookmark's state on. Throws SnapshotError when its checkpoint has another digest. */
+function replayFrom(recording: Recording, { state }: RestartSnapshot): Replay {
   const replay = new Replay(recording, state);
   const { now, seq } = replay.simulation;
   const [marked] = recording.checkpoints;
-  if (marked?.seq !== seq || marked.at !== now) throw new BookmarkError('its checkpoint is missing');
+  if (marked?.seq !== seq || marked.at !== now) throw new SnapshotError('its checkpoint is missing');
   replay.play(now);
-  if (replay.disagreement !== null) throw new BookmarkError(replay.disagreement.message);
+  if (replay.disagreement !== null) throw new SnapshotError(replay.disagreement.message);
   return replay;
 }
 
@@ -186,7 +186,7 @@ function checkpointerAfter({ recording, states }: Replay): Checkpointer {
 }
 
 /** The same after a bookmark, which has the state of the first of them. */
-function checkpointerFrom({ state }: Bookmark, { header, checkpoints }: Recording): Checkpointer {
+function checkpointerFrom({ state }: RestartSnapshot, { header, checkpoints }: Recording): Checkpointer {
   const later = checkpoints.slice(1);
   const last = later.reduce((before, { delta }) => patch(before, delta) as State, state);
   const checkpointer = new Checkpointer(last);

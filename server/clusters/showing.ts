@@ -9,7 +9,7 @@ import { refusal, type RequestResult } from './recording/request-result.ts';
 import type { Connection } from './seats/audience.ts';
 import { noteHeard, seatOf, type HeardTable } from './seats/feeds.ts';
 import type { Seats } from './seats/seats.ts';
-import type { Watchers } from './watchers.ts';
+import type { RecordingSubscribers } from './recording-subscribers.ts';
 
 /** To say when a node last heard of its peers, that much of the past is folded before the moment. Virtual milliseconds. */
 const RUN_UP_MS = 5000;
@@ -31,7 +31,7 @@ type Past = {
 export class Showing {
   readonly #simulation: Simulation;
   readonly #seats: Seats;
-  readonly #watchers: Watchers;
+  readonly #subscribers: RecordingSubscribers;
   readonly #clock: Clock;
   readonly #read: () => Promise<string | undefined>;
   #past: Past | null = null;
@@ -42,13 +42,13 @@ export class Showing {
   constructor(
     simulation: Simulation,
     seats: Seats,
-    watchers: Watchers,
+    subscribers: RecordingSubscribers,
     clock: Clock,
     read: () => Promise<string | undefined>,
   ) {
     this.#simulation = simulation;
     this.#seats = seats;
-    this.#watchers = watchers;
+    this.#subscribers = subscribers;
     this.#clock = clock;
     this.#read = read;
   }
@@ -68,7 +68,7 @@ export class Showing {
     if (asked !== this.#asked || !this.#isStill) return refusal('refused', 'superseded by a later action');
     this.#past = past;
     this.#seats.notify(({ node, connection }) => this.greet(node, connection));
-    this.#watchers.notifyAll((connection) => this.greetWatcher(connection));
+    this.#subscribers.notifyAll((connection) => this.greetSubscriber(connection));
     return { ok: true };
   }
 
@@ -78,7 +78,7 @@ export class Showing {
     if (this.#past === null) return;
     this.#past = null;
     this.#seats.notify(({ connection }) => connection.send('moment', { at: null, mirror: null }));
-    this.#watchers.notifyAll((connection) => connection.send('scene', { at: null, state: null }));
+    this.#subscribers.notifyAll((connection) => connection.send('scene', { at: null, state: null }));
   }
 
   /** Whoever comes, or comes back, is where everybody is. */
@@ -88,7 +88,7 @@ export class Showing {
     connection.send('moment', { at, mirror: seatOf(simulation, heard, node) });
   }
 
-  greetWatcher(connection: Connection): void {
+  greetSubscriber(connection: Connection): void {
     if (this.#past === null) return;
     const { at, packed } = this.#past;
     connection.send('scene', { at, state: packed });

@@ -1,4 +1,4 @@
-import { belongingOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../shared/classroom/recording-id.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
 import { StoreError } from '../stores/store.ts';
@@ -25,7 +25,7 @@ export class LessonTitles {
         found.set(id, known);
         continue;
       }
-      const { classroom, act } = belongingOf(id);
+      const { classroom, act } = locationOf(id);
       if (!loaded.has(classroom)) loaded.set(classroom, await this.#load(id));
       // An act's recording exists a moment before the file mentions the act.
       const lesson = loaded.get(classroom)?.history.all[act - 1]?.lesson;

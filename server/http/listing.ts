@@ -1,4 +1,4 @@
-import { belongingOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../shared/classroom/recording-id.ts';
 import type { ClassSummary, ListedRecording } from '../../shared/wire/class-list.ts';
 import { isoTime } from '../clock.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../expiry.ts';
@@ -21,7 +21,7 @@ export async function describeRecordings(
     const { system, workload, opened, nodes } = header;
     recordings.push({
       id,
-      ...belongingOf(id),
+      ...locationOf(id),
       lesson: lessons.get(id) ?? null,
       system,
       workload,

@@ -1,4 +1,4 @@
-import { belongingOf, classroomOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf, classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { SharedOwners } from '../owners/owners.ts';
 
@@ -12,7 +12,7 @@ export async function liveAmong(
   owners: SharedOwners | null,
 ): Promise<ReadonlySet<string>> {
   const newest = new Map<string, number>();
-  for (const { classroom, act } of recordings.map(belongingOf)) {
+  for (const { classroom, act } of recordings.map(locationOf)) {
     newest.set(classroom, Math.max(act, newest.get(classroom) ?? 0));
   }
   const elsewhere = new Set<string>();
@@ -23,7 +23,7 @@ export async function liveAmong(
     await Promise.all(looks);
   }
   const isLive = (id: string): boolean => {
-    if (elsewhere.has(classroomOf(id))) return belongingOf(id).act === newest.get(classroomOf(id));
+    if (elsewhere.has(classroomOf(id))) return locationOf(id).act === newest.get(classroomOf(id));
     const cluster = registry.classroomOf(id)?.act.find(id)?.cluster;
     return cluster !== undefined && !cluster.ended;
   };

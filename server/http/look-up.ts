@@ -1,6 +1,6 @@
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { ActResult } from '../../shared/wire/act-result.ts';
-import type { Obstacle } from '../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../shared/wire/resume-error.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import { RetryableError } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -11,7 +11,7 @@ export type Found = {
   /** The first one of the act that was played last. */
   readonly recording: string | null;
   /** Why a class that has not ended cannot go on. */
-  readonly obstacle: Obstacle | undefined;
+  readonly obstacle: ResumeError | undefined;
   /** How the acts went that are over. */
   readonly acts: readonly (readonly ActResult[])[];
 };

@@ -1,4 +1,4 @@
-import { belongingOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../shared/classroom/recording-id.ts';
 import { ApiError } from './route.ts';
 
 export type Page<T> = { readonly items: readonly T[]; readonly next: string | null };
@@ -33,6 +33,6 @@ export function newestFirst({ id, touched }: { readonly id: string; readonly tou
 }
 
 export function inPlayingOrder({ id }: { readonly id: string }): string {
-  const { act, cluster } = belongingOf(id);
+  const { act, cluster } = locationOf(id);
   return [act, cluster].map((number) => String(number).padStart(4, '0')).join('-');
 }

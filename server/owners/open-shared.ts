@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import os from 'node:os';
 import type { Clock } from '../clock.ts';
 import type { Log } from '../log.ts';
-import { storeErrorOf } from '../stores/insist.ts';
+import { storeErrorOf } from '../stores/redis-retry.ts';
 import { RedisRecordingReader } from '../stores/redis-reader.ts';
 import { RedisOwned } from '../stores/owned.ts';
 import { PROBE } from '../stores/redis-keys.ts';

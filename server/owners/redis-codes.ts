@@ -2,7 +2,7 @@ import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts
 import type { Codes, Known } from './codes.ts';
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { drawBelow } from '../secrets.ts';
-import { storeErrorOf } from '../stores/insist.ts';
+import { storeErrorOf } from '../stores/redis-retry.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';
 import type { Store } from '../stores/store.ts';

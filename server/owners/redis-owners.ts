@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { sleep, type Clock } from '../clock.ts';
 import type { Holding, Owned } from '../stores/owned.ts';
-import { storeErrorOf } from '../stores/insist.ts';
+import { storeErrorOf } from '../stores/redis-retry.ts';
 import { StoreUnavailable } from '../stores/store.ts';
 import type { Loss, Owner, OwnersListener, SharedOwners } from './owners.ts';
 

@@ -1,5 +1,5 @@
 import { readHeader } from '../../shared/recording/read.ts';
-import type { Obstacle } from '../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../shared/wire/resume-error.ts';
 import type { Log } from '../log.ts';
 import {
   StoreError,
@@ -15,7 +15,7 @@ import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 export type Damaged = {
   readonly bytes: number | null;
   readonly message: string;
-  readonly obstacle: Obstacle;
+  readonly obstacle: ResumeError;
 };
 
 /** Recordings that are remembered, so that people are told why and a download gives what is valid. */

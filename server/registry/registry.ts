@@ -19,7 +19,7 @@ import { restoreResults } from '../classrooms/acts/act-results.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { Background } from '../clusters/background.ts';
 import { Reopener } from './reopener.ts';
-import { Turns } from './turns.ts';
+import { KeyedMutex } from './keyed-mutex.ts';
 
 /** Browsers come back within this time, not all at once: to a server that has to start first, or to one that is there. */
 const RETURN_MS = { alone: 3000, shared: 300 };
@@ -35,7 +35,7 @@ export type RegistrySettings = { readonly roomsMax: number; readonly unloadAfter
 export class Registry {
   readonly store: Store;
   readonly damaged: DamagedRecordings;
-  readonly #parts: ClassroomDeps;
+  readonly #deps: ClassroomDeps;
   readonly #settings: RegistrySettings;
   readonly #owners: Owners;
   readonly #open = new Map<RoomCode, Classroom>();
@@ -43,7 +43,7 @@ export class Registry {
   readonly #codes: Codes;
   readonly #openings: Openings;
   readonly #reopener: Reopener;
-  readonly #turns = new Turns();
+  readonly #mutex = new KeyedMutex();
   #isDraining = false;
   readonly #isShared: boolean;
   /** When a browser that is sent away comes back, milliseconds from now. */
@@ -52,7 +52,7 @@ export class Registry {
   constructor(store: Store, parts: ClassroomDeps, settings: RegistrySettings, sharing: Sharing | null) {
     this.store = store;
     this.damaged = new DamagedRecordings(store, parts.log);
-    this.#parts = parts;
+    this.#deps = parts;
     this.#settings = settings;
     this.#owners = sharing?.owners ?? alone;
     this.#codes = sharing?.codes ?? new CodeIndex(store, (id) => this.damaged.loadPeople(id, false));
@@ -73,7 +73,7 @@ export class Registry {
   /** Begins to look for the codes of the classes that are there. Each is opened when somebody comes for it. */
   start(): void {
     this.#codes.read().catch((error: unknown) => {
-      this.#parts.log.error(describeError(error), 'cannot read the room codes of stored classes');
+      this.#deps.log.error(describeError(error), 'cannot read the room codes of stored classes');
     });
   }
 
@@ -87,8 +87,8 @@ export class Registry {
         const { stored, opened, secret } = await startClass(this.store, header, code, classOptions);
         // Shared, it is opened where its people come to, so that none of them has to be passed on.
         if (this.#isShared) await opened.log.close();
-        else this.#open.set(code, new Classroom(stored, [opened], this.#parts));
-        this.#parts.log.info({ recording: header.id, system: header.system }, 'opened a classroom');
+        else this.#open.set(code, new Classroom(stored, [opened], this.#deps));
+        this.#deps.log.info({ recording: header.id, system: header.system }, 'opened a classroom');
         return { code, secret };
       });
     } catch (error) {
@@ -163,7 +163,7 @@ export class Registry {
       if (isLast) this.#codes.remove(id);
       this.damaged.forget(recording);
     });
-    this.#parts.log.info({ recording }, 'deleted a recording');
+    this.#deps.log.info({ recording }, 'deleted a recording');
   }
 
   /** Deletes all of a class, and sends away whoever is in it. Throws RetryableError and StoreError. */
@@ -186,7 +186,7 @@ export class Registry {
       }
       this.#codes.remove(id);
     });
-    this.#parts.log.info({ classroom: id }, 'deleted a class');
+    this.#deps.log.info({ classroom: id }, 'deleted a class');
   }
 
   /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws RetryableError. */
@@ -231,7 +231,7 @@ export class Registry {
     do {
       await Promise.all(this.classrooms.map((classroom) => this.#handOver(classroom)));
       // One may have been on its way into memory.
-      await this.#turns.over();
+      await this.#mutex.over();
     } while (this.#open.size > 0);
   }
 
@@ -250,7 +250,7 @@ export class Registry {
    * everybody may have it. Throws RetryableError.
    */
   #asOwner<T>(id: string, task: () => Promise<T>): Promise<T> {
-    return this.#turns.take(id, async () => {
+    return this.#mutex.take(id, async () => {
       this.#refuseWhenDraining();
       if (!(await this.#owners.take(id))) throw new ServedElsewhere();
       try {
@@ -289,7 +289,7 @@ export class Registry {
       await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
       if (opened.length === 0) {
         // The class has ended, but a crash may have come before its results were stored.
-        await restoreResults(stored.history, true, this.store, new Background(this.#parts.clock));
+        await restoreResults(stored.history, true, this.store, new Background(this.#deps.clock));
         return null;
       }
       // Others may have taken the place meanwhile.
@@ -298,7 +298,7 @@ export class Registry {
       for (const { log } of opened) await log.close().catch(() => undefined);
       throw error;
     }
-    const classroom = new Classroom(stored, opened, this.#parts);
+    const classroom = new Classroom(stored, opened, this.#deps);
     this.#open.set(classroom.code, classroom);
     this.#codes.add(classroom.code, id);
     return classroom;
@@ -316,7 +316,7 @@ export class Registry {
   /** Nobody finds the classroom from now on; its recording can be opened again when all of it is written. */
   #letGo(classroom: Classroom): Promise<void> {
     this.#open.delete(classroom.code);
-    return this.#turns.take(classroom.id, async () => {
+    return this.#mutex.take(classroom.id, async () => {
       await this.#close(classroom);
       await this.#owners.leave(classroom.id);
     });
@@ -327,7 +327,7 @@ export class Registry {
       await classroom.close();
     } catch (error) {
       const reason = error instanceof StoreError ? error.message : describeError(error).error;
-      this.#parts.log.error({ recording: classroom.id, reason }, 'failed to close a recording');
+      this.#deps.log.error({ recording: classroom.id, reason }, 'failed to close a recording');
     }
   }
 }

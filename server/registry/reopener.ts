@@ -1,6 +1,6 @@
 import { loadEngine } from '../engines.ts';
 import { describeError, type Log } from '../log.ts';
-import { loadBookmark, type Bookmark } from '../clusters/recording/bookmark.ts';
+import { loadSnapshot, type RestartSnapshot } from '../clusters/recording/restart-snapshot.ts';
 import { CannotOpen, continueRecording, type Opened } from '../clusters/opening.ts';
 import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
@@ -50,8 +50,8 @@ export class Reopener {
   async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<Opened | null> {
     if (await this.#damaged.isLasting(id)) return null;
     try {
-      const bookmark = await loadBookmark(this.#store, id, pause);
-      if (bookmark !== null) return await this.#openFrom(id, bookmark, pause, makeRoom);
+      const snapshot = await loadSnapshot(this.#store, id, pause);
+      if (snapshot !== null) return await this.#openFrom(id, snapshot, pause, makeRoom);
       this.#log.info(
         { recording: id },
         'no restart snapshot from this version; replaying the recording instead',
@@ -67,16 +67,16 @@ export class Reopener {
   /** Opens a recording at its bookmark, and throws when they do not agree; or at its beginning. */
   async #openFrom(
     id: string,
-    marked: Bookmark | null,
+    marked: RestartSnapshot | null,
     pause: Pause,
     makeRoom: () => Promise<void>,
   ): Promise<Opened | null> {
     const found = await this.#damaged.open(id, { from: marked?.place ?? null, pause });
     if (found === undefined) return null;
     const { damage, recording } = found.reading;
-    const bookmark = found.whole ? null : marked;
+    const snapshot = found.whole ? null : marked;
     try {
-      if (bookmark !== marked)
+      if (snapshot !== marked)
         this.#log.warn({ recording: id }, 'restart snapshot does not match the recording');
       if (damage !== null) this.#log.warn({ recording: id, damage }, 'found damage in a recording');
       if (recording !== null && recording.entries.at(-1)?.command.kind === 'end') {
@@ -85,16 +85,16 @@ export class Reopener {
       }
       await makeRoom();
       if (recording !== null) await loadEngine(recording.header);
-      const opened = await continueRecording(found, id, bookmark, pause);
+      const opened = await continueRecording(found, id, snapshot, pause);
       this.#reportCheckpoint(id, opened);
       return opened;
     } catch (error) {
       await found.log?.close().catch(() => undefined);
       await pause();
-      if (error instanceof TooManyClassrooms || bookmark !== null) throw error;
-      const obstacle = error instanceof CannotOpen ? error.obstacle : ({ kind: 'unplayable' } as const);
+      if (error instanceof TooManyClassrooms || snapshot !== null) throw error;
+      const resumeError = error instanceof CannotOpen ? error.resumeError : ({ kind: 'unplayable' } as const);
       const message = error instanceof CannotOpen ? error.message : describeError(error).error;
-      await this.#damaged.add(id, { bytes: found.bytes, message, obstacle });
+      await this.#damaged.add(id, { bytes: found.bytes, message, obstacle: resumeError });
       return null;
     }
   }

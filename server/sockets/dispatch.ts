@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { complaint } from '../../shared/base/complaint.ts';
+import { formatIssues } from '../../shared/base/format-issues.ts';
 import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
 import type { Refusal } from '../../shared/wire/refusals.ts';
 import { refusal } from '../clusters/recording/request-result.ts';
@@ -12,7 +12,7 @@ import type { PersonLimits } from './limits.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { Visitor } from './visitor.ts';
 
-export interface DispatchParts {
+export interface DispatchDeps {
   readonly handlers: Handlers;
   readonly clock: Clock;
   readonly log: Log;
@@ -32,12 +32,12 @@ export type Standing = {
  */
 export class Dispatcher {
   readonly #visitor: Visitor;
-  readonly #parts: DispatchParts;
+  readonly #deps: DispatchDeps;
   readonly #standing: Standing;
 
-  constructor(visitor: Visitor, standing: Standing, parts: DispatchParts) {
+  constructor(visitor: Visitor, standing: Standing, deps: DispatchDeps) {
     this.#visitor = visitor;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#standing = standing;
   }
 
@@ -49,7 +49,7 @@ export class Dispatcher {
     const payload = reply === null ? args : args.slice(0, -1);
     // A page that hears nothing asks again, under the same reference, where its class goes on.
     if (!this.#visitor.connection.open || !this.#standing.isServed()) return;
-    if (!this.#standing.limits().hear(this.#parts.clock.now())) {
+    if (!this.#standing.limits().hear(this.#deps.clock.now())) {
       this.#visitor.connection.sendAway('flooding');
       return;
     }
@@ -61,7 +61,7 @@ export class Dispatcher {
 
   /** Undefined: it cannot be said what became of it. */
   async #answer(event: unknown, args: readonly unknown[]): Promise<{ readonly ok: boolean } | undefined> {
-    const { gauge, clock, log } = this.#parts;
+    const { gauge, clock, log } = this.#deps;
     if (!isClientEvent(event)) return this.#refuse(refusal('malformed', 'unknown event'));
     const { roles, schema } = CLIENT_EVENTS[event];
     if (!(roles as readonly string[]).includes(this.#visitor.role)) {
@@ -74,8 +74,9 @@ export class Dispatcher {
     const began = clock.now();
     try {
       const parsed = v.safeParse(schema, args[0]);
-      if (!parsed.success) return this.#refuse(refusal('malformed', complaint(parsed.issues).slice(0, 200)));
-      const handler = this.#parts.handlers[event] as (visitor: Visitor, payload: unknown) => unknown;
+      if (!parsed.success)
+        return this.#refuse(refusal('malformed', formatIssues(parsed.issues).slice(0, 200)));
+      const handler = this.#deps.handlers[event] as (visitor: Visitor, payload: unknown) => unknown;
       const answer = (await handler(this.#visitor, parsed.output)) as { readonly ok: boolean };
       gauge.asked(event, (clock.now() - began) / 1000);
       return answer.ok ? answer : this.#refuse(answer as Refusal);
@@ -89,7 +90,7 @@ export class Dispatcher {
   }
 
   #refuse(answer: Refusal): Refusal {
-    this.#parts.gauge.refused(answer.code);
+    this.#deps.gauge.refused(answer.code);
     return answer;
   }
 }

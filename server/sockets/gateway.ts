@@ -6,11 +6,11 @@ import type { Registry } from '../registry/registry.ts';
 import { drawBelow } from '../secrets.ts';
 import { admit, type Admission } from './admission.ts';
 import { Arrivals, HELD_MS } from './arrivals.ts';
-import { Dispatcher, type DispatchParts } from './dispatch.ts';
+import { Dispatcher, type DispatchDeps } from './dispatch.ts';
 import { PersonLimits, SeatLimits } from './limits.ts';
 import type { ClientConnection, Visitor } from './visitor.ts';
 
-export interface GatewayParts extends DispatchParts {
+export interface GatewayDeps extends DispatchDeps {
   readonly registry: Registry;
   readonly guard: CodeGuard;
   readonly signIn: SignIn;
@@ -44,30 +44,30 @@ const RETURN_SPREAD_MS = 1000;
 
 /** Admits clients and attaches them to their classrooms, whatever carries their messages. */
 export class Gateway {
-  readonly #parts: GatewayParts;
+  readonly #deps: GatewayDeps;
   readonly #arrivals = new Arrivals();
   readonly #seatLimits = new SeatLimits();
   readonly #live = new Set<ClientConnection>();
   readonly #cancelChecks: () => void;
 
-  constructor(parts: GatewayParts) {
-    this.#parts = parts;
-    this.#cancelChecks = parts.clock.every(CHECK_EVERY_MS, () => {
-      const now = parts.clock.now();
+  constructor(deps: GatewayDeps) {
+    this.#deps = deps;
+    this.#cancelChecks = deps.clock.every(CHECK_EVERY_MS, () => {
+      const now = deps.clock.now();
       for (const connection of this.#live) connection.checkTimeout(now);
-      parts.guard.sweep();
+      deps.guard.sweep();
       this.#arrivals.sweep(now);
     });
   }
 
   /** Counts a new connection. False if the address has opened too many. */
   knock(address: string): boolean {
-    return this.#arrivals.knock(address, this.#parts.clock.now());
+    return this.#arrivals.knock(address, this.#deps.clock.now());
   }
 
   /** Decides on a client's hello. */
   async admit(address: string, room: unknown, hello: unknown): Promise<Admission> {
-    const { registry, guard, clock } = this.#parts;
+    const { registry, guard, clock } = this.#deps;
     const admission = await admit(registry, guard, address, room, hello);
     if (admission.kind === 'refused') return this.#refuse(admission.code);
     if (this.#mayEnter(admission)) return admission;
@@ -77,7 +77,7 @@ export class Gateway {
 
   /** Null when the client was only let in to be sent away. */
   attach(admission: Admitted, client: Client): Session | null {
-    const { registry, gauge, clock } = this.#parts;
+    const { registry, gauge, clock } = this.#deps;
     const isServed = () => admission.kind !== 'draining' && registry.serves(admission.classroom);
     const connection = client.connect(isServed);
     if (admission.kind === 'draining' || admission.kind === 'blocked' || !isServed()) {
@@ -89,10 +89,10 @@ export class Gateway {
     }
     const { kind: role, classroom } = admission;
     const person = admission.kind === 'student' ? admission.person : null;
-    const visitor: Visitor = { role, classroom, connection, person, signIn: this.#parts.signIn };
+    const visitor: Visitor = { role, classroom, connection, person, signIn: this.#deps.signIn };
     const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
     const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
-    const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#parts);
+    const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#deps);
     this.#live.add(connection);
     gauge.connected(role);
     const { screenSessions, studentSessions, legacyLessons } = classroom;
@@ -121,14 +121,14 @@ export class Gateway {
   #mayEnter(admission: Admitted): boolean {
     if (admission.kind === 'blocked' || admission.kind === 'draining') return true;
     const { kind, classroom } = admission;
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     return kind === 'student' && admission.person !== null
       ? this.#seatLimits.of(classroom, admission.person).comeBack(now)
       : this.#arrivals.enter(classroom, kind, now);
   }
 
   #refuse(code: ConnectionRefusal): Admission {
-    this.#parts.gauge.refusedConnection(code);
+    this.#deps.gauge.refusedConnection(code);
     return { kind: 'refused', code };
   }
 }

@@ -13,7 +13,7 @@ import type { Admitted, Gateway, Transport } from './gateway.ts';
 import type { SocketGauge } from './gauge.ts';
 import { jsonParser } from './json-parser.ts';
 
-export interface SocketParts {
+export interface SocketDeps {
   readonly config: Config;
   readonly clock: Clock;
   readonly log: Log;
@@ -57,15 +57,15 @@ function extendTimeoutAfterHello(io: Server): void {
   });
 }
 
-export function socketTransport(listen: Listen, parts: SocketParts): Transport {
+export function socketTransport(listen: Listen, deps: SocketDeps): Transport {
   return (gateway) => {
-    const io = serve(listen, gateway, parts);
+    const io = serve(listen, gateway, deps);
     return { close: () => io.close() };
   };
 }
 
-function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
-  const { config, clock } = parts;
+function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
+  const { config, clock } = deps;
   const handshakes = new HandshakeQueue((request) => addressOf(request, config.TRUSTED_PROXIES));
   const own = config.PUBLIC_URL === undefined ? [] : [new URL(config.PUBLIC_URL).origin];
   const allowed = [...own, ...config.ALLOWED_ORIGINS];
@@ -85,7 +85,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
     // A connection that never says who it is costs memory: 45 seconds of it by default.
     connectTimeout: 5000,
     allowRequest: (request, decide) => {
-      const isOurs = parts.isOwnHost(request.headers.host) && isOwnPage(request, allowed);
+      const isOurs = deps.isOwnHost(request.headers.host) && isOwnPage(request, allowed);
       // Requests of a connection that is in already come with its id.
       const isKnown = /[?&]sid=/.test(request.url ?? '');
       if (!isOurs || isKnown || gateway.knock(addressOf(request, config.TRUSTED_PROXIES))) {
@@ -97,7 +97,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
   limitFragments(io);
   io.engine.on('connection', (line: Line) => {
     handshakes.entered(line, line.request);
-    line.on('packetCreate', ({ data }) => parts.gauge.wrote(typeof data === 'string' ? data.length : 0));
+    line.on('packetCreate', ({ data }) => deps.gauge.wrote(typeof data === 'string' ? data.length : 0));
   });
 
   const admissions = new WeakMap<Socket, Admitted>();
@@ -112,7 +112,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
         next();
       })
       .catch((error: unknown) => {
-        parts.log.error(
+        deps.log.error(
           { error: String(error).slice(0, 200) },
           'failed to decide whether to admit a connection',
         );
@@ -125,7 +125,7 @@ function serve(listen: Listen, gateway: Gateway, parts: SocketParts): Server {
     if (admission === undefined) return void socket.disconnect(true);
     handshakes.left(socket.conn);
     const session = gateway.attach(admission, {
-      connect: (mayShow) => new SocketConnection(socket, clock, parts.gauge, mayShow),
+      connect: (mayShow) => new SocketConnection(socket, clock, deps.gauge, mayShow),
       pageAddress: pageAddress(socket.request),
       usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
     });

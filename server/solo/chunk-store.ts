@@ -124,8 +124,8 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
       await files.append(sideOf(id), `${line}\n`);
       return true;
     },
-    readBookmark: nothing,
-    writeBookmark: nothing,
+    readSnapshot: nothing,
+    writeSnapshot: nothing,
     stamp: (id) => Promise.resolve(`${files.size(RECORDING + id)} ${files.size(sideOf(id))}`),
     async remove(id, withSide) {
       await files.remove(RECORDING + id);

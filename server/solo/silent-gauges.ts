@@ -1,4 +1,4 @@
-import type { ClusterGauge } from '../clusters/cluster-parts.ts';
+import type { ClusterGauge } from '../clusters/cluster-deps.ts';
 import type { SocketGauge } from '../sockets/gauge.ts';
 
 /* Nobody collects metrics in a browser. */

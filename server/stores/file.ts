@@ -68,7 +68,7 @@ class FileStore implements Store {
     this.aside = new SetAside(folder, disk, this.#verify);
   }
 
-  onTrouble(listener: (reason: string | null) => void): void {
+  onProblem(listener: (reason: string | null) => void): void {
     this.#watch.onChange(listener);
   }
 
@@ -179,12 +179,12 @@ class FileStore implements Store {
     return isAppended;
   }
 
-  async readBookmark(id: string): Promise<string | undefined> {
-    return (await this.#readFile(this.#bookmark(id)))?.toString('utf8');
+  async readSnapshot(id: string): Promise<string | undefined> {
+    return (await this.#readFile(this.#snapshotFile(id)))?.toString('utf8');
   }
 
-  async writeBookmark(id: string, lines: readonly string[] | null): Promise<void> {
-    const file = this.#bookmark(id);
+  async writeSnapshot(id: string, lines: readonly string[] | null): Promise<void> {
+    const file = this.#snapshotFile(id);
     if (lines !== null) return this.#replace(file, lines, 'the bookmark');
     await this.#verify();
     await this.#disk.rm(file, { force: true });
@@ -193,7 +193,7 @@ class FileStore implements Store {
   async remove(id: string, withSide: boolean): Promise<void> {
     if (!isId(id)) return;
     await this.#verify();
-    const files = [this.#bookmark(id), ...(withSide ? [this.#side(id)] : []), this.#log(id)];
+    const files = [this.#snapshotFile(id), ...(withSide ? [this.#side(id)] : []), this.#log(id)];
     for (const file of files) {
       for (const name of [temporary(file), file]) {
         await this.#disk.rm(name, { force: true }).catch((error: unknown) => {
@@ -274,7 +274,7 @@ class FileStore implements Store {
     return path.join(this.#folder, `${classroomOf(checkedId(id))}.people.json`);
   }
 
-  #bookmark(id: string): string {
+  #snapshotFile(id: string): string {
     return path.join(this.#folder, `${checkedId(id)}.bookmark`);
   }
 }

@@ -14,7 +14,7 @@ import {
   type Holder,
   type Place,
 } from './lock-entry.ts';
-import { beat, Pulse, SURE_MS } from './lock-pulse.ts';
+import { beat, LockHeartbeat, SURE_MS } from './lock-heartbeat.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 /** Silence after which a server on this machine counts as dead, and one on another, whose disk may stall. */
@@ -39,16 +39,16 @@ export interface FolderLock {
 export async function lockFolder(folder: string): Promise<FolderLock> {
   const place = await placeOfThis();
   const taken = await takeFolder(folder, place);
-  return new Held(folder, place, taken, await fs.open(taken.file, 'r'));
+  return new AcquiredLock(folder, place, taken, await fs.open(taken.file, 'r'));
 }
 
-class Held implements FolderLock {
+class AcquiredLock implements FolderLock {
   readonly #folder: string;
   readonly #place: Place;
   #taken: Taken;
   /** Still tells about our file when its name is gone: whoever took over has left a mark in it. */
   #open: fs.FileHandle;
-  #pulse: Pulse;
+  #heartbeat: LockHeartbeat;
   #looking: Promise<void> | null = null;
 
   constructor(folder: string, place: Place, taken: Taken, open: fs.FileHandle) {
@@ -56,7 +56,7 @@ class Held implements FolderLock {
     this.#place = place;
     this.#taken = taken;
     this.#open = open;
-    this.#pulse = new Pulse(taken.file, taken.at);
+    this.#heartbeat = new LockHeartbeat(taken.file, taken.at);
   }
 
   get tookFromSilent(): boolean {
@@ -64,19 +64,19 @@ class Held implements FolderLock {
   }
 
   async verify(): Promise<void> {
-    if (this.#pulse.isFresh) return;
+    if (this.#heartbeat.isFresh) return;
     await (this.#looking ??= this.#look().finally(() => (this.#looking = null)));
   }
 
   async release(): Promise<void> {
-    await this.#pulse.stop();
+    await this.#heartbeat.stop();
     await this.#open.close();
     await fs.rm(this.#taken.file, { force: true });
   }
 
   async #look(): Promise<void> {
     try {
-      await this.#pulse.beat();
+      await this.#heartbeat.beat();
     } catch (error) {
       const why =
         reasonOf(error) === 'ENOENT' ? await this.#whyGone() : `cannot be written: ${reasonOf(error)}`;
@@ -108,9 +108,9 @@ class Held implements FolderLock {
 
   async #takeAgain(): Promise<void> {
     const taken = await takeFolder(this.#folder, this.#place);
-    await Promise.all([this.#pulse.stop(), this.#open.close()]);
+    await Promise.all([this.#heartbeat.stop(), this.#open.close()]);
     this.#open = await fs.open(taken.file, 'r');
-    this.#pulse = new Pulse(taken.file, taken.at);
+    this.#heartbeat = new LockHeartbeat(taken.file, taken.at);
     this.#taken = taken;
   }
 }

@@ -6,9 +6,9 @@ const LOOK_EVERY_MS = 500;
 /** Looks whether a folder can be written, also while nobody writes, and tells when that changes. */
 export class FolderWatch {
   readonly #look: () => Promise<void>;
-  readonly #listeners: ((trouble: string | null) => void)[] = [];
+  readonly #listeners: ((problem: string | null) => void)[] = [];
   readonly #cancel: () => void;
-  #trouble: string | null = null;
+  #problem: string | null = null;
   #looking = false;
 
   /** `look` throws when the folder cannot be written. */
@@ -18,7 +18,7 @@ export class FolderWatch {
   }
 
   /** Tells why nothing can be written from now on, or null when it can again. */
-  onChange(listener: (trouble: string | null) => void): void {
+  onChange(listener: (problem: string | null) => void): void {
     this.#listeners.push(listener);
   }
 
@@ -31,10 +31,10 @@ export class FolderWatch {
     // A disk that hangs is not asked again and again.
     if (this.#looking) return;
     this.#looking = true;
-    const trouble = await this.#look().then(() => null, reasonOf);
+    const problem = await this.#look().then(() => null, reasonOf);
     this.#looking = false;
-    if (trouble === this.#trouble) return;
-    this.#trouble = trouble;
-    for (const listener of this.#listeners) listener(trouble);
+    if (problem === this.#problem) return;
+    this.#problem = problem;
+    for (const listener of this.#listeners) listener(problem);
   }
 }

@@ -181,10 +181,14 @@ export class RedisOwned implements Owned {
   }
 
   async order(holding: Holding, order: Order): Promise<Outcome> {
-    const { text, packed, bookmark, people, peopleAside } = keysOf(
-      'log' in order ? order.log : holding.classroom,
-    );
-    const own = [ownerKey(holding.classroom), text, packed, bookmark, people, peopleAside];
+    const {
+      text,
+      packed,
+      bookmark: snapshot,
+      people,
+      peopleAside,
+    } = keysOf('log' in order ? order.log : holding.classroom);
+    const own = [ownerKey(holding.classroom), text, packed, snapshot, people, peopleAside];
     const keys = [...own, SIZES, TOUCHED, ASIDE];
     const values = valuesOf(order).map((value) => (typeof value === 'number' ? String(value) : value));
     const reply = await SCRIPT.run(this.#redis, keys, [holding.token, order.verb, ...values]);

@@ -1,15 +1,15 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { asPassingOwner, insist, readPatiently } from './insist.ts';
+import { asPassingOwner, retryWrite, readPatiently } from './redis-retry.ts';
 import type { Holding, Order, SidePlan } from './owned.ts';
-import type { RedisParts } from './redis-log.ts';
+import type { RedisDeps } from './redis-log.ts';
 import type { Aside } from './store.ts';
 
 /** Recordings that stay where they are in Redis, and are in the list of those set aside. */
 export class RedisAside implements Aside {
-  readonly #parts: RedisParts;
+  readonly #deps: RedisDeps;
 
-  constructor(parts: RedisParts) {
-    this.#parts = parts;
+  constructor(deps: RedisDeps) {
+    this.#deps = deps;
   }
 
   put(id: string, people: SidePlan, now: number): Promise<void> {
@@ -17,7 +17,7 @@ export class RedisAside implements Aside {
   }
 
   async list(): Promise<{ id: string; touched: number }[]> {
-    const { reader: stored, clock } = this.#parts;
+    const { reader: stored, clock } = this.#deps;
     return readPatiently(clock, 'the list of recordings set aside', () => stored.list('aside', null));
   }
 
@@ -34,24 +34,24 @@ export class RedisAside implements Aside {
   }
 
   keep(name: string, bytes: Uint8Array): Promise<void> {
-    const at = this.#parts.clock.wall();
+    const at = this.#deps.clock.wall();
     return this.#as(name, async (holding) => {
       const orders: Order[] = [
         { verb: 'remove-aside', log: name },
         { verb: 'append', log: name, place: 0, bytes: Buffer.from(bytes) },
         { verb: 'set-aside', log: name, at, people: 'stays' },
       ];
-      for (const order of orders) await insist(this.#parts, holding, order);
+      for (const order of orders) await retryWrite(this.#deps, holding, order);
     });
   }
 
   #order(order: Order & { readonly log: string }): Promise<void> {
-    return this.#as(order.log, (holding) => insist(this.#parts, holding, order));
+    return this.#as(order.log, (holding) => retryWrite(this.#deps, holding, order));
   }
 
   #as<T>(id: string, task: (holding: Holding) => Promise<T>): Promise<T> {
     const classroom = classroomOf(id);
-    const holding = this.#parts.holdingOf(classroom);
-    return holding === null ? asPassingOwner(this.#parts, classroom, task) : task(holding);
+    const holding = this.#deps.holdingOf(classroom);
+    return holding === null ? asPassingOwner(this.#deps, classroom, task) : task(holding);
   }
 }

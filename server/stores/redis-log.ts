@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Clock } from '../clock.ts';
-import { insist } from './insist.ts';
+import { retryWrite } from './redis-retry.ts';
 import type { RecordingReader } from './redis-reader.ts';
 import type { Holding, Owned } from './owned.ts';
 import { StoreError, type RecordingLog } from './store.ts';
@@ -11,7 +11,7 @@ const PACK_FROM = 256 * 1024;
 
 const pack = promisify(gzip);
 
-export type RedisParts = {
+export type RedisDeps = {
   readonly owned: Owned;
   readonly reader: RecordingReader;
   readonly clock: Clock;
@@ -21,7 +21,7 @@ export type RedisParts = {
 
 /** One recording in Redis, a line an entry. What Redis has answered is on its disk, so `sync` has nothing to do. */
 export class RedisLog implements RecordingLog {
-  readonly #parts: RedisParts;
+  readonly #deps: RedisDeps;
   readonly #holding: Holding;
   readonly #id: string;
   #length: number;
@@ -31,12 +31,12 @@ export class RedisLog implements RecordingLog {
   #broken: string | null = null;
 
   constructor(
-    parts: RedisParts,
+    deps: RedisDeps,
     holding: Holding,
     id: string,
     size: { readonly length: number; readonly packed: number },
   ) {
-    this.#parts = parts;
+    this.#deps = deps;
     this.#holding = holding;
     this.#id = id;
     this.#length = size.length;
@@ -52,7 +52,7 @@ export class RedisLog implements RecordingLog {
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     const order = { verb: 'append', log: this.#id, place: this.#length, bytes } as const;
     try {
-      await insist(this.#parts, this.#holding, order);
+      await retryWrite(this.#deps, this.#holding, order);
     } catch (error) {
       if (!(error instanceof StoreError) || error.kind !== 'unwritable')
         this.#broken ??= (error as Error).message;
@@ -83,10 +83,10 @@ export class RedisLog implements RecordingLog {
   async #pack(): Promise<void> {
     const [place, size] = [this.#packed, this.#length - this.#packed];
     try {
-      const found = await this.#parts.reader.find(this.#id, null);
+      const found = await this.#deps.reader.find(this.#id, null);
       if (found?.packedSize !== place || found.text.length < size) return;
       const bytes = await pack(found.text.subarray(0, size));
-      await insist(this.#parts, this.#holding, { verb: 'pack', log: this.#id, place, size, bytes });
+      await retryWrite(this.#deps, this.#holding, { verb: 'pack', log: this.#id, place, size, bytes });
       this.#packed = place + size;
     } catch {
       // The next append tells what is wrong.

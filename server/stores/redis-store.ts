@@ -4,14 +4,14 @@ import { createGunzip, gunzip, gzip } from 'node:zlib';
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { LINE_BREAK } from './chain.ts';
 import { FolderWatch } from './folder-watch.ts';
-import { asPassingOwner, insist, readPatiently } from './insist.ts';
+import { asPassingOwner, retryWrite, readPatiently } from './redis-retry.ts';
 import type { RecordingBytes } from './redis-reader.ts';
 import type { Holding, Order } from './owned.ts';
 import { AT_ONCE, canGoOn, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
 import { checkedId, isId } from './recording-name.ts';
 import { RedisAside } from './redis-aside.ts';
-import { RedisLog, type RedisParts } from './redis-log.ts';
+import { RedisLog, type RedisDeps } from './redis-log.ts';
 import {
   StoreError,
   type HowToOpen,
@@ -32,27 +32,27 @@ const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
 /** Recordings in Redis. A class is written to by the process that owns it, and read by all. */
 export class RedisStore implements Store {
   readonly aside: RedisAside;
-  readonly #parts: RedisParts;
+  readonly #deps: RedisDeps;
   readonly #watch: FolderWatch;
   readonly #close: () => void;
   /** Numbers the texts that replace each other. */
   #puts = 0;
 
   /** `assure` throws when Redis cannot be written to; `close` ends the line to it. */
-  constructor(parts: RedisParts, line: { verify(): Promise<void>; close(): void }) {
-    this.#parts = parts;
+  constructor(deps: RedisDeps, line: { verify(): Promise<void>; close(): void }) {
+    this.#deps = deps;
     // A busy disk can hold Redis up for a second. Classes that wait so long need not be told.
-    this.#watch = new FolderWatch(() => line.verify().catch(() => line.verify()), parts.clock);
+    this.#watch = new FolderWatch(() => line.verify().catch(() => line.verify()), deps.clock);
     this.#close = () => line.close();
-    this.aside = new RedisAside(parts);
+    this.aside = new RedisAside(deps);
   }
 
-  onTrouble(listener: (reason: string | null) => void): void {
+  onProblem(listener: (reason: string | null) => void): void {
     this.#watch.onChange(listener);
   }
 
   list(newestMax: number | null = null): Promise<StoredRecording[]> {
-    return this.#read('the list of recordings', () => this.#parts.reader.list('here', newestMax));
+    return this.#read('the list of recordings', () => this.#deps.reader.list('here', newestMax));
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {
@@ -60,13 +60,13 @@ export class RedisStore implements Store {
     if (id === classroomOf(id)) await this.#demandRoom();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     try {
-      await insist(this.#parts, holding, { verb: 'append', log: id, place: 0, bytes });
+      await retryWrite(this.#deps, holding, { verb: 'append', log: id, place: 0, bytes });
     } catch (error) {
       if (!(error instanceof StoreError)) throw error;
       if (error.kind === 'unknown') await this.remove(id, false).catch(() => undefined);
       throw new StoreError('unwritable', `cannot create a recording: ${error.message}`);
     }
-    return new RedisLog(this.#parts, holding, id, { length: bytes.length, packed: 0 });
+    return new RedisLog(this.#deps, holding, id, { length: bytes.length, packed: 0 });
   }
 
   async open(id: string, how: HowToOpen = AT_ONCE): Promise<OpenedRecording | undefined> {
@@ -79,8 +79,8 @@ export class RedisStore implements Store {
     const rest = bytes.subarray(valid);
     if (rest.includes(LINE_BREAK)) await this.aside.keep(`${id}-rest`, rest);
     if (rest.length > 0)
-      await insist(this.#parts, holding, { verb: 'cut', log: id, place: valid, length: bytes.length });
-    const log = new RedisLog(this.#parts, holding, id, { length: valid, packed: found.packedSize });
+      await retryWrite(this.#deps, holding, { verb: 'cut', log: id, place: valid, length: bytes.length });
+    const log = new RedisLog(this.#deps, holding, id, { length: valid, packed: found.packedSize });
     // A write that was cut just before its line break left a whole line.
     if (bytes[valid - 1] !== LINE_BREAK) await log.append(['']);
     return { whole, reading, bytes: valid, log };
@@ -121,18 +121,18 @@ export class RedisStore implements Store {
     }
   }
 
-  async readBookmark(id: string): Promise<string | undefined> {
+  async readSnapshot(id: string): Promise<string | undefined> {
     const packed = await this.#beside(checkedId(id), 'bookmark');
     return packed === null ? undefined : (await unpack(packed)).toString('utf8');
   }
 
-  async writeBookmark(id: string, lines: readonly string[] | null): Promise<void> {
+  async writeSnapshot(id: string, lines: readonly string[] | null): Promise<void> {
     if (lines === null) return this.#order(checkedId(id), { verb: 'drop-bookmark', log: id });
     return this.#put(checkedId(id), 'bookmark', await pack(lines.map((line) => `${line}\n`).join('')));
   }
 
   stamp(id: string): Promise<string> {
-    return this.#read(id, () => this.#parts.reader.stamp(id));
+    return this.#read(id, () => this.#deps.reader.stamp(id));
   }
 
   async remove(id: string, withSide: boolean): Promise<void> {
@@ -148,7 +148,7 @@ export class RedisStore implements Store {
 
   /** New classes must leave those that go on the room that they need. */
   async #demandRoom(): Promise<void> {
-    const fullness = await this.#read('the memory usage of Redis', () => this.#parts.reader.fullness());
+    const fullness = await this.#read('the memory usage of Redis', () => this.#deps.reader.fullness());
     if (fullness < FULL_FROM) return;
     const percent = Math.floor(100 * fullness);
     throw new StoreError(
@@ -163,23 +163,23 @@ export class RedisStore implements Store {
 
   async #order(id: string, order: Order): Promise<void> {
     const classroom = classroomOf(id);
-    const holding = this.#parts.holdingOf(classroom);
-    if (holding !== null) return insist(this.#parts, holding, order);
-    return asPassingOwner(this.#parts, classroom, (passing) => insist(this.#parts, passing, order));
+    const holding = this.#deps.holdingOf(classroom);
+    if (holding !== null) return retryWrite(this.#deps, holding, order);
+    return asPassingOwner(this.#deps, classroom, (passing) => retryWrite(this.#deps, passing, order));
   }
 
   #holdingOf(id: string): Holding {
-    const holding = this.#parts.holdingOf(classroomOf(id));
+    const holding = this.#deps.holdingOf(classroomOf(id));
     if (holding !== null) return holding;
     throw new StoreError('unwritable', 'this server does not own the class');
   }
 
   #beside(id: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    return this.#read(id, () => this.#parts.reader.beside(id, what));
+    return this.#read(id, () => this.#deps.reader.beside(id, what));
   }
 
   #find(id: string, bytesMax: number | null): Promise<RecordingBytes | null> {
-    return this.#read(id, () => this.#parts.reader.find(id, bytesMax));
+    return this.#read(id, () => this.#deps.reader.find(id, bytesMax));
   }
 
   async #unpacked(id: string, found: RecordingBytes): Promise<Buffer> {
@@ -203,7 +203,7 @@ export class RedisStore implements Store {
     let piece = PIECE.first;
     for (let from = 0; from < length; from += piece, piece = Math.min(4 * piece, PIECE.most)) {
       const to = Math.min(from + piece, length);
-      const bytes = await this.#read(id, () => this.#parts.reader.packed(id, from, to));
+      const bytes = await this.#read(id, () => this.#deps.reader.packed(id, from, to));
       if (bytes.length < to - from)
         throw new StoreError('unreadable', `${id} was deleted while it was being read`);
       yield bytes;
@@ -211,7 +211,7 @@ export class RedisStore implements Store {
   }
 
   #read<T>(what: string, read: () => Promise<T>): Promise<T> {
-    return readPatiently(this.#parts.clock, what, read);
+    return readPatiently(this.#deps.clock, what, read);
   }
 }
 

@@ -36,16 +36,16 @@ export interface Store {
    */
   appendSide(id: string, line: string, at: number): Promise<boolean>;
   /** A short cut to the end of a recording, as text; undefined when there is none. */
-  readBookmark(id: string): Promise<string | undefined>;
+  readSnapshot(id: string): Promise<string | undefined>;
   /** Writes the lines of a bookmark in the place of the one before, or removes it. Throws StoreError. */
-  writeBookmark(id: string, lines: readonly string[] | null): Promise<void>;
+  writeSnapshot(id: string, lines: readonly string[] | null): Promise<void>;
   /** Another text as soon as one of a recording's files was changed, moved or given other rights. */
   stamp(id: string): Promise<string>;
   /** Removes a recording and its bookmark. `withSide`: whether what is kept beside it goes as well. */
   remove(id: string, withSide: boolean): Promise<void>;
   readonly aside: Aside;
   /** Tells why nothing can be written any more, also while nobody writes, and null once it can again. */
-  onTrouble?(listener: (reason: string | null) => void): void;
+  onProblem?(listener: (reason: string | null) => void): void;
   close(): Promise<void>;
 }
 

@@ -2,19 +2,23 @@
 const LATER = /^(\d{4}-\d\d-\d\d-[a-z2-9]{8})-(\d{1,4})-(\d{1,4})$/;
 
 /** Where a recording belongs: a classroom has the id of its first one. Acts and their clusters count from 1. */
-export type Belonging = { readonly classroom: string; readonly act: number; readonly cluster: number };
+export type RecordingLocation = {
+  readonly classroom: string;
+  readonly act: number;
+  readonly cluster: number;
+};
 
-export function belongingOf(recording: string): Belonging {
+export function locationOf(recording: string): RecordingLocation {
   const [, classroom = recording, act = '1', cluster = '1'] = LATER.exec(recording) ?? [];
   return { classroom, act: Number(act), cluster: Number(cluster) };
 }
 
 /** The classroom that a recording belongs to. */
 export function classroomOf(recording: string): string {
-  return belongingOf(recording).classroom;
+  return locationOf(recording).classroom;
 }
 
 /** The id of a recording that is not a classroom's first. */
-export function laterRecording({ classroom, act, cluster }: Belonging): string {
+export function laterRecording({ classroom, act, cluster }: RecordingLocation): string {
   return `${classroom}-${act}-${cluster}`;
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { complaint } from '../base/complaint.ts';
+import { formatIssues } from '../base/format-issues.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import { membersOf } from '../sim/members.ts';
 import type { Setup } from '../sim/setup.ts';
@@ -56,7 +56,7 @@ function partsAndKnobs(header: Header): [NodeComponents, Knobs] {
   const knobs = settings(parts.system, header.knobs, header, '');
   // Last, because the others say more plainly what is wrong.
   const read = v.safeParse(Header, header);
-  if (!read.success) throw new HeaderError(complaint(read.issues));
+  if (!read.success) throw new HeaderError(formatIssues(read.issues));
   return [parts, knobs];
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { assert, unreachable } from '../base/assert.ts';
-import { complaint } from '../base/complaint.ts';
+import { formatIssues } from '../base/format-issues.ts';
 import { digest, digestInPieces } from '../base/digest.ts';
 import { clone } from '../base/json.ts';
 import { copyOf, type Table } from '../base/table.ts';
@@ -68,7 +68,7 @@ export class Simulation {
   refuse(command: Command): string | null {
     // Whatever asks for it may be younger than this engine, which must not do a part of what it was asked.
     const read = v.safeParse(Command, command);
-    if (!read.success) return complaint(read.issues);
+    if (!read.success) return formatIssues(read.issues);
     if (this.#class.ended) return 'the classroom has ended';
     switch (command.kind) {
       case 'seat':

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { complaint } from '../base/complaint.ts';
+import { formatIssues } from '../base/format-issues.ts';
 import type { Delta } from '../base/delta.ts';
 import { canonical } from '../base/json.ts';
 import { Entry } from '../engine/command.ts';
@@ -164,7 +164,7 @@ function tryJson(text: string): unknown {
 
 function check<T extends Line>(schema: v.GenericSchema<unknown, T>, content: unknown): T {
   const result = v.safeParse(schema, content);
-  if (!result.success) throw new LineError('schema', complaint(result.issues));
+  if (!result.success) throw new LineError('schema', formatIssues(result.issues));
   return result.output;
 }
 

@@ -50,5 +50,5 @@ test('Next act leads the same people to another system, and nobody scans again',
   const results = desk.getByRole('region', { name: 'What happened to the writes' });
   await results.getByRole('link', { name: 'Replay of act 1: etcd (Raft)' }).waitFor();
   await results.getByRole('link', { name: 'Replay of act 2: Dynamo (2007)' }).waitFor();
-  expect(room.complaints).toEqual([]);
+  expect(room.errors).toEqual([]);
 });

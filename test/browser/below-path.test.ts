@@ -37,7 +37,7 @@ describe('below a path of another server', () => {
     await home.locator(`a[href="/quorum/replay/${room.id}"]`).click();
     await home.waitForURL(`${url}/replay/${room.id}`);
     await home.getByText('As seen by').waitFor();
-    expect(opened.complaints).toEqual([]);
+    expect(opened.errors).toEqual([]);
     await opened.close();
   });
 });

@@ -64,6 +64,6 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await next();
   await wall.getByRole('img', { name: '1 cluster: Customers served 12, Seats sold twice 1.' }).waitFor();
   await expectAccessible(wall);
-  expect(room.complaints).toEqual([]);
+  expect(room.errors).toEqual([]);
   await room.close();
 });

@@ -76,5 +76,5 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   await next('Close the vote');
   await next('summary');
   await wall.getByText('Right on a new case').waitFor();
-  expect(room.complaints).toEqual([]);
+  expect(room.errors).toEqual([]);
 });

@@ -38,5 +38,5 @@ test('on plain http the private link is copied, and Cut, Heal all and Undo do wh
   }
   // Words for screen readers alone must not make the page longer than the window.
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
-  expect(lesson.complaints).toEqual([]);
+  expect(lesson.errors).toEqual([]);
 });

@@ -103,6 +103,6 @@ describe('Dynamo: both sides fill the cart', () => {
   });
 
   test('no page complained, and none asked anybody but this server', () => {
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
   });
 });

@@ -118,7 +118,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await button(editor, /^Next: show the answer/).click();
   await phones[0].getByRole('heading', { name: 'Not this time.' }).waitFor();
   await phones[1].getByRole('heading', { name: 'You called it.' }).waitFor();
-  expect(opened.complaints).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });
 
 test('a draft says when it is open twice, and when the browser will not store it', async () => {
@@ -158,5 +158,5 @@ test('a draft says when it is open twice, and when the browser will not store it
   });
   await blocked.getByRole('alert').filter({ hasText: 'blocks storage' }).waitFor();
   await status(blocked, 'Ready to teach');
-  expect(opened.complaints).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });

@@ -142,6 +142,6 @@ describe('etcd: two of five are cut off', () => {
   });
 
   test('no page complained, and none asked anybody but this server', () => {
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
   });
 });

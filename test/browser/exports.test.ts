@@ -45,5 +45,5 @@ test('the CSV files of a live class name the right students and keep their text'
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
   const [, chosen] = await download(desk, 'Questions (CSV)');
   expect(chosen).toMatch(/"'2\/3","1",.*"'007"/);
-  expect(opened.complaints).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });

@@ -30,5 +30,5 @@ test('in free play the wall and the console say whose decision the time is pause
   await phone.getByRole('button', { name: 'Sell it' }).click();
   await pause.waitFor({ state: 'detached' });
   await desk.getByText('Nobody is deciding at the moment.').waitFor();
-  expect(room.complaints).toEqual([]);
+  expect(room.errors).toEqual([]);
 });

@@ -178,7 +178,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await expect.poll(() => steps.innerText()).toMatch(/^Step (\d) of \1/);
   await button(steps, 'Previous step').click();
   await expectAccessible(replay);
-  expect(opened.complaints).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });
 
 test('from a phone: a lesson for a class without one, a restart, a bad file, and free play', async () => {
@@ -220,7 +220,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await expectAccessible(desk);
   await fromMenu(desk, 'Free play');
   await button(desk, 'Lessons').waitFor();
-  expect(opened.complaints.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
+  expect(opened.errors.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
 });
 
 test('a lesson file can be dropped on the start page, and its mistakes are shown in view', async () => {

@@ -101,6 +101,6 @@ describe('a lecture in several clusters', () => {
   });
 
   test('no page complained', () => {
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
   });
 });

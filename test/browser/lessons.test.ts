@@ -48,7 +48,7 @@ describe('a lesson with', () => {
       .filter({ hasText: /Acknowledged write lost.*n1 wrote blue/s })
       .first()
       .waitFor();
-    expect(lesson.room.complaints).toEqual([]);
+    expect(lesson.room.errors).toEqual([]);
   });
 
   test('Redis Cluster: a failover forgets what only the old master had', async () => {
@@ -94,7 +94,7 @@ describe('a lesson with', () => {
       .filter({ hasText: /Acknowledged write lost.*n2 wrote (blue|gold)/s })
       .first()
       .waitFor();
-    expect(lesson.room.complaints).toEqual([]);
+    expect(lesson.room.errors).toEqual([]);
   });
 
   test('Cassandra: the level of each statement decides, and then the later clock', async () => {
@@ -142,7 +142,7 @@ describe('a lesson with', () => {
       .filter({ hasText: /Stale read.*n1 read blue/s })
       .first()
       .waitFor();
-    expect(lesson.room.complaints).toEqual([]);
+    expect(lesson.room.errors).toEqual([]);
   });
 
   test('CouchDB: everybody goes on, the longer history wins, and somebody merges', async () => {
@@ -190,6 +190,6 @@ describe('a lesson with', () => {
       .filter({ hasText: /Stale read.*n[13] read gold/s })
       .first()
       .waitFor();
-    expect(lesson.room.complaints).toEqual([]);
+    expect(lesson.room.errors).toEqual([]);
   });
 });

@@ -76,7 +76,7 @@ describe('the oldest browsers that the build is for', () => {
       age,
     );
     await replay.getByRole('slider').first().waitFor();
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
     await lesson.close();
   });
 

@@ -81,6 +81,6 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await operate(phone, 'Write', 'gold');
   await latestOperation(phone, /gold.*OK/s);
   await expectAccessible(phone);
-  expect(room.complaints).toEqual([]);
+  expect(room.errors).toEqual([]);
   await room.close();
 });

@@ -47,7 +47,7 @@ describe('the pages around a class', () => {
     await teacher.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
     await teacher.getByRole('status').filter({ hasText: 'CS 425 was deleted' }).waitFor();
     expect((await fetch(`${opened.origin}/api/recordings/${id}`)).status).toBe(404);
-    expect(opened.complaints).toEqual([]);
+    expect(opened.errors).toEqual([]);
     await opened.close();
   });
 
@@ -73,7 +73,7 @@ describe('the pages around a class', () => {
       const page = await opened.page(path);
       await page.getByRole('heading', { level: 1 }).waitFor();
       await expectAccessible(page);
-      expect(opened.complaints).toEqual([]);
+      expect(opened.errors).toEqual([]);
       await opened.close();
     },
   );

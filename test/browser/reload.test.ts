@@ -74,7 +74,7 @@ describe('a reload', () => {
     await shows(ada, /has ended/);
     await Promise.all([ada.reload(), desk.reload(), wall.reload()]);
     for (const page of [ada, desk, wall]) await shows(page, /ended|over/i);
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
     await lesson.close();
   });
 });

@@ -26,11 +26,11 @@ describe('a saved report', () => {
 
     const context = await stage.browser.newContext({ offline: true, viewport: { width: 1280, height: 900 } });
     const report = await context.newPage();
-    const complaints: string[] = [];
+    const errors: string[] = [];
     const asked: string[] = [];
-    report.on('pageerror', (error) => complaints.push(error.message));
+    report.on('pageerror', (error) => errors.push(error.message));
     report.on('console', (message) => {
-      if (message.type() === 'error') complaints.push(message.text());
+      if (message.type() === 'error') errors.push(message.text());
     });
     report.on('request', (request) => {
       if (!/^(file|data|blob):/.test(request.url())) asked.push(request.url());
@@ -59,7 +59,7 @@ describe('a saved report', () => {
     await report.getByText('All recorded digests match.').waitFor();
     await report.getByRole('link', { name: /Back to the report/ }).click();
     await report.getByRole('heading', { name: 'Scorecard' }).waitFor();
-    expect(complaints).toEqual([]);
+    expect(errors).toEqual([]);
     expect(asked).toEqual([]);
     await context.close();
   });

@@ -10,19 +10,19 @@ const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, 
 
 const stage = new SteppedStage();
 let site: StaticHost;
-const complaints: string[] = [];
+const errors: string[] = [];
 
 beforeAll(async () => void (site = await hostExportedSite()));
 afterAll(() => site.close());
 afterEach(async () => {
   for (const context of stage.browser.contexts()) await context.close();
-  expect([...complaints.splice(0), ...site.missing.splice(0)]).toEqual([]);
+  expect([...errors.splice(0), ...site.missing.splice(0)]).toEqual([]);
 });
 
 async function newPage(options: BrowserContextOptions): Promise<Page> {
   const context = await stage.browser.newContext(options);
-  context.on('weberror', (error) => complaints.push(error.error().message));
-  context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+  context.on('weberror', (error) => errors.push(error.error().message));
+  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   return context.newPage();
 }
 

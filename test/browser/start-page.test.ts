@@ -33,7 +33,7 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await page.emulateMedia({ media: 'print' });
   await expect.poll(() => page.getByRole('button').count()).toBe(0);
   await answer.waitFor();
-  expect(opened.complaints).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {

@@ -38,7 +38,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
       await expect.poll(() => nodeOf(page)).toBe(node);
     }
     await desk.getByText('1 of 3 here').waitFor();
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
   });
 
   test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
@@ -93,7 +93,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await operate(page, 'Write', 'red');
     await latestOperation(page, /red.*OK/s);
     await control.getByText('1 of 3 here').waitFor();
-    expect(plain.complaints).toEqual([]);
+    expect(plain.errors).toEqual([]);
     await plain.close();
   });
 

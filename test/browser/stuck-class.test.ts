@@ -35,7 +35,7 @@ describe('a class that cannot go on', () => {
     await latestOperation(phone, /red.*OK/s);
     await desk.getByText('1 of 3 here').waitFor();
     await wall.getByRole('heading', { name: 'Everybody can write.' }).waitFor();
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
     await lesson.close();
   });
 });

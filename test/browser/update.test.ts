@@ -77,7 +77,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
       performance.getEntriesByType('resource').map(({ name }) => name),
     );
     expect(loaded.some((name) => name.includes(`/engines/${ENGINE}.js`))).toBe(ENGINE !== ENGINE_NUMBER);
-    expect(lesson.complaints).toEqual([]);
+    expect(lesson.errors).toEqual([]);
     await lesson.close();
   });
 });

@@ -188,20 +188,23 @@ test('an entry that cannot be carried out is where the replay stops, and it says
 
 test('a file is played as far as it is whole, and what is wrong is said in words', async () => {
   const text = asText(RECORDING);
-  expect(await openText(text)).toMatchObject({ complaint: null });
+  expect(await openText(text)).toMatchObject({ errorMessage: null });
   const torn = await openText(text.slice(0, -20));
   expect(torn.run?.recording.entries).toHaveLength(6);
-  expect(torn.complaint).toMatch(/Line \d+.*6 entries before it/);
+  expect(torn.errorMessage).toMatch(/Line \d+.*6 entries before it/);
 });
 
 test('a folder is refused in words, and a file that was saved again is played with a word about it', async () => {
   const folder = { name: 'recordings', size: 4096, arrayBuffer: () => Promise.reject(new Error('gone')) };
   expect(await openFile(folder as unknown as File)).toEqual({
     run: null,
-    complaint: 'recordings cannot be read: it is a folder or no longer exists.',
+    errorMessage: 'recordings cannot be read: it is a folder or no longer exists.',
   });
   const saved = await openFile(new File([asText(RECORDING).replaceAll('\n', '\r\n')], 'a.jsonl'));
-  expect(saved).toMatchObject({ complaint: null, note: expect.stringContaining('line endings') as string });
+  expect(saved).toMatchObject({
+    errorMessage: null,
+    note: expect.stringContaining('line endings') as string,
+  });
   expect(saved.run?.recording.entries).toHaveLength(7);
 });
 
@@ -217,11 +220,11 @@ test('files that are no recordings are refused in words', async () => {
   ]) {
     const opened = await openText(text);
     expect(opened.run, text.slice(0, 20)).toBeNull();
-    expect(opened.complaint).not.toBe('');
+    expect(opened.errorMessage).not.toBe('');
   }
   const strange = encodeLine(headerLine({ ...HEADER, system: 'no-such-system' }), CHAIN_START).text;
   expect(await openText(`${strange}\n`)).toMatchObject({
     run: null,
-    complaint: expect.stringContaining('no-such-system') as string,
+    errorMessage: expect.stringContaining('no-such-system') as string,
   });
 });

@@ -9,7 +9,7 @@ import { entryLine, type Recording } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
 import { temporaryFolder } from '../support/app.ts';
-import { BookmarkedClass, reopen, slowClock } from '../support/bookmarks.ts';
+import { SnapshottedClass, reopen, slowClock } from '../support/restart-snapshots.ts';
 import { headerFor, textOf } from '../support/recordings.ts';
 import { someCommands } from '../support/runs.ts';
 import { watchedDisk } from '../support/watched-disk.ts';
@@ -20,7 +20,7 @@ const LESSON_MS = 25_000;
 
 /** A class on a slow machine: its commands do not wait for its checkpoints. */
 async function record(folder: string, header: ReturnType<typeof headerFor>): Promise<string> {
-  const lesson = await BookmarkedClass.create(folder, header, undefined, slowClock());
+  const lesson = await SnapshottedClass.create(folder, header, undefined, slowClock());
   await lesson.live(someCommands(setupOf(header), LESSON_MS, 3));
   await lesson.close(false);
   expect(lesson.failures).toEqual([]);
@@ -57,7 +57,7 @@ describe('a checkpoint that is made while the class goes on', () => {
         await reopen(folder, header.id, 'bookmark'),
         await reopen(folder, header.id, 'whole'),
       ];
-      expect(quick.bookmarked).toBeGreaterThan(0);
+      expect(quick.snapshotOffset).toBeGreaterThan(0);
       expect(quick.simulation.digest()).toBe(whole.simulation.digest());
       expect(quick.requestIds.latest()).toEqual(whole.requestIds.latest());
       expect(quick.stopped).toEqual(whole.stopped);
@@ -93,7 +93,7 @@ test('killed between any two writes, a class whose checkpoints come late is wher
     await cp(folder, path.join(deaths, String(count++)), { recursive: true, filter });
   });
   const header = headerFor('etcd', 5, 5);
-  const lesson = await BookmarkedClass.create(folder, header, disk, slowClock());
+  const lesson = await SnapshottedClass.create(folder, header, disk, slowClock());
   await lesson.live(someCommands(setupOf(header), 14_000, 5).filter(({ at }) => at < 1000 || at > 9900));
   await lesson.close(true);
   expect(lesson.failures).toEqual([]);

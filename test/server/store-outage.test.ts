@@ -4,7 +4,7 @@ import { openClass, startApp } from '../support/app.ts';
 import { boundStore } from '../support/bound-store.ts';
 import { BrowserLine, connectStudent, join, studentHello } from '../support/browser-line.ts';
 
-test.each(['readSide', 'readBookmark', 'open'])(
+test.each(['readSide', 'readSnapshot', 'open'])(
   'an outage during %s tells clients to retry, not that the class has ended',
   async (method) => {
     const first = await startApp();

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
-import { asPassingOwner, insist } from '../../server/stores/insist.ts';
+import { asPassingOwner, retryWrite } from '../../server/stores/redis-retry.ts';
 import { RedisRecordingReader, type RecordingReader } from '../../server/stores/redis-reader.ts';
 import { RedisOwned, type Holding, type Owned } from '../../server/stores/owned.ts';
 import { readText } from '../../server/stores/read-text.ts';
@@ -61,7 +61,7 @@ function inRedis(parts: {
     async live() {
       if (holding !== null) await parts.owned.order(holding, { verb: 'leave' });
       const mine: Holding = (holding = { classroom: ID, token: `x ${++lives}` });
-      await insist(parts, mine, { verb: 'take', forMs: 600_000 });
+      await retryWrite(parts, mine, { verb: 'take', forMs: 600_000 });
       const line = { verify: () => Promise.resolve(), close: () => undefined };
       const store = new RedisStore(
         { ...parts, holdingOf: (classroom) => (classroom === ID ? mine : null) },
@@ -72,8 +72,8 @@ function inRedis(parts: {
     },
     put(id, bytes) {
       const order = { verb: 'append', log: id, place: 0, bytes: Buffer.from(bytes) } as const;
-      if (holding?.classroom === id) return insist(parts, holding, order);
-      return asPassingOwner(parts, id, (as) => insist(parts, as, order));
+      if (holding?.classroom === id) return retryWrite(parts, holding, order);
+      return asPassingOwner(parts, id, (as) => retryWrite(parts, as, order));
     },
   };
 }
@@ -151,7 +151,7 @@ describe.each([
     const store = await place.live();
     const log = await store.create(ID, texts.slice(0, 1));
     expect(await store.readSide(ID)).toBeUndefined();
-    expect(await store.readBookmark(ID)).toBeUndefined();
+    expect(await store.readSnapshot(ID)).toBeUndefined();
     const before = await store.stamp(ID);
     await store.writeSide(ID, '{"people":1}');
     expect(await store.appendSide(ID, '"Zoë"', 13)).toBe(true);
@@ -161,10 +161,10 @@ describe.each([
     await store.writeSide(ID, '{"Zoë":2}');
     expect(await store.stamp(ID)).not.toBe(before);
     expect(await store.readSide(LATER)).toBe('{"Zoë":2}\n');
-    await store.writeBookmark(ID, ['one', 'two']);
-    expect(await store.readBookmark(ID)).toBe('one\ntwo\n');
-    await store.writeBookmark(ID, null);
-    expect(await store.readBookmark(ID)).toBeUndefined();
+    await store.writeSnapshot(ID, ['one', 'two']);
+    expect(await store.readSnapshot(ID)).toBe('one\ntwo\n');
+    await store.writeSnapshot(ID, null);
+    expect(await store.readSnapshot(ID)).toBeUndefined();
     await log.close();
     await store.remove(ID, false);
     const chain = /"chain":"(\w+)"/.exec(texts[2] ?? '')?.[1] ?? '';

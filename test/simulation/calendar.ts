@@ -11,7 +11,7 @@ const WRONG_MS = 1000 * DAY_MS;
 
 /** What becomes of the date between two lives of the server: holidays go by, and it is wrong until somebody sets it. */
 export class Calendar {
-  readonly #parts: { machine: Machine; disk: SimulatedDisk; promises: Promises };
+  readonly #deps: { machine: Machine; disk: SimulatedDisk; promises: Promises };
   readonly #fate: Chance;
   /** In some runs months go by, in the others hours. */
   readonly #isLong: boolean;
@@ -21,14 +21,14 @@ export class Calendar {
   isTermBegin = false;
 
   constructor(parts: { seed: number; machine: Machine; disk: SimulatedDisk; promises: Promises }) {
-    this.#parts = parts;
+    this.#deps = parts;
     this.#fate = chanceOf(parts.seed, 'calendar');
     this.#isLong = this.#fate(4) === 0;
   }
 
   /** While no server runs. */
   turn(): void {
-    const { machine } = this.#parts;
+    const { machine } = this.#deps;
     this.setRight();
     this.isTermBegin = false;
     if (this.#fate(12) === 0) {
@@ -50,14 +50,14 @@ export class Calendar {
   }
 
   #change(ms: number): void {
-    const { machine, promises } = this.#parts;
+    const { machine, promises } = this.#deps;
     machine.changeDate(ms);
     if (ms > 0) for (const room of promises.rooms) room.mayHaveAbsences = true;
   }
 
   /** Whether every class that goes on was written to since the last holidays: none of them may get old. */
   #isEveryClassUsed(): boolean {
-    const { disk, promises } = this.#parts;
+    const { disk, promises } = this.#deps;
     return promises.rooms.every(({ id, mayHaveEnded }) => {
       const isUsed = (recording: string) =>
         (disk.touched(`${FOLDER}/${recording}.jsonl`) ?? 0) > this.#holidaysUntil;

@@ -67,7 +67,7 @@ export class Instructor extends Screen {
   }
 
   command(command: InstructorCommand): Promise<Answer | null> {
-    return this.insist('command', { ref: this.newRef(), command });
+    return this.retry('command', { ref: this.newRef(), command });
   }
 
   get shownTo(): number {

@@ -17,7 +17,7 @@ const ANSWER_MS = 8000;
 /** Moments at which a kill finds something half done. */
 const WEAK_MOMENTS = ['datasync', 'rename', 'truncate', 'sync', 'answer', 'rm'];
 
-export type LivesParts = {
+export type LivesDeps = {
   readonly seed: number;
   readonly machine: Machine;
   readonly disk: SimulatedDisk;
@@ -31,7 +31,7 @@ export type LivesParts = {
 /** The lives of the server, one after the other: each is started on what the last one left, and ends in some way. */
 export class Lives {
   readonly ends: Record<End, number> = { stop: 0, kill: 0, power: 0 };
-  readonly #parts: LivesParts;
+  readonly #deps: LivesDeps;
   readonly #fate: Chance;
   #life: Life | null = null;
   #server: Server | null = null;
@@ -39,15 +39,15 @@ export class Lives {
   readonly #calendar: Calendar;
   #isCalm = false;
 
-  constructor(parts: LivesParts) {
-    this.#parts = parts;
-    this.#calendar = new Calendar(parts);
-    this.#fate = chanceOf(parts.seed, 'lives');
+  constructor(deps: LivesDeps) {
+    this.#deps = deps;
+    this.#calendar = new Calendar(deps);
+    this.#fate = chanceOf(deps.seed, 'lives');
     // Time that passes and a seat that is given are promised by a line that a slow disk may not have yet.
-    parts.disk.troubles.onStall = (ms) => {
+    deps.disk.troubles.onStall = (ms) => {
       const life = this.#life;
       if (this.#isCalm || this.#fate(3) > 0) return;
-      parts.machine.saw('killed while the disk stalled');
+      deps.machine.saw('killed while the disk stalled');
       life?.later(this.#fate(ms), () => this.#end(life, pick(['kill', 'kill', 'power'], this.#fate)));
     };
   }
@@ -59,24 +59,24 @@ export class Lives {
 
   /** As pages ask over HTTP. Null also when no answer comes. */
   async explain(code: string): Promise<Closed | null> {
-    const { machine } = this.#parts;
+    const { machine } = this.#deps;
     const silence = machine.wait(ANSWER_MS).then(() => null);
     await machine.wait(10);
     return Promise.race([this.#server?.explain(code).catch(() => null) ?? null, silence]);
   }
 
   start(): void {
-    const { machine, promises, seed } = this.#parts;
+    const { machine, promises, seed } = this.#deps;
     const life = new Life(machine, () => this.#died());
     this.#life = life;
     this.#howItEnds = 'kill';
     if (!this.#isCalm && this.#fate(6) === 0) life.aim = { kind: null, left: 1 + this.#fate(200) };
-    const wasWanted = this.#parts.isWanted();
+    const wasWanted = this.#deps.isWanted();
     startServer({
-      ...this.#parts,
+      ...this.#deps,
       life,
       chance: chanceOf(seed, `life ${machine.events}`),
-      onTrouble: (trouble) => promises.logged(trouble),
+      onProblem: (trouble) => promises.logged(trouble),
     }).then(
       (server) => {
         if (!life.isAlive) return;
@@ -103,7 +103,7 @@ export class Lives {
   /** The people who look after it have decided, or somebody has pulled the plug. */
   #endSoon(life: Life): void {
     if (this.#isCalm) return;
-    const { disk, machine } = this.#parts;
+    const { disk, machine } = this.#deps;
     const how = pick<End>(['kill', 'kill', 'power', 'stop'], this.#fate);
     if (how === 'stop') {
       this.#howItEnds = how;
@@ -134,7 +134,7 @@ export class Lives {
   }
 
   #died(): void {
-    const { machine, disk, network, promises } = this.#parts;
+    const { machine, disk, network, promises } = this.#deps;
     const isOpening = this.#server?.service.registry.classrooms.length === 0 && promises.rooms.length > 0;
     if (isOpening) machine.saw('killed before a class was back');
     this.#server = null;

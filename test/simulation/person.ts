@@ -140,7 +140,7 @@ export abstract class Person {
   }
 
   /** Asks for a command until there is an answer: always the same one, under the same reference. */
-  protected async insist<E extends 'operate' | 'command'>(
+  protected async retry<E extends 'operate' | 'command'>(
     event: E,
     payload: ClientPayload<E>,
   ): Promise<Answer | null> {

@@ -9,7 +9,7 @@ import { openFileStore } from '../../server/stores/file.ts';
 import type { FolderLock } from '../../server/stores/folder-lock.ts';
 import { StoreError } from '../../server/stores/store.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
-import type { Obstacle } from '../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../shared/wire/resume-error.ts';
 import type { SimulatedDisk } from './disk.ts';
 import { clockOf, type Life } from './life.ts';
 import type { Chance } from './machine.ts';
@@ -28,7 +28,7 @@ export type Server = {
 };
 
 /** A class that nobody can enter: it has ended, or something is in its way. */
-export type Closed = { readonly obstacle: Obstacle['kind'] | null };
+export type Closed = { readonly obstacle: ResumeError['kind'] | null };
 
 const nothing = () => undefined;
 
@@ -39,13 +39,13 @@ export async function startServer(parts: {
   readonly network: Network;
   readonly chance: Chance;
   readonly config: Config;
-  readonly onTrouble: (trouble: Trouble) => void;
+  readonly onProblem: (trouble: Trouble) => void;
 }): Promise<Server> {
   const { life, network, config } = parts;
   const { machine } = life;
   const clock = clockOf(life, parts.chance);
   const tell = (level: string) => (facts: object, message: string) => {
-    if (life.isAlive) parts.onTrouble({ level, message, facts });
+    if (life.isAlive) parts.onProblem({ level, message, facts });
   };
   const log = {
     debug: nothing,

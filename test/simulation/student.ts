@@ -93,7 +93,7 @@ export class Student extends Person {
     const workload = findWorkload(this.room.workload);
     if (workload === undefined) throw new Error('no such workload');
     const request = this.#card ?? drawRequest(workload, this.world.chance(2 ** 31));
-    return this.insist('operate', { ref: this.newRef(), request });
+    return this.retry('operate', { ref: this.newRef(), request });
   }
 
   async #answer({ question }: ServerPayload<'question'>): Promise<void> {

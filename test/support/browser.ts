@@ -162,7 +162,7 @@ export class BrowserClass {
   readonly origin: string;
   readonly room: Room;
   readonly #browser: Browser;
-  readonly #complaints: string[] = [];
+  readonly #errors: string[] = [];
   readonly #contexts: BrowserContext[] = [];
 
   constructor(browser: Browser, origin: string, room: Room) {
@@ -187,8 +187,8 @@ export class BrowserClass {
   }
 
   /** Errors that any page wrote to its console, or that it met: there must be none. */
-  get complaints(): readonly string[] {
-    return this.#complaints;
+  get errors(): readonly string[] {
+    return this.#errors;
   }
 
   /** `prepare` has the first word: before anything is loaded. */
@@ -207,7 +207,7 @@ export class BrowserClass {
   }
 
   watch(page: Page): void {
-    page.on('pageerror', (error) => this.#complaints.push(`${page.url()}: ${error.message}`));
+    page.on('pageerror', (error) => this.#errors.push(`${page.url()}: ${error.message}`));
     page.on('console', (message) => {
       // A server that is down on purpose cannot be reached: that is not the page's mistake.
       const isLostServer = /ERR_CONNECTION_REFUSED|ERR_INTERNET_DISCONNECTED|WebSocket connection/.test(
@@ -217,13 +217,13 @@ export class BrowserClass {
       const isForgotten =
         /status of 400/.test(message.text()) && /\/socket\.io\//.test(message.location().url);
       if (message.type() === 'error' && !isLostServer && !isForgotten) {
-        this.#complaints.push(`${page.url()}: ${message.text()}`);
+        this.#errors.push(`${page.url()}: ${message.text()}`);
       }
     });
     page.on('request', (request) => {
       const url = new URL(request.url());
       const isOurs = url.origin === new URL(this.origin).origin || ['data:', 'blob:'].includes(url.protocol);
-      if (!isOurs) this.#complaints.push(`${page.url()} asks ${url.host}`);
+      if (!isOurs) this.#errors.push(`${page.url()} asks ${url.host}`);
     });
   }
 

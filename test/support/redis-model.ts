@@ -19,7 +19,7 @@ export class RedisModel implements Owned, RecordingReader {
   readonly #aside = new Map<string, number>();
   readonly #people = new Map<string, Put>();
   readonly #peopleAside = new Map<string, Put>();
-  readonly #bookmarks = new Map<string, Put>();
+  readonly #snapshots = new Map<string, Put>();
   /** Called before each order: it may throw RedisRefusal or RedisSilence. */
   onOrder: ((order: Order) => void) | null = null;
   /** Of so many orders from now on nobody hears that they were carried out. */
@@ -76,7 +76,7 @@ export class RedisModel implements Owned, RecordingReader {
   }
 
   beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
-    const put = what === 'people' ? this.#people.get(classroomOf(log)) : this.#bookmarks.get(log);
+    const put = what === 'people' ? this.#people.get(classroomOf(log)) : this.#snapshots.get(log);
     return Promise.resolve(put?.text ?? null);
   }
 
@@ -118,7 +118,7 @@ export class RedisModel implements Owned, RecordingReader {
       }
       case 'put': {
         const [all, key] =
-          order.what === 'people' ? [this.#people, classroomOf(order.log)] : [this.#bookmarks, order.log];
+          order.what === 'people' ? [this.#people, classroomOf(order.log)] : [this.#snapshots, order.log];
         const last = all.get(key);
         if (last?.token !== token || last.number <= order.number)
           all.set(key, { token, number: order.number, text: order.bytes });
@@ -174,7 +174,7 @@ export class RedisModel implements Owned, RecordingReader {
     const classroom = classroomOf(log);
     switch (order.verb) {
       case 'drop-bookmark':
-        this.#bookmarks.delete(log);
+        this.#snapshots.delete(log);
         return;
       case 'remove':
         if (order.people === 'deleted') this.#people.delete(classroom);
@@ -188,7 +188,7 @@ export class RedisModel implements Owned, RecordingReader {
       case 'set-aside':
         if (!this.#here.delete(log)) return;
         this.#aside.set(log, order.at);
-        this.#bookmarks.delete(log);
+        this.#snapshots.delete(log);
         if (order.people === 'with it') move(this.#people, this.#peopleAside, classroom);
         if (order.people === 'deleted') this.#people.delete(classroom);
         return;
@@ -204,7 +204,7 @@ export class RedisModel implements Owned, RecordingReader {
   }
 
   #forget(log: string): void {
-    for (const all of [this.#here, this.#aside, this.#recordings, this.#bookmarks]) all.delete(log);
+    for (const all of [this.#here, this.#aside, this.#recordings, this.#snapshots]) all.delete(log);
   }
 }
 

@@ -4,10 +4,10 @@ import { readRecording } from '../../shared/recording/read.ts';
 import { planOf } from '../../shared/engine/engines.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
 import { headerLine } from '../../shared/recording/recording.ts';
-import { Bookmarker } from '../../server/clusters/recording/bookmarker.ts';
+import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
 import { continueRecording, type Opened } from '../../server/clusters/opening.ts';
 import { Recorder } from '../../server/clusters/recording/recorder.ts';
-import { Scribe } from '../../server/clusters/recording/scribe.ts';
+import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
 import type { Store } from '../../server/stores/store.ts';
 import { FakeClock } from './clock.ts';
 import { textOf } from './recordings.ts';
@@ -16,7 +16,7 @@ import { textOf } from './recordings.ts';
 const OPERATION_EVERY_MS = 250;
 
 /** Nothing beside the recording is kept here. */
-const NO_STORE = { writeBookmark: () => Promise.resolve() } as unknown as Store;
+const NO_STORE = { writeSnapshot: () => Promise.resolve() } as unknown as Store;
 
 /** Why checkpoints and bookmarks were left out, and the lines of a recording, each with its line break. */
 type Notes = { readonly lines: string[]; readonly leftOut: unknown[] };
@@ -27,14 +27,14 @@ export class ReopenedClass {
   readonly leftOut: unknown[];
   readonly #clock = new FakeClock();
   #opened: Opened;
-  #scribe: Scribe;
+  #writer: RecordingWriter;
   #draws = 0;
 
   private constructor(notes: Notes, opened: Opened) {
     this.lines = notes.lines;
     this.leftOut = notes.leftOut;
     this.#opened = opened;
-    this.#scribe = this.#write();
+    this.#writer = this.#write();
   }
 
   /** A class that comes back from the text of a recording. */
@@ -64,7 +64,7 @@ export class ReopenedClass {
       const command = { kind: 'operate', node: nodes[random % nodes.length] ?? '', operation } as const;
       if (simulation.refuse(command) !== null) continue;
       const entry = { seq: simulation.seq + 1, at, command, ref: null };
-      await this.#scribe.write(simulation, [entry]);
+      await this.#writer.write(simulation, [entry]);
       simulation.apply(entry);
     }
   }
@@ -72,10 +72,10 @@ export class ReopenedClass {
   /** Opens the class from what was written, as after a restart of the server. */
   async reopen(): Promise<void> {
     this.#opened = await open(this);
-    this.#scribe = this.#write();
+    this.#writer = this.#write();
   }
 
-  #write(): Scribe {
+  #write(): RecordingWriter {
     const { log, chain, simulation } = this.#opened;
     const gauge = { appended: () => undefined, synced: () => undefined };
     const recorder = new Recorder(log, chain, this.#clock, gauge, () => undefined);
@@ -88,8 +88,8 @@ export class ReopenedClass {
       computedMs: () => 0,
       onFailure,
     };
-    const bookmarker = new Bookmarker(parts, this.#opened);
-    return new Scribe(recorder, this.#opened, this.#clock, bookmarker, onFailure);
+    const snapshotWriter = new SnapshotWriter(parts, this.#opened);
+    return new RecordingWriter(recorder, this.#opened, this.#clock, snapshotWriter, onFailure);
   }
 }
 

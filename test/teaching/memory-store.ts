@@ -7,7 +7,7 @@ import { StoreError, type RecordingLog, type Store } from '../../server/stores/s
 export class Medium {
   readonly recordings = new Map<string, string>();
   readonly sides = new Map<string, string>();
-  readonly bookmarks = new Map<string, string>();
+  readonly snapshots = new Map<string, string>();
   /** While it is set, every write waits for it. */
   stall: Promise<void> | null = null;
   isFull = false;
@@ -16,7 +16,7 @@ export class Medium {
 /** A store for one life of a server. After `kill` nothing that the server does has any effect, or any answer. */
 export function openMemoryStore(medium: Medium): Store & { kill(): void } {
   let isAlive = true;
-  const { recordings, sides, bookmarks } = medium;
+  const { recordings, sides, snapshots } = medium;
   const write = async (change: () => unknown) => {
     await medium.stall;
     if (!isAlive) await new Promise(() => undefined);
@@ -54,9 +54,9 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
     writeSide: (id, text) => write(() => sides.set(classroomOf(id), text)),
     appendSide: (id, line) =>
       write(() => sides.set(classroomOf(id), `${sides.get(classroomOf(id))}\n${line}`)).then(() => true),
-    readBookmark: async (id) => bookmarks.get(id),
-    writeBookmark: (id, lines) =>
-      write(() => (lines === null ? bookmarks.delete(id) : bookmarks.set(id, textOf(lines)))),
+    readSnapshot: async (id) => snapshots.get(id),
+    writeSnapshot: (id, lines) =>
+      write(() => (lines === null ? snapshots.delete(id) : snapshots.set(id, textOf(lines)))),
     stamp: async (id) => String(recordings.get(id)?.length),
     remove: (id) => write(() => recordings.delete(id)),
     aside: undefined,

@@ -7,15 +7,15 @@
   /** The replay of a report, with a way back to its text. */
   type Props = {
     readonly run: ReplayRun | null;
-    readonly complaint: string | null;
+    readonly errorMessage: string | null;
     readonly lesson: RecordedLesson | null;
   };
-  let { run, complaint, lesson }: Props = $props();
+  let { run, errorMessage, lesson }: Props = $props();
 </script>
 
 <div class="page">
   <header><a href="#report">{words.backToReport}</a></header>
-  {#if complaint !== null}<p role="alert">{complaint}</p>{/if}
+  {#if errorMessage !== null}<p role="alert">{errorMessage}</p>{/if}
   {#if run !== null}<main><Player {run} {lesson} /></main>{/if}
 </div>
 

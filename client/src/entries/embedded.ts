@@ -32,9 +32,9 @@ async function open(): Promise<void> {
   isOpen = true;
   theme.start();
   const packing = recording.dataset['packing'] === 'gzip' ? 'gzip' : 'plain';
-  const { run, complaint } = await openText(await unpack({ packing, text: recording.textContent }));
+  const { run, errorMessage } = await openText(await unpack({ packing, text: recording.textContent }));
   const lesson = v.parse(v.nullable(RecordedLesson), JSON.parse(recording.dataset['lesson'] ?? 'null'));
-  mount(Embedded, { target: replay, props: { run, complaint, lesson } });
+  mount(Embedded, { target: replay, props: { run, errorMessage, lesson } });
 }
 
 addEventListener('hashchange', show);

@@ -20,7 +20,7 @@ import { pastMomentOf, type PastMoment } from './past-moment.ts';
 type Arriving = { payload: ServerPayload<'recording'>; scene: ServerPayload<'scene'> | null };
 
 /** Somebody who wants to see everything that happens in a class while it happens. */
-interface Onlooker {
+interface RunListener {
   /** From here on everything is told; what came before was not. */
   start(world: World): void;
   observe(event: TimelineEvent): void;
@@ -33,7 +33,7 @@ interface Onlooker {
 interface WatchHost {
   /** Asks the server for the recording anew, by connecting again. */
   readonly resync: () => void;
-  readonly onlooker?: Onlooker;
+  readonly listener?: RunListener;
   /** Real milliseconds. */
   readonly clock?: () => number;
 }
@@ -71,7 +71,7 @@ export class Watch {
   readiness: ServerPayload<'readiness'> = $state.raw({ slow: [], polls: [], forgets: [], blocked: 0 });
   bots: BotLoad = $state('off');
   joinUrls: readonly string[] = $state.raw([]);
-  trouble: string | null = $state(null);
+  problem: string | null = $state(null);
   names: Readonly<Record<NodeId, string>> = $state.raw({});
   instructorHere = $state(true);
   /** The moment of the past that everybody looks at; null: the present. */
@@ -188,12 +188,12 @@ export class Watch {
     this.#live?.allow(now, digest);
   }
 
-  takePeople({ people, namesShown, bots, joinUrls, trouble }: ServerPayload<'people'>): void {
+  takePeople({ people, namesShown, bots, joinUrls, trouble: problem }: ServerPayload<'people'>): void {
     this.people = people;
     this.namesShown = namesShown;
     this.bots = bots;
     this.joinUrls = joinUrls;
-    this.trouble = trouble;
+    this.problem = problem;
   }
 
   takeNames({ names, joinUrls, instructorHere }: ServerPayload<'names'>): void {
@@ -252,15 +252,15 @@ export class Watch {
     const { world } = live.simulation;
     // Nobody wants to see an hour's messages at once.
     world.observe = catchingUp ? null : this.#observe;
-    world.onInput = catchingUp ? null : (node, { input }) => this.#host.onlooker?.takeInput(node, input);
+    world.onInput = catchingUp ? null : (node, { input }) => this.#host.listener?.takeInput(node, input);
     if (catchingUp) return;
     this.inFlight.reset(world, this.#following(live).pace);
-    this.#host.onlooker?.start(world);
+    this.#host.listener?.start(world);
   }
 
   readonly #observe = (event: TimelineEvent): void => {
     this.inFlight.observe(event);
-    this.#host.onlooker?.observe(event);
+    this.#host.listener?.observe(event);
   };
 
   #following(live: LiveSimulation): Following {
@@ -273,7 +273,7 @@ export class Watch {
     const isNews = simulation.seq !== this.#entriesKnown;
     if (!isNews && realNow - this.#lastNews < NEWS_EVERY_MS) return;
     this.#lastNews = realNow;
-    if (!this.catchingUp) this.#host.onlooker?.passed();
+    if (!this.catchingUp) this.#host.listener?.passed();
     this.now = simulation.now;
     this.picture = pictureOf(simulation, this.picture);
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
-import { Obstacle } from '../../../shared/wire/obstacle.ts';
+import { ResumeError } from '../../../shared/wire/resume-error.ts';
 import type { ClosedClass } from './status.ts';
 import { readReply } from './reply.ts';
 import { apiFetch } from './transport.ts';
@@ -72,7 +72,7 @@ const Described = v.object({
   ended: v.boolean(),
   recording: v.nullable(v.string()),
   // A newer server may name an obstacle that this page does not know.
-  obstacle: v.fallback(v.nullish(Obstacle, null), null),
+  obstacle: v.fallback(v.nullish(ResumeError, null), null),
 });
 
 /** Systems and workloads that a class can choose. */

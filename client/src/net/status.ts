@@ -1,11 +1,11 @@
 import type { ConnectionRefusal } from '../../../shared/wire/refusals.ts';
-import type { Obstacle } from '../../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../../shared/wire/resume-error.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 
 export type GoneReason = ServerPayload<'gone'>['reason'];
 
 /** A class that nobody can enter: its recording, and why it cannot go on if it has not ended. */
-export type ClosedClass = { readonly recording: string | null; readonly obstacle: Obstacle | null };
+export type ClosedClass = { readonly recording: string | null; readonly obstacle: ResumeError | null };
 
 /** How the real connection between this page and our server stands. It says nothing about the exercise. */
 export type ConnectionStatus =

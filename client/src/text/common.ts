@@ -1,5 +1,5 @@
 import { unreachable } from '../../../shared/base/assert.ts';
-import type { Obstacle } from '../../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../../shared/wire/resume-error.ts';
 import type { ConnectionRefusal, RefusalCode } from '../../../shared/wire/refusals.ts';
 
 /** Words of every page. */
@@ -40,10 +40,10 @@ export const common = {
 
   stuck: 'This class can’t be resumed',
   /** Why a class that has not ended lets nobody in: the sentence after `stuck`. */
-  obstacle: (obstacle: Obstacle): string => {
-    switch (obstacle.kind) {
+  resumeError: (resumeError: ResumeError): string => {
+    switch (resumeError.kind) {
       case 'damaged':
-        return `Its recording is damaged at line ${obstacle.line}.`;
+        return `Its recording is damaged at line ${resumeError.line}.`;
       case 'version':
         return 'It was recorded by a newer version of Quorum Call.';
       case 'swapped':
@@ -55,7 +55,7 @@ export const common = {
       case 'unplayable':
         return 'Its recording is incompatible with this version of Quorum Call.';
       default:
-        return unreachable(obstacle);
+        return unreachable(resumeError);
     }
   },
 

@@ -3,6 +3,8 @@ import { common } from './common.ts';
 
 /** Why nobody can come in, in a sentence. */
 export function refusalText({ reason, closed }: ConnectionStatus & { kind: 'refused' }): string {
-  const obstacle = closed?.obstacle ?? null;
-  return obstacle === null ? common.refused[reason] : `${common.stuck}. ${common.obstacle(obstacle)}`;
+  const resumeError = closed?.obstacle ?? null;
+  return resumeError === null
+    ? common.refused[reason]
+    : `${common.stuck}. ${common.resumeError(resumeError)}`;
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { complaint } from '../../../shared/base/complaint.ts';
+import { formatIssues } from '../../../shared/base/format-issues.ts';
 import { parseScript, ScriptError, type Script, type Step } from '../../../shared/simulate/script.ts';
 import { isAboutNode, OPERATION_KINDS, Value } from '../../../shared/sim/operation.ts';
 
@@ -118,7 +118,7 @@ export function parseFile<T extends v.GenericSchema>(form: T, text: string): v.I
     throw new MeasurementError(`it is not JSON: ${error instanceof Error ? error.message : String(error)}`);
   }
   const result = v.safeParse(form, value);
-  if (!result.success) throw new MeasurementError(complaint(result.issues));
+  if (!result.success) throw new MeasurementError(formatIssues(result.issues));
   return result.output;
 }
 

@@ -37,7 +37,7 @@ export async function actOnPeople(
 
 async function actOnStudent(
   roster: Roster,
-  { cluster, roll }: SeatedCluster,
+  { cluster, clusterRoster }: SeatedCluster,
   action: Extract<PeopleAction, { node: string }>,
 ): Promise<RequestResult<object>> {
   const { node, person = roster.at(cluster.id, node)[0] } = action;
@@ -46,13 +46,13 @@ async function actOnStudent(
   }
   switch (action.kind) {
     case 'rename': {
-      const renamed = await roll.rename(person, action.name);
+      const renamed = await clusterRoster.rename(person, action.name);
       return renamed.ok ? { ok: true } : renamed;
     }
     case 'remove':
-      return roll.vacate(person, false, 'removed');
+      return clusterRoster.vacate(person, false, 'removed');
     case 'block':
-      return roll.vacate(person, true, 'blocked');
+      return clusterRoster.vacate(person, true, 'blocked');
     default:
       return unreachable(action);
   }

@@ -3,7 +3,7 @@ import type { Connection } from '../../clusters/seats/audience.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Consoles } from '../views/consoles.ts';
-import type { OnlookerRole, Onlookers } from '../views/onlookers.ts';
+import type { ScreenRole, ScreenConnections } from '../views/screen-connections.ts';
 import type { Screens } from '../views/screens.ts';
 
 export type ConsoleHello = {
@@ -16,7 +16,7 @@ export type ConsoleHello = {
 
 export interface ScreenSessionsDeps {
   readonly act: CurrentAct;
-  readonly onlookers: Onlookers;
+  readonly screenConnections: ScreenConnections;
   readonly consoles: Consoles;
   readonly screens: Screens;
 }
@@ -55,19 +55,19 @@ export class ScreenSessions {
 
   detach(connection: Connection): void {
     this.#deps.consoles.leave(connection);
-    this.#deps.onlookers.detach(connection);
+    this.#deps.screenConnections.detach(connection);
   }
 
   selectedCluster(connection: Connection): SeatedCluster {
-    return this.#deps.onlookers.partOf(connection) ?? this.#deps.act.first;
+    return this.#deps.screenConnections.partOf(connection) ?? this.#deps.act.first;
   }
 
   /** Switches one console or wall to another cluster or, with null, back to the first one on the wall. */
   selectCluster(connection: Connection, cluster: string | null): RequestResult<object> {
-    const { act, onlookers, screens } = this.#deps;
+    const { act, screenConnections, screens } = this.#deps;
     if (cluster !== null && act.find(cluster) === null)
       return refusal('refused', `cluster: ${cluster} is not part of the current act`);
-    onlookers.look(connection, this.#resolve(cluster), cluster);
+    screenConnections.look(connection, this.#resolve(cluster), cluster);
     screens.publishAll();
     return { ok: true };
   }
@@ -75,16 +75,16 @@ export class ScreenSessions {
   /** Also switches every screen that has not selected a cluster of the current act. */
   setWallClusters(clusters: readonly string[]): void {
     this.#wallClusters = clusters;
-    this.#deps.onlookers.lead((selected) => this.#resolve(selected));
+    this.#deps.screenConnections.lead((selected) => this.#resolve(selected));
   }
 
   setPodiumShown(isShown: boolean): void {
     this.#isPodiumShown = isShown;
   }
 
-  #attach(connection: Connection, role: OnlookerRole, cluster: string | null): void {
-    const { act, onlookers, screens } = this.#deps;
-    onlookers.attach(connection, role, this.#resolve(cluster), cluster);
+  #attach(connection: Connection, role: ScreenRole, cluster: string | null): void {
+    const { act, screenConnections, screens } = this.#deps;
+    screenConnections.attach(connection, role, this.#resolve(cluster), cluster);
     act.wake();
     screens.publishAll();
   }

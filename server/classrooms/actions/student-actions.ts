@@ -21,7 +21,7 @@ export class StudentActions {
   }
 
   async confirm({ seated, person }: Seat): Promise<RequestResult<object>> {
-    await seated.roll.confirm(person);
+    await seated.clusterRoster.confirm(person);
     return { ok: true };
   }
 
@@ -50,11 +50,11 @@ export class StudentActions {
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
-    return this.#publishAfter(seat, seat.seated.roll.rename(seat.person, name));
+    return this.#publishAfter(seat, seat.seated.clusterRoster.rename(seat.person, name));
   }
 
   leave({ seated, person }: Seat): Promise<RequestResult<object>> {
-    return seated.roll.leave(person);
+    return seated.clusterRoster.leave(person);
   }
 
   /** The student gets their new view before the acknowledgement. */

@@ -1,4 +1,4 @@
-import { belongingOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
+import { locationOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
@@ -196,7 +196,7 @@ export class Acts {
     for (let nodes = 0; nodes < students;) {
       const kind = kinds[headers.length % kinds.length];
       if (kind === undefined) break;
-      const id = laterRecording({ ...belongingOf(kind.id), cluster: headers.length + 1 });
+      const id = laterRecording({ ...locationOf(kind.id), cluster: headers.length + 1 });
       const header = { ...kind, id, opened };
       if (this.#refuse([...headers, header]) !== null) break;
       headers.push(header);
@@ -216,7 +216,7 @@ export class Acts {
   /** An act that was never begun, because the server died on the way, may have left recordings behind. */
   async #nextNumber(): Promise<number> {
     const { id, history, store } = this.#deps;
-    let act = belongingOf(history.current.clusters[0] ?? id).act + 1;
+    let act = locationOf(history.current.clusters[0] ?? id).act + 1;
     const isThere = (cluster: number) => store.firstLine(laterRecording({ classroom: id, act, cluster }));
     while ((await isThere(1)) !== undefined) act++;
     return act;

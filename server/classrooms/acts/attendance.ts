@@ -77,7 +77,9 @@ export class Attendance {
     if (absent.length === 0) return;
     const seats = absent.map((person) => ({ person, seat: act.seatOf(person) }));
     await roster.markAbsent(absent);
-    await Promise.all(seats.map(async ({ person, seat }) => seat?.seated.roll.release(person, seat.node)));
+    await Promise.all(
+      seats.map(async ({ person, seat }) => seat?.seated.clusterRoster.release(person, seat.node)),
+    );
   }
 
   #isHere(person: PersonId): boolean {

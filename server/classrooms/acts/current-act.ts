@@ -123,12 +123,12 @@ export class CurrentAct {
     this.#play(opened.map((one) => this.#open(one)));
     this.wake();
     for (const part of before) {
-      part.roll.close();
+      part.clusterRoster.close();
       for (const { person, connection } of part.cluster.release()) {
         const seat = this.seatOf(person);
         // They left a moment ago, or were sent away.
         if (seat === null) connection.sendAway('draining', 0);
-        else seat.seated.roll.carryOver(person, seat.node, connection);
+        else seat.seated.clusterRoster.carryOver(person, seat.node, connection);
       }
     }
     this.#leave(this.#end(before, this.#history.number - 1));

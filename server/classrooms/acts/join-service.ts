@@ -91,7 +91,7 @@ export class JoinService {
     this.#giving.add(seat);
     try {
       const isGiven = await part.grants.giveAgain(person, node, now);
-      if (isGiven) part.roll.expect(person, node);
+      if (isGiven) part.clusterRoster.expect(person, node);
       return isGiven;
     } finally {
       this.#giving.delete(seat);
@@ -153,11 +153,11 @@ export class JoinService {
     if (part === null || node === null || name === null || this.#roster.find(token) !== person)
       return TAKEN_AWAY;
     if (!connection.open) {
-      part.roll.expect(person, node);
+      part.clusterRoster.expect(person, node);
       return GONE;
     }
     this.#waiting.delete(connection);
-    part.roll.welcome(person, node, connection);
+    part.clusterRoster.welcome(person, node, connection);
     return { ok: true, person, token, node, name };
   }
 

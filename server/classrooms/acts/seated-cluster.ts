@@ -1,19 +1,19 @@
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
-import type { ClusterParts } from '../../clusters/cluster-parts.ts';
+import type { ClusterDeps } from '../../clusters/cluster-deps.ts';
 import { Cluster } from '../../clusters/cluster.ts';
 import type { Opened } from '../../clusters/opening.ts';
 import type { Health } from '../../clusters/recording/health.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import { groupsOf, Seating } from '../../clusters/seats/seating.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
-import { Roll } from '../seating/roll.ts';
+import { ClusterRoster } from '../seating/cluster-roster.ts';
 import { SeatGrants } from '../seating/seat-grants.ts';
 import type { Roster } from '../state/roster.ts';
 
-export interface SeatedClusterDeps extends ClusterParts {
-  readonly settings: ClusterParts['settings'] & { readonly unconfirmedAfterMs: number };
+export interface SeatedClusterDeps extends ClusterDeps {
+  readonly settings: ClusterDeps['settings'] & { readonly unconfirmedAfterMs: number };
 }
 
 /** What a cluster reports to its classroom. */
@@ -36,7 +36,7 @@ export class SeatedCluster {
   /** Gives away the nodes that nobody sits at. */
   readonly seating: Seating;
   readonly grants: SeatGrants;
-  readonly roll: Roll;
+  readonly clusterRoster: ClusterRoster;
   readonly #roster: Roster;
   readonly #deps: SeatedClusterDeps;
 
@@ -70,14 +70,14 @@ export class SeatedCluster {
     this.cluster = cluster;
     this.seating = new Seating(opened.simulation, roles);
     this.grants = new SeatGrants(roster, cluster.sequencer);
-    this.roll = new Roll({
+    this.clusterRoster = new ClusterRoster({
       cluster,
       roster,
       grants: this.grants,
       clock,
       unconfirmedAfterMs: settings.unconfirmedAfterMs,
     });
-    this.roll.recover();
+    this.clusterRoster.recover();
   }
 
   /** The payload of `class`, which is also part of `seat`. */
@@ -90,7 +90,7 @@ export class SeatedCluster {
 
   /** A browser comes back that has proved whose it is. */
   attach(person: PersonId, node: NodeId, connection: Connection, resume: Resume): void {
-    this.#deps.gauge.resumed(this.roll.attach(person, node, connection, resume));
+    this.#deps.gauge.resumed(this.clusterRoster.attach(person, node, connection, resume));
     this.cluster.showing.greet(node, connection);
   }
 
@@ -99,12 +99,12 @@ export class SeatedCluster {
     const held = person !== null && this.cluster.seats.holds(person, connection);
     const node = person === null ? null : this.grants.nodeOf(person);
     this.cluster.detach(connection, person);
-    if (held && node !== null) this.roll.expect(person, node);
+    if (held && node !== null) this.clusterRoster.expect(person, node);
   }
 
   /** Flushes and closes the recording. */
   async close(): Promise<void> {
-    this.roll.close();
+    this.clusterRoster.close();
     await this.cluster.close();
   }
 

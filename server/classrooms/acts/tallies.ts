@@ -1,7 +1,7 @@
 import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
 import type { ClusterNews } from '../../../shared/wire/classroom.ts';
 import type { Clock } from '../../clock.ts';
-import { Sparingly } from '../../clusters/recording/sparingly.ts';
+import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';
 
@@ -20,16 +20,16 @@ type Found<T> = { readonly at: number; readonly what: T };
 export class Tallies {
   readonly #roster: Roster;
   readonly #clock: Clock;
-  readonly #looking: Sparingly;
-  readonly #counting: Sparingly;
+  readonly #looking: CpuBudget;
+  readonly #counting: CpuBudget;
   readonly #known = new Map<SeatedCluster, Found<ClusterSummary>>();
   readonly #lost = new Map<SeatedCluster, Found<number>>();
 
   constructor(roster: Roster, clock: Clock) {
     this.#roster = roster;
     this.#clock = clock;
-    this.#looking = new Sparingly(clock);
-    this.#counting = new Sparingly(clock);
+    this.#looking = new CpuBudget(clock);
+    this.#counting = new CpuBudget(clock);
   }
 
   /** Looks at the cluster that was not looked at for longest. To be called often. */
@@ -51,17 +51,17 @@ export class Tallies {
 
   #renew<T>(
     found: Map<SeatedCluster, Found<T>>,
-    sparingly: Sparingly,
+    cpuBudget: CpuBudget,
     parts: readonly SeatedCluster[],
     find: (part: SeatedCluster) => T,
   ): void {
-    if (!sparingly.rested) return;
+    if (!cpuBudget.rested) return;
     const now = this.#clock.now();
     // The map is in the order of age: every cluster's tick comes here, so it must not be searched.
     const [oldest] = found.keys();
     const part = found.size < parts.length ? parts.find((one) => !found.has(one)) : oldest;
     if (part === undefined || now - (found.get(part)?.at ?? -Infinity) < FRESH_MS) return;
-    const what = sparingly.do(() => find(part));
+    const what = cpuBudget.do(() => find(part));
     found.delete(part);
     found.set(part, { at: now, what });
   }

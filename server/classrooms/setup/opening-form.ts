@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { complaint } from '../../../shared/base/complaint.ts';
+import { formatIssues } from '../../../shared/base/format-issues.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
 import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
@@ -26,7 +26,7 @@ export type ClassOpening = { readonly header: Header; readonly classOptions: Cla
 /** `body`: a form as it was posted. Throws OpeningError. */
 export function openingFrom(body: unknown, nodesMax: number, wall: number): ClassOpening {
   const parsed = v.safeParse(Opening, body ?? {});
-  if (!parsed.success) throw new OpeningError(complaint(parsed.issues));
+  if (!parsed.success) throw new OpeningError(formatIssues(parsed.issues));
   const { overflow, ...form } = parsed.output;
   return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow } };
 }
@@ -81,7 +81,7 @@ export function headerOf(form: OpeningForm, nodesMax: number, wall: number, draw
     return header;
   } catch (error) {
     if (error instanceof HeaderError) throw new OpeningError(error.message);
-    if (error instanceof v.ValiError) throw new OpeningError(complaint(error.issues));
+    if (error instanceof v.ValiError) throw new OpeningError(formatIssues(error.issues));
     throw error;
   }
 }

@@ -2,14 +2,14 @@ import type { Clock } from '../../clock.ts';
 import type { Connection } from '../../clusters/seats/audience.ts';
 import { isLoopback } from '../../network/urls.ts';
 import type { InstructorKeys } from '../state/instructor-keys.ts';
-import type { Onlookers } from './onlookers.ts';
+import type { ScreenConnections } from './screen-connections.ts';
 
 const AGAIN_MS = 2000;
 
 /** The instructor's consoles, and the secret that each of them has. */
 export class Consoles {
   readonly #keys: InstructorKeys;
-  readonly #onlookers: Onlookers;
+  readonly #screenConnections: ScreenConnections;
   readonly #clock: Clock;
   readonly #secrets = new WeakMap<Connection, string>();
   readonly #addresses = new Map<Connection, string>();
@@ -17,9 +17,9 @@ export class Consoles {
   #cancelRetry: (() => void) | null = null;
   #closed = false;
 
-  constructor(keys: InstructorKeys, onlookers: Onlookers, clock: Clock) {
+  constructor(keys: InstructorKeys, screenConnections: ScreenConnections, clock: Clock) {
     this.#keys = keys;
-    this.#onlookers = onlookers;
+    this.#screenConnections = screenConnections;
     this.#clock = clock;
   }
 
@@ -71,7 +71,7 @@ export class Consoles {
       if (!this.#closed) this.#cancelRetry = this.#clock.after(AGAIN_MS, () => void this.#use(secret));
       return;
     }
-    this.#onlookers.notify((connection, role) => {
+    this.#screenConnections.notify((connection, role) => {
       if (role !== 'instructor') return;
       const own = this.#secrets.get(connection);
       if (own === undefined || !this.#keys.isInstructor(own)) connection.sendAway('rotated');

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
-import type { Onlookers } from './onlookers.ts';
+import type { ScreenConnections } from './screen-connections.ts';
 import { Publisher, type Message } from './publisher.ts';
 import { Snapshot, type ViewSources } from './snapshot.ts';
 
@@ -25,7 +25,7 @@ export interface ViewAdapter {
 /** Keeps every connected screen up to date. Nobody has to report a change; the other methods only make it arrive sooner. */
 export class Screens {
   readonly #sources: () => ViewSources;
-  readonly #onlookers: Onlookers;
+  readonly #screenConnections: ScreenConnections;
   readonly #adapter: ViewAdapter;
   readonly #clock: Clock;
   readonly #publisher = new Publisher();
@@ -33,9 +33,14 @@ export class Screens {
   /** Counts the clusters whose students have had their turn. */
   #turn = 0;
 
-  constructor(sources: () => ViewSources, onlookers: Onlookers, adapter: ViewAdapter, clock: Clock) {
+  constructor(
+    sources: () => ViewSources,
+    screenConnections: ScreenConnections,
+    adapter: ViewAdapter,
+    clock: Clock,
+  ) {
     this.#sources = sources;
-    this.#onlookers = onlookers;
+    this.#screenConnections = screenConnections;
     this.#adapter = adapter;
     this.#clock = clock;
   }
@@ -44,9 +49,9 @@ export class Screens {
   tick(now: number): void {
     const sources = this.#sources();
     const { seated } = sources.act;
-    if (this.#onlookers.size > 0) sources.tallies.refresh(seated);
+    if (this.#screenConnections.size > 0) sources.tallies.refresh(seated);
     if (now - this.#publishedAt < EVERY_MS) return;
-    const snapshot = this.#publishOnlookers(sources);
+    const snapshot = this.#publishScreens(sources);
     for (
       let clusters = 0, students = 0;
       clusters < seated.length && students < STUDENTS_PER_ROUND;
@@ -60,7 +65,7 @@ export class Screens {
 
   publishAll(): void {
     const sources = this.#sources();
-    const snapshot = this.#publishOnlookers(sources);
+    const snapshot = this.#publishScreens(sources);
     for (const seated of sources.act.seated) this.publishCluster(seated, snapshot);
   }
 
@@ -81,11 +86,11 @@ export class Screens {
     this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
   }
 
-  #publishOnlookers(sources: ViewSources): Snapshot {
+  #publishScreens(sources: ViewSources): Snapshot {
     const snapshot = new Snapshot(sources);
     this.#publishedAt = this.#clock.now();
     sources.tallies.keep(sources.act.seated);
-    this.#onlookers.notify((connection, role, seated) => {
+    this.#screenConnections.notify((connection, role, seated) => {
       this.#publisher.publish(
         connection,
         role === 'screen'

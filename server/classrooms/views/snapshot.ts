@@ -74,7 +74,7 @@ export class Snapshot {
 
   wallView(seated: SeatedCluster): Message[] {
     const { stored, joinUrls, isInstructorHere } = this.#sources;
-    const people = stored.wall.current.namesShown ? seated.roll.persons() : [];
+    const people = stored.wall.current.namesShown ? seated.clusterRoster.persons() : [];
     const names = Object.fromEntries(
       people.flatMap(({ node, name }) => (name === null ? [] : [[node, name] as const])),
     );
@@ -88,16 +88,16 @@ export class Snapshot {
 
   consoleView(seated: SeatedCluster): Message[] {
     const { stored, driver, joinUrls } = this.#sources;
-    const { cluster, roll } = seated;
+    const { cluster, clusterRoster } = seated;
     const { health } = cluster.sequencer;
     const people = {
-      people: roll.persons(),
+      people: clusterRoster.persons(),
       namesShown: stored.wall.current.namesShown,
       bots: cluster.bots.load,
       joinUrls: joinUrls(),
       trouble: health.kind === 'well' ? null : health.message,
     };
-    const readiness = { ...roll.readiness(), blocked: stored.roster.blocked };
+    const readiness = { ...clusterRoster.readiness(), blocked: stored.roster.blocked };
     // Consoles count an absence on by themselves, and start afresh when they look at another cluster.
     const key = JSON.stringify([cluster.id, people, readiness], (name, value: unknown) =>
       name === 'awayMs' ? value !== 0 : value,

@@ -5,7 +5,7 @@ import type { Place } from '../../../shared/recording/read.ts';
 import type { Checkpointer, Moment } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
 import { Slices } from './slices.ts';
-import { Sparingly } from './sparingly.ts';
+import { CpuBudget } from './cpu-budget.ts';
 
 /** A rest after each slice of work, milliseconds: short while the class waits, longer while it goes on. */
 const WAITED_FOR_MS = 0;
@@ -26,7 +26,7 @@ export type Made = Omit<Checkpoint, 'delta'> & {
 export class Checkpoints {
   readonly #checkpointer: Checkpointer;
   readonly #clock: Clock;
-  readonly #sparingly: Sparingly;
+  readonly #cpuBudget: CpuBudget;
   readonly #onLeftOut: (error: unknown) => void;
   #lastAt: number;
   /** The last checkpoint was left out: another one waits until it is due, however much a bookmark is wanted. */
@@ -45,7 +45,7 @@ export class Checkpoints {
     this.#checkpointer = checkpointer;
     this.#lastAt = lastAt;
     this.#clock = clock;
-    this.#sparingly = new Sparingly(clock);
+    this.#cpuBudget = new CpuBudget(clock);
     this.#onLeftOut = onLeftOut;
   }
 
@@ -62,7 +62,7 @@ export class Checkpoints {
   /** Begins one if it is due, or wanted for a bookmark. Resolves when the fold may go on. `place`: where it stands. */
   async pass(simulation: Simulation, place: Place, isWanted: boolean): Promise<void> {
     if (this.#made !== null || this.#isMaking) return;
-    const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#sparingly.rested;
+    const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#cpuBudget.rested;
     // One that is wanted does not wait for the rest: it is already known to be worth its cost.
     if (isDue || (isWanted && !this.#isLeftOut)) await this.take(simulation, place);
   }
@@ -116,7 +116,7 @@ export class Checkpoints {
       this.leaveOut(error);
     }
     this.#costMs = copyMs + making.costMs;
-    this.#sparingly.spent(this.#costMs);
+    this.#cpuBudget.spent(this.#costMs);
     this.#isMaking = false;
   }
 

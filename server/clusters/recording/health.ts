@@ -8,7 +8,7 @@ export type Health =
   | { readonly kind: 'stopped'; readonly message: string; readonly byDisk: boolean };
 
 /** Why the disk keeps a classroom from going on; null when it does not. */
-export function troubleOf(health: Health): string | null {
+export function problemOf(health: Health): string | null {
   const isOfDisk = health.kind === 'cannot-record' || (health.kind === 'stopped' && health.byDisk);
   return isOfDisk ? health.message : null;
 }

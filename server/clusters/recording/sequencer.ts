@@ -6,7 +6,7 @@ import { StoreError } from '../../stores/store.ts';
 import { refusal } from './request-result.ts';
 import { CommandQueue, type SubmitOptions, type Waiting } from './command-queue.ts';
 import { OutcomeUnknown, type Health } from './health.ts';
-import type { Scribe } from './scribe.ts';
+import type { RecordingWriter } from './recording-writer.ts';
 import type { Recorded, RequestIds } from './request-ids.ts';
 
 /** Whoever wants to know what happens to a recording. */
@@ -27,7 +27,7 @@ const CLOSED = 'the server is shutting down';
  */
 export class Sequencer {
   readonly simulation: Simulation;
-  readonly #scribe: Scribe;
+  readonly #writer: RecordingWriter;
   readonly #clock: Clock;
   readonly #listener: SequencerListener;
   readonly #requestIds: RequestIds;
@@ -40,13 +40,13 @@ export class Sequencer {
 
   constructor(parts: {
     simulation: Simulation;
-    scribe: Scribe;
+    writer: RecordingWriter;
     requestIds: RequestIds;
     clock: Clock;
     listener: SequencerListener;
   }) {
     this.simulation = parts.simulation;
-    this.#scribe = parts.scribe;
+    this.#writer = parts.writer;
     this.#requestIds = parts.requestIds;
     this.#clock = parts.clock;
     this.#listener = parts.listener;
@@ -85,7 +85,7 @@ export class Sequencer {
     const answer = await waiting;
     if (!answer.ok || !options.durable) return answer;
     try {
-      await this.#scribe.durable();
+      await this.#writer.durable();
     } catch {
       throw new OutcomeUnknown('recorded, but possibly not flushed to disk');
     }
@@ -124,7 +124,7 @@ export class Sequencer {
     this.#cancelProbe?.();
     this.#queue.refuseAll(refusal('internal', CLOSED));
     await this.exclusive(() => undefined);
-    await this.#scribe.close(this.#health.kind === 'well' ? this.simulation : null);
+    await this.#writer.close(this.#health.kind === 'well' ? this.simulation : null);
   }
 
   #enqueue(command: Command, options: SubmitOptions): Promise<Recorded> {
@@ -177,7 +177,7 @@ export class Sequencer {
   /** Whether entries are in the recording now. Unless they are, the health says why. */
   async #write(entries: readonly Entry[]): Promise<'yes' | 'no' | 'perhaps'> {
     try {
-      await this.#scribe.write(this.simulation, entries);
+      await this.#writer.write(this.simulation, entries);
       return 'yes';
     } catch (error) {
       if (error instanceof StoreError && error.kind === 'unwritable') this.cannotRecord(error.message);

@@ -25,7 +25,7 @@ export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): 
 /** Sending that one tick may do before people's messages get their turn. */
 const BUDGET_MS = 15;
 
-export interface FeedsParts {
+export interface FeedsDeps {
   readonly simulation: Simulation;
   readonly run: string;
   readonly heard: HeardTable;
@@ -39,14 +39,14 @@ export class Feeds {
   readonly #run: string;
   readonly #heard: HeardTable;
   readonly #clock: Clock;
-  readonly #newsOf: FeedsParts['newsOf'];
+  readonly #newsOf: FeedsDeps['newsOf'];
   readonly #feeds = new Map<PersonId, Feed>();
   readonly #at = new Map<NodeId, readonly Feed[]>();
   /** The feeds in the order in which they are sent a frame. */
   #turn = this.#feeds.values();
   #count = 0;
 
-  constructor({ simulation, run, heard, clock, newsOf }: FeedsParts) {
+  constructor({ simulation, run, heard, clock, newsOf }: FeedsDeps) {
     this.#simulation = simulation;
     this.#run = run;
     this.#heard = heard;

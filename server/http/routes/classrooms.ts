@@ -109,9 +109,16 @@ async function describeClassroom(context: ApiContext, request: RouteRequest): Pr
   const code = await guardedCode(context, request);
   const found = await lookUp(context.registry, code);
   if (found === null) throw await unknownCode(context, request, code);
-  const { classroom, recording, obstacle, acts } = found;
+  const { classroom, recording, obstacle: resumeError, acts } = found;
   if (classroom === null || classroom.act.ended)
-    return ok({ code: formatRoomCode(code), open: false, ended: true, recording, obstacle, acts });
+    return ok({
+      code: formatRoomCode(code),
+      open: false,
+      ended: true,
+      recording,
+      obstacle: resumeError,
+      acts,
+    });
   const { header, plan } = classroom.act.first.cluster.sequencer.simulation;
   const locked = classroom.act.clusters.every(({ sequencer }) => sequencer.simulation.class.locked);
   const full = classroom.act.full && classroom.stored.history.current.overflow === 'refuse';

@@ -1,4 +1,4 @@
-import { belongingOf } from '../../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { classById } from '../find-class.ts';
@@ -87,7 +87,7 @@ async function downloadRecording(
 }
 
 async function describeLesson({ registry }: ApiContext, { param: id }: RouteRequest): Promise<ApiResponse> {
-  const { act } = belongingOf(id);
+  const { act } = locationOf(id);
   const history = (await classById(registry, id))?.history;
   const label = history?.lessonOf(act) ?? null;
   const lesson: RecordedLesson | null = label && {

@@ -88,8 +88,8 @@ async function moveClass(from: Store, to: Place, recordings: readonly Listed[], 
   for (const { id, touched } of recordings) {
     const bytes = (await readBytes(from, id)) ?? Buffer.alloc(0);
     const { reading, valid } = await readStored(bytes, AT_ONCE);
-    const bookmark = await from.readBookmark(id);
-    if (bookmark !== undefined) await to.store.writeBookmark(id, [withoutBreak(bookmark)]);
+    const snapshot = await from.readSnapshot(id);
+    if (snapshot !== undefined) await to.store.writeSnapshot(id, [withoutBreak(snapshot)]);
     // It may be left from an attempt that was broken off.
     if ((await to.active.sizeOf(id)) === null) await to.put(id, bytes, valid, touched);
     if ((await readBytes(to.store, id))?.equals(bytes) !== true)

@@ -2,11 +2,11 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock } from '../../clock.ts';
-import { asPassingOwner, insist, readPatiently, storeErrorOf } from '../insist.ts';
+import { asPassingOwner, retryWrite, readPatiently, storeErrorOf } from '../redis-retry.ts';
 import { RedisRecordingReader } from '../redis-reader.ts';
 import { RedisOwned, type Holding, type Owned } from '../owned.ts';
 import { CODES } from '../redis-keys.ts';
-import type { RedisParts } from '../redis-log.ts';
+import type { RedisDeps } from '../redis-log.ts';
 import { checkSettings } from '../redis-settings.ts';
 import { RedisStore } from '../redis-store.ts';
 import { connectRedis, type Redis } from '../redis.ts';
@@ -35,18 +35,18 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
     throw error;
   }
   const held = new Map<string, Holding>();
-  const parts: RedisParts = {
+  const deps: RedisDeps = {
     owned: splitOrders(new RedisOwned(redis), new RedisOwned(leases)),
     reader: new RedisRecordingReader(redis),
     clock: realClock,
     holdingOf: (classroom) => held.get(classroom) ?? null,
   };
   return {
-    store: new RedisStore(parts, { verify: () => Promise.resolve(), close }),
-    active: await shelfOf(parts),
-    setAside: await shelfOf({ ...parts, reader: new RedisRecordingReader(redis, 'aside') }),
+    store: new RedisStore(deps, { verify: () => Promise.resolve(), close }),
+    active: await shelfOf(deps),
+    setAside: await shelfOf({ ...deps, reader: new RedisRecordingReader(redis, 'aside') }),
     hold: (classroom, task) =>
-      asPassingOwner(parts, classroom, async (holding) => {
+      asPassingOwner(deps, classroom, async (holding) => {
         held.set(classroom, holding);
         try {
           return await task();
@@ -55,9 +55,9 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
         }
       }),
     async put(id, bytes, valid, touched) {
-      const holding = parts.holdingOf(classroomOf(id));
+      const holding = deps.holdingOf(classroomOf(id));
       if (holding === null) throw new StoreError('broken', `no lease is held for ${id}`);
-      await insist(parts, holding, {
+      await retryWrite(deps, holding, {
         verb: 'load',
         log: id,
         at: Math.round(touched),
@@ -90,8 +90,8 @@ function splitOrders(data: Owned, leases: Owned): Owned {
   };
 }
 
-async function shelfOf(parts: RedisParts): Promise<Shelf> {
-  const store = new RedisStore(parts, { verify: () => Promise.resolve(), close: () => undefined });
+async function shelfOf(deps: RedisDeps): Promise<Shelf> {
+  const store = new RedisStore(deps, { verify: () => Promise.resolve(), close: () => undefined });
   // Stops its health check; the connection belongs to the place.
   await store.close();
   return {
@@ -99,7 +99,7 @@ async function shelfOf(parts: RedisParts): Promise<Shelf> {
     read: (id, bytesMax) => store.read(id, bytesMax),
     readSide: (id) => store.readSide(id),
     async sizeOf(id) {
-      const found = await readPatiently(parts.clock, id, () => parts.reader.find(id, 0));
+      const found = await readPatiently(deps.clock, id, () => deps.reader.find(id, 0));
       return found === null ? null : found.packedSize + found.textLength;
     },
   };

@@ -1,6 +1,6 @@
 import { contentOf } from '../../../shared/recording/codec.ts';
 import { entryLine } from '../../../shared/recording/recording.ts';
-import { Turns } from '../../../server/registry/turns.ts';
+import { KeyedMutex } from '../../../server/registry/keyed-mutex.ts';
 import type { Clock } from '../../../server/clock.ts';
 import { Recorder } from '../../../server/clusters/recording/recorder.ts';
 import { RedisOwners } from '../../../server/owners/redis-owners.ts';
@@ -35,7 +35,7 @@ export class Rival {
   readonly address: string;
   readonly #world: World;
   readonly #store: RedisStore;
-  readonly #turns = new Turns();
+  readonly #turns = new KeyedMutex();
   readonly #clock: Clock;
   #served: Served | null = null;
   #parked: (() => void)[] = [];

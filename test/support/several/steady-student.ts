@@ -43,9 +43,9 @@ export class SteadyStudent {
   /** Takes a seat, and begins to write. */
   async start(): Promise<void> {
     const ref = newRef();
-    const joined = (await this.#insist('join', { ref, name: null })) as Joined;
+    const joined = (await this.#retry('join', { ref, name: null })) as Joined;
     this.#token = joined.token;
-    await this.#insist('confirm', {});
+    await this.#retry('confirm', {});
     this.#work = this.#write();
   }
 
@@ -72,14 +72,14 @@ export class SteadyStudent {
     while (!this.#isOver) {
       const ref = newRef();
       const request = { kind: 'write', key: 'colour', value: String(this.done.length) };
-      if ((await this.#insist('operate', { ref, request })) === null) return;
+      if ((await this.#retry('operate', { ref, request })) === null) return;
       this.done.push({ ref, at: performance.now() });
       await wait(ASK_EVERY_MS);
     }
   }
 
   /** Asks until it is done, always under the same reference; null when it is over before. */
-  async #insist(event: string, payload: object): Promise<unknown> {
+  async #retry(event: string, payload: object): Promise<unknown> {
     while (!this.#isOver) {
       if (this.#socket.connected) {
         const answer = (await this.#socket

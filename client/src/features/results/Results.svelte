@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { belongingOf } from '../../../../shared/classroom/recording-id.ts';
+  import { locationOf } from '../../../../shared/classroom/recording-id.ts';
   import type { ActResult } from '../../../../shared/wire/act-result.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { pathOf } from '../../ui/router.ts';
@@ -32,7 +32,7 @@
 {#snippet list(known: Titles | null)}
   <ol>
     {#each results as result (result.recording)}
-      {@const { act } = belongingOf(result.recording)}
+      {@const { act } = locationOf(result.recording)}
       {@const system = known?.systems.get(result.system) ?? result.system}
       <li>
         <p class="what">

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../../shared/base/assert.ts';
-import type { Obstacle } from '../../../../shared/wire/obstacle.ts';
+import type { ResumeError } from '../../../../shared/wire/resume-error.ts';
 import type { LossPolicy } from '../../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../../shared/wire/watch.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
@@ -27,9 +27,9 @@ export const consoleWords = {
     endedTitle: 'This class has ended',
     ended: 'Its recording can be replayed.',
     /** `id`: of its recording, where the server could say. */
-    remedy: (obstacle: Obstacle, id: string | null): string => {
+    remedy: (resumeError: ResumeError, id: string | null): string => {
       const file = `${id ?? 'ID'}.jsonl`;
-      switch (obstacle.kind) {
+      switch (resumeError.kind) {
         case 'damaged':
           return `Restore ${file} from a backup if you have one. The replay shows the class up to that line.`;
         case 'version':
@@ -43,7 +43,7 @@ export const consoleWords = {
         case 'unplayable':
           return 'See the server log for where it fails.';
         default:
-          return unreachable(obstacle);
+          return unreachable(resumeError);
       }
     },
     comesBack: 'This page and all phones will reconnect automatically once the class can resume.',
@@ -225,7 +225,7 @@ export const consoleWords = {
     node: (id: string | null): string => (id === null ? 'Node' : `Node ${id}`),
     operations: 'Operations',
   },
-  trouble: (why: string): string =>
+  problem: (why: string): string =>
     `The server can’t write the recording, so it is rejecting all commands: ${why}`,
   policy: {
     title: 'When a student’s browser loses its connection',

@@ -49,10 +49,10 @@
       >{/if}
   </header>
   <main>
-    {#if opened?.complaint}
+    {#if opened?.errorMessage}
       <div class="notice" role="alert">
         <strong>{run === null ? '' : words.damageTitle}</strong>
-        {opened.complaint}
+        {opened.errorMessage}
       </div>
     {/if}
     {#if opened?.note}<p class="note">{opened.note}</p>{/if}

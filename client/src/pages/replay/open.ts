@@ -13,7 +13,7 @@ import { ReplayRun } from './replay-run.svelte.ts';
 /** An opened recording: the part of it that can be played, its damage in words, and what an editor did to it. */
 export type Opened = {
   readonly run: ReplayRun | null;
-  readonly complaint: string | null;
+  readonly errorMessage: string | null;
   readonly note?: string;
   /** Known only for a recording of this server. */
   readonly lesson?: RecordedLesson | null;
@@ -26,24 +26,27 @@ export async function openFile(file: File): Promise<Opened> {
     return await openText(text, isClean);
   } catch (error) {
     if (!(error instanceof FileTextError)) throw error;
-    return { run: null, complaint: words.unreadable(file.name, error.message) };
+    return { run: null, errorMessage: words.unreadable(file.name, error.message) };
   }
 }
 
 /** Opens a recording's text, whatever it holds: files come from anywhere. `isClean`: all of it was UTF-8. */
 export async function openText(text: string, isClean = true): Promise<Opened> {
   const { recording, damage, repairs } = readImported({ text, isClean });
-  if (recording === null) return { run: null, complaint: `${complain(damage)} ${words.unplayable}`.trim() };
+  if (recording === null)
+    return { run: null, errorMessage: `${describeDamage(damage)} ${words.unplayable}`.trim() };
   try {
     await loadEngine(recording.header);
     const run = new ReplayRun(recording);
-    const complaint =
-      damage === null ? null : `${complain(damage)} ${words.playable(recording.entries.length, run.end)}`;
-    return { run, complaint, ...(repairs.length === 0 ? {} : { note: words.repaired(repairs) }) };
+    const errorMessage =
+      damage === null
+        ? null
+        : `${describeDamage(damage)} ${words.playable(recording.entries.length, run.end)}`;
+    return { run, errorMessage, ...(repairs.length === 0 ? {} : { note: words.repaired(repairs) }) };
   } catch (error) {
     // A header may be well-formed and still name what only a later version knows; a checkpoint may be forged.
     const why = error instanceof HeaderError || error instanceof Error ? error.message : String(error);
-    return { run: null, complaint: words.tooNew(why) };
+    return { run: null, errorMessage: words.tooNew(why) };
   }
 }
 
@@ -52,17 +55,17 @@ export async function openStored(id: string): Promise<Opened> {
   try {
     // With its damage, which the replay tells of.
     const response = await fetchOfClass(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);
-    if (response.status === 401) return { run: null, complaint: words.notYours };
+    if (response.status === 401) return { run: null, errorMessage: words.notYours };
     if (!response.ok)
-      return { run: null, complaint: response.status === 404 ? words.notFound : words.unreachable };
+      return { run: null, errorMessage: response.status === 404 ? words.notFound : words.unreachable };
     const [opened, lesson] = await Promise.all([openText(await response.text()), fetchRecordedLesson(id)]);
     return { ...opened, lesson };
   } catch {
-    return { run: null, complaint: words.unreachable };
+    return { run: null, errorMessage: words.unreachable };
   }
 }
 
-function complain(damage: Damage | null): string {
+function describeDamage(damage: Damage | null): string {
   if (damage === null) return '';
   return damage.torn ? `${words.damage(damage)} ${words.torn}` : words.damage(damage);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { belongingOf, laterRecording } from '../../../../shared/classroom/recording-id.ts';
+  import { locationOf, laterRecording } from '../../../../shared/classroom/recording-id.ts';
   import { later as t } from './later-words.ts';
   import { questionWords } from '../../text/questions.ts';
   import { recordingOf } from '../../net/http.ts';
@@ -21,7 +21,7 @@
   const recording = $derived(recordingOf(code));
 
   function replayOf(first: string): string {
-    const id = cluster > 1 ? laterRecording({ ...belongingOf(first), cluster }) : first;
+    const id = cluster > 1 ? laterRecording({ ...locationOf(first), cluster }) : first;
     const question = node === null ? '' : `?${new URLSearchParams({ node }).toString()}`;
     return pathOf({ name: 'replay', id }) + question;
   }

@@ -47,7 +47,7 @@
   let values = $state.raw<Readonly<Record<string, string>>>({});
   let set = $state.raw<Options>({});
   let optionsOpen = $state(false);
-  let complaint = $state<string | null>(null);
+  let errorMessage = $state<string | null>(null);
 
   const offers = $derived(offersOn(workload, key));
   const valued = $derived(offers.find((offer) => offer.values.length > 0));
@@ -60,15 +60,15 @@
   );
 
   function perform(kind: OperationKind): void {
-    complaint = complaintAbout(kind);
-    if (complaint !== null) return;
+    errorMessage = errorMessageFor(kind);
+    if (errorMessage !== null) return;
     const options = optionsFor(kind, known, set);
     const request = requestFrom({ kind, key, value, expected: '', to }, quick, options);
-    complaint = refuseRequest(system, workload, request);
-    if (complaint === null) onperform(request);
+    errorMessage = refuseRequest(system, workload, request);
+    if (errorMessage === null) onperform(request);
   }
 
-  function complaintAbout(kind: OperationKind): string | null {
+  function errorMessageFor(kind: OperationKind): string | null {
     if (!isName(key)) return t.needsKey;
     if (!has(kind, 'value') || valued === undefined) return null;
     if (value.trim() === '') return t.needsValue;
@@ -136,7 +136,7 @@
       {/await}
     </div>
   {/if}
-  {#if complaint !== null}<p class="complaint" role="alert">{complaint}</p>{/if}
+  {#if errorMessage !== null}<p class="complaint" role="alert">{errorMessage}</p>{/if}
   <div class="buttons">
     {#each offers as { kind }, index (kind)}
       <Button

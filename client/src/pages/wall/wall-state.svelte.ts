@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import { belongingOf } from '../../../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import type { ActResult } from '../../../../shared/wire/act-result.ts';
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import { ClassroomState } from '../../live/classroom.svelte.ts';
@@ -173,7 +173,7 @@ export class Wall {
 
 /** Of two recordings of a classroom, whether the first is of an earlier act. */
 function isEarlier(one: string, other: string | undefined): boolean {
-  return other !== undefined && belongingOf(one).act < belongingOf(other).act;
+  return other !== undefined && locationOf(one).act < locationOf(other).act;
 }
 
 /** Browsers refuse full screen for reasons of their own; the wall is as good without. */

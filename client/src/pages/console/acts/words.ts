@@ -1,4 +1,4 @@
-import { belongingOf } from '../../../../../shared/classroom/recording-id.ts';
+import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
 import { counted, plural } from '../../../text/format.ts';
 import type { Outlook } from './next-act.ts';
 import { formatCommaList } from '../../../text/lists.ts';
@@ -63,7 +63,7 @@ export const actWords = {
 
   /** Some clusters did not take a command that the others took. */
   notEverywhere: (refused: readonly { readonly cluster: string; readonly message: string }[]): string => {
-    const numbers = refused.map(({ cluster }) => belongingOf(cluster).cluster);
+    const numbers = refused.map(({ cluster }) => locationOf(cluster).cluster);
     const reason = refused[0]?.message.replace(/^[\w.]+: /, '') ?? '';
     return `Failed in ${plural(numbers.length, { one: 'cluster', other: 'clusters' })} ${formatCommaList(numbers.map(String))}: ${reason}.`;
   },

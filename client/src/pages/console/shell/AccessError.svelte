@@ -27,14 +27,14 @@
 
   const words = consoleWords.accessError;
   const room = $derived(parseRoomCode(code));
-  const obstacle = $derived(closed?.obstacle ?? null);
+  const resumeError = $derived(closed?.obstacle ?? null);
   const replay = $derived(known ?? closed?.recording ?? null);
   const title = $derived(
     {
       'no-room': words.noRoomTitle(room === null ? code : formatRoomCode(room)),
       'no-key': words.noSecretTitle,
       'wrong-key': words.wrongTitle,
-      ended: obstacle === null ? words.endedTitle : common.stuck,
+      ended: resumeError === null ? words.endedTitle : common.stuck,
       reload: words.reloadTitle,
     }[why],
   );
@@ -44,9 +44,9 @@
       'no-key': words.noSecret,
       'wrong-key': words.wrong,
       ended:
-        obstacle === null
+        resumeError === null
           ? words.ended
-          : `${common.obstacle(obstacle)} ${words.remedy(obstacle, closed?.recording ?? null)}`,
+          : `${common.resumeError(resumeError)} ${words.remedy(resumeError, closed?.recording ?? null)}`,
       reload: words.reload,
     }[why],
   );
@@ -67,7 +67,7 @@
   <div class="door card">
     <h1>{title}</h1>
     <p>{text}</p>
-    {#if obstacle !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}
+    {#if resumeError !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}
     {#if asksKey && onkey !== undefined}
       <form onsubmit={enter}>
         <Field

@@ -6,7 +6,7 @@
   let { desk }: { readonly desk: Desk } = $props();
 </script>
 
-{#if desk.watch.trouble !== null}<p role="alert">{consoleWords.trouble(desk.watch.trouble)}</p>{/if}
+{#if desk.watch.problem !== null}<p role="alert">{consoleWords.problem(desk.watch.problem)}</p>{/if}
 {#if desk.watch.failure !== null}<p role="alert">{consoleWords.stopped(desk.watch.failure)}</p>{/if}
 
 <style>

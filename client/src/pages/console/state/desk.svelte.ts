@@ -139,7 +139,7 @@ export class Desk {
   constructor(classroom: ConsoleClassroom, connection: Connection, recording: string) {
     this.classroom = classroom;
     this.recording = recording;
-    this.watch = new Watch({ resync: () => connection.reconnect(), onlooker: this.past });
+    this.watch = new Watch({ resync: () => connection.reconnect(), listener: this.past });
     this.commands = new Commands(connection, {
       get isEverywhere() {
         return classroom.isEverywhere;

@@ -24,7 +24,7 @@
   let { id, code, secret, isRecovered, ondelete }: Props = $props();
 
   let isExporting = $state(false);
-  const complain = (error: unknown): void => toasts.show(problemOf(error), 'fail');
+  const showError = (error: unknown): void => toasts.show(problemOf(error), 'fail');
 
   async function saveQuestions(): Promise<void> {
     const questions = await fetchQuestions(code, secret, true);
@@ -46,8 +46,8 @@
   <h2>{words.results}</h2>
   <div class="buttons">
     <GradebookButton {code} {secret} />
-    <Button onclick={() => void saveQuestions().catch(complain)}>{words.questions}</Button>
-    <Button disabled={isExporting} onclick={() => void saveArchive().catch(complain)}
+    <Button onclick={() => void saveQuestions().catch(showError)}>{words.questions}</Button>
+    <Button disabled={isExporting} onclick={() => void saveArchive().catch(showError)}
       >{words.exportAll}</Button
     >
   </div>

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 
 /** Why a class that has not ended cannot go on. `line`: of its recording, counted from 1. */
-export const Obstacle = v.variant('kind', [
+export const ResumeError = v.variant('kind', [
   v.object({ kind: v.literal('damaged'), line: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
   /** Made by another version of the program. */
   v.object({ kind: v.literal('version') }),
@@ -14,4 +14,4 @@ export const Obstacle = v.variant('kind', [
   /** The recording is whole, but its commands cannot be carried out again. */
   v.object({ kind: v.literal('unplayable') }),
 ]);
-export type Obstacle = v.InferOutput<typeof Obstacle>;
+export type ResumeError = v.InferOutput<typeof ResumeError>;

@@ -35,7 +35,7 @@ setInterval(() => {
 `;
 
 /** The signs of life of a server that holds a folder. */
-export class Pulse {
+export class LockHeartbeat {
   readonly #file: string;
   readonly #at: number;
   /** The last sign of life, by the machine's clock and by the calendar: the first stands while a laptop sleeps. */

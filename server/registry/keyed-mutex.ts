@@ -1,5 +1,5 @@
 /** One task at a time for each name: who comes later waits until those before are done, whether they failed or not. */
-export class Turns {
+export class KeyedMutex {
   readonly #last = new Map<string, Promise<unknown>>();
 
   take<T>(name: string, task: () => Promise<T>): Promise<T> {

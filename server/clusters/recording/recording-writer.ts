@@ -5,7 +5,7 @@ import type { Place } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
 import { StoreError } from '../../stores/store.ts';
-import type { Bookmarker } from './bookmarker.ts';
+import type { SnapshotWriter } from './snapshot-writer.ts';
 import { Checkpoints, contentAfter } from './checkpoints.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -13,10 +13,10 @@ import type { Recorder } from './recorder.ts';
  * Writes entries, and before them a checkpoint whenever one is made. A checkpoint is a short cut for readers: one that
  * fails is left out, and the class goes on. Beside the recording a bookmark follows the checkpoints.
  */
-export class Scribe {
+export class RecordingWriter {
   readonly #recorder: Recorder;
   readonly #checkpoints: Checkpoints;
-  readonly #bookmarker: Bookmarker;
+  readonly #snapshotWriter: SnapshotWriter;
   readonly #onLeftOut: (error: unknown) => void;
 
   /** `onLeftOut`: told why a checkpoint was left out. */
@@ -24,18 +24,18 @@ export class Scribe {
     recorder: Recorder,
     { checkpointer, lastCheckpoint }: { checkpointer: Checkpointer; lastCheckpoint: number },
     clock: Clock,
-    bookmarker: Bookmarker,
+    snapshotWriter: SnapshotWriter,
     onLeftOut: (error: unknown) => void,
   ) {
     this.#recorder = recorder;
     this.#checkpoints = new Checkpoints({ checkpointer, lastAt: lastCheckpoint }, clock, onLeftOut);
-    this.#bookmarker = bookmarker;
+    this.#snapshotWriter = snapshotWriter;
     this.#onLeftOut = onLeftOut;
   }
 
   /** Appends entries. The fold must stand still until then. Throws StoreError, and then none of them is in the recording. */
   async write(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
-    const isWanted = this.#bookmarker.isWanted(this.#checkpoints.costMs);
+    const isWanted = this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
     await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted);
     await this.#append(
       simulation,
@@ -56,7 +56,7 @@ export class Scribe {
       return this.#recorder.append(contents);
     }
     this.#checkpoints.written();
-    this.#bookmarker.passed(made.place, made.state);
+    this.#snapshotWriter.passed(made.place, made.state);
   }
 
   #placeOf({ seq, now }: Simulation): Place {
@@ -65,7 +65,7 @@ export class Scribe {
 
   /** Entries that were written have taken effect. */
   applied(entries: readonly Entry[]): void {
-    this.#bookmarker.applied(entries);
+    this.#snapshotWriter.applied(entries);
   }
 
   /** Resolves when everything written survives a loss of power. Throws StoreError. */
@@ -76,7 +76,7 @@ export class Scribe {
   /** Closes the recording. `fold`: where the class stands and may be gone on with; null where it may not. */
   async close(simulation: Simulation | null): Promise<void> {
     try {
-      if (simulation !== null) await this.#leaveBookmark(simulation);
+      if (simulation !== null) await this.#writeSnapshot(simulation);
     } catch (error) {
       this.#onLeftOut(error);
     } finally {
@@ -85,10 +85,10 @@ export class Scribe {
   }
 
   /** A last checkpoint with its bookmark: whoever comes back finds the class at once. */
-  async #leaveBookmark(simulation: Simulation): Promise<void> {
-    await Promise.all([this.#bookmarker.settled(), this.#checkpoints.settled()]);
-    if (simulation.class.ended) return this.#bookmarker.remove();
-    if (!this.#bookmarker.isBehind) return;
+  async #writeSnapshot(simulation: Simulation): Promise<void> {
+    await Promise.all([this.#snapshotWriter.settled(), this.#checkpoints.settled()]);
+    if (simulation.class.ended) return this.#snapshotWriter.remove();
+    if (!this.#snapshotWriter.isBehind) return;
     if (this.#checkpoints.made === null) {
       await this.#checkpoints.take(simulation, this.#placeOf(simulation));
       await this.#checkpoints.settled();
@@ -96,6 +96,6 @@ export class Scribe {
     const { made } = this.#checkpoints;
     if (made === null) return;
     await this.#recorder.append([contentAfter(simulation.seq, made)]);
-    await this.#bookmarker.write(made.place, made.state);
+    await this.#snapshotWriter.write(made.place, made.state);
   }
 }

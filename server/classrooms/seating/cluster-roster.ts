@@ -15,7 +15,7 @@ import { Unconfirmed } from './unconfirmed.ts';
 const RETURN_MS = 10_000;
 
 /** The students at one cluster: they come in, come back, are renamed, go, and are sent away by the instructor. */
-export class Roll {
+export class ClusterRoster {
   readonly #cluster: Cluster;
   readonly #roster: Roster;
   readonly #grants: SeatGrants;

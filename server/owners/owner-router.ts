@@ -5,7 +5,7 @@ import { sleep, type Clock } from '../clock.ts';
 import { addressOf, believe } from '../guard.ts';
 import type { Owner, SharedOwners } from './owners.ts';
 import { nameIn, type Named } from './named.ts';
-import { MISDIRECTED, PASSED_ON, Pipes, type Outcome, type Passed } from './pass-on.ts';
+import { MISDIRECTED, PASSED_ON, Pipes, type Outcome, type Passed } from './proxy.ts';
 import { peekBody } from './peek-body.ts';
 
 /** Longest body that a request about a class can have: a lesson of one's own. */
@@ -22,7 +22,7 @@ const FRESH_MS = 1000;
 /** Whether the owners that are passed on to are still owners is looked at as often as they say that they are. */
 const CHECK_EVERY_MS = 1000;
 
-export interface FrontParts {
+export interface OwnerRouterDeps {
   readonly owners: SharedOwners;
   readonly clock: Clock;
   readonly trustedProxies: number;
@@ -49,15 +49,15 @@ type Way = {
  * Stands before everything that a server answers, and passes what concerns the class of another process on to it. One
  * hop at most: what was passed on is answered here, or told to be misdirected.
  */
-export class Front {
-  readonly #parts: FrontParts;
+export class OwnerRouter {
+  readonly #deps: OwnerRouterDeps;
   readonly #pipes = new Pipes();
   readonly #found = new Map<string, { readonly owner: Owner; readonly at: number }>();
   readonly #ids = new Map<RoomCode, string>();
   readonly #cancelChecks: () => void;
 
-  constructor(http: Server, parts: FrontParts) {
-    this.#parts = parts;
+  constructor(http: Server, deps: OwnerRouterDeps) {
+    this.#deps = deps;
     const inside = { request: http.listeners('request'), upgrade: http.listeners('upgrade') };
     http.removeAllListeners('request').removeAllListeners('upgrade');
     http.on('request', (request: IncomingMessage, response: ServerResponse) => {
@@ -68,7 +68,7 @@ export class Front {
       const here = () => inside.upgrade.forEach((listener) => void listener.call(http, request, line, head));
       void this.#handle(request, this.#upgradeWay(request, line, head, here));
     });
-    this.#cancelChecks = parts.clock.every(CHECK_EVERY_MS, () => void this.#check());
+    this.#cancelChecks = deps.clock.every(CHECK_EVERY_MS, () => void this.#check());
   }
 
   /** Requests and connections that are passed on now. */
@@ -98,13 +98,13 @@ export class Front {
   async #receive(request: IncomingMessage, named: Named, passedFor: string, way: Way): Promise<void> {
     const [nonce = '', browser = ''] = passedFor.split(' ');
     const id = await this.#idOf(named);
-    if (id === undefined || !this.#parts.owners.isOwn(id, nonce)) return way.refuse(MISDIRECTED);
+    if (id === undefined || !this.#deps.owners.isOwn(id, nonce)) return way.refuse(MISDIRECTED);
     believe(request, browser);
     way.here();
   }
 
   async #direct(request: IncomingMessage, named: Named, way: Way): Promise<void> {
-    const { owners, clock, isOpen, open, trustedProxies } = this.#parts;
+    const { owners, clock, isOpen, open, trustedProxies } = this.#deps;
     const id = await this.#idOf(named);
     if (id === undefined) return way.here();
     const browser = addressOf(request, trustedProxies);
@@ -135,17 +135,17 @@ export class Front {
   /** A browser that polls asks several times a second: Redis is not to be asked each time. */
   async #idOf(named: Named): Promise<string | undefined> {
     if ('id' in named) return named.id;
-    const id = this.#ids.get(named.code) ?? (await this.#parts.idOf(named.code));
+    const id = this.#ids.get(named.code) ?? (await this.#deps.idOf(named.code));
     if (this.#ids.size >= CODES_MAX) this.#ids.clear();
     if (id !== undefined) this.#ids.set(named.code, id);
     return id;
   }
 
   async #ownerOf(id: string): Promise<Owner | null> {
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     const found = this.#found.get(id);
     if (found !== undefined && now - found.at < FRESH_MS) return found.owner;
-    const owner = await this.#parts.owners.find(id);
+    const owner = await this.#deps.owners.find(id);
     if (owner === null) this.#found.delete(id);
     else this.#found.set(id, { owner, at: now });
     return owner;
@@ -153,7 +153,7 @@ export class Front {
 
   /** Closes the lines to owners that are none any more: behind one that is frozen, browsers would wait for ever. */
   async #check(): Promise<void> {
-    const { owners, clock } = this.#parts;
+    const { owners, clock } = this.#deps;
     for (const [id, { at }] of this.#found) if (clock.now() - at >= FRESH_MS) this.#found.delete(id);
     const looks = [...this.#pipes.owners.values()].map(async ({ id, owner }) => {
       // While nobody can tell, it may still be the owner.

@@ -5,7 +5,7 @@ import type { Place } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
 import type { Store } from '../../stores/store.ts';
-import { packBookmark, type Bookmark } from './bookmark.ts';
+import { packSnapshot, type RestartSnapshot } from './restart-snapshot.ts';
 import type { HeardTable } from '../seats/feeds.ts';
 import { noteStopped } from '../seats/presence.ts';
 import type { Recorder } from './recorder.ts';
@@ -33,10 +33,10 @@ export type Memory = {
   readonly heard: HeardTable;
   readonly stopped: ReadonlyMap<NodeId, 'pause' | 'crash'>;
   /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
-  readonly bookmarked: number | null;
+  readonly snapshotOffset: number | null;
 };
 
-export interface BookmarkerParts {
+export interface SnapshotWriterDeps {
   readonly id: string;
   readonly store: Store;
   readonly recorder: Recorder;
@@ -48,8 +48,8 @@ export interface BookmarkerParts {
 }
 
 /** Writes a bookmark beside the recording now and then, so that the class is soon back after a restart. */
-export class Bookmarker {
-  readonly #parts: BookmarkerParts;
+export class SnapshotWriter {
+  readonly #deps: SnapshotWriterDeps;
   readonly #requestIds: RequestIds;
   readonly #heard: HeardTable;
   readonly #openedAt: number;
@@ -60,15 +60,15 @@ export class Bookmarker {
   #costMs = 0;
   #writing: Promise<void> | null = null;
 
-  constructor(parts: BookmarkerParts, memory: Memory) {
-    this.#parts = parts;
+  constructor(deps: SnapshotWriterDeps, memory: Memory) {
+    this.#deps = deps;
     this.#requestIds = memory.requestIds;
-    this.#openedAt = parts.clock.now();
+    this.#openedAt = deps.clock.now();
     this.#heard = memory.heard;
     this.#stopped = new Map(memory.stopped);
-    const { bookmarked } = memory;
+    const { snapshotOffset } = memory;
     // One that had to do without a bookmark has one at its first checkpoint: the next opening is not to take as long.
-    this.#last = { computedMs: bookmarked === null ? -Infinity : 0, bytes: bookmarked ?? 0 };
+    this.#last = { computedMs: snapshotOffset === null ? -Infinity : 0, bytes: snapshotOffset ?? 0 };
   }
 
   /** Whether a reopening would have anything to compute again. */
@@ -78,13 +78,13 @@ export class Bookmarker {
 
   /** Whether there is so much to compute again that a bookmark should not wait for the next checkpoint, which costs `checkpointMs`. */
   isWanted(checkpointMs: number): boolean {
-    if (this.#parts.clock.now() - this.#openedAt < FILLING_MS) return false;
+    if (this.#deps.clock.now() - this.#openedAt < FILLING_MS) return false;
     const enough = Math.max(WANTED_MS, COST_FACTOR * (checkpointMs + this.#costMs));
     return this.#writing === null && this.#behindMs >= enough;
   }
 
   get #behindMs(): number {
-    return this.#parts.computedMs() - this.#last.computedMs;
+    return this.#deps.computedMs() - this.#last.computedMs;
   }
 
   applied(entries: readonly Entry[]): void {
@@ -100,9 +100,9 @@ export class Bookmarker {
 
   /** Writes a bookmark of the checkpoint of `place`, whose `state` nobody changes. Never throws. */
   async write(place: Place, state: State): Promise<void> {
-    const { computedMs, onFailure } = this.#parts;
+    const { computedMs, onFailure } = this.#deps;
     this.#last = { computedMs: computedMs(), bytes: place.bytes };
-    const bookmark = {
+    const snapshot = {
       place,
       state,
       // Not as of the checkpoint: what was noted since is noted again when the lines after it are folded.
@@ -110,7 +110,7 @@ export class Bookmarker {
       stopped: new Map(this.#stopped),
       heard: this.#heard,
     };
-    this.#writing = this.#write(bookmark).catch(onFailure);
+    this.#writing = this.#write(snapshot).catch(onFailure);
     await this.#writing;
     this.#writing = null;
   }
@@ -122,20 +122,20 @@ export class Bookmarker {
 
   /** An ended class is not gone on with. Throws StoreError. */
   remove(): Promise<void> {
-    return this.#parts.store.writeBookmark(this.#parts.id, null);
+    return this.#deps.store.writeSnapshot(this.#deps.id, null);
   }
 
-  async #write(bookmark: Bookmark): Promise<void> {
-    const { id, store, recorder } = this.#parts;
-    const lines = await this.#pack(bookmark);
+  async #write(snapshot: RestartSnapshot): Promise<void> {
+    const { id, store, recorder } = this.#deps;
+    const lines = await this.#pack(snapshot);
     // A loss of power must not undo lines that the bookmark speaks of.
     await recorder.durable();
-    await store.writeBookmark(id, lines);
+    await store.writeSnapshot(id, lines);
   }
 
-  async #pack(bookmark: Bookmark): Promise<string[]> {
+  async #pack(snapshot: RestartSnapshot): Promise<string[]> {
     const lines: string[] = [];
-    const packing = new Slices(collect(packBookmark(bookmark, platform.programId), lines), this.#parts.clock);
+    const packing = new Slices(collect(packSnapshot(snapshot, platform.programId), lines), this.#deps.clock);
     await packing.finish(REST_MS);
     this.#costMs = packing.costMs;
     return lines;

@@ -7,7 +7,7 @@ const REST = 50;
  * Work that looks at the whole world: for thirty nodes it is nothing, for a thousand that each know a thousand
  * it is seconds in which nobody is served. However large the class, it takes at most a fiftieth of the time.
  */
-export class Sparingly {
+export class CpuBudget {
   readonly #clock: Clock;
   #restUntil: number;
 

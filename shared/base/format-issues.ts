@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 
 /** A schema's complaint as `field: what is wrong`. */
-export function complaint(issues: readonly v.BaseIssue<unknown>[]): string {
+export function formatIssues(issues: readonly v.BaseIssue<unknown>[]): string {
   const issue = issues[0];
   if (issue === undefined) return 'is not valid';
   const path = v.getDotPath(issue);

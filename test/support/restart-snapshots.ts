@@ -1,12 +1,12 @@
 import type { Command } from '../../shared/engine/command.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { Disk } from '../../server/stores/file.ts';
-import { Bookmarker } from '../../server/clusters/recording/bookmarker.ts';
-import { loadBookmark } from '../../server/clusters/recording/bookmark.ts';
+import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
+import { loadSnapshot } from '../../server/clusters/recording/restart-snapshot.ts';
 import { noteHeard } from '../../server/clusters/seats/feeds.ts';
 import { continueRecording, createRecording, type Opened } from '../../server/clusters/opening.ts';
 import { Recorder } from '../../server/clusters/recording/recorder.ts';
-import { Scribe } from '../../server/clusters/recording/scribe.ts';
+import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { Store } from '../../server/stores/store.ts';
@@ -30,14 +30,14 @@ export function slowClock(): Clock {
 const noPause = () => Promise.resolve();
 
 /** The cluster and the recording of a class, without its people. */
-export class BookmarkedClass {
+export class SnapshottedClass {
   readonly store: Store;
   readonly opened: Opened;
   readonly failures: unknown[] = [];
   /** Whether every checkpoint has a bookmark. */
-  writesBookmarks = true;
-  readonly #bookmarker: Bookmarker;
-  readonly #scribe: Scribe;
+  writesSnapshots = true;
+  readonly #snapshotWriter: SnapshotWriter;
+  readonly #writer: RecordingWriter;
 
   private constructor(store: Store, opened: Opened, clock: Clock) {
     this.store = store;
@@ -47,22 +47,27 @@ export class BookmarkedClass {
     const gauge = { appended: () => undefined, synced: () => undefined };
     const recorder = new Recorder(opened.log, opened.chain, clock, gauge, fail);
     let computed = 0;
-    const computedMs = () => (this.writesBookmarks ? (computed += 100) : computed);
+    const computedMs = () => (this.writesSnapshots ? (computed += 100) : computed);
     let openedAgo = 0;
     const later = { ...clock, now: () => clock.now() + openedAgo };
-    this.#bookmarker = new Bookmarker(
+    this.#snapshotWriter = new SnapshotWriter(
       { id: opened.simulation.header.id, store, recorder, clock: later, computedMs, onFailure: fail },
       opened,
     );
     // Everybody is there: a bookmark may ask for a checkpoint.
     openedAgo = 60_000;
-    this.#scribe = new Scribe(recorder, opened, clock, this.#bookmarker, fail);
+    this.#writer = new RecordingWriter(recorder, opened, clock, this.#snapshotWriter, fail);
   }
 
-  static async create(folder: string, header: Header, disk?: Disk, clock = noTime): Promise<BookmarkedClass> {
+  static async create(
+    folder: string,
+    header: Header,
+    disk?: Disk,
+    clock = noTime,
+  ): Promise<SnapshottedClass> {
     const store = await openFileStore(folder, disk);
     const opened = await createRecording(store, header);
-    return new BookmarkedClass(store, opened, clock);
+    return new SnapshottedClass(store, opened, clock);
   }
 
   /** Carries commands out at their times, each once it is written, as the server does. */
@@ -73,17 +78,17 @@ export class BookmarkedClass {
       if (simulation.refuse(command) !== null) continue;
       const seq = simulation.seq + 1;
       const entry = { seq, at, command, ref: `ref-${String(seq).padStart(8, '0')}` };
-      await this.#scribe.write(simulation, [entry]);
+      await this.#writer.write(simulation, [entry]);
       simulation.apply(entry);
       requestIds.recorded(entry.ref, seq);
-      this.#bookmarker.applied([entry]);
-      await this.#bookmarker.settled();
+      this.#snapshotWriter.applied([entry]);
+      await this.#snapshotWriter.settled();
     }
   }
 
   /** `true`: as at a planned stop, with a last bookmark. */
   async close(isPlanned: boolean): Promise<void> {
-    await this.#scribe.close(isPlanned ? this.opened.simulation : null);
+    await this.#writer.close(isPlanned ? this.opened.simulation : null);
     await this.store.close();
   }
 }
@@ -92,12 +97,12 @@ export class BookmarkedClass {
 export async function reopen(folder: string, id: string, how: 'bookmark' | 'whole'): Promise<Opened> {
   const store = await openFileStore(folder);
   try {
-    const bookmark = how === 'whole' ? null : await loadBookmark(store, id, noPause);
-    if (how === 'bookmark' && bookmark === null) throw new Error('there is no bookmark');
-    const found = await store.open(id, { from: bookmark?.place ?? null, pause: noPause });
+    const snapshot = how === 'whole' ? null : await loadSnapshot(store, id, noPause);
+    if (how === 'bookmark' && snapshot === null) throw new Error('there is no bookmark');
+    const found = await store.open(id, { from: snapshot?.place ?? null, pause: noPause });
     if (found === undefined) throw new Error('there is no class');
     if (found.whole !== (how === 'whole')) throw new Error('the bookmark is of lines that are not there');
-    const opened = await continueRecording(found, id, bookmark, noPause);
+    const opened = await continueRecording(found, id, snapshot, noPause);
     await found.log?.close();
     return opened;
   } finally {

@@ -50,7 +50,7 @@ export async function readPatiently<T>(clock: Clock, what: string, read: () => P
  * Throws StoreError: `unwritable` when nothing was written, `unknown` when nobody can tell, and `broken` when this
  * process may not write there any more.
  */
-export async function insist(
+export async function retryWrite(
   { owned, clock }: { readonly owned: Owned; readonly clock: Clock },
   holding: Holding,
   order: Order,
@@ -83,7 +83,7 @@ export async function asPassingOwner<T>(
   task: (holding: Holding) => Promise<T>,
 ): Promise<T> {
   const holding = { classroom, token: `- ${randomBytes(16).toString('hex')}` };
-  await insist(parts, holding, { verb: 'take', forMs: 2 * GIVE_UP_AFTER_MS }).catch((error: unknown) => {
+  await retryWrite(parts, holding, { verb: 'take', forMs: 2 * GIVE_UP_AFTER_MS }).catch((error: unknown) => {
     if (error instanceof StoreError && error.kind !== 'broken') throw error;
     throw new StoreError('unwritable', 'the class is in use by another process');
   });

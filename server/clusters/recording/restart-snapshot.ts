@@ -12,7 +12,7 @@ import type { HeardTable } from '../seats/feeds.ts';
  * All that a class goes on from, as of a checkpoint, so that only the lines after it are folded again. It is a short
  * cut: the recording alone decides, and a bookmark that does not agree with it is passed over.
  */
-export type Bookmark = {
+export type RestartSnapshot = {
   /** Where the checkpoint's moment is: its line follows, perhaps after some entries. */
   readonly place: Place;
   readonly state: State;
@@ -23,8 +23,8 @@ export type Bookmark = {
 };
 
 /** Why a bookmark cannot be used. */
-export class BookmarkError extends Error {
-  override readonly name = 'BookmarkError';
+export class SnapshotError extends Error {
+  override readonly name = 'SnapshotError';
 }
 
 /** Characters in one line, about: each is a short piece of work. */
@@ -40,7 +40,7 @@ const Foot = v.strictObject({ sha256: v.string() });
 type HeadLine = {
   readonly program: string;
   readonly place: Place;
-  readonly references: Bookmark['references'];
+  readonly references: RestartSnapshot['references'];
   readonly stopped: readonly (readonly [NodeId, 'pause' | 'crash'])[];
   /** Everybody that heard or was heard: other lines give their places here. */
   readonly names: readonly NodeId[];
@@ -61,13 +61,13 @@ type List = { readonly path: readonly string[]; readonly items: readonly unknown
  * A bookmark's lines, each a short piece of work. `program` names the program that folds: no other may go on from it.
  * Only its engine knows what is in a state: here it is plain data, most of it in a few long lists.
  */
-export function* packBookmark(bookmark: Bookmark, program: string): Generator<string> {
+export function* packSnapshot(snapshot: RestartSnapshot, program: string): Generator<string> {
   const sum = platform.createSha256();
   const counted = (text: string): string => {
     sum.update(text);
     return text;
   };
-  const { place, references, stopped, heard, state } = bookmark;
+  const { place, references, stopped, heard, state } = snapshot;
   const lists: List[] = [];
   const rest = withoutLists(state, [], lists);
   const places = new Map<NodeId, number>();
@@ -122,11 +122,11 @@ function* linesOf({ path, items }: List): Generator<string> {
   if (parts.length > 0) yield line(parts);
 }
 
-/** The bookmark of a recording; null where there is none that this program wrote. Throws BookmarkError when it is damaged. */
-export async function loadBookmark(store: Store, id: string, pause: Pause): Promise<Bookmark | null> {
-  const text = await store.readBookmark(id);
+/** The bookmark of a recording; null where there is none that this program wrote. Throws SnapshotError when it is damaged. */
+export async function loadSnapshot(store: Store, id: string, pause: Pause): Promise<RestartSnapshot | null> {
+  const text = await store.readSnapshot(id);
   if (text === undefined) return null;
-  const unpacking = unpackBookmark(text, platform.programId);
+  const unpacking = unpackSnapshot(text, platform.programId);
   for (;;) {
     const { done, value } = unpacking.next();
     if (done === true) return value;
@@ -134,15 +134,15 @@ export async function loadBookmark(store: Store, id: string, pause: Pause): Prom
   }
 }
 
-/** Reads a bookmark, and pauses after each line; null when another program wrote it. Throws BookmarkError. */
-export function* unpackBookmark(text: string, program: string): Generator<void, Bookmark | null> {
+/** Reads a bookmark, and pauses after each line; null when another program wrote it. Throws SnapshotError. */
+export function* unpackSnapshot(text: string, program: string): Generator<void, RestartSnapshot | null> {
   const lines = text.split('\n');
   // A file ends with a line break.
-  if (lines.pop() !== '') throw new BookmarkError('it is incomplete');
+  if (lines.pop() !== '') throw new SnapshotError('it is incomplete');
   const foot = v.safeParse(Foot, parse(lines.pop()));
   const head = parse(lines.shift());
   const known = v.safeParse(Head, head);
-  if (!known.success || !foot.success) throw new BookmarkError('it is incomplete');
+  if (!known.success || !foot.success) throw new SnapshotError('it is incomplete');
   if (known.output.program !== program) return null;
   yield* checkSum([text.slice(0, text.indexOf('\n')), ...lines], foot.output.sha256);
   // This very program wrote these lines, and they are as it wrote them.
@@ -171,7 +171,7 @@ function* checkSum(lines: readonly string[], expected: string): Generator<void> 
     sum.update(line);
     yield;
   }
-  if (bytesToHex(sum.digest()) !== expected) throw new BookmarkError('it was changed');
+  if (bytesToHex(sum.digest()) !== expected) throw new SnapshotError('it was changed');
 }
 
 function heardOf(row: readonly number[], names: readonly NodeId[]): Map<NodeId, number> {

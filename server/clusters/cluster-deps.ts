@@ -19,7 +19,7 @@ export interface ClusterGauge extends RecorderGauge {
 }
 
 /** The world around a cluster. */
-export interface ClusterParts {
+export interface ClusterDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly settings: ClusterSettings;

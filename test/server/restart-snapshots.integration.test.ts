@@ -3,7 +3,7 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { realClock } from '../../server/clock.ts';
-import { createScribe } from '../../server/clusters/recording/create-scribe.ts';
+import { createRecordingWriter } from '../../server/clusters/recording/create-recording-writer.ts';
 import { createLog } from '../../server/create-log.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import { createRecording } from '../../server/clusters/opening.ts';
@@ -12,7 +12,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { watchedDisk } from '../support/watched-disk.ts';
 import { connectStudent, join, newRef } from '../support/browser-line.ts';
-import { BookmarkedClass, reopen } from '../support/bookmarks.ts';
+import { SnapshottedClass, reopen } from '../support/restart-snapshots.ts';
 import { headerFor } from '../support/recordings.ts';
 import { someCommands } from '../support/runs.ts';
 
@@ -24,11 +24,11 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
   test.each(SYSTEMS.map(({ id }) => id))('%s', async (system) => {
     const folder = await temporaryFolder();
     const header = headerFor(system, 4, 3);
-    const lesson = await BookmarkedClass.create(folder, header);
+    const lesson = await SnapshottedClass.create(folder, header);
     // One bookmark, and after it another checkpoint.
     const commands = someCommands(setupOf(header), LESSON_MS, 3);
     await lesson.live(commands.filter(({ at }) => at < 12_000));
-    lesson.writesBookmarks = false;
+    lesson.writesSnapshots = false;
     await lesson.live(commands.filter(({ at }) => at >= 12_000));
     await lesson.close(false);
     expect(lesson.failures).toEqual([]);
@@ -36,7 +36,7 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
       await reopen(folder, header.id, 'bookmark'),
       await reopen(folder, header.id, 'whole'),
     ];
-    expect(quick.bookmarked).toBeGreaterThan(0);
+    expect(quick.snapshotOffset).toBeGreaterThan(0);
     expect(quick.lastCheckpoint).toBeGreaterThan(15_000);
     for (const opened of [quick, whole]) opened.simulation.advance(LESSON_MS + 3000);
     expect(quick.simulation.digest()).toBe(whole.simulation.digest());
@@ -55,21 +55,21 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
 test('a class goes on after all that anybody may have seen, also where a line before its bookmark promised it', async () => {
   const folder = await temporaryFolder();
   const header = headerFor('etcd', 3, 5);
-  const lesson = await BookmarkedClass.create(folder, header);
+  const lesson = await SnapshottedClass.create(folder, header);
   await lesson.live([
     { at: 100, command: { kind: 'horizon', until: 12_000 } },
     { at: 10_500, command: { kind: 'lock', locked: true } },
   ]);
   await lesson.close(false);
   const opened = await reopen(folder, header.id, 'bookmark');
-  expect(opened.bookmarked).toBeGreaterThan(0);
+  expect(opened.snapshotOffset).toBeGreaterThan(0);
   expect(opened.simulation.now).toBe(12_000);
 });
 
 test('a class that was opened lets everybody in before it takes a checkpoint', async () => {
   const folder = await temporaryFolder();
   const header = headerFor('etcd', 3, 5);
-  const lesson = await BookmarkedClass.create(folder, header);
+  const lesson = await SnapshottedClass.create(folder, header);
   await lesson.live([{ at: 10_500, command: { kind: 'lock', locked: true } }]);
   await lesson.live([{ at: 11_000, command: { kind: 'horizon', until: 24_000 } }]);
   await lesson.close(false);
@@ -82,12 +82,15 @@ test('a class that was opened lets everybody in before it takes a checkpoint', a
   };
   const gauge = { appended: () => undefined, synced: () => undefined };
   const parts = { clock: { ...realClock, now: () => 0 }, gauge, log: createLog('error') };
-  const scribe = createScribe({ ...opened, log }, parts, { computedMs: () => 0, onBroken: () => undefined });
+  const writer = createRecordingWriter({ ...opened, log }, parts, {
+    computedMs: () => 0,
+    onBroken: () => undefined,
+  });
   const { simulation } = opened;
   const checkpointsAfter = async (ms: number) => {
     simulation.advance(24_000 + ms);
     const command = { kind: 'lock', locked: false } as const;
-    await scribe.write(simulation, [{ seq: simulation.seq + 1, at: simulation.now, command, ref: null }]);
+    await writer.write(simulation, [{ seq: simulation.seq + 1, at: simulation.now, command, ref: null }]);
     return written.filter((line) => line.includes('"line":"checkpoint"')).length;
   };
   expect([await checkpointsAfter(0), await checkpointsAfter(4000), await checkpointsAfter(5000)]).toEqual([
@@ -110,7 +113,7 @@ test('while a class fills, computing is no reason for a checkpoint', async () =>
     log: createLog('error'),
   };
   const log = { append, sync: () => opened.log.sync(), close: () => opened.log.close() };
-  const scribe = createScribe({ ...opened, log }, parts, {
+  const writer = createRecordingWriter({ ...opened, log }, parts, {
     computedMs: () => 5000,
     onBroken: () => undefined,
   });
@@ -122,7 +125,7 @@ test('while a class fills, computing is no reason for a checkpoint', async () =>
       command: { kind: 'lock', locked: true },
       ref: null,
     } as const;
-    await scribe.write(simulation, [entry]);
+    await writer.write(simulation, [entry]);
     simulation.apply(entry);
     return checkpoints;
   };
@@ -131,7 +134,7 @@ test('while a class fills, computing is no reason for a checkpoint', async () =>
   expect(await write()).toBe(0);
   now = 11_000;
   expect(await write()).toBe(1);
-  await scribe.close(null);
+  await writer.close(null);
   await store.close();
 });
 
@@ -139,9 +142,9 @@ describe('a bookmark goes', () => {
   test('when its class has ended', async () => {
     const folder = await temporaryFolder();
     const header = headerFor('etcd', 3, 5);
-    const lesson = await BookmarkedClass.create(folder, header);
+    const lesson = await SnapshottedClass.create(folder, header);
     await lesson.live([{ at: 10_500, command: { kind: 'lock', locked: true } }]);
-    expect(await lesson.store.readBookmark(header.id)).toBeDefined();
+    expect(await lesson.store.readSnapshot(header.id)).toBeDefined();
     await lesson.live([{ at: 10_600, command: { kind: 'end' } }]);
     await lesson.close(true);
     expect(await readdir(folder)).toEqual([`${header.id}.jsonl`]);
@@ -153,13 +156,13 @@ describe('a bookmark goes', () => {
     for (const id of ['a', 'b']) {
       await (await store.create(id, ['{}'])).close();
       await store.writeSide(id, '{}');
-      await store.writeBookmark(id, ['{}']);
+      await store.writeSnapshot(id, ['{}']);
     }
     await store.remove('a', true);
     await store.aside.put('b', 'with it', Date.now());
     expect((await readdir(folder)).filter((name) => /^[ab]/.test(name))).toEqual([]);
     await store.aside.restore('b', Date.now());
-    expect(await store.readBookmark('b')).toBeUndefined();
+    expect(await store.readSnapshot('b')).toBeUndefined();
     await store.close();
   });
 });
@@ -178,14 +181,14 @@ test('killed between any two writes, the class is where its recording says', asy
     written.push(seq);
   });
   const header = headerFor('etcd', 3, 5);
-  const lesson = await BookmarkedClass.create(folder, header, disk);
+  const lesson = await SnapshottedClass.create(folder, header, disk);
   for (const some of someCommands(setupOf(header), 5000, 5)) {
     await lesson.live([some]);
     seq = lesson.opened.simulation.seq;
   }
   await lesson.close(true);
   expect(lesson.failures).toEqual([]);
-  let withBookmark = 0;
+  let withSnapshot = 0;
   let before = '';
   // The last one to leave the same files had the most acknowledged.
   for (const [death, acknowledged] of [...written.entries()].reverse()) {
@@ -200,45 +203,45 @@ test('killed between any two writes, the class is where its recording says', asy
     const quick = await reopen(left, header.id, 'bookmark');
     expect(quick.simulation.digest(), `death ${death}`).toBe(whole.simulation.digest());
     expect(quick.chain).toBe(whole.chain);
-    withBookmark++;
+    withSnapshot++;
   }
-  expect(withBookmark).toBeGreaterThan(20);
+  expect(withSnapshot).toBeGreaterThan(20);
 });
 
 describe('a bookmark that cannot be used is passed over, and the class goes on', () => {
-  const bookmarkOf = (folder: string, id: string) => path.join(folder, `${id}.bookmark`);
+  const snapshotOf = (folder: string, id: string) => path.join(folder, `${id}.bookmark`);
 
   test.each<[string, string | null, (folder: string, id: string, other: string) => Promise<void>]>([
     ['none is wrong', null, () => Promise.resolve()],
-    ['missing', 'no restart snapshot from this version', (folder, id) => fs.rm(bookmarkOf(folder, id))],
+    ['missing', 'no restart snapshot from this version', (folder, id) => fs.rm(snapshotOf(folder, id))],
     [
       'torn',
       'ignored an unusable restart snapshot',
       async (folder, id) =>
-        truncate(bookmarkOf(folder, id), Math.floor((await fs.stat(bookmarkOf(folder, id))).size / 2)),
+        truncate(snapshotOf(folder, id), Math.floor((await fs.stat(snapshotOf(folder, id))).size / 2)),
     ],
     [
       'one bit changed',
       'ignored an unusable restart snapshot',
       async (folder, id) => {
-        const bytes = await readFile(bookmarkOf(folder, id));
+        const bytes = await readFile(snapshotOf(folder, id));
         const at = bytes.indexOf('colour');
         bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at);
-        await writeFile(bookmarkOf(folder, id), bytes);
+        await writeFile(snapshotOf(folder, id), bytes);
       },
     ],
     [
       'by another program',
       'no restart snapshot from this version',
       async (folder, id) => {
-        const text = await readFile(bookmarkOf(folder, id), 'utf8');
-        await writeFile(bookmarkOf(folder, id), text.replace(/"program":"./, '"program":"x'));
+        const text = await readFile(snapshotOf(folder, id), 'utf8');
+        await writeFile(snapshotOf(folder, id), text.replace(/"program":"./, '"program":"x'));
       },
     ],
     [
       'of another class',
       'restart snapshot does not match the recording',
-      (folder, id, other) => fs.copyFile(bookmarkOf(folder, other), bookmarkOf(folder, id)),
+      (folder, id, other) => fs.copyFile(snapshotOf(folder, other), snapshotOf(folder, id)),
     ],
     [
       'newer than the recording',

@@ -14,7 +14,7 @@ export interface Beating {
 const TICK_MS = 50;
 
 /** Keeps a classroom going while somebody is there, and lets it stand some time after the last one has left. */
-export class Pulse {
+export class Ticker {
   readonly #clock: Clock;
   readonly #idleAfterMs: number;
   readonly #beating: Beating;

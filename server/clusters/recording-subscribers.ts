@@ -4,7 +4,7 @@ import type { Simulation } from '../../shared/engine/api.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Clock } from '../clock.ts';
 import type { Connection } from './seats/audience.ts';
-import { Sparingly } from './recording/sparingly.ts';
+import { CpuBudget } from './recording/cpu-budget.ts';
 
 /** How far back a late watcher's state may lie: it folds what is between by itself. */
 const SNAPSHOT_AGE = 30_000;
@@ -14,14 +14,14 @@ const ENTRIES_MAX = 5000;
 const DIGEST_EVERY_MS = 10_000;
 const DIGEST_SOON_MS = 1000;
 
-type Watcher = { readonly role: 'instructor' | 'screen'; behind: boolean };
+type Subscriber = { readonly role: 'instructor' | 'screen'; behind: boolean };
 
 /** Consoles and walls: they fold the recording themselves, as it is written. */
-export class Watchers {
+export class RecordingSubscribers {
   readonly #simulation: Simulation;
   readonly #run: string;
-  readonly #sparingly: Sparingly;
-  readonly #watchers = new Map<Connection, Watcher>();
+  readonly #cpuBudget: CpuBudget;
+  readonly #subscribers = new Map<Connection, Subscriber>();
   /** A state to begin from, null for the very start, and the entries since; null when it was let go. */
   #snapshot: { readonly state: Delta | null; readonly at: number; readonly entries: Entry[] } | null;
   #unsent: Entry[] = [];
@@ -32,28 +32,28 @@ export class Watchers {
   constructor(simulation: Simulation, run: string, clock: Clock) {
     this.#simulation = simulation;
     this.#run = run;
-    this.#sparingly = new Sparingly(clock);
+    this.#cpuBudget = new CpuBudget(clock);
     this.#snapshot =
       simulation.seq === 0 && simulation.now === 0 ? { state: null, at: 0, entries: [] } : null;
   }
 
   get size(): number {
-    return this.#watchers.size;
+    return this.#subscribers.size;
   }
 
   get instructors(): number {
-    return [...this.#watchers.values()].filter(({ role }) => role === 'instructor').length;
+    return [...this.#subscribers.values()].filter(({ role }) => role === 'instructor').length;
   }
 
-  attach(connection: Connection, role: Watcher['role']): void {
+  attach(connection: Connection, role: Subscriber['role']): void {
     this.flush();
-    this.#watchers.set(connection, { role, behind: false });
+    this.#subscribers.set(connection, { role, behind: false });
     this.#newcomers = true;
     this.#sendRecording(connection);
   }
 
   detach(connection: Connection): void {
-    this.#watchers.delete(connection);
+    this.#subscribers.delete(connection);
   }
 
   /** Entries have taken effect. Those of an instructor go out at once, the others with the next frame. */
@@ -75,7 +75,7 @@ export class Watchers {
     this.#catchUp();
     this.flush();
     const now = this.#simulation.now;
-    if (now === this.#shownTo || this.#watchers.size === 0) return;
+    if (now === this.#shownTo || this.#subscribers.size === 0) return;
     this.#shownTo = now;
     let digest: string | null = null;
     if (this.#newcomers) {
@@ -83,33 +83,34 @@ export class Watchers {
       this.#newcomers = false;
       this.#digestAt = Math.min(this.#digestAt, realNow + DIGEST_SOON_MS);
     }
-    if (realNow >= this.#digestAt && this.#sparingly.rested) {
+    if (realNow >= this.#digestAt && this.#cpuBudget.rested) {
       this.#digestAt = realNow + DIGEST_EVERY_MS;
-      digest = this.#sparingly.do(() => this.#simulation.digest());
+      digest = this.#cpuBudget.do(() => this.#simulation.digest());
     }
     this.#each((connection) => connection.send('clock', { now, digest }));
   }
 
-  notify(role: Watcher['role'], send: (connection: Connection) => void): void {
-    for (const [connection, watcher] of [...this.#watchers]) if (watcher.role === role) send(connection);
+  notify(role: Subscriber['role'], send: (connection: Connection) => void): void {
+    for (const [connection, subscriber] of [...this.#subscribers])
+      if (subscriber.role === role) send(connection);
   }
 
   notifyAll(send: (connection: Connection) => void): void {
-    for (const connection of [...this.#watchers.keys()]) send(connection);
+    for (const connection of [...this.#subscribers.keys()]) send(connection);
   }
 
   /** A browser that takes too slowly is left out and given the recording anew once it has caught up. */
   #each(send: (connection: Connection) => void): void {
-    for (const [connection, watcher] of this.#watchers) {
-      if (connection.congested) watcher.behind = true;
-      if (!watcher.behind) send(connection);
+    for (const [connection, subscriber] of this.#subscribers) {
+      if (connection.congested) subscriber.behind = true;
+      if (!subscriber.behind) send(connection);
     }
   }
 
   #catchUp(): void {
-    for (const [connection, watcher] of this.#watchers) {
-      if (!watcher.behind || connection.congested) continue;
-      watcher.behind = false;
+    for (const [connection, subscriber] of this.#subscribers) {
+      if (!subscriber.behind || connection.congested) continue;
+      subscriber.behind = false;
       this.flush();
       this.#sendRecording(connection);
     }

@@ -13,7 +13,7 @@ import { CodeIndex } from './code-index.ts';
 import type { Codes } from '../owners/codes.ts';
 import { DamagedRecordings } from './damaged.ts';
 import { Draining, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
-import { Openings } from './openings.ts';
+import { LoadQueue } from './load-queue.ts';
 import type { ClassroomDeps } from '../classrooms/classroom-deps.ts';
 import { restoreResults } from '../classrooms/acts/act-results.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
@@ -39,9 +39,9 @@ export class Registry {
   readonly #settings: RegistrySettings;
   readonly #owners: Owners;
   readonly #open = new Map<RoomCode, Classroom>();
-  readonly #opening = new Map<string, Promise<Classroom | null>>();
+  readonly #loading = new Map<string, Promise<Classroom | null>>();
   readonly #codes: Codes;
-  readonly #openings: Openings;
+  readonly #loadQueue: LoadQueue;
   readonly #reopener: Reopener;
   readonly #mutex = new KeyedMutex();
   #isDraining = false;
@@ -57,7 +57,7 @@ export class Registry {
     this.#owners = sharing?.owners ?? alone;
     this.#codes = sharing?.codes ?? new CodeIndex(store, (id) => this.damaged.loadPeople(id, false));
     this.#isShared = sharing !== null;
-    this.#openings = new Openings(parts.clock);
+    this.#loadQueue = new LoadQueue(parts.clock);
     this.#reopener = new Reopener(store, this.damaged, parts.log);
   }
 
@@ -262,7 +262,7 @@ export class Registry {
   }
 
   #load({ id, lastUsed }: { id: string; lastUsed: number }): Promise<Classroom | null> {
-    const under = this.#opening.get(id);
+    const under = this.#loading.get(id);
     if (under !== undefined) return under;
     const open = (pause: Pause) => {
       const goOn = async () => {
@@ -271,9 +271,9 @@ export class Registry {
       };
       return this.#asOwner(id, () => this.#openNow(id, goOn));
     };
-    const opening = this.#openings.do(lastUsed, open).finally(() => this.#opening.delete(id));
-    this.#opening.set(id, opening);
-    return opening;
+    const loading = this.#loadQueue.do(lastUsed, open).finally(() => this.#loading.delete(id));
+    this.#loading.set(id, loading);
+    return loading;
   }
 
   async #openNow(id: string, pause: Pause): Promise<Classroom | null> {

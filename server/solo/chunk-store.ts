@@ -1,5 +1,5 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { readInPieces } from '../../shared/recording/read.ts';
+import { readIncrementally } from '../../shared/recording/read.ts';
 import type { Chunk, FileChange } from '../../shared/wire/solo.ts';
 import type { Clock } from '../clock.ts';
 import type { Aside, RecordingLog, Store } from '../stores/store.ts';
@@ -102,9 +102,9 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
     async open(id, how) {
       const text = files.read(RECORDING + id);
       if (text === undefined) return undefined;
-      const pieces = readInPieces(text, null);
-      let step = pieces.next();
-      for (; step.done !== true; step = pieces.next()) await how?.pause();
+      const chunks = readIncrementally(text, null);
+      let step = chunks.next();
+      for (; step.done !== true; step = chunks.next()) await how?.pause();
       const reading = step.value;
       const bytes = encoder.encode(text.slice(0, reading.length)).length;
       // Chunks are written whole, so any damage is more than a torn last line.
@@ -115,7 +115,7 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
       const text = files.read(RECORDING + id);
       if (text === undefined) return nothing();
       const bytes = encoder.encode(text).subarray(0, bytesMax ?? undefined);
-      return Promise.resolve({ size: bytes.length, bytes: onePiece(bytes) });
+      return Promise.resolve({ size: bytes.length, bytes: oneChunk(bytes) });
     },
     readSide: (id) => Promise.resolve(files.read(sideOf(id))),
     writeSide: (id, text) => files.write(sideOf(id), `${text}\n`),
@@ -136,6 +136,6 @@ export function chunkStore(files: ChunkFiles, clock: Clock): Store {
   };
 }
 
-async function* onePiece(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+async function* oneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield await Promise.resolve(bytes);
 }

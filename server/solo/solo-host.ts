@@ -155,7 +155,7 @@ export class SoloHost {
       readJson: () => Promise.resolve(body === undefined ? undefined : (JSON.parse(body) as unknown)),
     });
     const parts: (string | Uint8Array)[] = [json === undefined ? text : JSON.stringify(json)];
-    for await (const piece of stream ?? []) parts.push(piece);
+    for await (const chunk of stream ?? []) parts.push(chunk);
     return { status, headers, parts };
   }
 }

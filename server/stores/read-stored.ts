@@ -1,4 +1,4 @@
-import { readHeader, readInPieces, type Place, type Reading } from '../../shared/recording/read.ts';
+import { readHeader, readIncrementally, type Place, type Reading } from '../../shared/recording/read.ts';
 import { LINE_BREAK, linesBefore } from './chain.ts';
 import type { HowToOpen, Pause } from './store.ts';
 
@@ -13,7 +13,7 @@ export async function readStored(bytes: Buffer, { from, pause }: HowToOpen): Pro
   const rest = from === null ? null : await readFrom(bytes, from, pause);
   if (rest !== null) return rest;
   const text = bytes.toString('utf8');
-  const reading = await inPieces(readInPieces(text, null), pause);
+  const reading = await inChunks(readIncrementally(text, null), pause);
   return { whole: true, reading, valid: Buffer.byteLength(text.slice(0, reading.length)) };
 }
 
@@ -24,11 +24,11 @@ export function canGoOn(reading: Reading): boolean {
 
 /** Null when the lines before the place do not lead there, or the lines after it are not valid. */
 async function readFrom(bytes: Buffer, from: Place, pause: Pause): Promise<Stored | null> {
-  const before = await inPieces(linesBefore(bytes, from), pause);
+  const before = await inChunks(linesBefore(bytes, from), pause);
   const header = readHeader(bytes.toString('utf8', 0, bytes.indexOf(LINE_BREAK)));
   if (before === null || header === null) return null;
   const text = bytes.toString('utf8', from.bytes);
-  const reading = await inPieces(readInPieces(text, { ...from, header }), pause);
+  const reading = await inChunks(readIncrementally(text, { ...from, header }), pause);
   if (!canGoOn(reading)) return null;
   const { damage } = reading;
   return {
@@ -38,7 +38,7 @@ async function readFrom(bytes: Buffer, from: Place, pause: Pause): Promise<Store
   };
 }
 
-async function inPieces<T>(work: Generator<void, T>, pause: Pause): Promise<T> {
+async function inChunks<T>(work: Generator<void, T>, pause: Pause): Promise<T> {
   for (;;) {
     const { done, value } = work.next();
     if (done === true) return value;

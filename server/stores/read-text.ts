@@ -14,7 +14,7 @@ async function textOf(
   if (found === undefined) return undefined;
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   let text = '';
-  for await (const piece of found.bytes) text += decoder.decode(piece, { stream: true });
+  for await (const chunk of found.bytes) text += decoder.decode(chunk, { stream: true });
   return text + decoder.decode();
 }
 

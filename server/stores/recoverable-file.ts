@@ -10,7 +10,7 @@ export type Handle = Awaited<ReturnType<Disk['open']>>;
 /** Whoever keeps what belongs beside the file. */
 export type FileListener = { returned(): Promise<void>; closed(): void };
 
-const PIECE = 1024 * 1024;
+const CHUNK_SIZE = 1024 * 1024;
 
 /**
  * The file of a class that goes on. Whoever deletes it, or its whole folder, takes only its name away: while it is
@@ -86,11 +86,11 @@ export class RecoverableFile implements LogFile {
     const copy = `${this.#file}.tmp`;
     const handle = await this.#disk.open(copy, 'w+');
     try {
-      const piece = Buffer.alloc(PIECE);
+      const chunk = Buffer.alloc(CHUNK_SIZE);
       for (let at = 0; ;) {
-        const { bytesRead } = await old.read(piece, 0, PIECE, at);
+        const { bytesRead } = await old.read(chunk, 0, CHUNK_SIZE, at);
         if (bytesRead === 0) break;
-        await writeWhole(handle, piece.subarray(0, bytesRead), at);
+        await writeWhole(handle, chunk.subarray(0, bytesRead), at);
         at += bytesRead;
       }
       await handle.datasync();

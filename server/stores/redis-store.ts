@@ -22,7 +22,7 @@ import {
 } from './store.ts';
 
 /** Packed bytes that are read at once: few at first, because often only the first line is wanted. */
-const PIECE = { first: 16 * 1024, most: 4 * 1024 * 1024 };
+const CHUNK_SIZE = { first: 16 * 1024, most: 4 * 1024 * 1024 };
 
 /** From here on Redis has room only for the classes that it has. */
 const FULL_FROM = 0.8;
@@ -183,9 +183,9 @@ export class RedisStore implements Store {
   }
 
   async #unpacked(id: string, found: RecordingBytes): Promise<Buffer> {
-    const pieces: Buffer[] = [];
-    for await (const piece of this.#packed(id, found.packedLength)) pieces.push(piece);
-    return pieces.length === 0 ? Buffer.alloc(0) : unpack(Buffer.concat(pieces));
+    const chunks: Buffer[] = [];
+    for await (const chunk of this.#packed(id, found.packedLength)) chunks.push(chunk);
+    return chunks.length === 0 ? Buffer.alloc(0) : unpack(Buffer.concat(chunks));
   }
 
   async *#bytesOf(id: string, { packedLength, text }: RecordingBytes): AsyncGenerator<Buffer> {
@@ -194,15 +194,15 @@ export class RedisStore implements Store {
       const unpacked = createGunzip();
       // What fails in between ends the stream that is read here.
       pipeline(packed, unpacked, () => undefined);
-      for await (const piece of unpacked) yield piece as Buffer;
+      for await (const chunk of unpacked) yield chunk as Buffer;
     }
     yield text;
   }
 
   async *#packed(id: string, length: number): AsyncGenerator<Buffer> {
-    let piece = PIECE.first;
-    for (let from = 0; from < length; from += piece, piece = Math.min(4 * piece, PIECE.most)) {
-      const to = Math.min(from + piece, length);
+    let chunk = CHUNK_SIZE.first;
+    for (let from = 0; from < length; from += chunk, chunk = Math.min(4 * chunk, CHUNK_SIZE.most)) {
+      const to = Math.min(from + chunk, length);
       const bytes = await this.#read(id, () => this.#deps.reader.packed(id, from, to));
       if (bytes.length < to - from)
         throw new StoreError('unreadable', `${id} was deleted while it was being read`);
@@ -215,12 +215,12 @@ export class RedisStore implements Store {
   }
 }
 
-async function* firstBytes(pieces: AsyncIterable<Buffer>, size: number): AsyncGenerator<Uint8Array> {
+async function* firstBytes(chunks: AsyncIterable<Buffer>, size: number): AsyncGenerator<Uint8Array> {
   let left = size;
   if (left === 0) return;
-  for await (const piece of pieces) {
-    yield piece.subarray(0, left);
-    left -= piece.length;
+  for await (const chunk of chunks) {
+    yield chunk.subarray(0, left);
+    left -= chunk.length;
     if (left <= 0) return;
   }
 }

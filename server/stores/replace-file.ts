@@ -6,7 +6,7 @@ import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 /** Lines in groups, none much larger than this: turning tens of megabytes into bytes at once would be a stall. */
-const PIECE_MAX = 256 * 1024;
+const CHUNK_MAX = 256 * 1024;
 
 /**
  * Writes a file anew: whoever reads it finds the old text or the new one, also after a loss of power once its folder is
@@ -22,7 +22,7 @@ export async function replaceFile(
     const handle = await disk.open(temporary(file), 'w');
     try {
       const log = new FileLog(handle, 0, verify);
-      for (const piece of piecesOf(lines)) await log.append(piece);
+      for (const chunk of chunksOf(lines)) await log.append(chunk);
       // The name must not come to stand for a file whose content is still only in memory.
       await log.sync();
     } finally {
@@ -57,16 +57,16 @@ export function temporary(file: string): string {
   return `${file}.tmp`;
 }
 
-function* piecesOf(lines: readonly string[]): Generator<string[]> {
-  let piece: string[] = [];
+function* chunksOf(lines: readonly string[]): Generator<string[]> {
+  let chunk: string[] = [];
   let size = 0;
   for (const line of lines) {
-    piece.push(line);
+    chunk.push(line);
     size += line.length;
-    if (size < PIECE_MAX) continue;
-    yield piece;
-    piece = [];
+    if (size < CHUNK_MAX) continue;
+    yield chunk;
+    chunk = [];
     size = 0;
   }
-  if (piece.length > 0) yield piece;
+  if (chunk.length > 0) yield chunk;
 }

@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts';
-import { atOnce, flatMapInPieces } from '../base/pieces.ts';
+import { atOnce, flatMapIncrementally } from '../base/incremental.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
@@ -156,12 +156,14 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
   const ending = { held, since: settledSince(run.stretches) };
-  const found = yield* flatMapInPieces(judgeable.parts, ({ history }) => anomaliesOf(history, EVERY, ending));
+  const found = yield* flatMapIncrementally(judgeable.parts, ({ history }) =>
+    anomaliesOf(history, EVERY, ending),
+  );
   const stale = found.filter(({ kind }) => kind === 'stale read' || kind === 'resurrected delete');
   const losses =
     held === null
       ? null
-      : yield* flatMapInPieces(judgeable.parts, ({ history }) => lostWrites(history, held));
+      : yield* flatMapIncrementally(judgeable.parts, ({ history }) => lostWrites(history, held));
   const reported = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
   const mishaps = [
     ...reported.map(({ kind, story, operations: shown }): Mishap => {

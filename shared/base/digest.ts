@@ -1,4 +1,4 @@
-import { DEPTH } from './pieces.ts';
+import { DEPTH } from './incremental.ts';
 import { mix } from './random.ts';
 import { unorderedKeysOf } from './table.ts';
 
@@ -13,8 +13,8 @@ export function digest(value: unknown): string {
 }
 
 /** What `digest` makes. The value must stay as it is until then. */
-export function* digestInPieces(value: unknown, depth = DEPTH): Generator<void, string> {
-  yield* absorbInPieces(value, depth);
+export function* digestIncrementally(value: unknown, depth = DEPTH): Generator<void, string> {
+  yield* absorbIncrementally(value, depth);
   return text();
 }
 
@@ -117,7 +117,7 @@ function absorbArray(value: readonly unknown[]): void {
 }
 
 /** `absorb` with pauses. Others may make digests in them, so none lies between a result and its use. */
-function* absorbInPieces(value: unknown, depth: number): Generator<void, void> {
+function* absorbIncrementally(value: unknown, depth: number): Generator<void, void> {
   if (depth === 0 || typeof value !== 'object' || value === null || Object.isFrozen(value)) {
     yield;
     absorb(value);
@@ -139,7 +139,7 @@ function* absorbInPieces(value: unknown, depth: number): Generator<void, void> {
     for (const key of unorderedKeysOf(value)) {
       const member = (value as Record<string, unknown>)[key];
       if (member === undefined) continue;
-      yield* absorbInPieces(member, depth - 1);
+      yield* absorbIncrementally(member, depth - 1);
       const memberHigh = high;
       const memberLow = low;
       absorbString(key);

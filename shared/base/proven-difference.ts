@@ -11,7 +11,7 @@ import {
   type Delta,
 } from './delta.ts';
 import { equal, type Json } from './json.ts';
-import { DEPTH } from './pieces.ts';
+import { DEPTH } from './incremental.ts';
 import { unorderedKeysOf } from './table.ts';
 
 /** A delta does not lead where it should. */

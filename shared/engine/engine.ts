@@ -1,7 +1,7 @@
 import { SYSTEMS } from '../systems/index.ts';
 import { WORKLOADS } from '../workloads/index.ts';
 import type { Engine } from './api.ts';
-import { digestOf, digestOfInPieces, Simulation, type SimulationState } from './simulation.ts';
+import { digestOf, digestOfIncrementally, Simulation, type SimulationState } from './simulation.ts';
 import { handOver } from './hand-over.ts';
 import { ENGINE_NUMBER } from './number.ts';
 import { SeatedNode } from './seated.ts';
@@ -15,7 +15,7 @@ export const engine: Engine = {
   plan: planOf,
   fold: (header, state = null) => new Simulation(header, state),
   digest: (state) => digestOf(state as SimulationState),
-  digestInPieces: (state) => digestOfInPieces(state as SimulationState),
+  digestInPieces: (state) => digestOfIncrementally(state as SimulationState),
   replace: handOver,
   mirror: (choice, seat) => new SeatedNode(partsOf(choice), choice, seat),
 };

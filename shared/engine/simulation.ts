@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { assert, unreachable } from '../base/assert.ts';
 import { formatIssues } from '../base/format-issues.ts';
-import { digest, digestInPieces } from '../base/digest.ts';
+import { digest, digestIncrementally } from '../base/digest.ts';
 import { clone } from '../base/json.ts';
 import { copyOf, type Table } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
@@ -135,8 +135,12 @@ export function digestOf({ seq, world, class: lesson }: SimulationState): string
 }
 
 /** The same in short pieces. The state must stay as it is until then. */
-export function* digestOfInPieces({ seq, world, class: lesson }: SimulationState): Generator<void, string> {
-  return digest([seq, yield* digestInPieces(world), lesson]);
+export function* digestOfIncrementally({
+  seq,
+  world,
+  class: lesson,
+}: SimulationState): Generator<void, string> {
+  return digest([seq, yield* digestIncrementally(world), lesson]);
 }
 
 /** Freezes what nothing changes any more, so that folds which begin here share it instead of copying it. */

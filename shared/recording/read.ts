@@ -48,7 +48,7 @@ const PAUSE_EVERY = 512 * 1024;
 
 /** Reads a recording as far as it is valid. Never throws: what is wrong is in `damage`. */
 export function readRecording(text: string): Reading {
-  const reading = readInPieces(text, null);
+  const reading = readIncrementally(text, null);
   for (;;) {
     const { done, value } = reading.next();
     if (done === true) return value;
@@ -59,7 +59,7 @@ export function readRecording(text: string): Reading {
  * Reads a recording, or the rest of one, and pauses every now and then, so that a server can do other things. The lines
  * of `damage` are counted as if nothing were before the rest.
  */
-export function* readInPieces(text: string, from: Middle | null): Generator<void, Reading> {
+export function* readIncrementally(text: string, from: Middle | null): Generator<void, Reading> {
   if (text.length > CHARACTERS_MAX) {
     const message = `is longer than ${CHARACTERS_MAX} characters`;
     return {

@@ -1,6 +1,6 @@
 import type { Delta } from '../base/delta.ts';
 import type { Json } from '../base/json.ts';
-import { atOnce, cloneInPieces } from '../base/pieces.ts';
+import { atOnce, cloneIncrementally } from '../base/incremental.ts';
 import { provenDifference } from '../base/proven-difference.ts';
 import type { Checkpoint, Line } from './codec.ts';
 import type { Entry } from '../engine/command.ts';
@@ -92,7 +92,7 @@ export class Checkpointer {
   *copy(simulation: Simulation): Generator<void, Moment> {
     const { header, seq, now: at } = simulation;
     this.#events = simulation.world.counts.events;
-    return { header, seq, at, state: yield* cloneInPieces(simulation.state) };
+    return { header, seq, at, state: yield* cloneIncrementally(simulation.state) };
   }
 
   /**

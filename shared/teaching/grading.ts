@@ -1,6 +1,6 @@
 import type { Damage } from '../analysis/damage.ts';
 import { damageByHand } from '../analysis/find-damage.ts';
-import { atOnce, flatMapInPieces } from '../base/pieces.ts';
+import { atOnce, flatMapIncrementally } from '../base/incremental.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type Stretch } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
@@ -80,7 +80,7 @@ export function* evidenceFor(
   const { evidence, examined } = gather(simulation, faults, stretches);
   if (needsJudgement(asked)) {
     const { verdictOn } = yield* examined();
-    yield* flatMapInPieces(modelsWithin(asked), (model) => [verdictOn(model)]);
+    yield* flatMapIncrementally(modelsWithin(asked), (model) => [verdictOn(model)]);
   }
   return evidence;
 }

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { Question } from '../teaching/question.ts';
 import type { Headline } from '../analysis/situation.ts';
 import { RequestId } from '../engine/request-id.ts';
-import { OpeningForm } from '../recording/opening-form.ts';
+import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
@@ -32,7 +32,7 @@ export const Cue = v.variant('kind', [
   /** Ends the clusters that are played, and begins others with the same people: one for each form. */
   v.strictObject({
     kind: v.literal('act'),
-    forms: v.pipe(v.array(OpeningForm), v.minLength(1), v.maxLength(FORMS_MAX)),
+    forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),

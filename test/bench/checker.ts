@@ -158,7 +158,7 @@ function measureLiveJudge(): Row[] {
         const until = Math.floor(((tick + 1) * operations.length) / TICKS);
         const news = operations.slice(from, until).map((operation, i) => ({ at: from + i, operation }));
         const stretches = { from: 0, of: [] };
-        live.take({ header, isAnew: tick === 0, operations: news, stretches, groups: [], held: null });
+        live.take({ header, isResync: tick === 0, operations: news, stretches, groups: [], held: null });
         if (live.run !== null) live.judgeSoFar(live.run, none);
       }
     });

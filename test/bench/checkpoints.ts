@@ -1,6 +1,6 @@
 import { realClock } from '../../server/clock.ts';
 import { Slices } from '../../server/clusters/recording/slices.ts';
-import { stringifyInPieces } from '../../shared/base/pieces.ts';
+import { stringifyIncrementally } from '../../shared/base/incremental.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
@@ -55,7 +55,7 @@ function measure(nodes: number): Row[] {
 
   function* make(moment: Parameters<Checkpointer['compare']>[0]): Generator<void, string> {
     const { delta } = yield* checkpointer.compare(moment);
-    return yield* stringifyInPieces(delta);
+    return yield* stringifyIncrementally(delta);
   }
 }
 

@@ -49,7 +49,7 @@ function follow({ operations, ...rest }: JudgedRun): {
       known.set(at, text);
       return [{ at, operation: now }];
     });
-    live.take({ ...rest, isAnew: time === 0, operations: news, stretches: { from: 0, of: [] } });
+    live.take({ ...rest, isResync: time === 0, operations: news, stretches: { from: 0, of: [] } });
     if (live.run !== null) said.push(live.judgeSoFar(live.run, NONE).verdicts[0]?.verdict ?? '');
   }
   return { live, said };
@@ -92,7 +92,7 @@ test('in a long class what went wrong is looked for when enough is new, and at l
   if (live.run === null) throw new Error('nothing was told');
   const whole = judge(run, NONE);
   expect(whole.mishaps.length).toBeGreaterThan(0);
-  live.take({ ...run, isAnew: false, operations: [], stretches: { from: 0, of: [] } });
+  live.take({ ...run, isResync: false, operations: [], stretches: { from: 0, of: [] } });
   const { mishaps, stale, scorecard } = live.judgeSoFar(live.run, NONE);
   expect({ mishaps, stale, scorecard }).toEqual({
     mishaps: whole.mishaps,

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { atOnce } from '../../shared/base/pieces.ts';
+import { atOnce } from '../../shared/base/incremental.ts';
 import { damageOf } from '../../shared/analysis/find-damage.ts';
 import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { traceDamage } from '../../shared/analysis/trace-damage.ts';
-import { atOnce } from '../../shared/base/pieces.ts';
+import { atOnce } from '../../shared/base/incremental.ts';
 import { playByHand } from './by-hand-fuzz.ts';
 
 const OPTIONS = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeDamage } from '../../shared/analysis/damage.ts';
 import { traceDamage } from '../../shared/analysis/trace-damage.ts';
-import { atOnce } from '../../shared/base/pieces.ts';
+import { atOnce } from '../../shared/base/incremental.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 
 const END = 6000;

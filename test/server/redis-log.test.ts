@@ -74,9 +74,9 @@ test('a long recording is packed while it grows, and read while it is packed', a
     }
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
-  const pieces = [];
-  for await (const piece of before?.bytes ?? []) pieces.push(piece);
-  expect(Buffer.concat(pieces).toString() === `${text}\n`).toBe(true);
+  const chunks = [];
+  for await (const chunk of before?.bytes ?? []) chunks.push(chunk);
+  expect(Buffer.concat(chunks).toString() === `${text}\n`).toBe(true);
   expect(before?.size).toBe(Buffer.byteLength(text) + 1);
   await log.close();
   expect(packed.length).toBeGreaterThan(2);

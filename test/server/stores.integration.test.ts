@@ -129,9 +129,9 @@ describe.each([
     expect(await readText(second, ID)).toBe(texts.map((line) => `${line}\n`).join(''));
     expect(await second.firstLine(ID)).toBe(texts[0]);
     const limited = await second.read(ID, 10);
-    const pieces = [];
-    for await (const piece of limited?.bytes ?? []) pieces.push(piece);
-    expect([limited?.size, Buffer.concat(pieces).toString()]).toEqual([10, whole(1).slice(0, 10)]);
+    const chunks = [];
+    for await (const chunk of limited?.bytes ?? []) chunks.push(chunk);
+    expect([limited?.size, Buffer.concat(chunks).toString()]).toEqual([10, whole(1).slice(0, 10)]);
   });
 
   test('[S3] an append for which there is no space leaves nothing behind, and the next one follows', async () => {

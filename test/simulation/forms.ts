@@ -1,8 +1,4 @@
-import {
-  openingFrom,
-  openingWithLesson,
-  type ClassOpening,
-} from '../../server/classrooms/setup/opening-form.ts';
+import { setupFrom, setupWithLesson, type ClassSetup } from '../../server/classrooms/setup/class-setup.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
@@ -34,10 +30,10 @@ const LESSONS = BUILT_IN.filter(({ id }) =>
 const BY_HAND = { system: 'box-office', workload: 'seats', knobs: { byHand: true } };
 
 /** How somebody opens a class: with a system and something to do with it, or with a lesson. */
-export function drawOpening(chance: Chance, date: number): ClassOpening {
-  if (chance(6) === 0) return openingWithLesson(parseLesson(pick(LESSONS, chance)), 300, date);
+export function drawSetup(chance: Chance, date: number): ClassSetup {
+  if (chance(6) === 0) return setupWithLesson(parseLesson(pick(LESSONS, chance)), 300, date);
   const system = chance(4) === 0 ? pick(SYSTEMS, chance).id : pick(QUIET, chance);
   const workload = pick(WORKLOADS, chance).id;
   const form = { system, workload, nodes: 3 + chance(4), seed: chance(1000) };
-  return openingFrom(form.seed % 20 === 0 ? { ...form, ...BY_HAND } : form, 300, date);
+  return setupFrom(form.seed % 20 === 0 ? { ...form, ...BY_HAND } : form, 300, date);
 }

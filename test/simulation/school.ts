@@ -1,9 +1,9 @@
 import { TooManyClassrooms } from '../../server/registry/not-now.ts';
 import type { Registry } from '../../server/registry/registry.ts';
-import { openingFrom } from '../../server/classrooms/setup/opening-form.ts';
+import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
 import { formatRoomCode } from '../../shared/classroom/room-code.ts';
 import { Colleague } from './colleague.ts';
-import { drawOpening } from './forms.ts';
+import { drawSetup } from './forms.ts';
 import { Instructor } from './instructor.ts';
 import type { Lives } from './lives.ts';
 import { chanceOf, type Chance } from './machine.ts';
@@ -13,7 +13,7 @@ import { Screen } from './screen.ts';
 import { glance, Stranger } from './stranger.ts';
 import { Student } from './student.ts';
 
-type Opening = ReturnType<typeof openingFrom>;
+type Setup = ReturnType<typeof setupFrom>;
 
 const PRESSES_MAX = 200;
 
@@ -35,7 +35,7 @@ export class School {
   async openClass(lasts: number): Promise<void> {
     const { machine, promises } = this.#world;
     const fate = this.#fate;
-    const opening = drawOpening(fate, machine.date);
+    const opening = drawSetup(fate, machine.date);
     const { header } = opening;
     const made = await this.#create(opening);
     // A teacher who is told of no class opens another one.
@@ -66,7 +66,7 @@ export class School {
   /** Somebody opens a class to see what it is like, shows it to others, and forgets it. */
   async tryOut(): Promise<void> {
     const { machine } = this.#world;
-    const made = await this.#create(openingFrom({ system: 'lease', nodes: 3 }, 300, machine.date));
+    const made = await this.#create(setupFrom({ system: 'lease', nodes: 3 }, 300, machine.date));
     if (made === null) return;
     const code = formatRoomCode(made.code);
     for (let i = 0; i < 3; i++)
@@ -74,7 +74,7 @@ export class School {
   }
 
   /** Null when nobody hears of a class: it may be there all the same. */
-  async #create({ header, classOptions }: Opening): Promise<Awaited<ReturnType<Registry['create']>> | null> {
+  async #create({ header, classOptions }: Setup): Promise<Awaited<ReturnType<Registry['create']>> | null> {
     const { machine } = this.#world;
     while (this.#lives.server === null) await machine.wait(100);
     const { registry } = this.#lives.server.service;

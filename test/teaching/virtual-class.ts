@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Classroom } from '../../server/classrooms/classroom.ts';
-import { openingFrom, openingWithLesson } from '../../server/classrooms/setup/opening-form.ts';
+import { setupFrom, setupWithLesson } from '../../server/classrooms/setup/class-setup.ts';
 import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
 import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
 import { Background } from '../../server/clusters/background.ts';
@@ -145,8 +145,8 @@ export class VirtualClass {
     const room = new VirtualClass();
     room.#start();
     const { header, classOptions } = given.form
-      ? openingFrom(given.form, 300, room.clock.wall())
-      : openingWithLesson(await room.#load(given), 300, room.clock.wall());
+      ? setupFrom(given.form, 300, room.clock.wall())
+      : setupWithLesson(await room.#load(given), 300, room.clock.wall());
     const { code, secret } = await room.#registry.create(header, classOptions);
     [room.#code, room.#secret] = [code, secret];
     await room.#connectAll();

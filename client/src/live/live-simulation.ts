@@ -66,14 +66,14 @@ export class LiveSimulation {
     return 0;
   }
 
-  /** Folds up to a time, as far as it gets before `isTired`. False when it did not get there. */
-  advance(target: number, isTired: () => boolean): boolean {
+  /** Folds up to a time, as far as it gets before `isOutOfTime`. False when it did not get there. */
+  advance(target: number, isOutOfTime: () => boolean): boolean {
     while (this.simulation.now < target || this.#isDue(target)) {
       const check = this.#checks[0];
       const stop = Math.min(target, this.simulation.now + SLICE, check?.now ?? Infinity);
       this.#replayTo(Math.max(stop, this.simulation.now), check);
       if (check !== undefined && this.simulation.now >= check.now) this.#compare(check);
-      if (isTired()) return this.simulation.now >= target;
+      if (isOutOfTime()) return this.simulation.now >= target;
     }
     return true;
   }

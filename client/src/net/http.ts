@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { ResumeError } from '../../../shared/wire/resume-error.ts';
 import type { ClosedClass } from './status.ts';
@@ -81,7 +81,7 @@ export function fetchOffer(): Promise<Offer> {
 }
 
 /** `overflow`: what becomes of students who find no free node. */
-export function openClassroom(form: OpeningForm & { readonly overflow: Overflow }): Promise<Opened> {
+export function openClassroom(form: ClusterSetup & { readonly overflow: Overflow }): Promise<Opened> {
   return call('/api/classrooms', Opened, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

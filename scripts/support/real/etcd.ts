@@ -120,7 +120,7 @@ class EtcdCluster implements RealCluster {
     const known = /ETCD_INITIAL_CLUSTER="([^"]*)"/.exec(reply.out)?.[1] ?? '';
     this.#members = this.#site.nodes.filter((one) => known.includes(peerUrl(one)));
     this.#state = 'existing';
-    await this.#site.startAnew(node);
+    await this.#site.startFresh(node);
     return { ok: true };
   }
 

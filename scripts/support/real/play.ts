@@ -62,7 +62,7 @@ async function formCluster(
     members,
     folder,
     knobs: planOf(header).knobs,
-    startAnew: async (node) => {
+    startFresh: async (node) => {
       await servers.wipe(node);
       servers.start(node, cluster.server(node));
     },

@@ -20,7 +20,7 @@ export type Site = {
   /** The simulator's settings with their defaults: the real servers are given the same. */
   readonly knobs: Knobs;
   /** Starts the server of a node that joins, on an empty disk. */
-  startAnew(node: RealNode): Promise<void>;
+  startFresh(node: RealNode): Promise<void>;
 };
 
 /**

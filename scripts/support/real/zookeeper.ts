@@ -62,7 +62,7 @@ class ZooKeeperCluster implements RealCluster {
     if (leader !== null && (await modeOf(leader)) !== 'leader') {
       // Others were up before it and elected one of themselves. Against empty servers it wins, for it has a history.
       const others = this.#site.members.filter((member) => member !== leader);
-      for (const node of others) await this.#site.startAnew(node);
+      for (const node of others) await this.#site.startFresh(node);
       await until(`${leader.name} leads`, async () => ((await modeOf(leader)) === 'leader' ? true : null));
       await this.#untilAllServe();
     }

@@ -1,6 +1,6 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
-import { readInPieces } from '../../../shared/recording/read.ts';
+import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
@@ -58,7 +58,7 @@ export async function restoreResults(
     if (results !== null || (isLast && !includesLast)) continue;
     const recordings: Recording[] = [];
     for (const id of clusters) {
-      const { recording } = await background.run(readInPieces((await readText(store, id)) ?? '', null));
+      const { recording } = await background.run(readIncrementally((await readText(store, id)) ?? '', null));
       if (recording !== null) recordings.push(recording);
     }
     const ended = recordings.filter(({ entries }) => entries.at(-1)?.command.kind === 'end');

@@ -2,7 +2,7 @@ import { locationOf, laterRecording } from '../../../shared/classroom/recording-
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
-import type { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { hasStandingFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
@@ -14,9 +14,9 @@ import { groupsBy } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealRoles, type Guest, type Table } from '../seating/dealing.ts';
-import { OpeningError } from '../setup/opening-error.ts';
-import { drawSeed, headerOf } from '../setup/opening-form.ts';
-import { clusterOfLesson } from '../setup/opening-lesson.ts';
+import { SetupError } from '../setup/setup-error.ts';
+import { drawSeed, headerOf } from '../setup/class-setup.ts';
+import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Place } from '../state/classroom-state.ts';
@@ -47,7 +47,7 @@ export interface ActsDeps {
 
 /** What is played next: a cluster for each form, and what else a class can begin with. */
 export type NextAct = Omit<ClassOptions, 'overflow'> & {
-  readonly forms: readonly OpeningForm[];
+  readonly forms: readonly ClusterSetup[];
   readonly overflow: Overflow;
   /** A lesson deals its roles anew unless this is set. */
   readonly keepsSeats?: boolean;
@@ -142,7 +142,7 @@ export class Acts {
         headers.push(header);
       }
     } catch (error) {
-      if (error instanceof OpeningError) return refusal('refused', error.message);
+      if (error instanceof SetupError) return refusal('refused', error.message);
       throw error;
     }
     const places = this.#deal(

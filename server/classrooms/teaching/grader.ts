@@ -2,7 +2,7 @@ import { observing } from '../../../shared/analysis/observation.ts';
 import type { Table } from '../../../shared/base/table.ts';
 import type { Stretch } from '../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
-import { readInPieces } from '../../../shared/recording/read.ts';
+import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding.ts';
 import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
@@ -42,7 +42,7 @@ export class Grader {
   /** The entries of a cluster's recording, as far as they are written. */
   async entriesOf(cluster: Cluster): Promise<readonly Entry[]> {
     const text = await readText(this.#store, cluster.id);
-    const { recording } = await this.#background.run(readInPieces(text ?? '', null));
+    const { recording } = await this.#background.run(readIncrementally(text ?? '', null));
     if (recording === null) throw new StoreError('unwritable', `the recording ${cluster.id} cannot be read`);
     return recording.entries;
   }

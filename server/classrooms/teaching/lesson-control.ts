@@ -7,7 +7,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { newSecret } from '../../secrets.ts';
 import type { Acts } from '../acts/acts.ts';
-import { clusterOfLesson } from '../setup/opening-lesson.ts';
+import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import { LessonDriver, type DriverDeps } from './lesson-driver.ts';
 

@@ -2,17 +2,17 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { ProgramError, reasonOf } from './program.ts';
 
 /** Characters that are written at a time: no text can hold all of a long run. */
-const PIECE = 4 * 1024 * 1024;
+const CHUNK_SIZE = 4 * 1024 * 1024;
 
 /** Writes a file that was named on the command line, piece by piece. Throws ProgramError. */
-export function writeOutput(file: string, pieces: Iterable<string>): void {
+export function writeOutput(file: string, chunks: Iterable<string>): void {
   try {
     const opened = openSync(file, 'w');
     try {
       let waiting = '';
-      for (const piece of pieces) {
-        waiting += piece;
-        if (waiting.length < PIECE) continue;
+      for (const chunk of chunks) {
+        waiting += chunk;
+        if (waiting.length < CHUNK_SIZE) continue;
         writeWhole(opened, waiting);
         waiting = '';
       }

@@ -1,4 +1,4 @@
-import { stringifyInPieces } from '../../../shared/base/pieces.ts';
+import { stringifyIncrementally } from '../../../shared/base/incremental.ts';
 import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
@@ -122,7 +122,7 @@ export class Checkpoints {
 
   *#compare(moment: Moment, place: Place): Generator<void, Made> {
     const { delta, ...checkpoint } = yield* this.#checkpointer.compare(moment);
-    return { ...checkpoint, place, state: moment.state, delta: yield* stringifyInPieces(delta) };
+    return { ...checkpoint, place, state: moment.state, delta: yield* stringifyIncrementally(delta) };
   }
 }
 

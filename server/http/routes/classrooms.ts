@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
 import { RequestId } from '../../../shared/engine/request-id.ts';
 import { linksOf } from '../../access/console-link.ts';
-import { OpeningError } from '../../classrooms/setup/opening-error.ts';
-import { openingFrom, openingWithLesson } from '../../classrooms/setup/opening-form.ts';
+import { SetupError } from '../../classrooms/setup/setup-error.ts';
+import { setupFrom, setupWithLesson } from '../../classrooms/setup/class-setup.ts';
 import { TooManyClassrooms } from '../../registry/not-now.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
@@ -87,8 +87,8 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const lesson = given.success ? await loadLesson(context, given.output.lesson, request.signal) : null;
     const { header, classOptions } =
       lesson === null
-        ? openingFrom(body, config.MAX_NODES, clock.wall())
-        : openingWithLesson(lesson, config.MAX_NODES, clock.wall());
+        ? setupFrom(body, config.MAX_NODES, clock.wall())
+        : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now()))
       throw new ApiError(
         429,
@@ -98,7 +98,7 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const { code, secret } = await registry.create(header, classOptions);
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
-    if (error instanceof OpeningError) throw new ApiError(400, 'refused', error.message);
+    if (error instanceof SetupError) throw new ApiError(400, 'refused', error.message);
     if (error instanceof TooManyClassrooms) throw new ApiError(503, 'crowded', error.message);
     if (error instanceof StoreError) throw new ApiError(503, 'cannot-record', error.message);
     throw error;

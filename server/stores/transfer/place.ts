@@ -49,15 +49,15 @@ export async function readBytes(
 ): Promise<Buffer | undefined> {
   const found = await store.read(id, bytesMax);
   if (found === undefined) return undefined;
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   try {
-    for await (const piece of found.bytes) pieces.push(piece);
+    for await (const chunk of found.bytes) chunks.push(chunk);
   } catch (error) {
     throw error instanceof StoreError
       ? error
       : new StoreError('unreadable', `cannot read ${id}: ${reasonOf(error)}`);
   }
-  return Buffer.concat(pieces);
+  return Buffer.concat(chunks);
 }
 
 /** Stores add a line break to each text that they write. */

@@ -46,7 +46,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
     done: {},
   };
   (state.changes ??= {})[operation.id] = change;
-  return lookAnew(state, change, []);
+  return checkAgain(state, change, []);
 }
 
 /** Undefined where this answers no change. */
@@ -79,7 +79,7 @@ export function onChangeReply(
   if (change.errands.length > 0) return [];
   change.done[task.request.kind] = timesDone(change, task.request.kind) + 1;
   change.until = now + TIMEOUT_MS;
-  return lookAnew(state, change, keysOf(change.seen));
+  return checkAgain(state, change, keysOf(change.seen));
 }
 
 /** Asks again whoever has not answered. When all have, and there was nothing to do yet, it looks again. */
@@ -87,7 +87,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
   const change = lookUp(state.changes ?? {}, timer.slice('change-'.length));
   if (change === undefined) return [];
   if (now >= change.until) return end(state, change, givenUp(change));
-  if (change.errands.length === 0) return lookAnew(state, change, keysOf(change.seen));
+  if (change.errands.length === 0) return checkAgain(state, change, keysOf(change.seen));
   if (isLook(change)) {
     change.waited++;
     delete change.seen[state.self];
@@ -135,7 +135,7 @@ function stoppedHere(change: Change): Outcome {
 }
 
 /** The knowledge of this node itself is always looked at, too. */
-function lookAnew(state: AdministratorState, change: Change, nodes: readonly NodeId[]): Output[] {
+function checkAgain(state: AdministratorState, change: Change, nodes: readonly NodeId[]): Output[] {
   change.seen = {};
   change.asked = {};
   change.waited = 0;

@@ -20,7 +20,7 @@ const TIMEOUT_MS = 10_000;
  * After how long without an answer a new connection is tried. Real members have several in the making, and hear each other
  * within a second or so of a heal (test/measured/mongodb). The longest pause leaves room for the answer of a slow link.
  */
-const ANEW_AT_MS = [1000, 2000, 3000, 4000, 8000];
+const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
 /** Asks a member how it is: every two seconds after its last answer, or sooner where elections are quick. */
 export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
@@ -55,8 +55,8 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
     setTimer(ctx, `heartbeat-${to}`, interval);
     return true;
   }
-  const isTriedAnew = ANEW_AT_MS.some((at) => before < at && at <= before + interval);
-  if (peer.up || !isTriedAnew) {
+  const isRetried = RETRY_AT_MS.some((at) => before < at && at <= before + interval);
+  if (peer.up || !isRetried) {
     setTimer(ctx, `heartbeat-${to}`, interval);
     return false;
   }

@@ -66,13 +66,13 @@ export class Chronicle implements Source {
     return this.#missing() === null;
   }
 
-  work(isTired: () => boolean): boolean {
+  work(isOutOfTime: () => boolean): boolean {
     let isNew = false;
-    while (this.#failure === null && !this.#isOverfull && !isTired()) {
+    while (this.#failure === null && !this.#isOverfull && !isOutOfTime()) {
       const missing = this.#missing();
       if (missing === null) break;
       try {
-        isNew = this.#replayChunk(missing, isTired) || isNew;
+        isNew = this.#replayChunk(missing, isOutOfTime) || isNew;
       } catch (error) {
         if (!(error instanceof ReplayError)) throw error;
         this.#failure = error.message;
@@ -87,12 +87,12 @@ export class Chronicle implements Source {
   }
 
   /** Goes on towards a chunk, keeping every chunk passed on the way. True when one became whole. */
-  #replayChunk(missing: number, isTired: () => boolean): boolean {
+  #replayChunk(missing: number, isOutOfTime: () => boolean): boolean {
     const collector = this.#collectorFor(missing);
     const index = Math.floor(this.#replay.simulation.now / CHUNK_MS);
     const until = Math.min(this.end, (index + 1) * CHUNK_MS);
     do this.#replay.play(Math.min(until, this.#replay.simulation.now + SLICE));
-    while (this.#replay.simulation.now < until && !isTired());
+    while (this.#replay.simulation.now < until && !isOutOfTime());
     if (this.#replay.simulation.now < until) return false;
     this.#keep(index, collector.take());
     return true;

@@ -102,10 +102,10 @@ export class Diagram {
   }
 
   /** Works out what is missing, until tired. Call it in every frame. */
-  work(isTired: () => boolean): void {
+  work(isOutOfTime: () => boolean): void {
     const { from, until } = this.#wanted();
     this.#source.want(from, until);
-    if (this.#source.work(isTired)) {
+    if (this.#source.work(isOutOfTime)) {
       this.#version++;
       // The part in view may have been let go meanwhile.
       if (this.isGrowing) this.view = moved(this.view, 0, this.reach);

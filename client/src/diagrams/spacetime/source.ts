@@ -20,5 +20,5 @@ export interface Source {
   /** The chunks there are that touch a window, in order. */
   chunks(from: number, until: number): Chunk[];
   /** Works out what is missing, until tired. True when there is more to see than before. */
-  work(isTired: () => boolean): boolean;
+  work(isOutOfTime: () => boolean): boolean;
 }

@@ -1,4 +1,4 @@
-import { atOnce } from '../../../../shared/base/pieces.ts';
+import { atOnce } from '../../../../shared/base/incremental.ts';
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { traceDamage, type Finding } from '../../../../shared/analysis/trace-damage.ts';
 import { kindsByHand } from '../../../../shared/systems/system.ts';

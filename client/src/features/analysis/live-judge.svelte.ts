@@ -1,5 +1,5 @@
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
-import { atOnce } from '../../../../shared/base/pieces.ts';
+import { atOnce } from '../../../../shared/base/incremental.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../../shared/checker/scorecard.ts';
@@ -92,15 +92,15 @@ class ReportedState {
 
   news(simulation: Simulation, { stretches, since: stoodSince }: Stood): LiveNews {
     const { operations } = simulation.world;
-    const isAnew = this.#isFirst || (operations[this.#operations - 1]?.id ?? null) !== this.#lastId;
+    const isResync = this.#isFirst || (operations[this.#operations - 1]?.id ?? null) !== this.#lastId;
     this.#isFirst = false;
-    const since = isAnew ? 0 : this.#operations;
-    const ended = isAnew ? [] : this.#open.filter((at) => operations[at]?.returned !== null);
+    const since = isResync ? 0 : this.#operations;
+    const ended = isResync ? [] : this.#open.filter((at) => operations[at]?.returned !== null);
     const asked = operations.slice(since).map((_, index) => since + index);
     const places = [...ended, ...asked];
-    const isOther = isAnew || stoodSince !== this.#since;
+    const isOther = isResync || stoodSince !== this.#since;
     const from = isOther ? 0 : Math.max(0, this.#stretches - 1);
-    const stillOpen = isAnew ? [] : this.#open.filter((at) => operations[at]?.returned === null);
+    const stillOpen = isResync ? [] : this.#open.filter((at) => operations[at]?.returned === null);
     this.#open = [...stillOpen, ...asked.filter((at) => operations[at]?.returned === null)];
     this.#operations = operations.length;
     this.#lastId = operations.at(-1)?.id ?? null;
@@ -108,7 +108,7 @@ class ReportedState {
     this.#since = stoodSince;
     return {
       header: simulation.header,
-      isAnew,
+      isResync,
       operations: places.flatMap((at) => {
         const operation = operations[at];
         return operation === undefined ? [] : [{ at, operation }];

@@ -18,7 +18,7 @@ import { verdictReasons } from './verdict-words.ts';
 /** News of a class since the last time. `at`: the place of an operation among all of the class. */
 export type LiveNews = Omit<JudgedRun, 'operations' | 'stretches'> & {
   /** The class is told from its beginning: everything known before is void. */
-  readonly isAnew: boolean;
+  readonly isResync: boolean;
   /** Operations that were asked, or that have ended. */
   readonly operations: readonly { readonly at: number; readonly operation: OperationRecord }[];
   /** The stretches from a place on: the last one of before may have gone on. */
@@ -44,8 +44,8 @@ export class LiveRun {
   #news = 0;
   #isGoingOn = false;
 
-  take({ isAnew, operations, stretches, ...rest }: LiveNews): void {
-    if (isAnew) this.#forget();
+  take({ isResync, operations, stretches, ...rest }: LiveNews): void {
+    if (isResync) this.#forget();
     this.#history ??= new LiveHistory(planOf(rest.header).system);
     const news = operations.map(({ at, operation }) => ({
       at,

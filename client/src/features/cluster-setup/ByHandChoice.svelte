@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { OpeningDraft } from './draft.svelte.ts';
-  import { opening as t } from './words.ts';
+  import type { SetupDraft } from './draft.svelte.ts';
+  import { setupWords as t } from './words.ts';
 
   /** Leaves a system's decisions to the students. Empty for a system that has none. */
-  let { draft }: { readonly draft: OpeningDraft } = $props();
+  let { draft }: { readonly draft: SetupDraft } = $props();
 
   const id = $props.id();
   const decisions = $derived(draft.system?.decisions ?? []);

@@ -1,17 +1,17 @@
 <script lang="ts">
   import ByHandChoice from './ByHandChoice.svelte';
-  import type { Chosen, OpeningDraft } from './draft.svelte.ts';
+  import type { Chosen, SetupDraft } from './draft.svelte.ts';
   import NumberField from './NumberField.svelte';
   import OverflowChoice from './OverflowChoice.svelte';
   import SettingsOf from './SettingsOf.svelte';
   import SystemSelect from './SystemSelect.svelte';
   import Systems from './Systems.svelte';
-  import { opening as t } from './words.ts';
+  import { setupWords as t } from './words.ts';
   import Workloads from './Workloads.svelte';
 
   /** Everything that can be chosen of a cluster before it begins. */
   type Props = {
-    readonly draft: OpeningDraft;
+    readonly draft: SetupDraft;
     /** Half of the class may play another system. */
     readonly pairs: boolean;
   };

@@ -4,8 +4,8 @@
   import Button from '../../ui/Button.svelte';
   import { pages } from '../../text/common.ts';
   import ClusterFields from './ClusterFields.svelte';
-  import { OpeningDraft, type Start } from './draft.svelte.ts';
-  import { opening as t } from './words.ts';
+  import { SetupDraft, type Start } from './draft.svelte.ts';
+  import { setupWords as t } from './words.ts';
 
   /** What a class plays. Everything has a sensible choice already, so its button alone is enough. */
   type Props = {
@@ -16,13 +16,13 @@
     /** The button's words, while nothing is under way and while it is. */
     readonly submit: readonly [string, string];
     /** Resolves to why it could not be done; null when it was. */
-    readonly onsubmit: (draft: OpeningDraft) => Promise<string | null>;
+    readonly onsubmit: (draft: SetupDraft) => Promise<string | null>;
     /** What will happen, beside the button. */
-    readonly outlook?: Snippet<[OpeningDraft]>;
+    readonly outlook?: Snippet<[SetupDraft]>;
   };
   let { start = null, pairs = false, submit, onsubmit, outlook }: Props = $props();
 
-  let draft = $state.raw<OpeningDraft | null>(null);
+  let draft = $state.raw<SetupDraft | null>(null);
   let loadFailed = $state(false);
   let isUnderWay = $state(false);
   let failure = $state<string | null>(null);
@@ -32,7 +32,7 @@
   function load(): void {
     loadFailed = false;
     fetchOffer().then(
-      (offer) => (draft = new OpeningDraft(offer, start)),
+      (offer) => (draft = new SetupDraft(offer, start)),
       () => (loadFailed = true),
     );
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { opening as t } from './words.ts';
+  import { setupWords as t } from './words.ts';
   import type { OfferedKnob, Settings } from '../../net/http.ts';
 
   /** The settings of a system, each with its real default, but for those that only scripts set. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Overflow } from '../../../../shared/wire/classroom.ts';
   import Segmented from '../../ui/Segmented.svelte';
-  import { opening } from './words.ts';
+  import { setupWords } from './words.ts';
 
   /** What becomes of students who find no free node. */
   let { value = $bindable() }: { value: Overflow } = $props();
 
-  const words = opening.overflow;
+  const words = setupWords.overflow;
   const options = (['share', 'grow', 'refuse'] as const).map((each) => ({
     value: each,
     label: words[each][0],

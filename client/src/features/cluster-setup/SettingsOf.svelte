@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { opening as t } from './words.ts';
+  import { setupWords as t } from './words.ts';
   import type { Offer, Settings } from '../../net/http.ts';
   import Knobs from './Knobs.svelte';
 

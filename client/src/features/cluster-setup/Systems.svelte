@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { opening as t } from './words.ts';
+  import { setupWords as t } from './words.ts';
   import type { Offer } from '../../net/http.ts';
   import { familiesOf, firstSentence } from './families.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { opening as t } from './words.ts';
+  import { setupWords as t } from './words.ts';
   import type { Offer } from '../../net/http.ts';
 
   /** The choice of a workload: a name each, and below what the chosen one is and what can go wrong with it. */

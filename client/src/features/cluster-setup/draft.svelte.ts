@@ -1,4 +1,4 @@
-import type { OpeningForm } from '../../../../shared/recording/opening-form.ts';
+import type { ClusterSetup } from '../../../../shared/recording/cluster-setup.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
 import type { Offer, Settings } from '../../net/http.ts';
 import { partsOf } from './parts.ts';
@@ -28,7 +28,7 @@ const WORKLOADS_BY_HAND: Readonly<Record<string, string | undefined>> = {
 };
 
 /** The form of a cluster, or of two side by side, while it is filled in. */
-export class OpeningDraft {
+export class SetupDraft {
   readonly offer: Offer;
   first: Chosen = $state.raw({ system: '', knobs: {} });
   #second: Chosen | null = $state.raw(null);
@@ -116,13 +116,13 @@ export class OpeningDraft {
   }
 
   /** One form for each system that is played. */
-  get forms(): OpeningForm[] {
+  get forms(): ClusterSetup[] {
     if (this.second === null) return [this.#form(this.first, this.nodes)];
     const half = Math.floor(this.nodes / 2);
     return [this.#form(this.first, this.nodes - half), this.#form(this.second, half)];
   }
 
-  #form(played: Chosen, nodes: number): OpeningForm {
+  #form(played: Chosen, nodes: number): ClusterSetup {
     const stores = this.parts.flatMap((part): [string, Chosen][] => {
       const store = this.storeOf(part);
       return store === null || store.system === played.system ? [] : [[part, store]];

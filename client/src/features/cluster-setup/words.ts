@@ -2,7 +2,7 @@ import type { Family } from '../../../../shared/systems/system.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
 
 /** Words of the form that a cluster is opened with. */
-export const opening = {
+export const setupWords = {
   system: 'System',
   families: {
     majority: 'Majority quorum',

@@ -2,13 +2,13 @@
   import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
   import { HttpError, openClassroom } from '../../net/http.ts';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
-  import type { OpeningDraft } from '../../features/cluster-setup/draft.svelte.ts';
-  import { opening } from '../../features/cluster-setup/words.ts';
+  import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
+  import { setupWords } from '../../features/cluster-setup/words.ts';
   import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
   import { home as t } from './words.ts';
 
   /** The instructor's way in. */
-  async function open({ forms, overflow, system }: OpeningDraft): Promise<string | null> {
+  async function open({ forms, overflow, system }: SetupDraft): Promise<string | null> {
     const [form] = forms;
     if (form === undefined) return null;
     try {
@@ -17,7 +17,7 @@
       goToConsole(opened);
       return null;
     } catch (error) {
-      return `${opening.failed} ${error instanceof HttpError ? error.message : ''}`;
+      return `${setupWords.failed} ${error instanceof HttpError ? error.message : ''}`;
     }
   }
 </script>
@@ -27,7 +27,7 @@
     <h2 id="open-title">{t.open}</h2>
     <p>{t.openText}</p>
   </header>
-  <ClusterForm submit={[opening.submit, opening.opening]} onsubmit={open} />
+  <ClusterForm submit={[setupWords.submit, setupWords.opening]} onsubmit={open} />
 </section>
 
 <style>

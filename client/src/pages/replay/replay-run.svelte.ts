@@ -175,10 +175,10 @@ export class ReplayRun {
     }
   }
 
-  #playOn(elapsed: number, isTired: () => boolean): void {
+  #playOn(elapsed: number, isOutOfTime: () => boolean): void {
     const target = Math.min(this.end, this.#exact + elapsed * this.#pace);
     let goesOn = true;
-    while (goesOn && this.simulation.now < Math.floor(target) && !isTired()) {
+    while (goesOn && this.simulation.now < Math.floor(target) && !isOutOfTime()) {
       goesOn = this.#attempt(() =>
         this.#replay.play(Math.min(Math.floor(target), this.simulation.now + SLICE)),
       );
@@ -191,9 +191,9 @@ export class ReplayRun {
   }
 
   /** Works towards every place being a short way off; then tells what only the end of the run knows. */
-  #prepare(isTired: () => boolean): void {
+  #prepare(isOutOfTime: () => boolean): void {
     if (this.history !== null) return;
-    while (this.#replay.prepare()) if (isTired()) return;
+    while (this.#replay.prepare()) if (isOutOfTime()) return;
     this.history = [];
     this.#attempt(() => {
       // The ledger at the end has every leader of the run, and the last checkpoint has the ledger.
@@ -225,9 +225,9 @@ export class ReplayRun {
     }
   }
 
-  #lookFurther(isTired: () => boolean): void {
+  #lookFurther(isOutOfTime: () => boolean): void {
     let found: readonly Moment[] = [];
-    const goesOn = this.#attempt(() => (found = this.#survey.work(isTired)));
+    const goesOn = this.#attempt(() => (found = this.#survey.work(isOutOfTime)));
     this.surveyed = goesOn ? this.#survey.progress : 1;
     if (found.length > 0) this.moments = inOrder([...this.moments, ...found]);
     this.disagreement ??= this.#survey.disagreement;

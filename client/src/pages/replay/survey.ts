@@ -40,11 +40,11 @@ export class Survey {
   }
 
   /** Goes on until tired or done, and returns what was found meanwhile. */
-  work(isTired: () => boolean): Moment[] {
+  work(isOutOfTime: () => boolean): Moment[] {
     do {
       this.#replay.play(Math.min(this.#end, this.#replay.simulation.now + SLICE));
       this.#found.push(...this.#turns.look(this.#replay.simulation));
-    } while (this.#replay.simulation.now < this.#end && !isTired());
+    } while (this.#replay.simulation.now < this.#end && !isOutOfTime());
     const found = this.#found;
     this.#found = [];
     return found;

@@ -102,10 +102,10 @@ export class SoloClass {
   }
 
   /** Null where the browser blocks storage. */
-  async #load(isAnew: boolean): Promise<{ database: ClassDatabase; chunks: Chunk[] } | null> {
+  async #load(isRestart: boolean): Promise<{ database: ClassDatabase; chunks: Chunk[] } | null> {
     try {
       const database = await ClassDatabase.open(this.#spec.key, newRequestId(), this.#spec.isDisposable);
-      if (isAnew) await database.clear();
+      if (isRestart) await database.clear();
       return { database, chunks: await database.claim() };
     } catch {
       return null;

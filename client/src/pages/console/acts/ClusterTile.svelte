@@ -4,7 +4,7 @@
   import type { ClusterNews } from '../../../../../shared/wire/classroom.ts';
   import { headlineTones } from '../../../diagrams/stage/cluster/tones.ts';
   import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
-  import { opening } from '../../../features/cluster-setup/words.ts';
+  import { setupWords } from '../../../features/cluster-setup/words.ts';
   import { actWords } from './words.ts';
 
   /** One cluster of several in a few words. A press brings it into view. */
@@ -46,7 +46,7 @@
     {/if}
     {#if isOnWall}<MonitorUp size={14} aria-label={words.onWall} />{/if}
   </span>
-  {#if showsSystem}<span class="system">{opening.shortTitle(system)}</span>{/if}
+  {#if showsSystem}<span class="system">{setupWords.shortTitle(system)}</span>{/if}
   <span class="writes tabular">
     {#if state !== null}<em>{state}</em>{/if}
     {#each writes as { kind, count, word } (kind)}<span class={kind}>{count} {word}</span>{/each}

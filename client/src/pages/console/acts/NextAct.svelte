@@ -1,6 +1,6 @@
 <script lang="ts">
   import ClusterForm from '../../../features/cluster-setup/ClusterForm.svelte';
-  import type { OpeningDraft } from '../../../features/cluster-setup/draft.svelte.ts';
+  import type { SetupDraft } from '../../../features/cluster-setup/draft.svelte.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import type { Desk } from '../state/desk.svelte.ts';
@@ -13,7 +13,7 @@
   const { classroom } = $derived(desk);
   const { cues, news } = $derived(classroom);
 
-  async function startAct({ forms, overflow }: OpeningDraft): Promise<string | null> {
+  async function startAct({ forms, overflow }: SetupDraft): Promise<string | null> {
     if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
     const act = (news?.act ?? 0) + 1;
     if (!(await cues.act(forms, overflow))) return cues.refusal('act');
@@ -36,7 +36,7 @@
       submit={[words.start, words.starting]}
       onsubmit={startAct}
     >
-      {#snippet outlook({ forms, overflow }: OpeningDraft)}
+      {#snippet outlook({ forms, overflow }: SetupDraft)}
         <p role="status">{words.outlook(outlookOf(forms, overflow, news))}</p>
       {/snippet}
     </ClusterForm>

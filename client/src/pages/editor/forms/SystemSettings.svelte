@@ -2,7 +2,7 @@
   import type { Script } from '../../../../../shared/simulate/script.ts';
   import type { Settings } from '../../../net/http.ts';
   import Knobs from '../../../features/cluster-setup/Knobs.svelte';
-  import { opening } from '../../../features/cluster-setup/words.ts';
+  import { setupWords } from '../../../features/cluster-setup/words.ts';
   import Preserved from '../fields/Preserved.svelte';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
 
@@ -24,7 +24,7 @@
 
 {#if found !== undefined}
   <details bind:open>
-    <summary>{opening.settings(found.title)}</summary>
+    <summary>{setupWords.settings(found.title)}</summary>
     {#if open}
       <Knobs
         knobs={offered}

@@ -18,7 +18,7 @@ export function atOnce<T>(work: Generator<void, T>): T {
 }
 
 /** What `clone` makes. The value must stay as it is until then. */
-export function* cloneInPieces<T>(value: T, depth = DEPTH): Generator<void, T> {
+export function* cloneIncrementally<T>(value: T, depth = DEPTH): Generator<void, T> {
   const own = depth === 0 || Object.isFrozen(value) ? clone(value) : yield* cloneParts(value, depth);
   yield;
   return own;
@@ -37,13 +37,13 @@ function* cloneParts<T>(value: T, depth: number): Generator<void, T> {
   }
   const copy: Record<string, unknown> = {};
   for (const key of unorderedKeysOf(value as object)) {
-    copy[key] = yield* cloneInPieces((value as Record<string, unknown>)[key], depth - 1);
+    copy[key] = yield* cloneIncrementally((value as Record<string, unknown>)[key], depth - 1);
   }
   return copy as T;
 }
 
 /** What `JSON.stringify` makes of plain data. */
-export function* stringifyInPieces(value: object, depth = 2 * DEPTH): Generator<void, string> {
+export function* stringifyIncrementally(value: object, depth = 2 * DEPTH): Generator<void, string> {
   const parts: string[] = [];
   if (Array.isArray(value)) {
     for (const item of value as readonly unknown[]) {
@@ -57,14 +57,14 @@ export function* stringifyInPieces(value: object, depth = 2 * DEPTH): Generator<
     const member = (value as Record<string, unknown>)[key];
     if (member === undefined) continue;
     const isSplit = depth > 0 && typeof member === 'object' && member !== null;
-    const text = isSplit ? yield* stringifyInPieces(member, depth - 1) : JSON.stringify(member);
+    const text = isSplit ? yield* stringifyIncrementally(member, depth - 1) : JSON.stringify(member);
     parts.push(`${JSON.stringify(key)}:${text}`);
   }
   return `{${parts.join()}}`;
 }
 
 /** `flatMap` that yields before each item and after the last. */
-export function* flatMapInPieces<T, U>(
+export function* flatMapIncrementally<T, U>(
   items: readonly T[],
   map: (item: T) => readonly U[],
 ): Generator<void, U[]> {

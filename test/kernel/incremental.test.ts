@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { difference, patch, type Delta } from '../../shared/base/delta.ts';
-import { digest, digestInPieces } from '../../shared/base/digest.ts';
+import { digest, digestIncrementally } from '../../shared/base/digest.ts';
 import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
-import { atOnce, cloneInPieces, stringifyInPieces } from '../../shared/base/pieces.ts';
+import { atOnce, cloneIncrementally, stringifyIncrementally } from '../../shared/base/incremental.ts';
 import { DeltaError, provenDifference } from '../../shared/base/proven-difference.ts';
 import { changed, plain } from '../support/plain.ts';
 
@@ -25,7 +25,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
     fc.assert(
       fc.property(plain, plain, depths, (a, b, depth) => {
         const value = [a, { a, b: freeze(clone(b)) }, b] as Json;
-        expect(disturbed(digestInPieces(value, depth))).toBe(digest(clone(value)));
+        expect(disturbed(digestIncrementally(value, depth))).toBe(digest(clone(value)));
       }),
       runs,
     );
@@ -36,7 +36,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
       fc.property(plain, plain, fc.nat(), depths, (a, b, salt, depth) => {
         const value = { a: [a], b: { b } };
         const text = canonical(value);
-        const copy = disturbed(cloneInPieces(value, depth));
+        const copy = disturbed(cloneIncrementally(value, depth));
         expect(canonical(copy)).toBe(text);
         value.a.push(changed(a, salt));
         delete (value as Partial<typeof value>).b;
@@ -50,7 +50,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
     fc.assert(
       fc.property(plain, depths, (value, depth) => {
         const parts = { value, none: undefined, '"': [value, { value }] };
-        expect(disturbed(stringifyInPieces(parts, depth))).toBe(JSON.stringify(parts));
+        expect(disturbed(stringifyIncrementally(parts, depth))).toBe(JSON.stringify(parts));
       }),
       runs,
     );

@@ -1,4 +1,4 @@
 /** A cluster cannot be opened as it was asked for; the message names the field. */
-export class OpeningError extends Error {
-  override readonly name = 'OpeningError';
+export class SetupError extends Error {
+  override readonly name = 'SetupError';
 }

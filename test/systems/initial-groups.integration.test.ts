@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { observe } from '../../shared/analysis/observation.ts';
 import { engine } from '../../shared/engine/engine.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
-import { openingGroups } from '../../shared/workloads/opening-groups.ts';
+import { initialGroups } from '../../shared/workloads/initial-groups.ts';
 import { findSystem } from '../../shared/systems/index.ts';
 import { resolveKnobs, type System } from '../../shared/systems/system.ts';
 import { findWorkload } from '../../shared/workloads/index.ts';
@@ -14,7 +14,7 @@ const REFUSED = /^(sold out|taken by|held by|insufficient funds)/;
 
 function groupsOf(system: System, workload: Workload, nodes: number, given: object = {}) {
   const members = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
-  return openingGroups(system, workload, members, resolveKnobs(system, given, nodes));
+  return initialGroups(system, workload, members, resolveKnobs(system, given, nodes));
 }
 
 /** A class as it opens, with bots, and its groups cut apart: what share of the requests ended ok on each side. */

@@ -8,7 +8,7 @@ const Settings = v.optional(v.record(v.string(), v.unknown()), {});
 const Whole = (min: number) => v.pipe(v.number(), v.integer(), v.minValue(min));
 
 /** What a cluster is opened with, as a person fills it in. What is left out has a sensible choice already. */
-export const OpeningForm = v.strictObject({
+export const ClusterSetup = v.strictObject({
   system: v.string(),
   workload: v.optional(v.string(), 'key-value'),
   nodes: v.optional(Whole(1), 12),
@@ -22,4 +22,4 @@ export const OpeningForm = v.strictObject({
   seed: v.optional(Header.entries.seed),
   network: v.optional(Header.entries.network),
 });
-export type OpeningForm = v.InferOutput<typeof OpeningForm>;
+export type ClusterSetup = v.InferOutput<typeof ClusterSetup>;

@@ -7,7 +7,7 @@ import { keysOfWorkload, type Workload } from './workload.ts';
  * groups. Otherwise there are two, and B has the most nodes, and the most votes, so that it can go on where anybody can.
  * Some copies of a key are in each.
  */
-export function openingGroups(
+export function initialGroups(
   system: System,
   workload: Workload,
   members: readonly NodeId[],

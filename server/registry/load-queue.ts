@@ -12,7 +12,7 @@ type Waiting = { readonly lastUsed: number; readonly start: () => void };
  * Opens classes a slice at a time, so that those that are open already go on. After a restart many are asked for at
  * once: the one that was used last comes first, and a few at a time take turns, so that a slow one does not hold up all.
  */
-export class Openings {
+export class LoadQueue {
   readonly #clock: Clock;
   readonly #waiting: Waiting[] = [];
   readonly #turns: (() => void)[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Openings } from '../../server/registry/openings.ts';
+import { LoadQueue } from '../../server/registry/load-queue.ts';
 import type { Pause } from '../../server/stores/store.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openClass, startApp } from '../support/app.ts';
@@ -9,7 +9,7 @@ import { FakeClock } from '../support/clock.ts';
 
 describe('classes that are opened', () => {
   test('four at a time, and of those that wait the one that was used last comes first', async () => {
-    const openings = new Openings(new FakeClock());
+    const openings = new LoadQueue(new FakeClock());
     const begun: number[] = [];
     const ends: (() => void)[] = [];
     const works = [5, 1, 2, 3, 4, 9, 7].map((lastUsed) =>
@@ -39,10 +39,10 @@ describe('classes that are opened', () => {
         return () => undefined;
       },
     };
-    const openings = new Openings(clock);
+    const openings = new LoadQueue(clock);
     const done: string[] = [];
-    const work = (name: string, pieces: number) => async (pause: Pause) => {
-      for (let i = 0; i < pieces; i++) await pause();
+    const work = (name: string, chunks: number) => async (pause: Pause) => {
+      for (let i = 0; i < chunks; i++) await pause();
       done.push(name);
     };
     const works = [openings.do(2, work('long', 40)), openings.do(1, work('short', 4))];

@@ -3,41 +3,41 @@ import { formatIssues } from '../../../shared/base/format-issues.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
 import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
-import { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { membersOf } from '../../../shared/sim/members.ts';
 import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { openingGroups } from '../../../shared/workloads/opening-groups.ts';
+import { initialGroups } from '../../../shared/workloads/initial-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime } from '../../clock.ts';
 import type { ClassOptions } from './start-class.ts';
-import { clusterOfLesson } from './opening-lesson.ts';
-import { OpeningError } from './opening-error.ts';
+import { clusterOfLesson } from './setup-lesson.ts';
+import { SetupError } from './setup-error.ts';
 import { drawBelow } from '../../secrets.ts';
 
 /** What a new recording has that is in no form. */
 export type Drawn = { readonly id: string; readonly seed: number };
 
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
-const Opening = v.strictObject({ ...OpeningForm.entries, overflow: v.optional(Overflow) });
+const ClassroomForm = v.strictObject({ ...ClusterSetup.entries, overflow: v.optional(Overflow) });
 /** The recording that a new classroom begins, and what else it begins with. */
-export type ClassOpening = { readonly header: Header; readonly classOptions: ClassOptions };
+export type ClassSetup = { readonly header: Header; readonly classOptions: ClassOptions };
 
-/** `body`: a form as it was posted. Throws OpeningError. */
-export function openingFrom(body: unknown, nodesMax: number, wall: number): ClassOpening {
-  const parsed = v.safeParse(Opening, body ?? {});
-  if (!parsed.success) throw new OpeningError(formatIssues(parsed.issues));
+/** `body`: a form as it was posted. Throws SetupError. */
+export function setupFrom(body: unknown, nodesMax: number, wall: number): ClassSetup {
+  const parsed = v.safeParse(ClassroomForm, body ?? {});
+  if (!parsed.success) throw new SetupError(formatIssues(parsed.issues));
   const { overflow, ...form } = parsed.output;
   return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow } };
 }
 
-/** Throws OpeningError. */
-export function openingWithLesson(lesson: Lesson, nodesMax: number, wall: number): ClassOpening {
+/** Throws SetupError. */
+export function setupWithLesson(lesson: Lesson, nodesMax: number, wall: number): ClassSetup {
   const { form, commands } = clusterOfLesson(lesson);
   return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow: 'grow', lesson, commands } };
 }
 
-function firstHeader(form: OpeningForm, nodesMax: number, wall: number): Header {
+function firstHeader(form: ClusterSetup, nodesMax: number, wall: number): Header {
   return headerOf(form, nodesMax, wall, { id: newId(wall), seed: drawSeed() });
 }
 
@@ -45,18 +45,18 @@ export function drawSeed(): number {
   return drawBelow(2 ** 32 - 1);
 }
 
-/** The header of a recording that begins now, `wall` by the calendar. Throws OpeningError. */
-export function headerOf(form: OpeningForm, nodesMax: number, wall: number, drawn: Drawn): Header {
+/** The header of a recording that begins now, `wall` by the calendar. Throws SetupError. */
+export function headerOf(form: ClusterSetup, nodesMax: number, wall: number, drawn: Drawn): Header {
   const { system, workload, nodes: count, spares, groups, knobs, stores } = form;
   const { seed = drawn.seed, network = DEFAULT_NETWORK } = form;
-  if (count > nodesMax) throw new OpeningError(`nodes: ${count} exceeds this server's limit of ${nodesMax}`);
+  if (count > nodesMax) throw new SetupError(`nodes: ${count} exceeds this server's limit of ${nodesMax}`);
   if (count + spares > nodesMax) {
-    throw new OpeningError(
+    throw new SetupError(
       `spares: ${count} nodes plus the spares make ${count + spares}, which exceeds this server's limit of ${nodesMax}`,
     );
   }
   if (typeof groups === 'number' && groups > count)
-    throw new OpeningError(`groups: ${groups} groups need at least as many nodes, but there are ${count}`);
+    throw new SetupError(`groups: ${groups} groups need at least as many nodes, but there are ${count}`);
   const nodes = Array.from({ length: count + spares }, (_, i) => `n${i + 1}`);
   try {
     // Kept whole, with the defaults: a later version of this program may have others.
@@ -80,8 +80,8 @@ export function headerOf(form: OpeningForm, nodesMax: number, wall: number, draw
     currentEngine.plan(header);
     return header;
   } catch (error) {
-    if (error instanceof HeaderError) throw new OpeningError(error.message);
-    if (error instanceof v.ValiError) throw new OpeningError(formatIssues(error.issues));
+    if (error instanceof HeaderError) throw new SetupError(error.message);
+    if (error instanceof v.ValiError) throw new SetupError(formatIssues(error.issues));
     throw error;
   }
 }
@@ -97,23 +97,23 @@ function storesFrom(
   return stores;
 }
 
-/** All settings of a system, given or not. `place`: where in the form they are. Throws OpeningError. */
+/** All settings of a system, given or not. `place`: where in the form they are. Throws SetupError. */
 function settingsOf(place: string, id: string, knobs: unknown, nodes: number): Knobs {
   const system = currentEngine.systems.find((known) => known.id === id);
-  if (system === undefined) throw new OpeningError(`${place}system: there is no system ${id}`);
+  if (system === undefined) throw new SetupError(`${place}system: there is no system ${id}`);
   try {
     return resolveKnobs(system, knobs, nodes);
   } catch (error) {
-    if (error instanceof KnobError) throw new OpeningError(`${place}${error.message}`);
+    if (error instanceof KnobError) throw new SetupError(`${place}${error.message}`);
     throw error;
   }
 }
 
-function groupsFrom(given: OpeningForm['groups'], header: Header): Header['groups'] {
+function groupsFrom(given: ClusterSetup['groups'], header: Header): Header['groups'] {
   if (given !== undefined && typeof given !== 'number') return given;
   if (given !== undefined) return named(split(header.nodes, given));
   const { system, workload, knobs } = currentEngine.plan(header);
-  const groups = openingGroups(system, workload, membersOf(header), knobs);
+  const groups = initialGroups(system, workload, membersOf(header), knobs);
   const spares = split(header.spares ?? [], groups.length);
   return named(groups.map((nodes, i) => [...nodes, ...(spares[i] ?? [])]));
 }

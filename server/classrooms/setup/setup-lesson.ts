@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Command } from '../../../shared/engine/command.ts';
-import { OpeningForm } from '../../../shared/recording/opening-form.ts';
+import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { compileRun, MAIN } from '../../../shared/teaching/scripts.ts';
 import { distancesOf } from '../../../shared/teaching/steps.ts';
@@ -10,12 +10,12 @@ import { distancesOf } from '../../../shared/teaching/steps.ts';
  * `commands` hold from the first moment.
  */
 export function clusterOfLesson(lesson: Lesson): {
-  readonly form: OpeningForm;
+  readonly form: ClusterSetup;
   readonly commands: Command[];
 } {
   const compiled = compileRun(lesson, MAIN);
   const { system, knobs, stores, workload, nodes, spares = [], groups, seed } = compiled.header;
   const sizes = { nodes: nodes.length - spares.length, spares: spares.length };
-  const form = v.parse(OpeningForm, { system, knobs, stores, workload, ...sizes, groups, seed });
+  const form = v.parse(ClusterSetup, { system, knobs, stores, workload, ...sizes, groups, seed });
   return { form, commands: distancesOf(compiled) };
 }

@@ -77,7 +77,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
 
   let port = config.PORT;
   const network = await followNetwork(clock, deps.look);
-  const standing = () => ({
+  const settings = () => ({
     host: config.HOST,
     port,
     publicUrl: config.PUBLIC_URL,
@@ -94,7 +94,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     gauge: metrics.gauge,
     handlers: deps.handlers ?? HANDLERS,
     transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
-    joinUrls: (code, openedAt) => joinAddresses(serverAddresses(standing(), openedAt), code),
+    joinUrls: (code, openedAt) => joinAddresses(serverAddresses(settings(), openedAt), code),
   });
   const { registry, guard, signIn, library } = service;
   metrics.watch(registry);
@@ -153,7 +153,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
   return {
     http,
     registry,
-    addresses: () => serverAddresses(standing()),
+    addresses: () => serverAddresses(settings()),
     metrics: () => metrics.text(),
     async listen() {
       await new Promise<void>((resolve, reject) => {

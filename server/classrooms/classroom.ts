@@ -151,7 +151,7 @@ export class Classroom {
 
   #onTick(cluster: Cluster, now: number): void {
     this.#lessons.driver?.tick(cluster);
-    if (cluster.decisions?.takeNews() === true) this.#publishCluster(cluster);
+    if (cluster.decisions?.takeUpdate() === true) this.#publishCluster(cluster);
     this.#screens.tick(now);
     this.#goals.tick(now);
   }

@@ -33,7 +33,7 @@ export interface ClusterHost {
   isAttended(): boolean;
   /** Real time that a student has for a decision by hand; null for no limit. */
   decisionLimitMs(): number | null;
-  newsOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
+  summaryOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
   /** Entries have taken effect, and watchers have them. */
   applied(entries: readonly Entry[]): void;
   /** Its recording has its end, and watchers know it. */

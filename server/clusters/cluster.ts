@@ -81,7 +81,7 @@ export class Cluster {
       run: this.run,
       heard: opened.heard,
       clock,
-      newsOf: (person, node) => host.newsOf(person, node),
+      summaryOf: (person, node) => host.summaryOf(person, node),
     });
     this.presence = new Presence(simulation, clock, settings, opened.stopped, (command, ref) => {
       this.sequencer.submit(command, { ref, durable: false }).catch(() => undefined);

@@ -91,7 +91,7 @@ export class DecisionGate {
   }
 
   /** Whether a decision has opened or closed since the previous call. */
-  takeNews(): boolean {
+  takeUpdate(): boolean {
     const before = this.#reported;
     this.#reported = this.#simulation.header.nodes.map((node) => this.openAt(node)?.id).join();
     return this.#reported !== before;

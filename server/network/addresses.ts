@@ -4,7 +4,7 @@ import { reachable, type Surroundings } from './cards.ts';
 import { hostOf, isLoopback } from './urls.ts';
 
 /** What decides under which addresses a server can be reached. */
-export interface Standing {
+export interface NetworkSettings {
   /** Where it listens; undefined for everywhere. */
   readonly host: string | undefined;
   readonly port: number;
@@ -17,8 +17,8 @@ export interface Standing {
  * `openedAt`: the address at which the instructor has opened the console, where it is known. Through the port of a
  * container, or a router, the server could not know it otherwise.
  */
-export function serverAddresses(standing: Standing, openedAt: string | null = null): string[] {
-  const { host, port, publicUrl, surroundings } = standing;
+export function serverAddresses(settings: NetworkSettings, openedAt: string | null = null): string[] {
+  const { host, port, publicUrl, surroundings } = settings;
   const here = (address: string) => `http://${bracketed(address)}:${port}`;
   const found = host === undefined || host === '::' ? reachable(surroundings) : narrowed(host, surroundings);
   const likely = found.filter(({ isLikely }) => isLikely).map(({ address }) => here(address));

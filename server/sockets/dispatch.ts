@@ -20,7 +20,7 @@ export interface DispatchDeps {
 }
 
 /** What a dispatcher knows of its visitor besides. */
-export type Standing = {
+export type VisitorState = {
   readonly limits: () => PersonLimits;
   /** Whether the class is still this server's. */
   readonly isServed: () => boolean;
@@ -33,12 +33,12 @@ export type Standing = {
 export class Dispatcher {
   readonly #visitor: Visitor;
   readonly #deps: DispatchDeps;
-  readonly #standing: Standing;
+  readonly #visitorState: VisitorState;
 
-  constructor(visitor: Visitor, standing: Standing, deps: DispatchDeps) {
+  constructor(visitor: Visitor, visitorState: VisitorState, deps: DispatchDeps) {
     this.#visitor = visitor;
     this.#deps = deps;
-    this.#standing = standing;
+    this.#visitorState = visitorState;
   }
 
   /** Takes one event as it came off the line. Never throws. */
@@ -48,14 +48,14 @@ export class Dispatcher {
     const reply = typeof last === 'function' ? (last as (answer: unknown) => void) : null;
     const payload = reply === null ? args : args.slice(0, -1);
     // A page that hears nothing asks again, under the same reference, where its class goes on.
-    if (!this.#visitor.connection.open || !this.#standing.isServed()) return;
-    if (!this.#standing.limits().hear(this.#deps.clock.now())) {
+    if (!this.#visitor.connection.open || !this.#visitorState.isServed()) return;
+    if (!this.#visitorState.limits().hear(this.#deps.clock.now())) {
       this.#visitor.connection.sendAway('flooding');
       return;
     }
     void this.#answer(event, payload).then((answer) => {
       // What was refused because its class is on its way to another server can be done there.
-      if (answer?.ok === true || (answer !== undefined && this.#standing.isServed())) reply?.(answer);
+      if (answer?.ok === true || (answer !== undefined && this.#visitorState.isServed())) reply?.(answer);
     });
   }
 
@@ -67,7 +67,7 @@ export class Dispatcher {
     if (!(roles as readonly string[]).includes(this.#visitor.role)) {
       return this.#refuse(refusal('not-allowed', `${event} is not allowed for the ${this.#visitor.role}`));
     }
-    if (!this.#standing.limits().take(event, clock.now())) {
+    if (!this.#visitorState.limits().take(event, clock.now())) {
       return this.#refuse(refusal('too-fast', `too many ${event} events: try again in a moment`));
     }
     if (args.length > 1) return this.#refuse(refusal('malformed', 'expected a single payload'));

@@ -139,11 +139,11 @@ export async function takeFolder(folder: string, place: Place): Promise<Taken> {
       const others = (await namesAt(folder)).filter((other) => other !== name);
       if (others.length === 0) break;
       for (const other of others) {
-        const fate = await fateOf(entryFile(folder, other), place, taken);
-        if (fate === 'silent') fromSilent = true;
-        if (fate === 'dead' || fate === 'silent') await takeAway(entryFile(folder, other));
-        if (typeof fate === 'string') continue;
-        if (fate.serves || name > other) throw inUse(folder, fate.holder, place);
+        const status = await entryStatusOf(entryFile(folder, other), place, taken);
+        if (status === 'silent') fromSilent = true;
+        if (status === 'dead' || status === 'silent') await takeAway(entryFile(folder, other));
+        if (typeof status === 'string') continue;
+        if (status.serves || name > other) throw inUse(folder, status.holder, place);
         // It saw this one, too, and is about to give way; or it was first, and is about to serve.
         await pause(taken, GIVE_WAY_MS);
       }
@@ -177,7 +177,11 @@ async function pause(mine: Taken, ms = LOOK_EVERY_MS): Promise<void> {
  * What has become of another server. Where its process number means nothing here, its file tells: it changes
  * as long as the server lives. Clocks are compared only within one machine.
  */
-async function fateOf(file: string, place: Place, mine: Taken): Promise<Entry | 'dead' | 'silent' | 'gone'> {
+async function entryStatusOf(
+  file: string,
+  place: Place,
+  mine: Taken,
+): Promise<Entry | 'dead' | 'silent' | 'gone'> {
   const began = machineMs();
   let seen: string | null = null;
   for (;;) {

@@ -34,9 +34,9 @@ export class LiveHistory {
 
   /** Operations that were asked or ended since the last time, with their places, none twice unless it has ended since. */
   take(
-    news: readonly { readonly at: number; readonly operation: OperationRecord; readonly isNew: boolean }[],
+    updates: readonly { readonly at: number; readonly operation: OperationRecord; readonly isNew: boolean }[],
   ): void {
-    const moments = news.flatMap(({ at, operation, isNew }) => {
+    const moments = updates.flatMap(({ at, operation, isNew }) => {
       const called = { time: operation.invoked, isReturn: false, at, operation };
       const returned = { time: operation.returned ?? 0, isReturn: true, at, operation };
       return [...(isNew ? [called] : []), ...(operation.returned === null ? [] : [returned])];

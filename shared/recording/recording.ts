@@ -59,7 +59,10 @@ export function writtenAfter({ seq, late = 0 }: Checkpoint): number {
 }
 
 /** A fold as it was at a moment, for a checkpoint that takes its time. */
-export type Moment = Pick<Checkpoint, 'seq' | 'at'> & { readonly header: Header; readonly state: State };
+export type CheckpointSource = Pick<Checkpoint, 'seq' | 'at'> & {
+  readonly header: Header;
+  readonly state: State;
+};
 
 /**
  * Makes the checkpoints of one fold, each as its difference from the one before. The first is the
@@ -89,7 +92,7 @@ export class Checkpointer {
   }
 
   /** The fold as it is, in short pieces. It must not go on until then. */
-  *copy(simulation: Simulation): Generator<void, Moment> {
+  *copy(simulation: Simulation): Generator<void, CheckpointSource> {
     const { header, seq, now: at } = simulation;
     this.#events = simulation.world.counts.events;
     return { header, seq, at, state: yield* cloneIncrementally(simulation.state) };
@@ -99,7 +102,7 @@ export class Checkpointer {
    * The checkpoint of a moment, in short pieces; the fold may go on meanwhile. Throws when it cannot be made, or would
    * lead to another state. It is to be left out then: the next one keeps its whole state, and follows from none.
    */
-  *compare({ header, seq, at, state }: Moment): Generator<void, Checkpoint> {
+  *compare({ header, seq, at, state }: CheckpointSource): Generator<void, Checkpoint> {
     const before = this.#last === 'start' ? createSimulation(header).save() : this.#last;
     this.#last = null;
     const delta: Delta =

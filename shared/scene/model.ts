@@ -118,7 +118,7 @@ export type LogEntry = {
 };
 
 /** What the client heard. `unanswered`: no reply, or one that leaves the outcome unknown. */
-export type Fate = 'planned' | 'waiting' | 'ok' | 'refused' | 'unanswered';
+export type SceneOutcome = 'planned' | 'waiting' | 'ok' | 'refused' | 'unanswered';
 
 export type SceneRequest = {
   readonly id: string;
@@ -127,7 +127,7 @@ export type SceneRequest = {
   /** Its place among the requests in the picture, from 1; null where it is the only one. */
   readonly order: number | null;
   readonly isRead: boolean;
-  readonly fate: Fate;
+  readonly fate: SceneOutcome;
   /** Null for a planned request, as is `outcome`. */
   readonly outcomeKind: OutcomeKind | null;
   readonly outcome: string | null;

@@ -129,7 +129,7 @@ export class NetworkPicture {
         default:
       }
     }
-    for (const fault of faults.standing) {
+    for (const fault of faults.active) {
       if (fault.kind === 'link')
         for (const link of faults.resolve(fault.links)) this.#plannedQuality.set(link, fault.quality);
       else for (const link of faults.linksCutBy(fault)) this.#plannedCuts.set(link, fault.traffic ?? 'all');

@@ -7,7 +7,7 @@ import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
 import { importanceOf } from './condense.ts';
-import type { Fate, SceneRequest } from './model.ts';
+import type { SceneOutcome, SceneRequest } from './model.ts';
 import { keyLabel } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
@@ -138,7 +138,7 @@ function plannedRequests(subject: Subject): Sent[] {
   });
 }
 
-function payloadFate(outcome: RequestOutcome): Fate {
+function payloadFate(outcome: RequestOutcome): SceneOutcome {
   switch (outcome.kind) {
     case 'pending':
       return 'waiting';

@@ -63,7 +63,7 @@ export class Faults {
   readonly #nodes: readonly NodeId[];
   readonly #index: ReadonlyMap<NodeId, number>;
   #groups: Table<NodeId[]>;
-  #standing: Fault[] = [];
+  #active: Fault[] = [];
   #count = 0;
 
   constructor(nodes: readonly NodeId[], groups: Table<NodeId[]>) {
@@ -76,8 +76,8 @@ export class Faults {
     return this.#groups;
   }
 
-  get standing(): readonly Fault[] {
-    return this.#standing;
+  get active(): readonly Fault[] {
+    return this.#active;
   }
 
   /** Carries out a command that concerns links or groups. `leader` is who leads now, if anybody does. */
@@ -96,7 +96,7 @@ export class Faults {
         this.#heal(command.between);
         return;
       case 'undo':
-        this.#standing = this.#standing.filter(({ id }) => id !== command.fault);
+        this.#active = this.#active.filter(({ id }) => id !== command.fault);
         return;
       case 'group':
         this.#groups = { ...this.#groups, [command.name]: [...command.nodes] };
@@ -131,12 +131,12 @@ export class Faults {
   }
 
   save(): FaultsState {
-    return { groups: this.#groups, faults: this.#standing, faultCount: this.#count };
+    return { groups: this.#groups, faults: this.#active, faultCount: this.#count };
   }
 
   load(state: FaultsState): void {
     this.#groups = { ...state.groups };
-    this.#standing = [...state.faults];
+    this.#active = [...state.faults];
     this.#count = state.faultCount;
   }
 
@@ -169,21 +169,21 @@ export class Faults {
   }
 
   #add(make: (id: number) => Fault): void {
-    this.#standing.push(make(++this.#count));
+    this.#active.push(make(++this.#count));
   }
 
   /** Sets the quality of links. An earlier setting of the very same links is replaced, not added to. */
   #change(links: Links, quality: Partial<Quality>): void {
     const isEarlier = (fault: Fault): fault is Fault & { kind: 'link' } =>
       fault.kind === 'link' && equal(fault.links, links);
-    const earlier = this.#standing.find(isEarlier)?.quality ?? {};
-    this.#standing = this.#standing.filter((fault) => !isEarlier(fault));
+    const earlier = this.#active.find(isEarlier)?.quality ?? {};
+    this.#active = this.#active.filter((fault) => !isEarlier(fault));
     this.#add((id) => ({ id, kind: 'link', links, quality: { ...earlier, ...quality } }));
   }
 
   /** Brings links up: all, or those given, whichever faults had cut them. */
   #heal(links: Links | null): void {
-    this.#standing = this.#standing.flatMap((fault): Fault[] => {
+    this.#active = this.#active.flatMap((fault): Fault[] => {
       if (fault.kind === 'link') return [fault];
       if (links === null || (fault.kind === 'cut' && equal(fault.links, links))) return [];
       const healed = { ...fault, healed: [...fault.healed, links] };

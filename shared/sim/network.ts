@@ -17,7 +17,7 @@ export type NetworkState = FaultsState & {
 };
 
 /** The fate of a message: lost, or one arrival time for each copy. */
-export type Fate = 'cut' | 'loss' | readonly number[];
+export type Delivery = 'cut' | 'loss' | readonly number[];
 
 /** A cut that comes and goes, or that stops one kind of message only. */
 type PartialCut = { readonly cut: Cut; readonly links: ReadonlySet<number> };
@@ -58,12 +58,12 @@ export class Network {
   }
 
   get faults(): readonly Fault[] {
-    return this.#faults.standing;
+    return this.#faults.active;
   }
 
   /** True if any link at all is cut, be it now and then. */
   get isPartitioned(): boolean {
-    return this.#faults.standing.some(
+    return this.#faults.active.some(
       (fault) => fault.kind !== 'link' && this.#faults.linksCutBy(fault).length > 0,
     );
   }
@@ -102,7 +102,7 @@ export class Network {
    * Decides what becomes of message `number` of node `from`, sent now. The draws depend on sender, receiver
    * and number alone: what else goes on in the cluster cannot show in when a message arrives.
    */
-  send(from: number, to: number, number: number, traffic: Traffic, now: number): Fate {
+  send(from: number, to: number, number: number, traffic: Traffic, now: number): Delivery {
     if (this.isCut(from, to, traffic, now)) return 'cut';
     const link = from * this.#size + to;
     const quality = this.#quality.size === 0 ? this.#base : (this.#quality.get(link) ?? this.#base);
@@ -165,7 +165,7 @@ export class Network {
     this.#cuts.fill(0);
     this.#partialCuts = [];
     this.#quality = new Map();
-    for (const fault of this.#faults.standing) {
+    for (const fault of this.#faults.active) {
       if (fault.kind === 'link') {
         for (const link of this.#faults.resolve(fault.links)) {
           this.#quality.set(link, { ...(this.#quality.get(link) ?? this.#base), ...fault.quality });
@@ -179,7 +179,7 @@ export class Network {
         for (const link of links) this.#cuts[link] = (this.#cuts[link] ?? 0) + 1;
       }
     }
-    this.#isWhole = this.#faults.standing.every(({ kind }) => kind === 'link');
+    this.#isWhole = this.#faults.active.every(({ kind }) => kind === 'link');
   }
 }
 

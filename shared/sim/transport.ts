@@ -40,16 +40,16 @@ export class Transport {
         return;
       }
     }
-    const fate = this.#network.send(from, to, number, trafficOf(body), now);
-    if (typeof fate === 'string') {
+    const arrivals = this.#network.send(from, to, number, trafficOf(body), now);
+    if (typeof arrivals === 'string') {
       const delivery = this.#leave(from, to, number, body, now, now);
       const lane = this.#rules.laneOf(body);
-      if (lane === null) this.lose(delivery, fate, now);
+      if (lane === null) this.lose(delivery, arrivals, now);
       else this.#hold(this.#stall(from, to, lane, now, now), delivery, now);
       return;
     }
     // TCP sorts out what the network has doubled.
-    const copies = fate.length > 1 && this.#rules.laneOf(body) !== null ? fate.slice(0, 1) : fate;
+    const copies = arrivals.length > 1 && this.#rules.laneOf(body) !== null ? arrivals.slice(0, 1) : arrivals;
     for (const at of copies) this.#eventQueue.deliver(this.#leave(from, to, number, body, now, at));
   }
 

@@ -8,7 +8,7 @@ import { currentEngine } from '../engine/engines.ts';
 import { refuseRequest } from '../workloads/request.ts';
 import { offerOf, type Workload } from '../workloads/workload.ts';
 import { CAUSES_BETWEEN, commandsOfCause } from './causes.ts';
-import { nodesOf, toolFor, type Standing } from './membership.ts';
+import { nodesOf, toolFor, type MembershipState } from './membership.ts';
 import { ScriptError, type RequestStep, type Selector, type Step } from './script.ts';
 
 /** The cluster of a script: everything that its steps may name. */
@@ -18,7 +18,7 @@ export type ScriptedCluster = {
   readonly nodes: Header['nodes'];
   readonly groups: Header['groups'];
   /** The members, and the nodes that are down, when a step is done, as the script has it. */
-  standingBefore(step: Step): Standing;
+  membershipBefore(step: Step): MembershipState;
 };
 
 /** The commands of a step: one, or for some causes several. Throws ScriptError at `place`. */
@@ -35,7 +35,7 @@ function causeOf(step: Step & { do: 'cause' }, place: string, cluster: ScriptedC
   const here = from ?? between?.[0];
   if (here === undefined) throw new ScriptError(`${place}.from: is required, to say where ${cause} happens`);
   const there = to ?? between?.[1] ?? here;
-  const { off } = cluster.standingBefore(step);
+  const { off } = cluster.membershipBefore(step);
   return commandsOfCause(cause, {
     from: sideOf(here, `${place}.from`, cluster),
     to: sideOf(there, `${place}.to`, cluster),
@@ -130,7 +130,7 @@ function changeOf(
   if (via !== undefined) demandNode(via, `${place}.via`, cluster);
   const operation = { kind, key, ...(options === undefined ? {} : { options }) };
   demandRequest(operation, place, cluster);
-  return { kind: 'operate', node: via ?? toolFor(key, cluster.standingBefore(step)), operation };
+  return { kind: 'operate', node: via ?? toolFor(key, cluster.membershipBefore(step)), operation };
 }
 
 function requestOf(step: RequestStep, place: string, cluster: ScriptedCluster): OperationRequest {

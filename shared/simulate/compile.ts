@@ -12,7 +12,7 @@ import { placeChoices, type Placed } from './choices.ts';
 import { commandsOf, type ScriptedCluster } from './commands.ts';
 import { commandsOfDistances } from './distances.ts';
 import { explain } from './explain.ts';
-import { standingBefore } from './membership.ts';
+import { membershipBefore } from './membership.ts';
 import { ScriptError, type Script } from './script.ts';
 
 /** A script as a recording that has not been run yet. */
@@ -36,7 +36,7 @@ export function compileScript(script: Script): Compiled {
     workload,
     nodes: header.nodes,
     groups: header.groups,
-    standingBefore: (step) => standingBefore(step, script.steps, membersOf(header), header.groups),
+    membershipBefore: (step) => membershipBefore(step, script.steps, membersOf(header), header.groups),
   };
   const commands: Placed[] = script.steps.flatMap((step, index) => {
     const place = `steps[${index}]`;

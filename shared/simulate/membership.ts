@@ -3,7 +3,7 @@ import type { NodeId } from '../sim/operation.ts';
 import type { Selector, Step } from './script.ts';
 
 /** How things stand at some moment of a script. */
-export type Standing = {
+export type MembershipState = {
   readonly members: ReadonlySet<NodeId>;
   /** Nodes without a server that runs. */
   readonly down: ReadonlySet<NodeId>;
@@ -12,12 +12,12 @@ export type Standing = {
 };
 
 /** How things stand before a step is done: as the steps until then have made it, whatever came of them. */
-export function standingBefore(
+export function membershipBefore(
   step: Step,
   steps: readonly Step[],
   initial: readonly NodeId[],
   groups: Readonly<Table<NodeId[]>>,
-): Standing {
+): MembershipState {
   const members = new Set(initial);
   const down = new Set<NodeId>();
   const off = new Set<NodeId>();
@@ -43,7 +43,7 @@ export function standingBefore(
  * Where an administrator's tool runs unless the script says: at the first member that is up, and at another than
  * the node that the change is about where there is one.
  */
-export function toolFor(about: NodeId, { members, down }: Standing): NodeId {
+export function toolFor(about: NodeId, { members, down }: MembershipState): NodeId {
   const up = [...members].filter((node) => !down.has(node));
   return up.find((node) => node !== about) ?? up[0] ?? about;
 }

@@ -1,12 +1,15 @@
 import * as v from 'valibot';
 import { RequestId } from '../engine/request-id.ts';
-import { Deciding } from './deciding.ts';
+import { DecidingRequest } from './deciding-request.ts';
 import { Question } from './question.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /** The right answer for one cluster, and the operation that decided it. `right` is null if nothing did. */
-export const ClusterGrade = v.strictObject({ right: v.nullable(v.number()), by: v.nullable(Deciding) });
+export const ClusterGrade = v.strictObject({
+  right: v.nullable(v.number()),
+  by: v.nullable(DecidingRequest),
+});
 export type ClusterGrade = v.InferOutput<typeof ClusterGrade>;
 
 /** A cluster when a question was asked: its virtual time, and whether a fault already stood. */

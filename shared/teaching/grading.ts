@@ -34,7 +34,7 @@ export function isFault({ kind }: { readonly kind: string }): boolean {
 }
 
 /** Whether something is broken now. A slow link alone does not count: it may be the distance between two sites. */
-export function hasStandingFault(world: World): boolean {
+export function hasActiveFault(world: World): boolean {
   const isLinkBroken = world.faults.some((fault) => fault.kind !== 'link' || (fault.quality.loss ?? 0) > 0);
   return (
     isLinkBroken ||

@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
-import type { Deciding } from './deciding.ts';
+import type { DecidingRequest } from './deciding-request.ts';
 import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from './slide.ts';
 
@@ -14,7 +14,7 @@ export type Findings = {
   readonly right: number[];
   /** The number that came out in the first of them; null where none is asked for. */
   readonly found: number | null;
-  readonly by: Deciding | null;
+  readonly by: DecidingRequest | null;
   readonly why: string | null;
 };
 
@@ -82,14 +82,14 @@ export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade 
 }
 
 /** The answers of each round. Someone who keeps their answer after the discussion need not tap again. */
-export function standingVotes([alone = {}, discussed]: AskedQuestion['votes']): AskedQuestion['votes'] {
+export function finalVotes([alone = {}, discussed]: AskedQuestion['votes']): AskedQuestion['votes'] {
   return discussed === undefined ? [alone] : [alone, { ...alone, ...discussed }];
 }
 
 /** How often each choice was taken, round by round. */
 export function countsOf(question: Question, votes: AskedQuestion['votes']): number[][] {
   const options = optionsOf(question);
-  return standingVotes(votes).map((round) => {
+  return finalVotes(votes).map((round) => {
     const chosen = keysOf(round).map((person) => optionAt(question, round[person] ?? 0));
     return options.map((_, i) => chosen.filter((place) => place === i).length);
   });
@@ -98,7 +98,7 @@ export function countsOf(question: Question, votes: AskedQuestion['votes']): num
 /** Each round's result. `voters` counts those whose answer could be graded. */
 export function voteResults(asked: AskedQuestion, clustersOf: ClustersOf): VoteResult[] {
   const counts = countsOf(asked.question, asked.votes);
-  return standingVotes(asked.votes).map((round, i) => {
+  return finalVotes(asked.votes).map((round, i) => {
     const marks = keysOf(round).flatMap((person) => {
       return isAnswerRight(asked, round[person] ?? null, clustersOf(person)) ?? [];
     });

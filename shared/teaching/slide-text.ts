@@ -5,7 +5,7 @@ import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isRight } from './answers.ts';
 import type { AskedQuestion } from './asked-question.ts';
-import { describeOperation, storedOutcomeKind, type Deciding } from './deciding.ts';
+import { describeOperation, storedOutcomeKind, type DecidingRequest } from './deciding-request.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './plan.ts';
 import { allGrades, answerText } from './question-results.ts';
@@ -55,7 +55,7 @@ export function headlineOf(
 export function evidenceLine(
   { lesson, slides }: LessonPlan,
   run: string,
-  source: OperationRecord | Deciding,
+  source: OperationRecord | DecidingRequest,
   earlier = 0,
 ): EvidenceLine {
   const isRecord = 'invoked' in source;

@@ -66,7 +66,7 @@ const HEADLINES = [
 const STATES = HEADLINES.slice(0, 6) as readonly SideStatus['state'][];
 
 /** One cluster of the act that goes on. */
-const ClusterNews = v.strictObject({
+const ActClusterSummary = v.strictObject({
   /** Its recording. */
   id: RecordingId,
   system: v.string(),
@@ -95,7 +95,7 @@ const ClusterNews = v.strictObject({
     }),
   ),
 });
-export type ClusterNews = v.InferOutput<typeof ClusterNews>;
+export type ActClusterSummary = v.InferOutput<typeof ActClusterSummary>;
 
 /** Events about all that a classroom plays. */
 const CLASSROOM_EVENTS = {
@@ -146,7 +146,7 @@ const CLASSROOM_EVENTS = {
         /** The number of the act that goes on, from 1. */
         act: Count,
         overflow: Overflow,
-        clusters: v.array(ClusterNews),
+        clusters: v.array(ActClusterSummary),
         /** The clusters that the instructor has chosen for the wall; none: all of them. */
         wall: v.array(RecordingId),
         /** The cluster that this connection is shown. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Deciding } from '../teaching/deciding.ts';
+import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';
 
@@ -21,7 +21,7 @@ export const PastQuestion = v.object({
   /** The number that came out. */
   found: v.nullable(v.number()),
   /** The operation that decided it; null where nobody has tried. */
-  by: v.nullable(Deciding),
+  by: v.nullable(DecidingRequest),
   why: v.nullable(v.string()),
   /** A student's own answers, vote by vote: the place of a choice, or a number. Null for everybody else. */
   mine: v.nullable(v.array(v.nullable(Count))),

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Deciding } from '../teaching/deciding.ts';
+import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 /** What is asked for: a choice, a number, or that the class makes something happen. */
@@ -42,7 +42,7 @@ export const QUESTION_EVENT = {
         /** Graded: whether the student's own answer was right; null where nobody can say. */
         isRight: v.nullable(v.boolean()),
         /** Graded: the operation that decided it; null where nobody tried. */
-        by: v.nullable(Deciding),
+        by: v.nullable(DecidingRequest),
         /** Graded: why it came out so, where somebody has explained that. */
         why: v.nullable(v.string()),
       }),

@@ -13,7 +13,7 @@ import type { PackedSeat } from '../engine/api.ts';
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
 
 /** News of the class, as a student is told them. */
-const ClassNews = v.strictObject({
+const StudentClassSummary = v.strictObject({
   name: v.string(),
   group: v.nullable(Name),
   held: v.boolean(),
@@ -93,7 +93,7 @@ export const STUDENT_EVENTS = {
         nodes: v.array(Name),
         spares: v.optional(v.array(Name)),
         mirror: Deep<PackedSeat>(),
-        class: ClassNews,
+        class: StudentClassSummary,
       }),
       text: "The full state of the student's own node. Replaces whatever the browser had.",
     },
@@ -141,7 +141,7 @@ export const STUDENT_EVENTS = {
     },
     activity: ACTIVITY_EVENT,
     ...DECISION_EVENTS.server,
-    class: { roles: ['student'], schema: ClassNews, text: 'The full state of the class.' },
+    class: { roles: ['student'], schema: StudentClassSummary, text: 'The full state of the class.' },
     gone: GONE,
   },
 } as const satisfies Contract;

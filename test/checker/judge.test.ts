@@ -6,7 +6,7 @@ import { carryOut, type Order, type Report } from '../../client/src/features/ana
 import { keyMinutes } from '../../client/src/features/report/key-minutes.ts';
 import { pack, unpack } from '../../client/src/features/report/packed.ts';
 import { reportHtml } from '../../client/src/features/report/report.ts';
-import type { Moment } from '../../client/src/moments/key-moments.ts';
+import type { KeyMoment } from '../../client/src/moments/key-moments.ts';
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
 import type { Promises } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
@@ -249,7 +249,12 @@ describe('what is taken along', () => {
   });
 
   test('key minutes: the first of each kind of turn, told once, in order', () => {
-    const moment = (at: number, sign: Moment['sign']): Moment => ({ at, sign, node: null, text: sign ?? '' });
+    const moment = (at: number, sign: KeyMoment['sign']): KeyMoment => ({
+      at,
+      sign,
+      node: null,
+      text: sign ?? '',
+    });
     const moments = [
       moment(1000, 'leader'),
       moment(9000, 'cut'),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Announcer, type News } from '../../client/src/pages/console/state/announcer.ts';
+import { Announcer, type Announcement } from '../../client/src/pages/console/state/announcer.ts';
 import { FaultList } from '../../client/src/moments/faults.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import { CUT_AB, Run } from './console-support.ts';
@@ -23,26 +23,31 @@ class Listener {
     return told;
   }
 
-  #read(): News[] {
+  #read(): Announcement[] {
     const { simulation, entries } = this.run;
     const faults = this.#faults.read(simulation, entries);
     return this.#announcer.read(
-      { faults, situation: assess(simulation), leader: simulation.world.leader, held: simulation.class.held },
+      {
+        faults,
+        situation: assess(simulation),
+        leader: simulation.world.leader,
+        paused: simulation.class.held,
+      },
       simulation.now,
     );
   }
 }
 
-function short(news: News): string {
-  switch (news.kind) {
+function short(summary: Announcement): string {
+  switch (summary.kind) {
     case 'side':
-      return `${news.side.groups.join('+')} ${news.side.state}`;
+      return `${summary.side.groups.join('+')} ${summary.side.state}`;
     case 'leader':
-      return `leader ${news.node ?? '-'}`;
+      return `leader ${summary.node ?? '-'}`;
     case 'held':
-      return `held ${news.held}`;
+      return `held ${summary.paused}`;
     default:
-      return news.kind;
+      return summary.kind;
   }
 }
 
@@ -51,13 +56,13 @@ test('a cut, what it does to its sides, and its heal are each told once', () => 
   expect(listener.until(6000)).toEqual([]);
   listener.run.give(CUT_AB);
   const cut = listener.until(16_000);
-  expect(cut.filter((news) => news === 'fault')).toHaveLength(1);
-  expect(cut.filter((news) => news === 'B no-quorum')).toHaveLength(1);
-  expect(cut.filter((news) => news.startsWith('A ') && news !== 'A quorum')).toEqual([]);
+  expect(cut.filter((summary) => summary === 'fault')).toHaveLength(1);
+  expect(cut.filter((summary) => summary === 'B no-quorum')).toHaveLength(1);
+  expect(cut.filter((summary) => summary.startsWith('A ') && summary !== 'A quorum')).toEqual([]);
   listener.run.give({ kind: 'heal', between: null });
   const healed = listener.until(30_000);
-  expect(healed.filter((news) => news === 'whole')).toHaveLength(1);
-  expect(healed.filter((news) => news === 'A+B quorum')).toHaveLength(1);
+  expect(healed.filter((summary) => summary === 'whole')).toHaveLength(1);
+  expect(healed.filter((summary) => summary === 'A+B quorum')).toHaveLength(1);
 });
 
 test('a pause of everything and its end are told', () => {

@@ -171,13 +171,13 @@ describe('the form of the next act', () => {
   });
 
   test('says what becomes of everybody', () => {
-    const news = { ...NEWS, clusters: [cluster('a')] };
+    const summary = { ...NEWS, clusters: [cluster('a')] };
     const say = (nodes: number[], overflow: 'share' | 'grow', more: Partial<typeof NEWS> = {}): string =>
       actWords.outlook(
         outlookOf(
           nodes.map((count) => ({ nodes: count })),
           overflow,
-          { ...news, ...more },
+          { ...summary, ...more },
         ),
       );
     expect(say([5], 'share')).toBe('3 students keep their nodes.');

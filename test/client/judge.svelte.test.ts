@@ -99,7 +99,10 @@ describe('the judge', () => {
     SCRIPT.entries.slice(0, 1).forEach((entry) => simulation.apply(entry));
     tick(4000);
     const told = bench.orders.at(-1);
-    expect(told?.kind === 'live' && [told.news.isResync, told.news.operations.length]).toEqual([false, 1]);
+    expect(told?.kind === 'live' && [told.update.isResync, told.update.operations.length]).toEqual([
+      false,
+      1,
+    ]);
   });
 
   test('who comes late, or was away, counts by side once the recording is recollected', async () => {

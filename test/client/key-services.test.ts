@@ -2,7 +2,7 @@ import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
 import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
-import { holdingsOf, type Holdings } from '../../client/src/diagrams/stage/cluster/holdings.ts';
+import { nodeValuesOf, type NodeValues } from '../../client/src/diagrams/stage/cluster/node-values.ts';
 import { clusterWords } from '../../client/src/diagrams/stage/cluster/words.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';
@@ -15,7 +15,7 @@ afterEach(cleanup);
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
 /** Six nodes in two halves that are cut from each other, a while after the cut. */
-function halved(system: string): { situation: Situation; holdings: Holdings } {
+function halved(system: string): { situation: Situation; nodeValues: NodeValues } {
   const groups = { A: ['n1', 'n3', 'n5'], B: ['n2', 'n4', 'n6'] };
   const simulation = new Simulation({ ...HEADER, system, nodes: NODES, groups });
   const give = (command: Command, at: number): void =>
@@ -23,7 +23,7 @@ function halved(system: string): { situation: Situation; holdings: Holdings } {
   give({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'red' } }, 1000);
   give(CUT_AB, 3000);
   simulation.advance(60_000);
-  return { situation: assess(simulation), holdings: holdingsOf(simulation) };
+  return { situation: assess(simulation), nodeValues: nodeValuesOf(simulation) };
 }
 
 test('masters on both sides are no split brain while no key is written on both', () => {
@@ -44,7 +44,7 @@ test('two sides that write the same key are', () => {
 });
 
 test('what each side can do with which key is in words on the console and on the wall', () => {
-  const { situation, holdings } = halved('redis-cluster');
+  const { situation, nodeValues } = halved('redis-cluster');
   render(SituationStrip, { situation });
   const services = [...new Set(situation.sides.flatMap(({ keys }) => Object.values(keys)))];
   for (const service of services) {
@@ -53,12 +53,12 @@ test('what each side can do with which key is in words on the console and on the
   cleanup();
   for (const side of situation.sides) {
     const bloc = { name: side.groups.join(), groups: side.groups, nodes: side.nodes, side };
-    render(BlocCard, { bloc, holdings, requests: [], names: {}, leaders: [] });
-    const shut = holdings.keys.filter((key) => side.keys[key] === 'none').length;
+    render(BlocCard, { bloc, nodeValues, requests: [], names: {}, leaders: [] });
+    const shut = nodeValues.keys.filter((key) => side.keys[key] === 'none').length;
     const card = within(screen.getByRole('region', { name: bloc.name }));
     expect(card.queryAllByText(clusterWords.keyServices.none)).toHaveLength(shut);
   }
-  expect(situation.sides.some(({ keys }) => holdings.keys.some((key) => keys[key] === 'none'))).toBe(true);
+  expect(situation.sides.some(({ keys }) => nodeValues.keys.some((key) => keys[key] === 'none'))).toBe(true);
 });
 
 test('roles that stand out have a sign and a word each', () => {

@@ -2,7 +2,7 @@ import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
 import { openPhone } from './phone-support.ts';
-import { news } from './student-support.ts';
+import { summary } from './student-support.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -148,7 +148,7 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
   const peer = leader === 'n2' ? 'n1' : leader;
   await phone.activity({});
   expect(within(screen.getByRole('list', { name: 'You hear from' })).getByText(peer)).toBeDefined();
-  phone.connection.say('class', news({ pacePerMille: 10_000 }));
+  phone.connection.say('class', summary({ pacePerMille: 10_000 }));
   await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000));
   await phone.activity({ isPaused: true });
   await new Promise((resolve) => setTimeout(resolve, 500));
@@ -198,7 +198,7 @@ test('a goal comes with the request form', async () => {
 test('the top bar has the role in the story, and no group that exists only for grading', async () => {
   const phone = await openPhone();
   for (const group of ['rest', null]) {
-    phone.connection.say('class', news({ group }));
+    phone.connection.say('class', summary({ group }));
     await phone.activity({});
     expect(text()).not.toMatch(/group/i);
   }

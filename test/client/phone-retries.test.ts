@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { Deciding } from '../../client/src/pages/student/decision/deciding.svelte.ts';
+import { DecisionSender } from '../../client/src/pages/student/decision/decision-sender.svelte.ts';
 import { Turns } from '../../client/src/pages/student/decision/turns.svelte.ts';
 import { openPhone } from './phone-support.ts';
 import { FakeConnection } from './student-support.ts';
@@ -126,7 +126,7 @@ describe('a decision whose acknowledgement was lost', () => {
 
   async function chooseYes() {
     const connection = new FakeConnection();
-    const deciding = new Deciding(new Turns(connection));
+    const deciding = new DecisionSender(new Turns(connection));
     onTestFinished(() => deciding.stop());
     connection.say('part', PART);
     connection.say('turn', { act: 1, turn });

@@ -94,8 +94,8 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   wall: ({ record, simulation }) => {
     if (isAdministration(record.kind)) return null;
     const none = new Set<string>();
-    const holdings = { at: new Map() } as never;
-    const context = { operations: [record], now: simulation.now, lost: none, people: none, holdings };
+    const nodeValues = { at: new Map() } as never;
+    const context = { operations: [record], now: simulation.now, lost: none, people: none, nodeValues };
     const shown = show(
       RequestLines,
       { lines: requestLinesOf(context, [record.node], 1), names: {} },

@@ -5,7 +5,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import systems from '../../shared/systems/index.ts?loaders';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 import workloads from '../../shared/workloads/index.ts?loaders';
-import { choice, Cluster, FakeConnection, news } from './student-support.ts';
+import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 
 const opened: Seat[] = [];
@@ -222,11 +222,11 @@ test('virtual time stands while everybody is held, and while the connection is l
   connection.say('frame', cluster.frame(1000));
   vi.advanceTimersByTime(1000);
   expect(seat.clock.now).toBeGreaterThan(1700);
-  connection.say('class', news({ held: true }));
+  connection.say('class', summary({ held: true }));
   const held = seat.clock.now;
   vi.advanceTimersByTime(1000);
   expect(seat.clock.now).toBe(held);
-  connection.say('class', news());
+  connection.say('class', summary());
   connection.become({ kind: 'lost', because: null });
   vi.advanceTimersByTime(1000);
   expect(seat.clock.now).toBe(held);

@@ -47,7 +47,7 @@ class Live {
 function ends(chunks: readonly Chunk[]): string[] {
   return chunks
     .flatMap((chunk) => chunk.messages)
-    .map(({ from, to, number, sentAt, at, fate }) => [from, to, number, sentAt, at, fate].join(' '))
+    .map(({ from, to, number, sentAt, at, delivery }) => [from, to, number, sentAt, at, delivery].join(' '))
     .sort();
 }
 

@@ -48,7 +48,7 @@ function countChunks(chunks: readonly Chunk[]): Record<string, number> {
   const counts: Record<string, number> = { sent: under };
   for (const message of chunks.flatMap((chunk) => chunk.messages)) {
     counts['sent'] = (counts['sent'] ?? 0) + 1;
-    const name = message.fate === 'delivered' ? 'delivered' : `lost ${message.fate}`;
+    const name = message.delivery === 'delivered' ? 'delivered' : `lost ${message.delivery}`;
     counts[name] = (counts[name] ?? 0) + 1;
   }
   for (const { what } of chunks.flatMap((chunk) => chunk.signs))
@@ -107,13 +107,13 @@ describe.each(runs)('the timeline of %s', (_, recording) => {
     expect(arrows).toHaveLength(shown.length);
     expect(new Set(arrows.map((arrow) => arrow.message))).toEqual(new Set(shown));
     expect(scene.messages).toBe(shown.length);
-    const lost = shown.filter(({ fate }) => fate !== 'delivered' && fate !== 'under way');
+    const lost = shown.filter(({ delivery }) => delivery !== 'delivered' && delivery !== 'under way');
     expect(arrows.filter((arrow) => arrow.cross)).toHaveLength(lost.length);
   });
 
   test('a cone holds what a walk along messages reaches, and nothing else', () => {
     const messages = chunks.flatMap((chunk) => chunk.messages);
-    const delivered = messages.filter((message) => message.fate === 'delivered');
+    const delivered = messages.filter((message) => message.delivery === 'delivered');
     for (const chosen of delivered.filter((_message, index) => index % 97 === 40)) {
       const cone = coneOf(chosen, chunks, 5)!;
       const past = walk(chosen, messages, (message, other) => canLead(other, message));
@@ -141,14 +141,14 @@ function walk(
 }
 
 function canLead(first: Message, second: Message): boolean {
-  return first.fate === 'delivered' && first.to === second.from && first.endPlace <= second.sentPlace;
+  return first.delivery === 'delivered' && first.to === second.from && first.endPlace <= second.sentPlace;
 }
 
 function outline({ from, until, messages, spans }: Chunk): unknown {
   return {
     from,
     until,
-    messages: messages.map((m) => [m.from, m.to, m.number, m.sentAt, m.at, m.fate, m.look]),
+    messages: messages.map((m) => [m.from, m.to, m.number, m.sentAt, m.at, m.delivery, m.look]),
     spans: [...spans].map((span) => JSON.stringify(span)).sort(),
   };
 }
@@ -223,7 +223,7 @@ describe('operations, faults and lines', () => {
       ({ waitsFrom }) => waitsFrom !== undefined,
     );
     expect(during.length + whole.length).toBeGreaterThan(5);
-    const late = whole.filter(({ message }) => message.fate === 'delivered');
+    const late = whole.filter(({ message }) => message.delivery === 'delivered');
     expect(late.length).toBeGreaterThan(2);
     for (const { message, waitsFrom = 0, x1, x2 } of late) {
       expect(message.leftAt).toBeGreaterThanOrEqual(9000);
@@ -234,7 +234,16 @@ describe('operations, faults and lines', () => {
   test('a message that a cut loses ends half-way between the lines that it parts', () => {
     const { rows, spans, view, width } = sceneIn(recording, chunks, 5200, 6000);
     const some = chunks.flatMap(({ messages }) => messages)[0];
-    const lost = { ...some, from: 0, to: 4, sentAt: 5500, leftAt: 5500, at: 5500, waits: false, fate: 'cut' };
+    const lost = {
+      ...some,
+      from: 0,
+      to: 4,
+      sentAt: 5500,
+      leftAt: 5500,
+      at: 5500,
+      waits: false,
+      delivery: 'cut',
+    };
     const wall = ((rows.list[1]?.y ?? 0) + (rows.list[2]?.y ?? 0)) / 2;
     const { y2 } = arrowOf(lost, { rows, view, width, delay: 10, barriers: new Barriers(spans, rows) });
     expect(y2).toBeCloseTo(wall);
@@ -263,8 +272,8 @@ describe('where messages are too many to be told apart', () => {
     for (const { view, heaps, arrows } of heaped) {
       const ended = chunks.flatMap(({ messages }) => messages);
       const expected = ended.filter(({ at }) => at > view.from && at <= view.until);
-      const drawn = arrows.filter(({ message: { at, fate } }) => {
-        return fate !== 'under way' && at > view.from && at <= view.until;
+      const drawn = arrows.filter(({ message: { at, delivery } }) => {
+        return delivery !== 'under way' && at > view.from && at <= view.until;
       });
       expect((heaps?.total ?? 0) + drawn.length).toBe(expected.length);
       expect([...(heaps?.counts ?? [])].reduce((sum, count) => sum + count, 0)).toBe(heaps?.total);

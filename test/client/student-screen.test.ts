@@ -6,7 +6,7 @@ import Student from '../../client/src/pages/student/Student.svelte';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
-import { choice, Cluster, FakeConnection, news } from './student-support.ts';
+import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 
 let connection: FakeConnection;
@@ -116,7 +116,7 @@ test('siblings stand side by side until somebody merges them', async () => {
 
 test('a held class keeps what is there readable and takes the controls away', async () => {
   await show('etcd', 'n2');
-  connection.say('class', news({ held: true }));
+  connection.say('class', summary({ held: true }));
   await tick();
   expect(screen.getByRole('heading', { name: 'Paused: eyes up' })).toBeDefined();
   expect(screen.getByTestId('role')).toBeDefined();

@@ -124,7 +124,7 @@ export class Cluster {
       workload: 'key-value',
       nodes: [...this.world.setup.nodes],
       mirror: packMirror(this.world.setup, mirror),
-      class: news(),
+      class: summary(),
     };
   }
 
@@ -143,6 +143,6 @@ export class Cluster {
   }
 }
 
-export function news(changes: Partial<ServerPayload<'class'>> = {}): ServerPayload<'class'> {
+export function summary(changes: Partial<ServerPayload<'class'>> = {}): ServerPayload<'class'> {
   return { name: 'Ana', group: 'A', held: false, pacePerMille: 1000, ended: false, ...changes };
 }

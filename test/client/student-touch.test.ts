@@ -7,7 +7,7 @@ import { StudentState } from '../../client/src/pages/student/student-state.svelt
 import { SeatToken } from '../../client/src/pages/student/token.ts';
 import { announcements } from '../../client/src/ui/announce.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { choice, Cluster, FakeConnection, news } from './student-support.ts';
+import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 
 let connection: FakeConnection;
 let student: StudentState;
@@ -62,10 +62,10 @@ test('a pause keeps what somebody was typing, and where', async () => {
   );
   field.focus();
   await fireEvent.input(field, { target: { value: 'mau' } });
-  connection.say('class', news({ held: true }));
+  connection.say('class', summary({ held: true }));
   await tick();
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Write' }).disabled).toBe(true);
-  connection.say('class', news());
+  connection.say('class', summary());
   await tick();
   expect(field.isConnected).toBe(true);
   expect(field.value).toBe('mau');

@@ -2,7 +2,7 @@ import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { GLYPHS } from '../../client/src/diagrams/stage/cluster/glyphs.ts';
 import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
-import { holdingsOf, versionsAt } from '../../client/src/diagrams/stage/cluster/holdings.ts';
+import { nodeValuesOf, versionsAt } from '../../client/src/diagrams/stage/cluster/node-values.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { requestLinesOf, type RequestContext } from '../../client/src/pages/wall/request-lines.ts';
 import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
@@ -11,7 +11,10 @@ import Headline from '../../client/src/pages/wall/Headline.svelte';
 import { lostLately } from '../../shared/analysis/lost-writes.ts';
 import { Narrator } from '../../client/src/pages/wall/narrator.ts';
 import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
-import { standingOf, type Standing } from '../../client/src/pages/wall/standing.ts';
+import {
+  writeAvailabilityOf,
+  type WriteAvailability,
+} from '../../client/src/pages/wall/write-availability.ts';
 import { withStranded } from '../../client/src/pages/wall/stranded.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
@@ -29,8 +32,8 @@ function groupsIn({ simulation }: Played) {
   return groupsOf(simulation.world.groups, simulation.header.nodes);
 }
 
-function standing(played: Played): Standing {
-  return standingOf(assess(played.simulation), groupsIn(played));
+function standing(played: Played): WriteAvailability {
+  return writeAvailabilityOf(assess(played.simulation), groupsIn(played));
 }
 
 function said(played: Played): string {
@@ -41,10 +44,10 @@ function said(played: Played): string {
 
 /** What most of some nodes hold, key by key. */
 function held({ simulation }: Played, nodes: readonly NodeId[]): Record<string, string> {
-  const holdings = holdingsOf(simulation);
+  const nodeValues = nodeValuesOf(simulation);
   return Object.fromEntries(
-    holdings.keys.map((key) => {
-      const [most] = versionsAt(holdings, key, nodes);
+    nodeValues.keys.map((key) => {
+      const [most] = versionsAt(nodeValues, key, nodes);
       return [key, most === undefined ? '-' : most.values.map(({ text }) => text).join(' | ')];
     }),
   );
@@ -57,7 +60,7 @@ function asked(played: Played, nodes: readonly NodeId[], people: readonly NodeId
     now: simulation.now,
     lost: lostLately(simulation),
     people: new Set(people),
-    holdings: holdingsOf(simulation),
+    nodeValues: nodeValuesOf(simulation),
   };
   return requestLinesOf(context, nodes, 3).map(
     ({ node, label, outcome, seconds }) =>
@@ -111,7 +114,7 @@ describe('what each side holds', () => {
     expect([held(played, SIDES.A), held(played, SIDES.B)]).toEqual([{ colour: 'red' }, { colour: 'blue' }]);
     played.heal();
     expect(held(played, SIDES.A)['colour']?.split(' | ').sort()).toEqual(['blue', 'red']);
-    const { at } = holdingsOf(played.simulation);
+    const { at } = nodeValuesOf(played.simulation);
     const colours = [...at.values()].map(
       (keys) => keys.get('colour')?.find(({ text }) => text === 'red')?.colour,
     );
@@ -173,7 +176,7 @@ describe('who can write', () => {
     played.give({ kind: 'cut', from: { nodes: [far] }, to: { nodes: [leader] }, oneWay: false }, 5000);
     expect(assess(played.simulation).sides).toHaveLength(1);
     const told = withStranded(assess(played.simulation), played.simulation);
-    const { parts, why } = standingOf(told, groupsIn(played));
+    const { parts, why } = writeAvailabilityOf(told, groupsIn(played));
     expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
     expect(why).toMatch(`${far}: cannot reach the leader, ${leader}`);
   });
@@ -229,14 +232,14 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
   const narrator = new Narrator();
   const played = new Played('etcd');
   const listen = (ms: number): string[] => {
-    const news: string[] = [];
+    const summary: string[] = [];
     for (
       const end = played.simulation.now + ms;
       played.simulation.now < end;
       played.simulation.advance(played.simulation.now + 250)
     )
-      news.push(...narrator.read(assess(played.simulation), groupsIn(played), played.simulation.now));
-    return news;
+      summary.push(...narrator.read(assess(played.simulation), groupsIn(played), played.simulation.now));
+    return summary;
   };
   expect(listen(3000)).toEqual([]);
   played.cut(0);
@@ -250,7 +253,7 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
 
 test('a page that the browser has translated goes on telling the truth', async () => {
   const played = new Played('etcd');
-  const { rerender, container } = render(Headline, { standing: standing(played), over: null });
+  const { rerender, container } = render(Headline, { availability: standing(played), over: null });
   // As translators do: the text moves into elements of theirs.
   const walker = document.createTreeWalker(container, NodeFilter.SHOW_TEXT);
   const texts: Text[] = [];
@@ -260,7 +263,7 @@ test('a page that the browser has translated goes on telling the truth', async (
     font.textContent = 'übersetzt';
     text.replaceWith(font);
   }
-  await rerender({ standing: standing(played.cut()) });
+  await rerender({ availability: standing(played.cut()) });
   expect(screen.getByRole('heading').textContent).toContain('A cannot.');
   expect(screen.getByRole('heading').textContent).not.toContain('übersetzt');
 });
@@ -286,7 +289,7 @@ test('a part of the cluster says its people’s names, and an old leader that it
   ] as const;
   render(BlocCard, {
     bloc,
-    holdings: holdingsOf(played.simulation),
+    nodeValues: nodeValuesOf(played.simulation),
     requests,
     names: { n1: 'Ana' },
     leaders: ['n2'],

@@ -2,17 +2,17 @@ import { flushSync } from 'svelte';
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import Clusters from '../../client/src/pages/wall/Clusters.svelte';
-import { fateText, totalsOf } from '../../client/src/pages/wall/fates.ts';
+import { outcomeText, totalsOf } from '../../client/src/pages/wall/cluster-outcomes.ts';
 import { Wall } from '../../client/src/pages/wall/wall-state.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Header } from '../../shared/engine/header.ts';
-import type { ClusterNews } from '../../shared/wire/classroom.ts';
+import type { ActClusterSummary } from '../../shared/wire/classroom.ts';
 import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
 import { sceneContent, slideOf } from './slide-support.ts';
 import { FakeConnection } from './student-support.ts';
 
 const ID = '2026-12-18-abcdefgh';
-type Summary = NonNullable<ClusterNews['summary']>;
+type Summary = NonNullable<ActClusterSummary['summary']>;
 
 const walls: Wall[] = [];
 afterEach(() => {
@@ -21,7 +21,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function cluster(number: number, summary: Partial<Summary> | null = {}, act = 1): ClusterNews {
+function cluster(number: number, summary: Partial<Summary> | null = {}, act = 1): ActClusterSummary {
   const side = { groups: ['A', 'B'], nodes: 3, state: 'quorum', holds: 'red' } as const;
   const quiet = { headline: 'quorum', text: '', conflicts: 0, sides: [side], writes: writes({}) } as const;
   return {
@@ -104,7 +104,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   const lost = cluster(1, { writes: writes({ ok: 9, fail: 1, lost: 2 }) });
   const refused = cluster(2, { writes: writes({ ok: 4, fail: 3, info: 1 }) });
   const silent = cluster(3, { writes: writes({ info: 2 }) });
-  const sentence = (clusters: ClusterNews[]) =>
+  const sentence = (clusters: ActClusterSummary[]) =>
     totalsOf(clusters)
       .map(({ subject, did }) => `${subject} ${did}`)
       .join(', ');
@@ -119,7 +119,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   expect(sentence([cluster(1), cluster(2, { writes: writes({ ok: 1 }) })])).toBe(
     '2 clusters accepted every write',
   );
-  expect([lost, refused, silent, cluster(1), cluster(1, null)].map(fateText)).toEqual([
+  expect([lost, refused, silent, cluster(1), cluster(1, null)].map(outcomeText)).toEqual([
     '2 lost',
     '3 failed',
     '2 unknown',
@@ -128,7 +128,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   ]);
   const shut = { groups: ['A'], nodes: 1, state: 'no-quorum', holds: null } as const;
   const open = { groups: ['B'], nodes: 2, state: 'quorum', holds: 'red' } as const;
-  expect(fateText(cluster(1, { sides: [open, shut] }))).toBe('cut');
+  expect(outcomeText(cluster(1, { sides: [open, shut] }))).toBe('cut');
 });
 
 test('many clusters are small pictures; a press shows one large, and Escape leads back', () => {

@@ -18,7 +18,7 @@ function cuts(world: World): string[] {
 }
 
 /** What happened to the messages from n1 to n2. */
-function fates(world: World): string[] {
+function outcomes(world: World): string[] {
   const list: string[] = [];
   world.observe = (event: TimelineEvent) => {
     if (event.kind === 'delivered' && event.flight.to === 'n2') list.push(`${event.at} delivered`);
@@ -30,7 +30,7 @@ function fates(world: World): string[] {
 describe('a message and a cut', () => {
   test('sent into a cut link it is lost at once', () => {
     const world = new World(toySetup());
-    const seen = fates(world);
+    const seen = outcomes(world);
     world.apply(cut(['n1'], ['n2']));
     world.advance(5);
     world.apply(operate('n1', 'write', 'red'));
@@ -41,7 +41,7 @@ describe('a message and a cut', () => {
 
   test('in flight when the link is cut, it is lost if the link is still cut when it would arrive', () => {
     const world = new World(toySetup());
-    const seen = fates(world);
+    const seen = outcomes(world);
     world.apply(operate('n1', 'write', 'red'));
     world.advance(5);
     world.apply(cut(['n1'], ['n2']));
@@ -51,7 +51,7 @@ describe('a message and a cut', () => {
 
   test('in flight over a link that was cut and healed in time, it arrives', () => {
     const world = new World(toySetup());
-    const seen = fates(world);
+    const seen = outcomes(world);
     world.apply(operate('n1', 'write', 'red'));
     world.advance(2);
     world.apply(cut(['n1'], ['n2']));

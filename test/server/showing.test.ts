@@ -16,7 +16,7 @@ const write = (value: string) => ({
 });
 
 /** A class in which both students have written, held; and a moment between the two writes. */
-async function heldClass() {
+async function pausedClass() {
   const { url } = await startApp();
   const room = await openClass(url, { system: 'dynamo' });
   const teacher = await connectInstructor(url, room.code, room.secret);
@@ -34,7 +34,7 @@ async function heldClass() {
 
 describe('a moment that everybody is shown', () => {
   test('each student sees the own node as it was, screens the whole class, and all come back', async () => {
-    const { url, room, teacher, screen, ana, ben, at } = await heldClass();
+    const { url, room, teacher, screen, ana, ben, at } = await pausedClass();
     expect(await teacher.request('show', { at })).toMatchObject({ ok: false, code: 'refused' });
     await teacher.request('command', hold(true));
     expect(await teacher.request('show', { at })).toEqual({ ok: true });
@@ -64,7 +64,7 @@ describe('a moment that everybody is shown', () => {
   });
 
   test('whoever comes, or comes back, is where everybody is; letting go ends it', async () => {
-    const { url, room, teacher, ana, at } = await heldClass();
+    const { url, room, teacher, ana, at } = await pausedClass();
     await teacher.request('command', hold(true));
     await teacher.request('show', { at });
     ana.line.close();
@@ -80,14 +80,14 @@ describe('a moment that everybody is shown', () => {
   });
 
   test('when the class is over the wall still goes to a moment', async () => {
-    const { teacher, screen, at } = await heldClass();
+    const { teacher, screen, at } = await pausedClass();
     await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
     expect(await teacher.request('show', { at })).toEqual({ ok: true });
     expect((await screen.next('scene')).at).toBe(at);
   });
 
   test('only the instructor sends people anywhere, and to nothing that has not happened', async () => {
-    const { teacher, ana, screen, at } = await heldClass();
+    const { teacher, ana, screen, at } = await pausedClass();
     await teacher.request('command', hold(true));
     for (const line of [ana.line, screen]) {
       expect(await line.raw('show', { at })).toMatchObject({ ok: false });

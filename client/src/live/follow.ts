@@ -12,20 +12,20 @@ export type Following = {
   readonly ceiling: number;
   /** Virtual milliseconds per real millisecond. */
   readonly pace: number;
-  readonly held: boolean;
+  readonly paused: boolean;
 };
 
 /**
  * The virtual time to show after some real milliseconds: at the pace, a little faster or slower to keep the
  * cushion, and never beyond the ceiling. A view that showed more than the server knows would have to take it back.
  */
-export function follow({ shown, ceiling, pace, held }: Following, elapsedMs: number): number {
+export function follow({ shown, ceiling, pace, paused }: Following, elapsedMs: number): number {
   const behind = ceiling - shown;
   if (behind <= 0) return shown;
   const cushion = pace * CUSHION_MS;
   const excess = (behind - cushion) / cushion;
   const factor = excess > 1 ? Math.min(excess, HURRY_MAX) : 1 + 0.4 * Math.max(-1, excess);
-  const rate = held ? Math.max(behind / STEP_MS, pace) : pace * factor;
+  const rate = paused ? Math.max(behind / STEP_MS, pace) : pace * factor;
   return Math.min(ceiling, shown + rate * elapsedMs);
 }
 

@@ -11,10 +11,10 @@ import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
 import { InFlight } from '../diagrams/stage/cluster/in-flight.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/engine-for.ts';
-import { everyFrame, NEWS_EVERY_MS, WORK_MS } from '../ui/frames.ts';
+import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { follow, lagOf, type Following } from './follow.ts';
 import { LiveSimulation } from './live-simulation.ts';
-import { pastMomentOf, type PastMoment } from './past-moment.ts';
+import { pastViewOf, type PastView } from './past-view.ts';
 
 /** A recording whose engine is still being loaded, with what was recorded since, and the moment that all look at. */
 type Arriving = { payload: ServerPayload<'recording'>; scene: ServerPayload<'scene'> | null };
@@ -75,7 +75,7 @@ export class Watch {
   names: Readonly<Record<NodeId, string>> = $state.raw({});
   instructorHere = $state(true);
   /** The moment of the past that everybody looks at; null: the present. */
-  moment: PastMoment | null = $state.raw(null);
+  pastView: PastView | null = $state.raw(null);
 
   /** Messages in flight, for the picture. Not reactive: the canvas reads it every frame. */
   readonly inFlight = new InFlight();
@@ -85,7 +85,7 @@ export class Watch {
   #arriving: Arriving | null = null;
   #shown = 0;
   #lastTick: number | null = null;
-  #lastNews = -Infinity;
+  #lastUpdate = -Infinity;
   #lastSituation = -Infinity;
   #lastResync = -Infinity;
   #entriesKnown = -1;
@@ -116,7 +116,7 @@ export class Watch {
       connection.on('people', (payload) => this.takePeople(payload)),
       connection.on('readiness', (payload) => (this.readiness = payload)),
       connection.on('names', (payload) => this.takeNames(payload)),
-      connection.on('scene', (payload) => this.takeMoment(payload)),
+      connection.on('scene', (payload) => this.takePastView(payload)),
     ];
     return () => ends.forEach((end) => end());
   }
@@ -149,7 +149,7 @@ export class Watch {
     if (this.#arriving !== arriving) return;
     this.#arriving = null;
     this.#start(arriving.payload);
-    if (arriving.scene !== null) this.takeMoment(arriving.scene);
+    if (arriving.scene !== null) this.takePastView(arriving.scene);
   }
 
   #start(payload: ServerPayload<'recording'>): void {
@@ -160,7 +160,7 @@ export class Watch {
       return;
     }
     this.failure = null;
-    this.moment = null;
+    this.pastView = null;
     // Another cluster, or the next act: nothing of the one before may be taken for it.
     if (this.simulation?.header.id !== payload.header.id) {
       this.situation = null;
@@ -171,7 +171,7 @@ export class Watch {
     this.picture = null;
     this.catchingUp = true;
     this.#entriesKnown = -1;
-    this.#lastNews = this.#lastSituation = -Infinity;
+    this.#lastUpdate = this.#lastSituation = -Infinity;
   }
 
   takeEntries({ entries }: ServerPayload<'entries'>): void {
@@ -202,13 +202,13 @@ export class Watch {
     this.instructorHere = instructorHere;
   }
 
-  takeMoment(payload: ServerPayload<'scene'>): void {
+  takePastView(payload: ServerPayload<'scene'>): void {
     if (this.#arriving !== null) {
       this.#arriving.scene = payload;
       return;
     }
     const header = this.#live?.simulation.header;
-    this.moment = header === undefined ? null : pastMomentOf(header, payload);
+    this.pastView = header === undefined ? null : pastViewOf(header, payload);
   }
 
   /** One frame. Called by `start`; tests call it with times of their own. */
@@ -265,20 +265,20 @@ export class Watch {
 
   #following(live: LiveSimulation): Following {
     const { pacePerMille, held } = live.simulation.class;
-    return { shown: this.#shown, ceiling: live.ceiling, pace: pacePerMille / 1000, held };
+    return { shown: this.#shown, ceiling: live.ceiling, pace: pacePerMille / 1000, paused: held };
   }
 
   #publish(live: LiveSimulation, realNow: number): void {
     const { simulation, entries } = live;
-    const isNews = simulation.seq !== this.#entriesKnown;
-    if (!isNews && realNow - this.#lastNews < NEWS_EVERY_MS) return;
-    this.#lastNews = realNow;
+    const hasChanged = simulation.seq !== this.#entriesKnown;
+    if (!hasChanged && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
+    this.#lastUpdate = realNow;
     if (!this.catchingUp) this.#host.listener?.passed();
     this.now = simulation.now;
     this.picture = pictureOf(simulation, this.picture);
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))
       this.entries = [...entries];
-    if (isNews || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {
+    if (hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
     }

@@ -34,7 +34,7 @@ type CutKind = {
 );
 
 /** A fault that stands, and the command that takes it back. */
-export type StandingFault = {
+export type ActiveFault = {
   /** Names the fault as long as it stands. */
   readonly key: string;
   readonly what: FaultKind;
@@ -51,7 +51,7 @@ export class FaultList {
   #made = new Map<string, Entry | null>();
 
   /** The faults of this fold. `entries`: the recording as far as this browser has it. */
-  read(simulation: Simulation, entries: readonly Entry[]): StandingFault[] {
+  read(simulation: Simulation, entries: readonly Entry[]): ActiveFault[] {
     const found = [...networkFaults(simulation), ...nodeFaults(simulation)];
     const made = new Map<string, Entry | null>();
     // The same may have been done twice: the latest fault has the latest entry, and no entry made two.
@@ -69,7 +69,7 @@ export class FaultList {
   }
 }
 
-type Found = Omit<StandingFault, 'made'>;
+type Found = Omit<ActiveFault, 'made'>;
 
 function networkFaults(simulation: Simulation): Found[] {
   return simulation.world.faults
@@ -182,12 +182,12 @@ function linksOf({ from, to, oneWay }: Links): Links {
 }
 
 /** Whether it keeps messages from getting through: healing ends it. */
-export function isCut({ what }: StandingFault): boolean {
+export function isCut({ what }: ActiveFault): boolean {
   return 'partly' in what;
 }
 
 /** The command that makes a cut again after it was healed; null where this browser does not know how it was made. */
-export function again({ what, made }: StandingFault): InstructorCommand | null {
+export function again({ what, made }: ActiveFault): InstructorCommand | null {
   // Whoever led then may lead no more.
   if (what.kind === 'isolate') return { kind: 'isolate', node: what.node };
   const command = made?.command;
@@ -195,7 +195,7 @@ export function again({ what, made }: StandingFault): InstructorCommand | null {
 }
 
 /** The commands that take back all these faults, in one go. Healing brings up all links at once. */
-export function undoAll(faults: readonly StandingFault[]): InstructorCommand[] {
+export function undoAll(faults: readonly ActiveFault[]): InstructorCommand[] {
   const rest = faults.filter((fault) => !isCut(fault)).map((fault) => fault.undo);
   return faults.some(isCut) ? [{ kind: 'heal', between: null }, ...rest] : rest;
 }

@@ -9,7 +9,7 @@ import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';
 
 /** How a moment is marked on the scrubber; null: listed, but not marked. */
-export type MomentSign =
+export type KeyMomentSign =
   | 'cut'
   | 'heal'
   | 'leader'
@@ -26,9 +26,9 @@ export type MomentSign =
   | null;
 
 /** Something worth going to in a run. */
-export type Moment = {
+export type KeyMoment = {
   readonly at: number;
-  readonly sign: MomentSign;
+  readonly sign: KeyMomentSign;
   readonly node: NodeId | null;
   readonly text: string;
 };
@@ -37,8 +37,8 @@ export type Moment = {
 export type Absence = { readonly node: NodeId; readonly from: number; readonly until: number };
 
 /** The deeds of people, in the order they happened. Seats, horizons and operations have lists of their own. */
-export function momentsOf(entries: readonly Entry[]): Moment[] {
-  return entries.flatMap(({ at, command, ref }): Moment[] => {
+export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
+  return entries.flatMap(({ at, command, ref }): KeyMoment[] => {
     // A lesson fast-forwards by itself, which is nobody's doing.
     if (command.kind === 'pace' && isLessonRef(ref)) return [];
     switch (command.kind) {
@@ -81,12 +81,12 @@ export function momentsOf(entries: readonly Entry[]): Moment[] {
   });
 }
 
-export function momentOfLeader({ at, node, term }: Leadership): Moment {
+export function momentOfLeader({ at, node, term }: Leadership): KeyMoment {
   return { at, sign: 'leader', node, text: words.leader(node, term) };
 }
 
 /** The first operation that a system refused; empty when it refused none. */
-export function momentOfRefusal(history: readonly OperationRecord[]): Moment[] {
+export function momentOfRefusal(history: readonly OperationRecord[]): KeyMoment[] {
   const refused = history.filter(({ returned, class: outcome }) => returned !== null && outcome === 'fail');
   const first = inOrder(refused.map((operation) => ({ at: operation.returned ?? 0, operation })))[0];
   if (first === undefined) return [];
@@ -96,7 +96,7 @@ export function momentOfRefusal(history: readonly OperationRecord[]): Moment[] {
 }
 
 /** A replica's own mark; null for those that happen all the time. */
-export function momentOfMark(at: number, node: NodeId, mark: Mark): Moment | null {
+export function momentOfMark(at: number, node: NodeId, mark: Mark): KeyMoment | null {
   switch (mark.name) {
     case 'conflict':
       return { at, sign: 'conflict', node, text: named(node, mark.text) };

@@ -2,7 +2,7 @@ import { assess, type SideReport, type Situation } from '../../../shared/analysi
 import type { Simulation } from '../../../shared/engine/api.ts';
 import { sideName } from '../text/faults.ts';
 import { turningWords as words } from '../text/moments.ts';
-import type { Moment } from './key-moments.ts';
+import type { KeyMoment } from './key-moments.ts';
 
 /** How often a cluster of this many nodes is looked at: a look costs as much as its data. Virtual milliseconds. */
 const LOOK_EVERY_MS = 250;
@@ -22,7 +22,7 @@ export class TurningPoints {
   #isDiverged = false;
 
   /** The turning points since the last look. */
-  look(simulation: Simulation): Moment[] {
+  look(simulation: Simulation): KeyMoment[] {
     const { now } = simulation;
     if (now < this.#next) return [];
     this.#next = now + LOOK_EVERY_MS * Math.ceil(simulation.header.nodes.length / NODES);
@@ -30,7 +30,7 @@ export class TurningPoints {
     return [...this.#quorums(now, situation), ...this.#split(now, situation), ...this.#data(now, situation)];
   }
 
-  #quorums(at: number, { sides }: Situation): Moment[] {
+  #quorums(at: number, { sides }: Situation): KeyMoment[] {
     const without = sides.filter((side) => side.state === 'no-quorum');
     const lost = without.filter((side) => !this.#without.has(keyOf(side)));
     this.#without = new Set(without.map(keyOf));
@@ -42,7 +42,7 @@ export class TurningPoints {
     }));
   }
 
-  #split(at: number, { headline, text }: Situation): Moment[] {
+  #split(at: number, { headline, text }: Situation): KeyMoment[] {
     const wasSplit = this.#isSplit;
     this.#isSplit = headline === 'split-brain';
     return this.#isSplit && !wasSplit
@@ -50,7 +50,7 @@ export class TurningPoints {
       : [];
   }
 
-  #data(at: number, { diverged, conflicts }: Situation): Moment[] {
+  #data(at: number, { diverged, conflicts }: Situation): KeyMoment[] {
     if (diverged === 0 && conflicts === 0) {
       const wasDiverged = this.#isDiverged;
       this.#isDiverged = false;

@@ -8,7 +8,7 @@ export const common = {
   loadFailed: 'Couldn’t load this page. Check your connection, then try again.',
   reload: 'Reload the page',
   close: 'Close',
-  news: 'Notifications',
+  notifications: 'Notifications',
   group: (name: string) => (/^group\b/i.test(name) ? name : `Group ${name}`),
   noGroup: 'No group',
   theme: 'Appearance',

@@ -1,7 +1,7 @@
 import { outcomeClassWords } from '../../../shared/describe/outcome-words.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
-import type { Deciding } from '../../../shared/teaching/deciding.ts';
+import type { DecidingRequest } from '../../../shared/teaching/deciding-request.ts';
 import { operationText, optionsText } from './operations.ts';
 import { counted } from './format.ts';
 
@@ -19,7 +19,7 @@ export const questionWords = {
   happened: 'What happened',
   clusters: (count: number) => `in ${counted(count, { one: 'cluster', other: 'clusters' })}`,
   /** The operation that decided it, in a sentence. */
-  by: ({ node, request, got, class: end, error }: Deciding): string => {
+  by: ({ node, request, got, class: end, error }: DecidingRequest): string => {
     const what = operationText(request) + optionsText(request.options ?? null);
     const back = got === null || end !== 'ok' ? '' : ` and returned ${got === '' ? 'nothing' : got}`;
     const { short, long } = outcomeClassWords[end];

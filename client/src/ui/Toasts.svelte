@@ -8,7 +8,7 @@
   /** Where short news appears. The live region has said it already; these are for eyes and hands. */
 </script>
 
-<section class="toasts" aria-label={common.news}>
+<section class="toasts" aria-label={common.notifications}>
   {#each toasts.list as toast (toast.number)}
     <div class="toast {toast.tone}">
       <p>{toast.text}</p>

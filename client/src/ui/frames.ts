@@ -8,6 +8,6 @@ export function everyFrame(callback: (realNow: number) => void): () => void {
 }
 
 /** How often screens are told of what moves: faster nobody reads, slower looks broken. Real milliseconds. */
-export const NEWS_EVERY_MS = 100;
+export const UPDATE_EVERY_MS = 100;
 /** Work a frame may take before the rest waits for the next one. */
 export const WORK_MS = 9;

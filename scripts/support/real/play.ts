@@ -9,7 +9,7 @@ import { MeasurementError, type Answer } from '../measured/measurement.ts';
 import { Hosts } from './hosts.ts';
 import { killAll, pause, within } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem } from './real-system.ts';
-import { scheduleOf, type Moment } from './schedule.ts';
+import { scheduleOf, type ScheduledAction } from './schedule.ts';
 import { Servers } from './servers.ts';
 
 /** How long after the last step answers may come. Clients give up earlier. Milliseconds. */
@@ -79,7 +79,10 @@ async function formCluster(
 }
 
 /** Does everything at its time, and collects what clients are told. */
-async function follow(schedule: readonly Moment[], stage: Stage): Promise<ReadonlyMap<Step, Answer>> {
+async function follow(
+  schedule: readonly ScheduledAction[],
+  stage: Stage,
+): Promise<ReadonlyMap<Step, Answer>> {
   const began = Date.now();
   const answers = new Map<Step, Answer>();
   const open: Promise<void>[] = [];
@@ -105,7 +108,7 @@ async function follow(schedule: readonly Moment[], stage: Stage): Promise<Readon
   return answers;
 }
 
-async function carryOut(moment: Exclude<Moment, { do: 'ask' }>, stage: Stage): Promise<void> {
+async function carryOut(moment: Exclude<ScheduledAction, { do: 'ask' }>, stage: Stage): Promise<void> {
   if (moment.do === 'cut') return stage.hosts.cut(moment.links);
   const { command } = moment;
   const { servers, cluster } = stage;

@@ -7,7 +7,7 @@ import { MeasurementError } from '../measured/measurement.ts';
 import type { Link } from './hosts.ts';
 
 /** Something done to a real cluster, and when: milliseconds after it was formed. */
-export type Moment = { readonly at: number } & (
+export type ScheduledAction = { readonly at: number } & (
   | { readonly do: 'cut'; readonly links: readonly Link[] }
   | { readonly do: 'process'; readonly command: ProcessFault }
   | { readonly do: 'ask'; readonly command: ClusterCommand & { kind: 'operate' }; readonly step: Step }
@@ -22,10 +22,10 @@ const LOOK = 50;
  * A script as things to do to real servers. The simulator plays it to say which links each fault cuts, so that both
  * understand shapes, groups and flapping links alike. Throws MeasurementError for faults that only it can play.
  */
-export function scheduleOf(script: Script): readonly Moment[] {
+export function scheduleOf(script: Script): readonly ScheduledAction[] {
   const { header, entries, places } = compileScript(script);
   const simulation = createSimulation(header);
-  const moments: Moment[] = [];
+  const moments: ScheduledAction[] = [];
   let known = '';
   const look = () => {
     const links = linksCutIn(simulation.world);
@@ -55,7 +55,12 @@ export function scheduleOf(script: Script): readonly Moment[] {
 }
 
 /** Null for a command about links: what it does is seen at them. */
-function momentOf(at: number, command: ClusterCommand, place: string, { steps }: Script): Moment | null {
+function momentOf(
+  at: number,
+  command: ClusterCommand,
+  place: string,
+  { steps }: Script,
+): ScheduledAction | null {
   switch (command.kind) {
     case 'operate': {
       const step = steps[Number(/\d+/.exec(place)?.[0] ?? -1)];

@@ -2,16 +2,16 @@ import type { OperationRecord, Stored } from '../../../shared/sim/operation.ts';
 import type { Probe, Played, When, Witness, Written } from './play.ts';
 
 /** The fate of a write, as seen by everybody after the heal. docs/reference/scenarios.md explains the words. */
-export type Fate =
+export type WriteOutcome =
   'kept' | 'overwritten' | 'in conflict' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
 
 /** The fate of a client's write of a key that only it writes. */
-export function fateAlone({ write, after }: Written): Fate {
-  return fateOf(write, after, []);
+export function outcomeAlone({ write, after }: Written): WriteOutcome {
+  return writeOutcomeOf(write, after, []);
 }
 
 /** The fate of a client's write of the key that all clients write. */
-export function fateShared(played: Played, { shared }: Probe, when: When): Fate {
+export function outcomeShared(played: Played, { shared }: Probe, when: When): WriteOutcome {
   const others = played.witnesses
     .map((witness) => witness[when])
     .filter((asked) => asked.shared.write.id !== shared.write.id)
@@ -19,7 +19,7 @@ export function fateShared(played: Played, { shared }: Probe, when: When): Fate 
       write: asked.shared.write,
       wasBlind: !played.subject.isOrdered && isOld(played, asked, when),
     }));
-  return fateOf(shared.write, shared.after, others);
+  return writeOutcomeOf(shared.write, shared.after, others);
 }
 
 /** Another client's write, and whether it was carried out where this one could not be seen. */
@@ -41,7 +41,11 @@ export function isOld({ witnesses }: Played, { read }: Probe, when: When): boole
   return !allowed.some(({ value }) => seen.includes(value));
 }
 
-function fateOf(write: OperationRecord, after: readonly OperationRecord[], rivals: readonly Rival[]): Fate {
+function writeOutcomeOf(
+  write: OperationRecord,
+  after: readonly OperationRecord[],
+  rivals: readonly Rival[],
+): WriteOutcome {
   const reads = after.filter((read) => read.class === 'ok');
   const isSeen = reads.some((read) => valuesOf(read).includes(write.value));
   const isContested = reads.some(

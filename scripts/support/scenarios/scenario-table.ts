@@ -1,6 +1,6 @@
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { markdownTable } from '../markdown.ts';
-import { fateAlone, fateShared, isOld, type Fate } from './judge.ts';
+import { outcomeAlone, outcomeShared, isOld, type WriteOutcome } from './judge.ts';
 import type { Probe, Played, When, Witness } from './play.ts';
 import type { Subject } from './subjects.ts';
 
@@ -78,15 +78,15 @@ export function summaryCell({ played }: PlayedScenario): string {
   const { witnesses } = played;
   const acknowledged = (when: When): number =>
     witnesses.filter((witness) => witness[when].shared.write.class === 'ok').length;
-  const fates = witnesses.flatMap((witness) =>
+  const outcomes = witnesses.flatMap((witness) =>
     (['soon', 'late'] as const).flatMap((when) => [
-      fateAlone(witness[when].alone),
-      fateShared(played, witness[when], when),
+      outcomeAlone(witness[when].alone),
+      outcomeShared(played, witness[when], when),
     ]),
   );
-  const worst = (['lost', 'dropped', 'in conflict'] as const).find((fate) => fates.includes(fate));
+  const worst = (['lost', 'dropped', 'in conflict'] as const).find((outcome) => outcomes.includes(outcome));
   const count = `${acknowledged('soon')} → ${acknowledged('late')}`;
-  return worst === undefined ? count : `${count} ${fateText(worst)}`;
+  return worst === undefined ? count : `${count} ${writeOutcomeText(worst)}`;
 }
 
 function cellsOf(witness: Witness, played: Played, when: When, errors: string[]): Cell[] {
@@ -94,12 +94,12 @@ function cellsOf(witness: Witness, played: Played, when: When, errors: string[])
   const { read, alone, shared } = asked;
   const slower = tookOf(alone.write) >= tookOf(shared.write) ? alone.write : shared.write;
   const isAlike = answerOf(alone.write, errors) === answerOf(shared.write, errors);
-  const fates = [fateAlone(alone), fateShared(played, asked, when)].map(fateText);
-  const fate = [...new Set(fates)].join(' / ');
+  const outcomes = [outcomeAlone(alone), outcomeShared(played, asked, when)].map(writeOutcomeText);
+  const outcome = [...new Set(outcomes)].join(' / ');
   return [
     requestCell([read], isOld(played, asked, when) ? ' **stale**' : '', errors),
     requestCell(isAlike ? [slower] : [alone.write, shared.write], '', errors),
-    { text: fate, result: fate, latencies: [] },
+    { text: outcome, result: outcome, latencies: [] },
   ];
 }
 
@@ -135,7 +135,7 @@ function duration(milliseconds: number): string {
   return `${Math.floor(tenths / 10)}.${tenths % 10} s`;
 }
 
-function fateText(fate: Fate): string {
-  if (fate === 'none') return '–';
-  return ['lost', 'dropped', 'in conflict'].includes(fate) ? `**${fate}**` : fate;
+function writeOutcomeText(outcome: WriteOutcome): string {
+  if (outcome === 'none') return '–';
+  return ['lost', 'dropped', 'in conflict'].includes(outcome) ? `**${outcome}**` : outcome;
 }

@@ -3,7 +3,7 @@ import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
-import { hasStandingFault } from '../../../shared/teaching/grading.ts';
+import { hasActiveFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime, type Clock } from '../../clock.ts';
@@ -243,14 +243,14 @@ export class Acts {
     const dealt =
       roles === null
         ? deal(guests, tables, parts.length)
-        : dealRoles(guests, tables, roles, (person) => this.#standing(person));
+        : dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person));
     return new Map(
       dealt.map(({ person, cluster, node }) => [person, { cluster: headers[cluster]?.id ?? '', node }]),
     );
   }
 
   /** How prominent someone's roles have been: 1 for each leading role, and much less for the others. */
-  #standing(person: PersonId): number {
+  #prominenceOf(person: PersonId): number {
     const { roster, history } = this.#deps;
     return roster.placesOf(person).reduce((sum, { cluster, node }) => {
       const roles = history.all.find(({ clusters }) => clusters.includes(cluster))?.lesson?.roles ?? [];
@@ -323,5 +323,5 @@ function qualitiesOf({ world }: Simulation): Command[] {
 }
 
 function hasHadFault({ world }: Simulation): boolean {
-  return world.wholeSince !== 0 || hasStandingFault(world);
+  return world.wholeSince !== 0 || hasActiveFault(world);
 }

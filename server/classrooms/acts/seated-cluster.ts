@@ -54,7 +54,7 @@ export class SeatedCluster {
     const cluster = new Cluster(opened, deps, {
       isAttended: () => listener.isAttended(),
       decisionLimitMs: () => listener.decisionLimitMs(),
-      newsOf: (person, node) => this.classNews(person, node),
+      summaryOf: (person, node) => this.classSummary(person, node),
       applied: (entries) => {
         if (entries.some(({ command }) => command.kind === 'seat' && command.by === 'bot'))
           this.seating.changed();
@@ -81,7 +81,7 @@ export class SeatedCluster {
   }
 
   /** The payload of `class`, which is also part of `seat`. */
-  classNews(person: PersonId, node: NodeId): ServerPayload<'class'> {
+  classSummary(person: PersonId, node: NodeId): ServerPayload<'class'> {
     const { simulation } = this.cluster.sequencer;
     const { held, pacePerMille, ended } = simulation.class;
     const name = this.#roster.nameOf(person) ?? '';

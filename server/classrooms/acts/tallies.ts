@@ -1,5 +1,5 @@
 import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
-import type { ClusterNews } from '../../../shared/wire/classroom.ts';
+import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { Clock } from '../../clock.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
@@ -66,7 +66,7 @@ export class Tallies {
     found.set(part, { at: now, what });
   }
 
-  newsOf(part: SeatedCluster): ClusterNews {
+  summaryOf(part: SeatedCluster): ActClusterSummary {
     const { header, class: state } = part.cluster.sequencer.simulation;
     const summary = this.#known.get(part)?.what ?? null;
     return {

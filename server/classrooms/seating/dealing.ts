@@ -44,13 +44,13 @@ export function dealRoles(
   guests: readonly Guest[],
   tables: readonly Table[],
   roles: readonly NodeId[],
-  standing: (person: PersonId) => number,
+  prominenceOf: (person: PersonId) => number,
 ): Dealt[] {
   const nodes = [...new Set([...roles, ...(tables[0]?.nodes ?? [])])];
   const seats = nodes.flatMap((node) => tables.map((_, cluster) => ({ cluster, node })));
   return guests
-    .map((guest) => ({ ...guest, standing: standing(guest.person) }))
-    .sort((a, b) => Number(a.isAway) - Number(b.isAway) || a.standing - b.standing)
+    .map((guest) => ({ ...guest, prominence: prominenceOf(guest.person) }))
+    .sort((a, b) => Number(a.isAway) - Number(b.isAway) || a.prominence - b.prominence)
     .flatMap(({ person }, i) => {
       const seat = seats[i % seats.length];
       return seat === undefined ? [] : [{ person, ...seat }];

@@ -4,15 +4,9 @@ import type { Stretch } from '../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
-import {
-  evidenceFor,
-  faultsAfter,
-  grade,
-  hasStandingFault,
-  since,
-} from '../../../shared/teaching/grading.ts';
+import { evidenceFor, faultsAfter, grade, hasActiveFault, since } from '../../../shared/teaching/grading.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { readText } from '../../stores/read-text.ts';
@@ -24,7 +18,7 @@ type OtherRuns = Readonly<Table<Evidence>>;
 
 export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
   const moments = clusters.map(({ id, sequencer: { simulation } }) => {
-    return [id, { at: simulation.now, isBroken: hasStandingFault(simulation.world) }] as const;
+    return [id, { at: simulation.now, isBroken: hasActiveFault(simulation.world) }] as const;
   });
   return Object.fromEntries(moments);
 }

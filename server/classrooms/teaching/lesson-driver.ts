@@ -2,7 +2,7 @@ import type { Table } from '../../../shared/base/table.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import { find, needsJudgement, type Evidence } from '../../../shared/teaching/facts.ts';
 import { evidenceOf } from '../../../shared/teaching/grading.ts';
 import {
@@ -267,9 +267,9 @@ export class LessonDriver {
   }
 
   async #releaseHolds(): Promise<void> {
-    const held = this.players.filter(({ cluster }) => cluster.sequencer.simulation.class.held);
+    const paused = this.players.filter(({ cluster }) => cluster.sequencer.simulation.class.held);
     await Promise.allSettled(
-      held.map(({ cluster }) => cluster.submit({ kind: 'hold', held: false }, newSecret(16), false)),
+      paused.map(({ cluster }) => cluster.submit({ kind: 'hold', held: false }, newSecret(16), false)),
     );
   }
 

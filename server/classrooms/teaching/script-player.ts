@@ -154,11 +154,11 @@ export class ScriptPlayer {
           });
     if (action.kind === 'wait' && this.#waiting?.step !== batch)
       this.#waiting = { step: batch, since: clock.now(), isSkipped: false };
-    const isNews = this.#slide !== reached || describe(action) !== describe(this.#action);
+    const hasChanged = this.#slide !== reached || describe(action) !== describe(this.#action);
     this.#action = action;
     this.#slide = reached;
     this.#carryOut(action, progress);
-    if (isNews) onChange();
+    if (hasChanged) onChange();
   }
 
   /** The time that counts against the cards of a batch. */

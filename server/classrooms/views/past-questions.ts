@@ -7,7 +7,7 @@ import {
   findingsOf,
   gradeFor,
   isAnswerRight,
-  standingVotes,
+  finalVotes,
   voteResults,
 } from '../../../shared/teaching/question-results.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
@@ -46,7 +46,7 @@ export function pastQuestions(
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
         ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),
-        mine: person === null ? null : standingVotes(votes).map((round) => round[person] ?? null),
+        mine: person === null ? null : finalVotes(votes).map((round) => round[person] ?? null),
         isRight: isAnswerRight(asked, last, clusters),
         votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,
       },
@@ -59,7 +59,7 @@ function votesOf(
   roster: Roster,
   withNames: boolean,
 ): NonNullable<PastQuestion['votes']> {
-  const rounds = standingVotes(asked.votes);
+  const rounds = finalVotes(asked.votes);
   return voteResults(asked, (person) => roster.clustersOf(person)).map(({ counts, right, voters }, i) => {
     const namesAt = (place: number): string[] =>
       Object.entries(rounds[i] ?? {})

@@ -4,7 +4,7 @@ import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { dataOperations, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding.ts';
+import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
 import type { Still } from '../../../shared/teaching/rehearsal.ts';

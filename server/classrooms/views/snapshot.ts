@@ -68,7 +68,7 @@ export class Snapshot {
             : activityView(driver, questions.current.asked, participant, shown?.asked.role === null),
       }),
       ...turnMessages(stored, driver, seated.cluster, node),
-      message('class', seated.classNews(person, node)),
+      message('class', seated.classSummary(person, node)),
     ];
   }
 
@@ -145,7 +145,7 @@ export class Snapshot {
     return {
       act: history.number,
       overflow: history.current.overflow,
-      clusters: act.seated.map((seated) => tallies.newsOf(seated)),
+      clusters: act.seated.map((seated) => tallies.summaryOf(seated)),
       wall: [...onWall],
       students: roster.size,
       waiting: waiting(),

@@ -2,7 +2,7 @@ import { stringifyIncrementally } from '../../../shared/base/incremental.ts';
 import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { Place } from '../../../shared/recording/read.ts';
-import type { Checkpointer, Moment } from '../../../shared/recording/recording.ts';
+import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
 import { Slices } from './slices.ts';
 import { CpuBudget } from './cpu-budget.ts';
@@ -71,7 +71,7 @@ export class Checkpoints {
   async take(simulation: Simulation, place: Place): Promise<void> {
     this.#lastAt = simulation.now;
     const copying = new Slices(this.#checkpointer.copy(simulation), this.#clock);
-    let moment: Moment;
+    let moment: CheckpointSource;
     try {
       moment = await copying.finish(WAITED_FOR_MS);
     } catch (error) {
@@ -107,7 +107,7 @@ export class Checkpoints {
   }
 
   /** In a small class the first slice is all, which is done at once: no entry comes between. */
-  async #make(moment: Moment, place: Place, copyMs: number): Promise<void> {
+  async #make(moment: CheckpointSource, place: Place, copyMs: number): Promise<void> {
     this.#isMaking = true;
     const making = new Slices(this.#compare(moment, place), this.#clock);
     try {
@@ -120,7 +120,7 @@ export class Checkpoints {
     this.#isMaking = false;
   }
 
-  *#compare(moment: Moment, place: Place): Generator<void, Made> {
+  *#compare(moment: CheckpointSource, place: Place): Generator<void, Made> {
     const { delta, ...checkpoint } = yield* this.#checkpointer.compare(moment);
     return { ...checkpoint, place, state: moment.state, delta: yield* stringifyIncrementally(delta) };
   }

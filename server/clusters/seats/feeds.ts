@@ -30,7 +30,7 @@ export interface FeedsDeps {
   readonly run: string;
   readonly heard: HeardTable;
   readonly clock: Clock;
-  readonly newsOf: (person: PersonId, node: NodeId) => ServerPayload<'class'>;
+  readonly summaryOf: (person: PersonId, node: NodeId) => ServerPayload<'class'>;
 }
 
 /** The feeds of everybody who sits at a node, or sat there a moment ago. Other nodes cost nothing. */
@@ -39,19 +39,19 @@ export class Feeds {
   readonly #run: string;
   readonly #heard: HeardTable;
   readonly #clock: Clock;
-  readonly #newsOf: FeedsDeps['newsOf'];
+  readonly #summaryOf: FeedsDeps['summaryOf'];
   readonly #feeds = new Map<PersonId, Feed>();
   readonly #at = new Map<NodeId, readonly Feed[]>();
   /** The feeds in the order in which they are sent a frame. */
   #turn = this.#feeds.values();
   #count = 0;
 
-  constructor({ simulation, run, heard, clock, newsOf }: FeedsDeps) {
+  constructor({ simulation, run, heard, clock, summaryOf }: FeedsDeps) {
     this.#simulation = simulation;
     this.#run = run;
     this.#heard = heard;
     this.#clock = clock;
-    this.#newsOf = newsOf;
+    this.#summaryOf = summaryOf;
     simulation.world.onInput = (node, input) => {
       noteHeard(heard, node, input);
       const feeds = this.#at.get(node);
@@ -139,7 +139,7 @@ export class Feeds {
       nodes: header.nodes,
       ...(header.spares === undefined ? {} : { spares: header.spares }),
       mirror: seatOf(this.#simulation, this.#heard, node),
-      class: this.#newsOf(person, node),
+      class: this.#summaryOf(person, node),
     });
   }
 }

@@ -62,7 +62,7 @@ export function transactionMachine(operations: readonly Operation[]): Machine {
   const accesses = new Map(operations.map((operation) => [operation, accessesOf(operation)]));
   const keys = new Numbering();
   for (const each of accesses.values()) for (const { key } of each) keys.of(key);
-  const held = new Held();
+  const held = new ValueNumbering();
   return tabulate<readonly number[]>(operations, {
     start: Array.from({ length: keys.size }, () => UNWRITTEN),
     textOf: (state) => state.join(),
@@ -86,7 +86,7 @@ export function transactionMachine(operations: readonly Operation[]): Machine {
 }
 
 /** Numbers for what keys hold. */
-class Held {
+class ValueNumbering {
   readonly #numbers = new Numbering();
   readonly #texts: string[] = [];
   readonly #longer = new Map<string, number | null>();

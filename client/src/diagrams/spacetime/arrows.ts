@@ -28,16 +28,16 @@ type Field = {
 const LOST_AT = 0.62;
 
 export function arrowOf(message: Message, { rows, view, width, delay, barriers }: Field): Arrow {
-  const { from, to, sentAt, leftAt, at, fate } = message;
+  const { from, to, sentAt, leftAt, at, delivery } = message;
   const y1 = yOf(rows, from);
   const waited = leftAt > sentAt ? { waitsFrom: xOf(sentAt, view, width) } : {};
   if (message.waits) {
     // It has not left its node, or was lost there.
     const [x1, x2] = [xOf(sentAt, view, width), xOf(at, view, width)];
-    return { message, x1: x2, y1, x2, y2: y1, cross: fate !== 'under way', waitsFrom: x1 };
+    return { message, x1: x2, y1, x2, y2: y1, cross: delivery !== 'under way', waitsFrom: x1 };
   }
   const way = yOf(rows, to) - y1;
-  const share = fate === 'cut' ? barriers.shareOf(message) : fate === 'loss' ? LOST_AT : 1;
+  const share = delivery === 'cut' ? barriers.shareOf(message) : delivery === 'loss' ? LOST_AT : 1;
   const due = at === leftAt && share < 1 ? leftAt + delay : at;
   return {
     message,
@@ -45,7 +45,7 @@ export function arrowOf(message: Message, { rows, view, width, delay, barriers }
     y1,
     x2: xOf(leftAt + (due - leftAt) * share, view, width),
     y2: y1 + way * share,
-    cross: fate !== 'delivered' && fate !== 'under way',
+    cross: delivery !== 'delivered' && delivery !== 'under way',
     ...waited,
   };
 }

@@ -27,14 +27,14 @@ export function coneOf(event: Message | Sign, chunks: readonly Chunk[], nodes: n
 
 /** The side of a cone on which a message lies: its past, its future, or neither. */
 export function sideOf(message: Message, { past, future }: Cone): 'past' | 'future' | null {
-  const { from, to, sentPlace, endPlace, fate } = message;
-  if (fate === 'delivered' && endPlace <= (past[to] ?? 0)) return 'past';
+  const { from, to, sentPlace, endPlace, delivery } = message;
+  if (delivery === 'delivered' && endPlace <= (past[to] ?? 0)) return 'past';
   return sentPlace >= (future[from] ?? 0) ? 'future' : null;
 }
 
 function endsOf(event: Message | Sign): { readonly from: Stand; readonly to: Stand | null } | null {
   if (event.kind === 'message') {
-    const to = event.fate === 'delivered' ? { node: event.to, place: event.endPlace } : null;
+    const to = event.delivery === 'delivered' ? { node: event.to, place: event.endPlace } : null;
     return { from: { node: event.from, place: event.sentPlace }, to };
   }
   if (event.node === null) return null;
@@ -46,14 +46,14 @@ function endsOf(event: Message | Sign): { readonly from: Stand; readonly to: Sta
 function lookBack(messages: readonly Message[], past: Float64Array): void {
   for (let i = messages.length - 1; i >= 0; i--) {
     const message = messages[i];
-    if (message?.fate !== 'delivered' || message.endPlace > (past[message.to] ?? 0)) continue;
+    if (message?.delivery !== 'delivered' || message.endPlace > (past[message.to] ?? 0)) continue;
     past[message.from] = Math.max(past[message.from] ?? 0, message.sentPlace);
   }
 }
 
 function lookAhead(messages: readonly Message[], future: Float64Array): void {
-  for (const { from, to, sentPlace, endPlace, fate } of messages) {
-    if (fate !== 'delivered' || sentPlace < (future[from] ?? 0)) continue;
+  for (const { from, to, sentPlace, endPlace, delivery } of messages) {
+    if (delivery !== 'delivered' || sentPlace < (future[from] ?? 0)) continue;
     future[to] = Math.min(future[to] ?? 0, endPlace);
   }
 }

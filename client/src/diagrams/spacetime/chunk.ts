@@ -30,7 +30,7 @@ export type Message = {
   /** Where its sending and its end stand among all events; the end is Infinity while it is under way. */
   readonly sentPlace: number;
   endPlace: number;
-  fate: 'under way' | 'delivered' | LossCause;
+  delivery: 'under way' | 'delivered' | LossCause;
   /** The operation that it was sent for, as far as that can be told; null for what nodes do of themselves. */
   readonly operation: string | null;
 };

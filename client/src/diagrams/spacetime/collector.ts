@@ -6,7 +6,7 @@ import type { World } from '../../../../shared/engine/api.ts';
 import { lookOf } from '../stage/cluster/message-look.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
 import { Lineage } from './lineage.ts';
-import { Standing } from './standing.ts';
+import { ActiveFaults } from './active-faults.ts';
 
 /**
  * Writes down what happens in a world, chunk by chunk. `attach` it to the world or tell it everything that happens
@@ -15,7 +15,7 @@ import { Standing } from './standing.ts';
 export class Collector {
   readonly #world: World;
   readonly #index: ReadonlyMap<NodeId, number>;
-  readonly #standing = new Standing();
+  readonly #activeFaults = new ActiveFaults();
   readonly #lineage = new Lineage();
   /** Copies on their way. Two of one message may be due in the same instant. */
   readonly #underWay = new Map<string, Message[]>();
@@ -32,7 +32,7 @@ export class Collector {
     this.#index = new Map(world.nodes.map((node, index) => [node, index]));
     this.#from = this.#now = world.now;
     for (const flight of world.flights()) this.#add(flight, flight.sentAt * PLACES_PER_MS, null);
-    this.#standing.reset(world, world.now);
+    this.#activeFaults.reset(world, world.now);
   }
 
   /** Listens to the world by itself, as its only listener. */
@@ -52,7 +52,7 @@ export class Collector {
       messages: this.#messages,
       underWay: [...this.#underWay.values()].flat(),
       signs: this.#signs,
-      spans: this.#standing.take(until),
+      spans: this.#activeFaults.take(until),
       events: 2 * this.#messages.length + this.#signs.length,
     };
     this.#from = until;
@@ -122,7 +122,7 @@ export class Collector {
       look: lookOf(flight.body),
       sentPlace,
       endPlace: Infinity,
-      fate: 'under way',
+      delivery: 'under way',
       operation,
     };
     const key = keyOf(flight);
@@ -131,16 +131,16 @@ export class Collector {
     else copies.push(message);
   }
 
-  #end(flight: Flight, fate: Exclude<Message['fate'], 'under way'>, place: number): void {
+  #end(flight: Flight, delivery: Exclude<Message['delivery'], 'under way'>, place: number): void {
     const message = this.#find(flight);
     const key = keyOf(flight);
     const others = (this.#underWay.get(key) ?? []).filter((copy) => copy !== message);
     if (others.length === 0) this.#underWay.delete(key);
     else this.#underWay.set(key, others);
     if (message.waits) message.at = Math.floor(place / PLACES_PER_MS);
-    message.fate = fate;
+    message.delivery = delivery;
     message.endPlace = place;
-    if (fate === 'delivered') this.#lineage.delivered(flight, message.operation);
+    if (delivery === 'delivered') this.#lineage.delivered(flight, message.operation);
     this.#messages.push(message);
   }
 
@@ -162,7 +162,7 @@ export class Collector {
   /** A command is told before it takes effect: what it changed is seen once its millisecond is over. */
   #lookAgain(now: number): void {
     if (this.#changedAt === null || now <= this.#changedAt) return;
-    this.#standing.look(this.#world, this.#changedAt);
+    this.#activeFaults.look(this.#world, this.#changedAt);
     this.#changedAt = null;
   }
 

@@ -61,10 +61,10 @@ export class Teller {
       case 'message': {
         const text = this.body(thing.body);
         if (isEnd) return words.takes(this.node(thing.from), text);
-        const { fate } = thing;
+        const { delivery } = thing;
         const to = this.node(thing.to);
-        if (fate === 'delivered' || fate === 'under way') return words.sends(to, text);
-        return words.loses(to, text, fate);
+        if (delivery === 'delivered' || delivery === 'under way') return words.sends(to, text);
+        return words.loses(to, text, delivery);
       }
       case 'sign':
         return this.sign(thing);
@@ -80,10 +80,10 @@ export class Teller {
   }
 }
 
-function timesOf({ sentAt, leftAt, at, fate, waits }: Message): string {
+function timesOf({ sentAt, leftAt, at, delivery, waits }: Message): string {
   const [sent, end] = [exactTime(sentAt), exactTime(at)];
-  if (fate === 'under way' && waits) return words.waits(sent, end);
-  if (fate === 'delivered' && leftAt > sentAt) return words.waited(sent, end, leftAt - sentAt);
-  if (fate === 'delivered') return words.took(sent, end, at - sentAt);
-  return fate === 'under way' ? words.underWay(sent, end) : words.lostAt(sent, end, fate);
+  if (delivery === 'under way' && waits) return words.waits(sent, end);
+  if (delivery === 'delivered' && leftAt > sentAt) return words.waited(sent, end, leftAt - sentAt);
+  if (delivery === 'delivered') return words.took(sent, end, at - sentAt);
+  return delivery === 'under way' ? words.underWay(sent, end) : words.lostAt(sent, end, delivery);
 }

@@ -38,9 +38,9 @@ export function startOf(thing: Thing): number {
 }
 
 function ofMessage(thing: Message): Happening[] {
-  const { from, to, sentAt, at, sentPlace, endPlace, fate } = thing;
+  const { from, to, sentAt, at, sentPlace, endPlace, delivery } = thing;
   const sent = { at: sentAt, place: sentPlace, node: from, thing, isEnd: false };
-  if (fate !== 'delivered') return [sent];
+  if (delivery !== 'delivered') return [sent];
   return [sent, { at, place: endPlace, node: to, thing, isEnd: true }];
 }
 

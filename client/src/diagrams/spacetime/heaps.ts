@@ -44,13 +44,13 @@ export function heap(
   const places = new Map(HEAP_KINDS.map((kind, index) => [kind, index]));
   let total = 0;
   for (const message of messages) {
-    const { fate, look, at } = message;
+    const { delivery, look, at } = message;
     const [start, end] = [rows.of[message.from] ?? -1, rows.of[message.to] ?? -1];
-    if (fate === 'under way' || start === -1 || end === -1 || start === end) continue;
+    if (delivery === 'under way' || start === -1 || end === -1 || start === end) continue;
     const slot = Math.ceil((at - from) / slotMs) - 1;
     if (slot < 0 || slot >= slots) continue;
-    const kind = places.get(fate === 'delivered' ? look : 'lost') ?? 0;
-    const place = slot * lines + (fate === 'delivered' ? end : start);
+    const kind = places.get(delivery === 'delivered' ? look : 'lost') ?? 0;
+    const place = slot * lines + (delivery === 'delivered' ? end : start);
     const index = place * HEAP_KINDS.length + kind;
     counts[index] = (counts[index] ?? 0) + 1;
     heights[place] = (heights[place] ?? 0) + 1;

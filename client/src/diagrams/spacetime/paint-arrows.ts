@@ -19,7 +19,7 @@ export function paintArrows(
   const pens = new Map<string, { readonly pen: Pen; readonly arrows: Arrow[] }>();
   for (const arrow of arrows) {
     const strength = arrow.message === manner.chosen ? 'strong' : strengthOf(arrow.message, manner.emphasis);
-    const key = `${strength} ${arrow.cross ? 'lost' : arrow.message.look} ${arrow.message.fate === 'under way'}`;
+    const key = `${strength} ${arrow.cross ? 'lost' : arrow.message.look} ${arrow.message.delivery === 'under way'}`;
     const same = pens.get(key);
     if (same === undefined) pens.set(key, { pen: penOf(arrow, strength, manner.inks), arrows: [arrow] });
     else same.arrows.push(arrow);
@@ -81,7 +81,7 @@ function traceHead(context: CanvasRenderingContext2D, { x1, y1, x2, y2 }: Arrow,
 
 /** Where a message was lost: a cross; a plus where the link lost it by chance, a ring where nobody took it. */
 function traceCross(context: CanvasRenderingContext2D, { message, x2: x, y2: y }: Arrow): void {
-  if (message.fate === 'loss') {
+  if (message.delivery === 'loss') {
     context.moveTo(x - CROSS, y);
     context.lineTo(x + CROSS, y);
     context.moveTo(x, y - CROSS);
@@ -92,7 +92,7 @@ function traceCross(context: CanvasRenderingContext2D, { message, x2: x, y2: y }
   context.lineTo(x + CROSS, y + CROSS);
   context.moveTo(x + CROSS, y - CROSS);
   context.lineTo(x - CROSS, y + CROSS);
-  if (message.fate === 'cut') return;
+  if (message.delivery === 'cut') return;
   context.moveTo(x + CROSS * 1.8, y);
   context.arc(x, y, CROSS * 1.8, 0, 7);
 }
@@ -100,7 +100,7 @@ function traceCross(context: CanvasRenderingContext2D, { message, x2: x, y2: y }
 function penOf({ message, cross }: Arrow, strength: Strength, inks: Inks): Pen {
   const ink = cross ? inks.outcome.fail : inks.message[message.look];
   const isChatter = message.look === 'beat' && !cross;
-  const dash = message.fate === 'under way' ? [3, 3] : [];
+  const dash = message.delivery === 'under way' ? [3, 3] : [];
   switch (strength) {
     case 'plain':
       return { ink, width: isChatter ? 1 : 1.5, alpha: isChatter ? 0.55 : cross ? 0.8 : 0.95, dash };

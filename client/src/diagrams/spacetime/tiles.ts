@@ -86,7 +86,8 @@ function shelfFor(rows: Rows, msPerPixel: number): Shelf {
 /** False once one of its messages has gone on. Some wait at a cut for minutes, and are drawn once all the same. */
 function isGood({ chunks, open }: Tile, own: readonly Chunk[]): boolean {
   const isAsBefore = open.every(
-    ({ message, at, waits }) => message.fate === 'under way' && message.at === at && message.waits === waits,
+    ({ message, at, waits }) =>
+      message.delivery === 'under way' && message.at === at && message.waits === waits,
   );
   if (!isAsBefore) return false;
   return chunks.length === own.length && chunks.every((chunk, index) => chunk === own[index]);
@@ -118,7 +119,7 @@ function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, li
     manner,
     chunks,
     open: flying
-      .filter(({ fate }) => fate === 'under way')
+      .filter(({ delivery }) => delivery === 'under way')
       .map((message) => ({ message, at: message.at, waits: message.waits })),
   };
 }

@@ -9,12 +9,12 @@ export function zoomed(view: View, factor: number, around: number, reach: View):
   const span = Math.max(SPAN_MIN, Math.min(reach.until - reach.from, (view.until - view.from) * factor));
   const share = (around - view.from) / (view.until - view.from);
   const from = around - span * share;
-  return held({ from, until: from + span }, reach);
+  return clampView({ from, until: from + span }, reach);
 }
 
 /** The view moved by so much, and no further than its reach. */
 export function moved(view: View, ms: number, reach: View): View {
-  return held({ from: view.from + ms, until: view.until + ms }, reach);
+  return clampView({ from: view.from + ms, until: view.until + ms }, reach);
 }
 
 /** The view moved as little as needed to have a time inside, with a share of its length to spare. */
@@ -53,7 +53,7 @@ const STEPS = [
   600_000, 1_800_000, 3_600_000,
 ];
 
-function held({ from, until }: View, reach: View): View {
+function clampView({ from, until }: View, reach: View): View {
   const span = Math.min(until - from, reach.until - reach.from);
   const first = Math.max(reach.from, Math.min(from, reach.until - span));
   return { from: first, until: first + span };

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
-  import type { Moment } from '../../moments/key-moments.ts';
+  import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
 
   /** From when on the other run is to differ: the beginning, the moment looked at, or a turning point. */
   type Props = {
     readonly at: number;
-    readonly moments: readonly Moment[];
+    readonly moments: readonly KeyMoment[];
     readonly from: number;
     readonly onchange: (from: number) => void;
   };

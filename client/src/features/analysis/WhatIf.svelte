@@ -8,7 +8,7 @@
   import type { Judging } from './judging.svelte.ts';
   import type { Script } from './judged-run.ts';
   import { judgeWords as words } from './words.ts';
-  import type { Moment } from '../../moments/key-moments.ts';
+  import type { KeyMoment } from '../../moments/key-moments.ts';
   import type { Settings } from '../../net/http.ts';
   import Knobs from '../cluster-setup/Knobs.svelte';
   import Button from '../../ui/Button.svelte';
@@ -22,7 +22,7 @@
     readonly script: Script;
     /** The moment looked at, virtual milliseconds, and the turning points of the run. */
     readonly at: number;
-    readonly moments: readonly Moment[];
+    readonly moments: readonly KeyMoment[];
     /** The run as it stood at a time; null where it cannot be folded so far. */
     readonly simulationAt: (at: number) => Simulation | null;
   };
@@ -39,7 +39,7 @@
   const system = $derived(change.system ?? recorded);
   const from = $derived(change.from);
   /** Entries whose faults stand where the other run begins. */
-  const standing = $derived.by((): readonly Entry[] => {
+  const activeFaults = $derived.by((): readonly Entry[] => {
     const simulation = from === 0 ? null : simulationAt(from - 1);
     if (simulation === null) return [];
     return new FaultList().read(simulation, script.entries).flatMap(({ made }) => made ?? []);
@@ -54,7 +54,7 @@
     });
   });
   const faults = $derived([
-    ...standing,
+    ...activeFaults,
     ...script.entries.filter(({ at: time, command }) => time >= change.from && FAULTS.includes(command.kind)),
     ...departures.filter(({ at: time }) => time >= change.from),
   ]);

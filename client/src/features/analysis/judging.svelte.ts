@@ -1,7 +1,7 @@
 import type { Promises } from '../../../../shared/checker/scorecard.ts';
 import { NOTHING_PROMISED } from './promises.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
-import type { LiveNews } from './live-run.ts';
+import type { LiveUpdate } from './live-run.ts';
 import type { Judged, Script } from './judged-run.ts';
 import type { Order, Report } from './orders.ts';
 import type { OtherRun, SystemRow } from './other-runs.ts';
@@ -38,8 +38,8 @@ export class Judging {
   }
 
   /** Judges what has happened since the last time; `inFull`: everything, by every model. */
-  judgeLive(news: LiveNews, inFull: boolean): void {
-    this.#request({ kind: 'live', news, inFull, promises: this.promises });
+  judgeLive(update: LiveUpdate, inFull: boolean): void {
+    this.#request({ kind: 'live', update, inFull, promises: this.promises });
   }
 
   whatIf(script: Script, change: Change): void {

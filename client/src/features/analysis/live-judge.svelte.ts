@@ -5,7 +5,7 @@ import type { Situation } from '../../../../shared/analysis/situation.ts';
 import type { Stretch } from '../../../../shared/checker/scorecard.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { Judging, type Bench } from './judging.svelte.ts';
-import type { LiveNews } from './live-run.ts';
+import type { LiveUpdate } from './live-run.ts';
 import { groupsIn } from './judged-run.ts';
 import { promisesOf } from './promises.ts';
 import { joinStretches, Recollection } from './recollection.svelte.ts';
@@ -59,7 +59,7 @@ export class LiveJudge {
   judge(simulation: Simulation, inFull = false): void {
     if (this.judging === null || this.judging.work !== null) return;
     this.judging.promises = promisesOf(simulation.class.promised);
-    this.judging.judgeLive(this.#reported.news(simulation, this.#stood()), inFull);
+    this.judging.judgeLive(this.#reported.nextUpdate(simulation, this.#stood()), inFull);
   }
 
   stop(): void {
@@ -90,7 +90,7 @@ class ReportedState {
   /** Places of operations that had not ended when they were told. */
   #open: readonly number[] = [];
 
-  news(simulation: Simulation, { stretches, since: stoodSince }: Stood): LiveNews {
+  nextUpdate(simulation: Simulation, { stretches, since: stoodSince }: Stood): LiveUpdate {
     const { operations } = simulation.world;
     const isResync = this.#isFirst || (operations[this.#operations - 1]?.id ?? null) !== this.#lastId;
     this.#isFirst = false;

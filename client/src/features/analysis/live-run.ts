@@ -16,7 +16,7 @@ import {
 import { verdictReasons } from './verdict-words.ts';
 
 /** News of a class since the last time. `at`: the place of an operation among all of the class. */
-export type LiveNews = Omit<JudgedRun, 'operations' | 'stretches'> & {
+export type LiveUpdate = Omit<JudgedRun, 'operations' | 'stretches'> & {
   /** The class is told from its beginning: everything known before is void. */
   readonly isResync: boolean;
   /** Operations that were asked, or that have ended. */
@@ -27,7 +27,7 @@ export type LiveNews = Omit<JudgedRun, 'operations' | 'stretches'> & {
 
 /** Up to this many operations are all looked through whenever one is added; beyond that, only once a tenth are new. */
 const LOOKED_THROUGH_MAX = 1000;
-const NEWS_SHARE = 10;
+const UPDATE_SHARE = 10;
 
 /**
  * A class that goes on, as its judge knows it: each operation is judged once, when it comes. Faults that only the whole
@@ -41,21 +41,21 @@ export class LiveRun {
   #full: { readonly verdicts: readonly Verdict[]; readonly asOf: number } | null = null;
   #found: { readonly findings: Findings; readonly by: Promises } | null = null;
   /** How much came since that was found, and whether something came last time. */
-  #news = 0;
+  #updates = 0;
   #isGoingOn = false;
 
-  take({ isResync, operations, stretches, ...rest }: LiveNews): void {
+  take({ isResync, operations, stretches, ...rest }: LiveUpdate): void {
     if (isResync) this.#forget();
     this.#history ??= new LiveHistory(planOf(rest.header).system);
-    const news = operations.map(({ at, operation }) => ({
+    const updates = operations.map(({ at, operation }) => ({
       at,
       operation,
       isNew: at >= this.#operations.length,
     }));
-    for (const { at, operation } of news) this.#operations[at] = operation;
-    this.#history.take(news);
-    this.#news += news.length;
-    this.#isGoingOn = news.length > 0;
+    for (const { at, operation } of updates) this.#operations[at] = operation;
+    this.#history.take(updates);
+    this.#updates += updates.length;
+    this.#isGoingOn = updates.length > 0;
     const before = this.#run?.stretches.slice(0, stretches.from) ?? [];
     this.#run = { ...rest, operations: this.#operations, stretches: [...before, ...stretches.of] };
   }
@@ -88,12 +88,12 @@ export class LiveRun {
 
   #findings(run: JudgedRun, promises: Promises): Findings {
     const { length } = this.#operations;
-    const isMuch = length <= LOOKED_THROUGH_MAX || NEWS_SHARE * this.#news >= length || !this.#isGoingOn;
+    const isMuch = length <= LOOKED_THROUGH_MAX || UPDATE_SHARE * this.#updates >= length || !this.#isGoingOn;
     const isSame = this.#found?.by.window === promises.window && run.held === null;
-    if (this.#found !== null && isSame && (this.#news === 0 || !isMuch)) return this.#found.findings;
+    if (this.#found !== null && isSame && (this.#updates === 0 || !isMuch)) return this.#found.findings;
     const findings = findIn(run, promises);
     this.#found = { findings, by: promises };
-    this.#news = 0;
+    this.#updates = 0;
     return findings;
   }
 
@@ -128,7 +128,7 @@ export class LiveRun {
     this.#history = null;
     this.#full = null;
     this.#found = null;
-    this.#news = 0;
+    this.#updates = 0;
     this.#operations.length = 0;
   }
 }

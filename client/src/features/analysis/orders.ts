@@ -8,10 +8,10 @@ import { CHAIN_START, decodeLine } from '../../../../shared/recording/codec.ts';
 import { readRecording } from '../../../../shared/recording/read.ts';
 import { endOf } from '../../../../shared/recording/recording.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
-import { inOrder, momentsOf, type Moment } from '../../moments/key-moments.ts';
+import { inOrder, momentsOf, type KeyMoment } from '../../moments/key-moments.ts';
 import { TurningPoints } from '../../moments/turning-points.ts';
 import { judgeScript, type Judged, type Script } from './judged-run.ts';
-import { LiveRun, type LiveNews } from './live-run.ts';
+import { LiveRun, type LiveUpdate } from './live-run.ts';
 import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
 
 /** Orders to the worker. */
@@ -19,7 +19,7 @@ export type Order =
   | { readonly kind: 'judge'; readonly script: Script; readonly promises: Promises }
   | {
       readonly kind: 'live';
-      readonly news: LiveNews;
+      readonly update: LiveUpdate;
       readonly inFull: boolean;
       readonly promises: Promises;
     }
@@ -38,7 +38,7 @@ export type Recalled = {
   readonly until: number;
   readonly entries: readonly Entry[];
   readonly stretches: readonly Stretch[];
-  readonly moments: readonly Moment[];
+  readonly moments: readonly KeyMoment[];
 };
 
 /** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected` or `failed`. */
@@ -53,7 +53,7 @@ export type Report =
 
 /** The header of the run that an order is about. Throws LineError for a text that is no recording. */
 export function headerIn(order: Order): Pick<Header, 'engine'> {
-  if (order.kind === 'live') return order.news.header;
+  if (order.kind === 'live') return order.update.header;
   if (order.kind !== 'recollect') return order.script.header;
   const { line } = decodeLine(order.text.slice(0, order.text.indexOf('\n')), CHAIN_START);
   assert(line.line === 'header', 'a recording begins with its header');
@@ -97,8 +97,8 @@ function work(order: Order, report: (report: Report) => void, live: LiveRun): vo
   }
 }
 
-function judgeLive({ news, inFull, promises }: Order & { kind: 'live' }, live: LiveRun): Judged {
-  live.take(news);
+function judgeLive({ update, inFull, promises }: Order & { kind: 'live' }, live: LiveRun): Judged {
+  live.take(update);
   const { run } = live;
   assert(run !== null, 'a class was told of');
   const judgement = inFull ? live.judgeInFull(run, promises) : live.judgeSoFar(run, promises);
@@ -109,7 +109,7 @@ function recollect(text: string, progress: (share: number) => void): Recalled {
   const { recording, damage } = readRecording(text);
   if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
   const turns = new TurningPoints();
-  const turned: Moment[] = [];
+  const turned: KeyMoment[] = [];
   const until = endOf(recording);
   const { observation } = observe(recording, until, progress, (simulation) => {
     turned.push(...turns.look(simulation));

@@ -15,7 +15,7 @@
   import { reportHtml } from './report.ts';
   import { requesterNames } from './requester-names.ts';
   import { reportWords } from './words.ts';
-  import type { Moment } from '../../moments/key-moments.ts';
+  import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
   import { toasts } from '../../ui/toast-list.svelte.ts';
 
@@ -23,7 +23,7 @@
   type Props = {
     readonly script: Script;
     readonly judged: Judged;
-    readonly moments: readonly Moment[];
+    readonly moments: readonly KeyMoment[];
     /** The students' names by node, as they are seated now. */
     readonly names: Readonly<Record<string, string>>;
     /** The question that a live class is being asked. */

@@ -4,7 +4,7 @@ import { playedBy } from '../../../../shared/engine/released.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import { groupsOf } from '../../diagrams/stage/cluster/groups.ts';
-import type { Moment } from '../../moments/key-moments.ts';
+import type { KeyMoment } from '../../moments/key-moments.ts';
 import { Chronicle } from '../../diagrams/spacetime/chronicle.ts';
 import { drawStill } from './still.ts';
 import type { Enclosed, Figure } from './content.ts';
@@ -16,7 +16,7 @@ import { serverPath } from '../../ui/server-path.ts';
 export async function drawFigures(
   recording: Recording,
   operations: readonly OperationRecord[],
-  moments: readonly Moment[],
+  moments: readonly KeyMoment[],
 ): Promise<Figure[]> {
   const { nodes, network, ...header } = recording.header;
   const source = new Chronicle(recording, operations);

@@ -2,7 +2,7 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
 import type { Judged, Script } from '../analysis/judged-run.ts';
-import type { Moment } from '../../moments/key-moments.ts';
+import type { KeyMoment } from '../../moments/key-moments.ts';
 import type { KeyMinute } from './key-minutes.ts';
 import type { Packed } from './packed.ts';
 
@@ -30,7 +30,7 @@ export type ReportContent = {
   readonly script: Script;
   readonly lesson: RecordedLesson | null;
   readonly judged: Judged;
-  readonly moments: readonly Moment[];
+  readonly moments: readonly KeyMoment[];
   readonly names: Names | null;
   readonly figures: readonly Figure[];
   /** What the class was asked; nothing where this browser is not the instructor's. */

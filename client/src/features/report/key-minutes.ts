@@ -1,11 +1,11 @@
-import type { Moment, MomentSign } from '../../moments/key-moments.ts';
+import type { KeyMoment, KeyMomentSign } from '../../moments/key-moments.ts';
 import type { View } from '../../diagrams/spacetime/view.ts';
 
 /** A part of a run worth a picture, and the moments in it. */
-export type KeyMinute = { readonly view: View; readonly moments: readonly Moment[] };
+export type KeyMinute = { readonly view: View; readonly moments: readonly KeyMoment[] };
 
 /** Signs that make a time worth looking at, most telling first. */
-const SIGNIFICANT: readonly MomentSign[] = [
+const SIGNIFICANT: readonly KeyMomentSign[] = [
   ...(['loss', 'divergence', 'conflict', 'refusal', 'no-quorum'] as const),
   ...(['cut', 'crash', 'leader', 'heal', 'converged', 'fault'] as const),
 ];
@@ -17,7 +17,7 @@ const AFTER = 2400;
 const LONGEST = 6000;
 
 /** The parts of a run in which something turned: the first of each kind of moment, close ones in one picture, in order. */
-export function keyMinutes(moments: readonly Moment[], end: number): KeyMinute[] {
+export function keyMinutes(moments: readonly KeyMoment[], end: number): KeyMinute[] {
   const views: View[] = [];
   for (const kind of SIGNIFICANT) {
     const first = moments.find(({ sign }) => sign === kind);

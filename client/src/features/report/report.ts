@@ -4,7 +4,7 @@ import { scenesFor } from '../../../../shared/teaching/captions.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import { clockTime, LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { Moment } from '../../moments/key-moments.ts';
+import type { KeyMoment } from '../../moments/key-moments.ts';
 import type { Enclosed, Figure, ReportContent } from './content.ts';
 import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
@@ -97,7 +97,7 @@ function figure({ view, moments, still }: Figure): string {
 </figure>`;
 }
 
-function momentList(moments: readonly Moment[]): string {
+function momentList(moments: readonly KeyMoment[]): string {
   return list(
     moments.map(({ at, text }) => `<b>${clockTime(at)}</b> ${escape(text)}`),
     words.nothing,

@@ -3,7 +3,7 @@ import type { ResumeError } from '../../../../shared/wire/resume-error.ts';
 import type { LossPolicy } from '../../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../../shared/wire/watch.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
-import type { News } from './state/announcer.ts';
+import type { Announcement } from './state/announcer.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { counted } from '../../text/format.ts';
 import { common } from '../../text/common.ts';
@@ -261,24 +261,26 @@ function spoken(headline: Headline): string {
 }
 
 /** News of the class, as it is said aloud. */
-export function newsText(news: News): string {
-  switch (news.kind) {
+export function announcementText(announcement: Announcement): string {
+  switch (announcement.kind) {
     case 'fault':
-      return `${faultText(news.fault.what)}.`;
+      return `${faultText(announcement.fault.what)}.`;
     case 'undone':
-      return `Undone: ${faultText(news.fault.what)}.`;
+      return `Undone: ${faultText(announcement.fault.what)}.`;
     case 'whole':
       return 'All faults have been cleared.';
     case 'leader':
-      return news.node === null ? 'There is no leader now.' : `${news.node} is now the leader.`;
+      return announcement.node === null
+        ? 'There is no leader now.'
+        : `${announcement.node} is now the leader.`;
     case 'held':
-      return news.held ? 'Time is paused.' : 'Time has resumed.';
+      return announcement.paused ? 'Time is paused.' : 'Time has resumed.';
     case 'side':
-      return `${sideName(news.side)}: ${spoken(news.side.state).toLowerCase()}. ${news.side.text}`;
+      return `${sideName(announcement.side)}: ${spoken(announcement.side.state).toLowerCase()}. ${announcement.side.text}`;
     case 'headline':
-      return `${spoken(news.situation.headline)}. ${news.situation.text}`;
+      return `${spoken(announcement.situation.headline)}. ${announcement.situation.text}`;
     default:
-      return unreachable(news);
+      return unreachable(announcement);
   }
 }
 

@@ -39,7 +39,7 @@ export const home = {
   check: 'Test my connection',
 } as const;
 
-type Held = { readonly left: string; readonly right: string; readonly overwritten: string };
+type DemoValues = { readonly left: string; readonly right: string; readonly overwritten: string };
 
 export const demoWords = {
   title: 'A live cluster',
@@ -70,7 +70,7 @@ export const demoWords = {
       `The later write wins: ${left}.`,
       `The confirmed write of ${overwritten} is gone, and nobody was told. That was the price of staying available.`,
     ],
-  } satisfies Record<DemoPhase, (held: Held) => readonly [headline: string, detail: string]>,
+  } satisfies Record<DemoPhase, (values: DemoValues) => readonly [headline: string, detail: string]>,
 } as const;
 
 export const previewWords = {

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
   import { replayWords as words } from './words.ts';
-  import type { Moment } from '../../moments/key-moments.ts';
+  import type { KeyMoment } from '../../moments/key-moments.ts';
   import MomentItem from '../../features/analysis/MomentItem.svelte';
 
   /** The moments of the run, as places to go to. The last one that has happened is marked. */
   type Props = {
-    readonly moments: readonly Moment[];
+    readonly moments: readonly KeyMoment[];
     readonly at: number;
     readonly onseek: (at: number) => void;
   };

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
   import { replayWords as words } from './words.ts';
-  import type { Absence, Moment, MomentSign } from '../../moments/key-moments.ts';
+  import type { Absence, KeyMoment, KeyMomentSign } from '../../moments/key-moments.ts';
 
   /** The whole run as a line: where it stands, what happened when, and when real browsers were lost. */
   type Props = {
     readonly at: number;
     readonly end: number;
-    readonly moments: readonly Moment[];
+    readonly moments: readonly KeyMoment[];
     readonly absences: readonly Absence[];
     readonly onseek: (at: number) => void;
   };
   let { at, end, moments, absences, onseek }: Props = $props();
 
-  type Sign = Exclude<MomentSign, null>;
+  type Sign = Exclude<KeyMomentSign, null>;
   const SIGNS: Readonly<Record<Sign, { readonly d: string; readonly y: number }>> = {
     cut: { d: 'M-5 -5L5 5M5 -5L-5 5', y: 9 },
     heal: { d: 'M-6 0L-2 4L6 -4', y: 9 },

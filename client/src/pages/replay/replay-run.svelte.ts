@@ -8,7 +8,7 @@ import { Hearing, startOfRunUp } from './hearing.ts';
 import { knowledgeOf, type Knowledge } from './knowledge.ts';
 import { pictureOf, type Picture } from '../../diagrams/stage/cluster/picture.ts';
 import { InFlight } from '../../diagrams/stage/cluster/in-flight.ts';
-import { everyFrame, NEWS_EVERY_MS, WORK_MS } from '../../ui/frames.ts';
+import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../../ui/frames.ts';
 import {
   absencesOf,
   inOrder,
@@ -16,7 +16,7 @@ import {
   momentOfRefusal,
   momentsOf,
   type Absence,
-  type Moment,
+  type KeyMoment,
 } from '../../moments/key-moments.ts';
 import { Survey } from './survey.ts';
 
@@ -40,7 +40,7 @@ export class ReplayRun {
   picture: Picture | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
   operations: readonly OperationRecord[] = $state.raw([]);
-  moments: readonly Moment[] = $state.raw([]);
+  moments: readonly KeyMoment[] = $state.raw([]);
   /** Every operation of the run with what became of it, in the order of invocation; null until that is worked out. */
   history: readonly OperationRecord[] | null = $state.raw(null);
   /** The knowledge of the chosen node; null while the truth is shown alone. */
@@ -57,7 +57,7 @@ export class ReplayRun {
   #exact = 0;
   #wanted: number | null = null;
   #lastTick: number | null = null;
-  #lastNews = -Infinity;
+  #lastUpdate = -Infinity;
   #operationsKnown = '';
 
   /** Throws HeaderError when the recording names what this page does not know. */
@@ -169,8 +169,8 @@ export class ReplayRun {
     if (this.playing) this.#playOn(elapsed, () => clock() > deadline);
     this.#prepare(() => clock() > deadline);
     if (this.surveyed < 1 && clock() < deadline) this.#lookFurther(() => clock() > deadline);
-    if (this.playing && realNow - this.#lastNews >= NEWS_EVERY_MS) {
-      this.#lastNews = realNow;
+    if (this.playing && realNow - this.#lastUpdate >= UPDATE_EVERY_MS) {
+      this.#lastUpdate = realNow;
       this.#publish();
     }
   }
@@ -226,7 +226,7 @@ export class ReplayRun {
   }
 
   #lookFurther(isOutOfTime: () => boolean): void {
-    let found: readonly Moment[] = [];
+    let found: readonly KeyMoment[] = [];
     const goesOn = this.#attempt(() => (found = this.#survey.work(isOutOfTime)));
     this.surveyed = goesOn ? this.#survey.progress : 1;
     if (found.length > 0) this.moments = inOrder([...this.moments, ...found]);

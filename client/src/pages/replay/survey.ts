@@ -1,6 +1,6 @@
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, type Disagreement } from '../../../../shared/recording/replay.ts';
-import { momentOfMark, type Moment } from '../../moments/key-moments.ts';
+import { momentOfMark, type KeyMoment } from '../../moments/key-moments.ts';
 import { TurningPoints } from '../../moments/turning-points.ts';
 
 const SLICE = 50;
@@ -15,7 +15,7 @@ export class Survey {
   readonly #replay: Replay;
   readonly #end: number;
   readonly #turns = new TurningPoints();
-  #found: Moment[] = [];
+  #found: KeyMoment[] = [];
   #count = 0;
 
   constructor(recording: Recording) {
@@ -40,7 +40,7 @@ export class Survey {
   }
 
   /** Goes on until tired or done, and returns what was found meanwhile. */
-  work(isOutOfTime: () => boolean): Moment[] {
+  work(isOutOfTime: () => boolean): KeyMoment[] {
     do {
       this.#replay.play(Math.min(this.#end, this.#replay.simulation.now + SLICE));
       this.#found.push(...this.#turns.look(this.#replay.simulation));

@@ -44,7 +44,7 @@
   let wantsPhone = $state(false);
   const isPhoneView = $derived(narrow.current && wantsPhone);
   const consoleUrl = new URL(pathOf({ name: 'console', code }), location.href);
-  const isKnown = $derived(classroom.news !== null || classroom.connection.status.kind === 'refused');
+  const isKnown = $derived(classroom.summary !== null || classroom.connection.status.kind === 'refused');
   const page = $derived(opened ?? (isKnown && lesson === null ? consoleUrl : null));
   const storage = $derived(props.storage === 'saved' && homework?.isUnstored() ? 'unstored' : props.storage);
   const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t.freePlay : ''));
@@ -141,7 +141,7 @@
   />
   <div class="notice">
     <StorageNotice {storage} isHomework={homework !== null} />
-    {#if lesson === null && classroom.news?.act === 1 && !classroom.news.ended && opened === null}<p
+    {#if lesson === null && classroom.summary?.act === 1 && !classroom.summary.ended && opened === null}<p
         class="hint"
       >
         {t.freePlayHint}

@@ -6,7 +6,7 @@
   import type { NodePicture } from './node-picture.ts';
   import type { Seat } from './seat.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { heldBy, type Held } from './held.ts';
+  import { keyValuesOf, type KeyValues } from './key-values.ts';
   import type MergeDialog from './MergeDialog.svelte';
   import Stored from './Stored.svelte';
   import Term from './Term.svelte';
@@ -23,11 +23,11 @@
   };
   let { seat, picture, canMerge, isReadOnly }: Props = $props();
 
-  const held = $derived(heldBy(picture));
+  const keyValues = $derived(keyValuesOf(picture));
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
-  function shown(value: Held['values'][number]): Held['values'][number] {
+  function shown(value: KeyValues['values'][number]): KeyValues['values'][number] {
     const isOwn = value === picture.id && isTakenByNodes(picture.workload);
-    return isOwn ? t.own(picture.id, seat.news?.name ?? '') : value;
+    return isOwn ? t.own(picture.id, seat.summary?.name ?? '') : value;
   }
 
   /** Something was done, and this node has no copy of it: where keys have their nodes, others keep that one. */
@@ -40,7 +40,7 @@
     if (isElsewhere) return isReadOnly ? t.dataElsewhere : `${t.dataElsewhere} ${t.readHint}`;
     return isReadOnly ? t.dataEmpty : `${t.dataEmpty} ${picture.workload.summary}`;
   });
-  let merging = $state.raw<Held | null>(null);
+  let merging = $state.raw<KeyValues | null>(null);
   let mergeOpen = $state(false);
   let hasFailed = $state(false);
   let Dialog = $state.raw<typeof MergeDialog | null>(null);
@@ -48,7 +48,7 @@
   // Most classes never see siblings: the dialog is fetched when the first ones are there, ahead of the press.
   let isFetched = false;
   $effect(() => {
-    if (isFetched || !held.some(({ values }) => values.length > 1)) return;
+    if (isFetched || !keyValues.some(({ values }) => values.length > 1)) return;
     isFetched = true;
     void loadDialog();
   });
@@ -61,7 +61,7 @@
     }
   }
 
-  async function merge(one: Held): Promise<void> {
+  async function merge(one: KeyValues): Promise<void> {
     await loadDialog();
     hasFailed = Dialog === null;
     merging = one;
@@ -71,11 +71,11 @@
 
 <section class="card" aria-labelledby="data-title">
   <h2 class="eyebrow" id="data-title">{t.data}</h2>
-  {#if held.length === 0}<p class="empty">
+  {#if keyValues.length === 0}<p class="empty">
       {emptyText}
     </p>{/if}
   <ul class="keys">
-    {#each held as one (one.key)}
+    {#each keyValues as one (one.key)}
       <li>
         <p class="head">
           <span class="key mono">{one.key}</span>
@@ -112,7 +112,12 @@
 </section>
 
 {#if !isReadOnly && merging !== null && Dialog !== null}
-  <Dialog bind:open={mergeOpen} {seat} held={merging} isSet={isCollection(picture.workload, merging.key)} />
+  <Dialog
+    bind:open={mergeOpen}
+    {seat}
+    keyValues={merging}
+    isSet={isCollection(picture.workload, merging.key)}
+  />
 {/if}
 
 <style>

@@ -17,8 +17,8 @@
 </script>
 
 <section class="dock" aria-label={t.operate}>
-  {#if seat.news?.held}
-    <p class="held"><Icon path={eye} size={24} />{t.held}</p>
+  {#if seat.summary?.held}
+    <p class="held"><Icon path={eye} size={24} />{t.paused}</p>
   {:else if asked !== undefined}
     <div class="latest">
       <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />
@@ -32,7 +32,7 @@
       workload={picture.workload}
       system={picture.system}
       node={picture.id}
-      name={seat.news?.name ?? ''}
+      name={seat.summary?.name ?? ''}
       {enabled}
       onperform={(request) => seat.pendingRequests.press(request)}
     />

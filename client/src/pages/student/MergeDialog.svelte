@@ -7,15 +7,15 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
-  import type { Held } from './held.ts';
+  import type { KeyValues } from './key-values.ts';
   import { mergeItems, mergeValue, unionOf } from './merge.ts';
 
   /** Concurrent values become one: choose a value, keep all of them, or write another. */
-  type Props = { open: boolean; readonly seat: Seat; readonly held: Held; readonly isSet: boolean };
-  let { open = $bindable(), seat, held, isSet }: Props = $props();
+  type Props = { open: boolean; readonly seat: Seat; readonly keyValues: KeyValues; readonly isSet: boolean };
+  let { open = $bindable(), seat, keyValues, isSet }: Props = $props();
 
   // The choices stay as they were when the dialog opened: they must not change under the finger.
-  let shown = $state.raw<Held | null>(null);
+  let shown = $state.raw<KeyValues | null>(null);
   let kept = $state.raw<readonly Value[]>([]);
   let chosen = $state('');
   let runs = $state(false);
@@ -24,8 +24,8 @@
 
   $effect(() => {
     if (!open) return;
-    shown = held;
-    kept = unionOf(held.values);
+    shown = keyValues;
+    kept = unionOf(keyValues.values);
     chosen = '';
     failed = false;
   });
@@ -35,7 +35,7 @@
   }
 
   async function merge(run: () => Promise<boolean>): Promise<void> {
-    const key = held.key;
+    const key = keyValues.key;
     runs = true;
     failed = !(await run());
     runs = false;
@@ -49,13 +49,13 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    const key = held.key;
+    const key = keyValues.key;
     if (isSet) void merge(() => mergeItems(perform, key, items, kept));
     else if (chosen.trim() !== '') void merge(() => mergeValue(perform, key, valueFrom(chosen, items)));
   }
 </script>
 
-<Dialog bind:open title={t.merging.title(held.key)}>
+<Dialog bind:open title={t.merging.title(keyValues.key)}>
   <form onsubmit={submit}>
     <p class="how">{t.merging.text}</p>
     {#if isSet}

@@ -22,7 +22,7 @@
   let { student, picture, onback }: Props = $props();
 
   const { seat, voting, lesson } = $derived(student);
-  const moment = $derived(student.moment.shown);
+  const moment = $derived(student.pastView.shown);
   const now = $derived(moment?.at ?? seat.clock.now);
   const isInLesson = $derived(lesson.activity !== null);
   const isReadOnly = $derived(lesson.activity?.allowsFreePlay === false);

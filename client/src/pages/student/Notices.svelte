@@ -19,7 +19,7 @@
     readonly showsPace: boolean;
   };
   let { seat, picture, code, ended, lookingAt, showsPace }: Props = $props();
-  const news = $derived(seat.news);
+  const summary = $derived(seat.summary);
 </script>
 
 {#if ended}
@@ -41,16 +41,16 @@
       <p>{t.nodeAtText}</p>
     </div>
   </section>
-{:else if news?.held}
+{:else if summary?.held}
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div>
-      <h2>{t.held}</h2>
-      <p>{t.heldText}</p>
+      <h2>{t.paused}</h2>
+      <p>{t.pausedText}</p>
     </div>
   </section>
-{:else if showsPace && news !== null && news.pacePerMille !== 1000}
-  <p class="pace">{t.pace(news.pacePerMille)}</p>
+{:else if showsPace && summary !== null && summary.pacePerMille !== 1000}
+  <p class="pace">{t.pace(summary.pacePerMille)}</p>
 {/if}
 
 {#if !picture.up}

@@ -2,7 +2,7 @@
   import { age as ago } from '../../text/format.ts';
   import { student as t } from './words.ts';
   import type { Peer } from './contacts.ts';
-  import { SILENT_MS } from './standing.ts';
+  import { SILENT_MS } from './role-summary.ts';
 
   /**
    * The nodes that this one talks to, and how long ago each was heard. A bar runs out as silence grows; why it is silent

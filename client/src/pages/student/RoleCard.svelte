@@ -2,7 +2,7 @@
   import { common } from '../../text/common.ts';
   import { student as t } from './words.ts';
   import type { NodePicture } from './node-picture.ts';
-  import { standing } from './standing.ts';
+  import { roleSummary } from './role-summary.ts';
   import Icon from '../../ui/Icon.svelte';
   import Term from './Term.svelte';
   import { crown, ear, hand, pause, powerOff, users } from '../../ui/icons.ts';
@@ -37,7 +37,7 @@
       </p>
     {/if}
   </div>
-  <p class="standing tabular">{standing(picture, now)}</p>
+  <p class="standing tabular">{roleSummary(picture, now)}</p>
 </section>
 
 <style>

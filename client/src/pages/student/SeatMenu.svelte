@@ -23,7 +23,7 @@
 
   $effect(() => {
     if (!open) return;
-    name = student.seat.news?.name ?? '';
+    name = student.seat.summary?.name ?? '';
     error = null;
   });
 

@@ -10,11 +10,11 @@
 
   /** An operation that the node has not taken yet, or that the classroom did not take. */
   let { pending, ondismiss }: { readonly pending: PendingRequest; readonly ondismiss: () => void } = $props();
-  const standing = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
-  const word = $derived(standing === 'open' ? outcomeWords.pending.short : t.asks[standing]);
+  const status = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
+  const word = $derived(status === 'open' ? outcomeWords.pending.short : t.asks[status]);
 </script>
 
-<div class={['sending', { refused: pending.refused !== null }]} data-outcome={standing}>
+<div class={['sending', { refused: pending.refused !== null }]} data-outcome={status}>
   <OutcomeMark outcome={pending.refused === null ? 'open' : 'fail'} size={26} />
   <div>
     <p class="line">

@@ -25,7 +25,7 @@
 
   const { seat, voting, lesson } = $derived(student);
   /** A moment of the past, where the instructor has everybody look at one. */
-  const moment = $derived(student.moment.shown);
+  const moment = $derived(student.pastView.shown);
   const picture = $derived(moment?.picture ?? seat.picture);
   const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question));
   /** A moment of the past is shown on the node's own screen, unless a question is open. */

@@ -55,7 +55,7 @@
   <div class="who">
     <h1>
       <span class="node">{student.seat.picture?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
-      <span class="name">{student.seat.news?.name ?? ''}</span>
+      <span class="name">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class="group">
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}

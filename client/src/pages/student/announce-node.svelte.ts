@@ -24,7 +24,7 @@ export function announceNode(student: StudentState): void {
     up: true,
     paused: false,
     group: '',
-    held: false,
+    timePaused: false,
     silence: false,
   };
   let started = false;
@@ -34,10 +34,10 @@ export function announceNode(student: StudentState): void {
     const { id: node, operations } = seat.picture;
     const ended = operations.filter(({ returned }) => returned !== null);
     // Operations that ended before somebody sat here are no news.
-    const news = ended.filter(({ id }) => node === announced.node && !announced.ended.has(id));
+    const announcements = ended.filter(({ id }) => node === announced.node && !announced.ended.has(id));
     announced.node = node;
     announced.ended = new Set(ended.map(({ id }) => id));
-    for (const record of news.toReversed()) announce(outcomeText(record));
+    for (const record of announcements.toReversed()) announce(outcomeText(record));
   });
 
   // Pictures come many times a second: only another text may begin the wait anew.
@@ -83,10 +83,10 @@ export function announceNode(student: StudentState): void {
 
   $effect(() => {
     const { group } = student;
-    const { held = false, ended = false } = seat.news ?? {};
-    if (held !== announced.held) {
-      announced.held = held;
-      if (held) announce(`${t.held}. ${t.heldText}`, 'assertive');
+    const { held: timePaused = false, ended = false } = seat.summary ?? {};
+    if (timePaused !== announced.timePaused) {
+      announced.timePaused = timePaused;
+      if (timePaused) announce(`${t.paused}. ${t.pausedText}`, 'assertive');
       else announce(t.released);
     }
     if (group !== null && group !== announced.group) {

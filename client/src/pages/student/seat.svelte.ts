@@ -12,7 +12,7 @@ import { loadedRunner, loadRunner, type Runner } from './parts.ts';
 import { MessageRows } from './message-rows.ts';
 import { VirtualClock } from './virtual-clock.svelte.ts';
 
-type ClassNews = ServerPayload<'class'>;
+type StudentClassSummary = ServerPayload<'class'>;
 type Part = ServerPayload<'part'>;
 const LOAD_AGAIN_MS = 3000;
 
@@ -39,7 +39,7 @@ export class Seat {
   readonly clock = new VirtualClock();
   readonly pendingRequests: PendingRequests;
   #picture = $state.raw<NodePicture | null>(null);
-  #news = $state.raw<ClassNews | null>(null);
+  #summary = $state.raw<StudentClassSummary | null>(null);
   #part = $state.raw<Part | null>(null);
   #changedAct = $state(false);
 
@@ -69,7 +69,7 @@ export class Seat {
         // Asked again after a lost answer, the node may have taken it before.
         if (this.#running !== null) this.pendingRequests.follow(this.#running.mirror.operations);
       }),
-      connection.on('class', (news) => this.#onClass(news)),
+      connection.on('class', (summary) => this.#onClass(summary)),
       connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
       connection.on('turn', ({ turn }) => this.#setWaiting(turn.isWaiting)),
       connection.onStatus(() => this.clock.pace(this.#pace())),
@@ -80,8 +80,8 @@ export class Seat {
     return this.#picture;
   }
 
-  get news(): ClassNews | null {
-    return this.#news;
+  get summary(): StudentClassSummary | null {
+    return this.#summary;
   }
 
   /** Where this seat is in what the classroom plays; null until the server has said so. Older ones never do. */
@@ -175,7 +175,7 @@ export class Seat {
       console.error(error.message);
       return;
     }
-    this.#news = seat.class;
+    this.#summary = seat.class;
     this.clock.set(this.#running.mirror.now, this.#pace());
     this.#sitAt(seat.run, this.#running.mirror.node.id);
     this.#draw();
@@ -209,8 +209,8 @@ export class Seat {
     }
   }
 
-  #onClass(news: ClassNews): void {
-    this.#news = news;
+  #onClass(summary: StudentClassSummary): void {
+    this.#summary = summary;
     this.clock.pace(this.#pace());
   }
 
@@ -239,9 +239,10 @@ export class Seat {
   }
 
   #pace(): number {
-    const news = this.#news;
-    const moves = news !== null && !news.held && !news.ended && this.#connection.status.kind === 'online';
-    return moves && !this.#isPaused && !this.#isWaiting ? news.pacePerMille : 0;
+    const summary = this.#summary;
+    const moves =
+      summary !== null && !summary.held && !summary.ended && this.#connection.status.kind === 'online';
+    return moves && !this.#isPaused && !this.#isWaiting ? summary.pacePerMille : 0;
   }
 
   #draw(): void {

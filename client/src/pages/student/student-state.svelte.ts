@@ -8,7 +8,7 @@ import { Turns } from './decision/turns.svelte.ts';
 import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
 import { Voting } from './question/voting.svelte.ts';
 import { Seat } from './seat.svelte.ts';
-import { ShownMoment } from './shown-moment.svelte.ts';
+import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
 
@@ -29,7 +29,7 @@ export class StudentState {
   readonly code: string;
   readonly connection: ConnectionState;
   readonly seat: Seat;
-  readonly moment: ShownMoment;
+  readonly pastView: PastNodeView;
   readonly voting: Voting;
   readonly lesson: LessonActivity;
   readonly turns: Turns;
@@ -73,7 +73,7 @@ export class StudentState {
     });
     this.connection = new ConnectionState(this.#connection);
     this.seat = new Seat(this.#connection);
-    this.moment = new ShownMoment(this.#connection);
+    this.pastView = new PastNodeView(this.#connection);
     this.voting = new Voting(this.#connection);
     this.lesson = new LessonActivity(this.#connection, this.seat);
     this.turns = new Turns(this.#connection);
@@ -96,20 +96,20 @@ export class StudentState {
 
   get ended(): boolean {
     const { status } = this.connection;
-    if (this.seat.news?.ended === true) return true;
+    if (this.seat.summary?.ended === true) return true;
     if (status.kind === 'refused') return status.reason === 'ended' && !status.closed?.obstacle;
     return status.kind === 'gone' && status.reason === 'ended';
   }
 
   /** The student's group. A lesson's script also has groups that exist only for grading: those with more than a letter. */
   get group(): string | null {
-    const group = this.seat.news?.group ?? null;
+    const group = this.seat.summary?.group ?? null;
     return this.lesson.activity === null || group?.length === 1 ? group : null;
   }
 
   /** Whether a request can be sent at this moment. */
   get canOperate(): boolean {
-    return this.connection.online && !this.ended && this.seat.news?.held === false;
+    return this.connection.online && !this.ended && this.seat.summary?.held === false;
   }
 
   /** True for somebody who had a seat and finds it gone. */
@@ -183,7 +183,7 @@ export class StudentState {
     this.#stopped = true;
     this.connection.stop();
     this.seat.stop();
-    this.moment.stop();
+    this.pastView.stop();
     this.voting.stop();
     this.lesson.stop();
     this.#connection.close();

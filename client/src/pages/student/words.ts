@@ -107,8 +107,8 @@ export const student = {
     [answerText(kind, result), ...resultNotes(result)].filter((part) => part !== '').join('; '),
   dismiss: 'Dismiss',
 
-  held: 'Paused: eyes up',
-  heldText: 'Your instructor has paused time. Look at the wall.',
+  paused: 'Paused: eyes up',
+  pausedText: 'Your instructor has paused time. Look at the wall.',
   released: 'Time has resumed.',
   nodeAt: (at: string) => `Your node at ${at}`,
   nodeAtText:

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { NodeId } from '../../../../shared/sim/operation.ts';
-  import type { Holdings } from '../../diagrams/stage/cluster/holdings.ts';
+  import type { NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import { groupLook } from '../../ui/groups.ts';
   import type { RequestLine } from './request-lines.ts';
   import RequestLines from './RequestLines.svelte';
   import type { Bloc } from './blocs.ts';
-  import Held from './Held.svelte';
+  import SideValues from './SideValues.svelte';
   import Live from './Live.svelte';
-  import { abilityOf, TONES } from './standing.ts';
+  import { abilityOf, TONES } from './write-availability.ts';
   import { wallWords as words } from './words.ts';
 
   /** A part of the cluster: whether it can write, what it holds, and what became of what was asked there. */
@@ -16,11 +16,11 @@
     /** Running nodes that take themselves for the leader, whether anybody follows or not. */
     readonly leaders: readonly NodeId[];
     readonly bloc: Bloc;
-    readonly holdings: Holdings | null;
+    readonly nodeValues: NodeValues | null;
     readonly requests: readonly RequestLine[];
     readonly names: Readonly<Record<NodeId, string>>;
   };
-  let { bloc, holdings, requests, names, leaders }: Props = $props();
+  let { bloc, nodeValues, requests, names, leaders }: Props = $props();
 
   const GROUPS_MAX = 3;
   const ability = $derived(bloc.side === null ? 'cannot' : abilityOf(bloc.side));
@@ -44,8 +44,8 @@
       ><i aria-hidden="true">{words.signs[ability]}</i> <Live text={words.short[ability]} /></span
     >
   </h2>
-  {#if holdings !== null && bloc.nodes.length > 0}<Held
-      {holdings}
+  {#if nodeValues !== null && bloc.nodes.length > 0}<SideValues
+      {nodeValues}
       nodes={bloc.nodes}
       services={bloc.side?.keys ?? {}}
     />{/if}

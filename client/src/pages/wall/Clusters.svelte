@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import { isSolo } from '../../ui/site.ts';
-  import { totalsOf } from './fates.ts';
+  import { totalsOf } from './cluster-outcomes.ts';
   import JoinCorner from './JoinCorner.svelte';
   import { systemName } from './names.ts';
   import Tile from './Tile.svelte';
@@ -10,7 +10,7 @@
 
   /** A lecture: many clusters as small pictures, with what became of all their writes. A press on one shows it large. */
   type Props = {
-    readonly clusters: readonly ClusterNews[];
+    readonly clusters: readonly ActClusterSummary[];
     readonly students: number;
     readonly code: string;
     readonly url: string;

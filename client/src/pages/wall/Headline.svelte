@@ -1,27 +1,27 @@
 <script lang="ts">
   import Live from './Live.svelte';
-  import { SIGNS } from './headline-look.ts';
-  import type { Standing } from './standing.ts';
+  import { SIGNS } from './headline-style.ts';
+  import type { WriteAvailability } from './write-availability.ts';
 
   /** Who can write, in one sentence across the wall, with signs and colours that mean the same. */
   type Props = {
-    readonly standing: Standing | null;
+    readonly availability: WriteAvailability | null;
     /** An overruling word: everybody looks up. */
     readonly over: { readonly word: string; readonly text: string } | null;
     /** Why time is paused. It takes the place of the reasons, so that nothing moves. */
     readonly pause?: string | null;
   };
-  let { standing, over, pause = null }: Props = $props();
+  let { availability, over, pause = null }: Props = $props();
 
   /** Longer ones are set smaller, so that they stay in one line. */
   const LONG = 40;
-  const length = $derived((standing?.parts ?? []).reduce((sum, { text }) => sum + text.length + 1, 0));
+  const length = $derived((availability?.parts ?? []).reduce((sum, { text }) => sum + text.length + 1, 0));
 </script>
 
-<header class={over === null ? standing?.tone : 'held'}>
+<header class={over === null ? availability?.tone : 'held'}>
   <svg viewBox="-13 -13 26 26" aria-hidden="true">
-    {#if over !== null}<path d="M-4 -8V8M4 -8V8" />{:else if standing !== null}<path
-        d={SIGNS[standing.sign]}
+    {#if over !== null}<path d="M-4 -8V8M4 -8V8" />{:else if availability !== null}<path
+        d={SIGNS[availability.sign]}
       />{/if}
   </svg>
   {#if over !== null}
@@ -29,18 +29,18 @@
       <h1><Live text={over.word} /></h1>
       <p><Live text={over.text} /></p>
     </div>
-  {:else if standing !== null}
+  {:else if availability !== null}
     <div>
       <h1 class={{ long: length > LONG }}>
-        {#each standing.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span>
+        {#each availability.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span>
         {/each}
       </h1>
       <p>
         {#if pause !== null}
           <b class="pause"><Live text={pause} /></b>
         {:else}
-          {#if standing.term !== ''}<b translate="no">{standing.term}</b>{/if}
-          <Live text={standing.why} />
+          {#if availability.term !== ''}<b translate="no">{availability.term}</b>{/if}
+          <Live text={availability.why} />
         {/if}
       </p>
     </div>

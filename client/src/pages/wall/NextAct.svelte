@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import { systemName } from './names.ts';
   import { wallWords as words } from './words.ts';
 
   /** For a moment when an act begins: what is played from now on, as large as the wall. */
-  type Props = { readonly clusters: readonly ClusterNews[] };
+  type Props = { readonly clusters: readonly ActClusterSummary[] };
   let { clusters }: Props = $props();
   /** Beyond it, names would be too small to read from the last row. */
   const NAMES_MAX = 4;

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';
   import type { Watch } from '../../live/watch.svelte.ts';
-  import { fateOf, type OutcomeGroup } from './fates.ts';
+  import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import { clusterNames } from './names.ts';
   import Pane from './Pane.svelte';
   import Totals from './Totals.svelte';
@@ -10,7 +10,7 @@
 
   /** Two clusters side by side, above all of two systems under the same cut: what each of them pays. */
   type Props = {
-    readonly clusters: readonly ClusterNews[];
+    readonly clusters: readonly ActClusterSummary[];
     readonly students: number;
     readonly code: string;
     readonly address: string;
@@ -23,8 +23,8 @@
   const names = $derived(clusterNames(clusters));
   const outcomeGroups = $derived(
     clusters.map((cluster, index): OutcomeGroup => {
-      const fate = fateOf(cluster);
-      return { fate, subject: names[index] ?? '', did: words.did[fate](1) };
+      const outcome = clusterOutcomeOf(cluster);
+      return { outcome, subject: names[index] ?? '', did: words.did[outcome](1) };
     }),
   );
 </script>

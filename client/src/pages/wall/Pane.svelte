@@ -1,21 +1,21 @@
 <script lang="ts">
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
-  import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
+  import { nodeValuesOf } from '../../diagrams/stage/cluster/node-values.ts';
   import type { Watch } from '../../live/watch.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { blocsOf } from './blocs.ts';
   import Live from './Live.svelte';
   import PaneSides from './PaneSides.svelte';
   import { pauseOf } from './pause.ts';
-  import { standingOf } from './standing.ts';
+  import { writeAvailabilityOf } from './write-availability.ts';
   import { withStranded } from './stranded.ts';
   import { wallWords as words } from './words.ts';
 
   /** One of two clusters side by side: its picture, and what became of its writes. */
   type Props = {
-    readonly cluster: ClusterNews;
+    readonly cluster: ActClusterSummary;
     readonly name: string;
     /** Null until there is a picture of this cluster. */
     readonly watch: Watch | null;
@@ -25,19 +25,19 @@
   let { cluster, name, watch, textMin, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const picture = $derived(watch?.moment?.picture ?? watch?.picture ?? null);
+  const picture = $derived(watch?.pastView?.picture ?? watch?.picture ?? null);
   /** Read anew with each judgement of the situation: the fold itself advances in place. */
   const seen = $derived.by(() => {
-    const situation = watch?.moment?.situation ?? watch?.situation ?? null;
-    const simulation = watch?.moment?.simulation ?? watch?.simulation ?? null;
+    const situation = watch?.pastView?.situation ?? watch?.situation ?? null;
+    const simulation = watch?.pastView?.simulation ?? watch?.simulation ?? null;
     if (situation === null || simulation === null || picture === null) return null;
     const situationView = withStranded(situation, simulation);
     const { groups } = picture;
     return {
       sides: situationView.sides,
-      standing: standingOf(situationView, groups),
+      availability: writeAvailabilityOf(situationView, groups),
       blocs: blocsOf(groups, situationView.sides).blocs,
-      holdings: holdingsOf(simulation),
+      nodeValues: nodeValuesOf(simulation),
     };
   });
   const pause = $derived(watch === null ? null : pauseOf(watch));
@@ -49,20 +49,21 @@
     <button type="button" aria-label={words.openCluster(name)} onclick={onopen}>{name}</button>
     {#if seen !== null}
       <p>
-        {#each seen.standing.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span
+        {#each seen.availability.parts as { text, tone }, index (index)}<span class={tone}
+            ><Live {text} /></span
           >{/each}
       </p>
     {/if}
   </h2>
-  {#if seen !== null}<PaneSides blocs={seen.blocs} holdings={seen.holdings} />{:else}<div></div>{/if}
+  {#if seen !== null}<PaneSides blocs={seen.blocs} nodeValues={seen.nodeValues} />{:else}<div></div>{/if}
   <div class="picture">
     {#if picture !== null && watch !== null}
       <Cluster
         {picture}
-        inFlight={watch.moment === null ? watch.inFlight : null}
+        inFlight={watch.pastView === null ? watch.inFlight : null}
         names={watch.names}
         sides={seen?.sides ?? []}
-        holdings={seen?.holdings ?? null}
+        nodeValues={seen?.nodeValues ?? null}
         {textMin}
       />
     {/if}

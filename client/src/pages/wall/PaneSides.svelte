@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { Holdings } from '../../diagrams/stage/cluster/holdings.ts';
+  import type { NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import { groupLook } from '../../ui/groups.ts';
   import type { Bloc } from './blocs.ts';
-  import Held from './Held.svelte';
-  import { abilityOf, TONES } from './standing.ts';
+  import SideValues from './SideValues.svelte';
+  import { abilityOf, TONES } from './write-availability.ts';
   import { wallWords as words } from './words.ts';
 
   /** What each part of a cluster can do and holds, beside another cluster: the value and a sign, in few words. */
-  type Props = { readonly blocs: readonly Bloc[]; readonly holdings: Holdings };
-  let { blocs, holdings }: Props = $props();
+  type Props = { readonly blocs: readonly Bloc[]; readonly nodeValues: NodeValues };
+  let { blocs, nodeValues }: Props = $props();
 </script>
 
 <ul translate="no">
@@ -24,7 +24,7 @@
         {#if group !== ''}<GroupShape {group} />{/if}
         <b class={TONES[ability]} aria-hidden="true">{words.signs[ability]}</b>
       </p>
-      <Held {holdings} nodes={bloc.nodes} services={bloc.side?.keys ?? {}} />
+      <SideValues {nodeValues} nodes={bloc.nodes} services={bloc.side?.keys ?? {}} />
     </li>
   {/each}
 </ul>

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import { coloursOf } from '../../diagrams/stage/cluster/value-colours.ts';
   import { groupLook } from '../../ui/groups.ts';
-  import { fateOf, fateText, isUneven, toneOf } from './fates.ts';
-  import FateMark from './FateMark.svelte';
+  import { clusterOutcomeOf, outcomeText, isUneven, toneOf } from './cluster-outcomes.ts';
+  import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
   import { wallWords as words } from './words.ts';
 
   /** One cluster among many: its number, what became of its writes, and its sides with what they hold. */
   type Props = {
-    readonly cluster: ClusterNews;
+    readonly cluster: ActClusterSummary;
     readonly number: number;
     /** The system's name, where clusters play different ones. */
     readonly system: string | null;
@@ -18,7 +18,7 @@
 
   /** More are too narrow for a word. */
   const SIDES_MAX = 3;
-  const fate = $derived(fateOf(cluster));
+  const outcome = $derived(clusterOutcomeOf(cluster));
   /** By their groups, so that a glance over many pictures compares the same sides. */
   const sides = $derived(
     (cluster.summary?.sides ?? [])
@@ -35,7 +35,12 @@
   }
 </script>
 
-<button type="button" class={[toneOf(fate), { mixed: system !== null }]} data-fate={fate} onclick={onopen}>
+<button
+  type="button"
+  class={[toneOf(outcome), { mixed: system !== null }]}
+  data-fate={outcome}
+  onclick={onopen}
+>
   <span class="unseen">{name}:</span>
   <span class="said">
     <span class="top">
@@ -43,8 +48,8 @@
       {#if system !== null}<span class="system">{system}</span>{/if}
     </span>
     <span class="fate">
-      <FateMark {fate} headline={isCut ? 'cut' : cluster.summary?.headline} />
-      <span>{fateText(cluster)}</span>
+      <ClusterOutcomeMark {outcome} headline={isCut ? 'cut' : cluster.summary?.headline} />
+      <span>{outcomeText(cluster)}</span>
     </span>
   </span>
   <span class="sides" aria-hidden="true">

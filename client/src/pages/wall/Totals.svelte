@@ -1,32 +1,30 @@
 <script lang="ts">
-  import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import Headline from './Headline.svelte';
-  import { toneOf, type OutcomeGroup } from './fates.ts';
-  import FateMark from './FateMark.svelte';
+  import { toneOf, type OutcomeGroup } from './cluster-outcomes.ts';
+  import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
   import { wallWords as words } from './words.ts';
 
   /** Several clusters in one sentence across the wall; while time is held, that everybody looks up. */
   type Props = {
     readonly outcomeGroups: readonly OutcomeGroup[];
-    readonly clusters: readonly ClusterNews[];
+    readonly clusters: readonly ActClusterSummary[];
     readonly aside?: string;
   };
   let { outcomeGroups, clusters, aside = '' }: Props = $props();
-  const held = $derived(clusters.every((cluster) => cluster.held));
+  const paused = $derived(clusters.every((cluster) => cluster.held));
 </script>
 
-{#if held}
-  <Headline standing={null} over={{ word: words.held, text: words.heldText }} />
+{#if paused}
+  <Headline availability={null} over={{ word: words.paused, text: words.pausedText }} />
 {:else}
   <header>
     <h1>
-      {#each outcomeGroups as { fate, subject, did }, index (index)}
+      {#each outcomeGroups as { outcome, subject, did }, index (index)}
         <span class="part">
           {subject}
-          <span class={['did', toneOf(fate)]}><FateMark {fate} size="0.85em" /> {did}</span>{index + 1 <
-          outcomeGroups.length
-            ? ','
-            : ''}
+          <span class={['did', toneOf(outcome)]}><ClusterOutcomeMark {outcome} size="0.85em" /> {did}</span
+          >{index + 1 < outcomeGroups.length ? ',' : ''}
         </span>
       {/each}
     </h1>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ShownValue } from '../../diagrams/stage/cluster/holdings.ts';
+  import type { ShownValue } from '../../diagrams/stage/cluster/node-values.ts';
 
   /** One value: a square in its colour, and its text or items. */
   let { value }: { readonly value: ShownValue } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Simulation } from '../../../../shared/engine/api.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
-  import { holdingsOf } from '../../diagrams/stage/cluster/holdings.ts';
+  import { nodeValuesOf } from '../../diagrams/stage/cluster/node-values.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';
   import { momentWords as moments } from '../../text/moments.ts';
   import LiveScene from '../../diagrams/stage/scene/LiveScene.svelte';
@@ -18,7 +18,7 @@
   import { lostLately } from '../../../../shared/analysis/lost-writes.ts';
   import { pauseOf } from './pause.ts';
   import { withStranded } from './stranded.ts';
-  import { standingOf } from './standing.ts';
+  import { writeAvailabilityOf } from './write-availability.ts';
   import { wallWords as words } from './words.ts';
 
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
@@ -40,7 +40,7 @@
   /** So many questions have room under what a bloc holds, by the number of blocs. */
   const REQUEST_LINES = [3, 4, 2, 1, 1];
   let view = $state<ViewChoice | null>(null);
-  const moment = $derived(watch.moment);
+  const moment = $derived(watch.pastView);
   const picture = $derived(moment?.picture ?? watch.picture);
   const situation = $derived.by(() => {
     const found = moment?.situation ?? watch.situation;
@@ -55,10 +55,10 @@
   const data = $derived.by(() => {
     void situation;
     const shown = moment?.simulation ?? simulation;
-    return { holdings: holdingsOf(shown), lost: lostLately(shown), shown };
+    return { nodeValues: nodeValuesOf(shown), lost: lostLately(shown), shown };
   });
-  const standing = $derived(
-    situation === null || picture === null ? null : standingOf(situation, picture.groups),
+  const availability = $derived(
+    situation === null || picture === null ? null : writeAvailabilityOf(situation, picture.groups),
   );
   const parts = $derived(blocsOf(picture?.groups ?? [], situation?.sides ?? []));
   const people = $derived(
@@ -66,22 +66,22 @@
   );
   const requestContext = $derived.by(() => {
     void watch.now;
-    const { shown, lost, holdings } = data;
-    return { operations: shown.world.operations, now: shown.now, lost, people, holdings };
+    const { shown, lost, nodeValues } = data;
+    return { operations: shown.world.operations, now: shown.now, lost, people, nodeValues };
   });
   const most = $derived(REQUEST_LINES[parts.blocs.length] ?? 1);
 </script>
 
 <div class="wall">
   <Headline
-    {standing}
+    {availability}
     pause={pauseOf(watch)}
     over={lesson.ended
       ? { word: system.title, text: words.ended }
       : moment !== null
         ? { word: moments.wallAt(clockTime(moment.at)), text: situation?.text ?? '' }
         : lesson.held
-          ? { word: words.held, text: words.heldText }
+          ? { word: words.paused, text: words.pausedText }
           : null}
   />
   <main class={{ explained: view !== null }}>
@@ -95,7 +95,7 @@
             inFlight={moment === null ? watch.inFlight : null}
             names={watch.names}
             sides={situation?.sides ?? []}
-            holdings={data.holdings}
+            nodeValues={data.nodeValues}
             {textMin}
           />
         {/if}
@@ -113,7 +113,7 @@
       {#each parts.blocs as bloc (`${bloc.groups.join(' ')} ${bloc.nodes[0] ?? ''}`)}
         <BlocCard
           {bloc}
-          holdings={data.holdings}
+          nodeValues={data.nodeValues}
           requests={requestLinesOf(requestContext, bloc.nodes, most)}
           names={watch.names}
           leaders={situation?.leaders ?? []}

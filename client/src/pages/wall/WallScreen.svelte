@@ -43,7 +43,7 @@
   $effect(() => {
     void wall?.watch.now;
     void wall?.watch.picture;
-    void wall?.classroom.news;
+    void wall?.classroom.summary;
     wall?.notice();
   });
   onMount(() => {
@@ -64,11 +64,11 @@
   const narrated = $derived(wall?.view === 'one' ? (watch?.simulation ?? null) : null);
   const narrator = $derived(narrated === null ? null : new Narrator());
   $effect(() => {
-    const { situation = null, picture = null, moment = null } = watch ?? {};
+    const { situation = null, picture = null, pastView: moment = null } = watch ?? {};
     if (narrator === null || narrated === null || situation === null || picture === null || moment !== null)
       return;
-    const news = narrator.read(withStranded(situation, narrated), picture.groups, narrated.now);
-    if (news.length > 0) announce(news.join(' '));
+    const announcements = narrator.read(withStranded(situation, narrated), picture.groups, narrated.now);
+    if (announcements.length > 0) announce(announcements.join(' '));
   });
 
   const url = $derived(
@@ -78,9 +78,9 @@
   const shown = $derived(room === null ? '' : formatRoomCode(room));
   const join = $derived({ code: shown, url, isNewAddress: newAddress.isNew });
   const slide = $derived(wall?.classroom.slide ?? null);
-  const news = $derived(wall?.classroom.news ?? null);
+  const summary = $derived(wall?.classroom.summary ?? null);
   const joined = $derived.by(() => {
-    if (news !== null) return news.students;
+    if (summary !== null) return summary.students;
     void watch?.picture;
     return Object.values(watch?.simulation?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
   });
@@ -100,7 +100,7 @@
   const textMin = $derived(Math.max(20, Math.min(36, height * 0.026)));
   /** Which of several clusters is shown alone. */
   const place = $derived.by(() => {
-    const { clusters = [] } = news ?? {};
+    const { clusters = [] } = summary ?? {};
     const number = clusters.findIndex(({ id }) => id === watch?.simulation?.header.id) + 1;
     return clusters.length > 1 && number > 0 ? words.clusterOf(number, clusters.length) : null;
   });
@@ -149,8 +149,8 @@
     {@const open = (cluster: string) => wall?.enlarge(cluster)}
     {#if view === 'results' && wall.results !== null}
       <Ending acts={wall.results} ending={classroom.ending} {origin} />
-    {:else if view === 'act' && news !== null}
-      <NextAct clusters={news.clusters} />
+    {:else if view === 'act' && summary !== null}
+      <NextAct clusters={summary.clusters} />
     {:else if question !== null}
       <main>
         <h1 class="unseen">{words.title(shown)}</h1>

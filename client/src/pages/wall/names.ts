@@ -1,5 +1,5 @@
 import { currentEngine } from '../../../../shared/engine/engines.ts';
-import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
 import { shortTitle } from '../../text/format.ts';
 import { wallWords as words } from './words.ts';
 
@@ -12,7 +12,7 @@ export function systemName(id: string): string {
 }
 
 /** What tells each of these clusters from the others: its system, or where that is not enough its number. */
-export function clusterNames(clusters: readonly ClusterNews[]): readonly string[] {
+export function clusterNames(clusters: readonly ActClusterSummary[]): readonly string[] {
   const systems = clusters.map(({ system }) => systemName(system));
   const isEnough = new Set(systems).size === clusters.length;
   return isEnough ? systems : clusters.map((_cluster, index) => words.cluster(index + 1));

@@ -1,7 +1,7 @@
 import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
 import { inOrder, sideName } from './blocs.ts';
 import { formatList } from '../../text/lists.ts';
-import { standingOf } from './standing.ts';
+import { writeAvailabilityOf } from './write-availability.ts';
 import type { SituationView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
@@ -21,13 +21,13 @@ export class Narrator {
     const names = sides.map((side) => sideName(side, groups, sides));
     const isWhole = sides.length < 2;
     const division = isWhole ? '' : names.join(' | ');
-    const said = standingOf(situation, groups)
+    const said = writeAvailabilityOf(situation, groups)
       .parts.map(({ text }) => text)
       .join(' ');
     const isFirst = this.#sides === null;
-    const news: string[] = [];
+    const announcements: string[] = [];
     if (!isFirst && division !== this.#sides)
-      news.push(isWhole ? words.healed : words.cutInto(formatList(names)));
+      announcements.push(isWhole ? words.healed : words.cutInto(formatList(names)));
     this.#sides = division;
     if (said !== this.#next) {
       this.#next = said;
@@ -36,8 +36,8 @@ export class Narrator {
     if (isFirst) this.#announced = said;
     else if (said !== this.#announced && now - this.#since >= SETTLED_MS) {
       this.#announced = said;
-      news.push(said);
+      announcements.push(said);
     }
-    return news;
+    return announcements;
   }
 }

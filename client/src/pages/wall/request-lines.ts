@@ -8,7 +8,7 @@ import {
   type OperationKind,
   type OperationRecord,
 } from '../../../../shared/sim/operation.ts';
-import type { Holdings } from '../../diagrams/stage/cluster/holdings.ts';
+import type { NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
 import { wallWords as words } from './words.ts';
 
 /** A request and its outcome, as a line on a side's card. */
@@ -29,7 +29,7 @@ export type RequestContext = {
   readonly lost: ReadonlySet<string>;
   /** Nodes where a person sits. */
   readonly people: ReadonlySet<NodeId>;
-  readonly holdings: Holdings;
+  readonly nodeValues: NodeValues;
 };
 
 /** Only this many of the latest operations are searched. */
@@ -68,7 +68,7 @@ export function requestLinesOf(
     .map(({ record }) => lineOf(record, context));
 }
 
-function lineOf(record: OperationRecord, { now, lost, holdings }: RequestContext): RequestLine {
+function lineOf(record: OperationRecord, { now, lost, nodeValues }: RequestContext): RequestLine {
   const outcome = outcomeOf(record, now);
   const isWaiting = outcome.kind === 'pending' && outcome.waitedMs >= WAIT_MIN_MS;
   const line: RequestLine = {
@@ -80,12 +80,12 @@ function lineOf(record: OperationRecord, { now, lost, holdings }: RequestContext
   };
   if (outcome.kind !== 'ok') return line;
   if (lost.has(record.id)) return { ...line, mark: 'lost', outcome: words.lost };
-  if (isReplaced(record, holdings)) return { ...line, mark: 'replaced', outcome: words.replaced };
+  if (isReplaced(record, nodeValues)) return { ...line, mark: 'replaced', outcome: words.replaced };
   return returnsValue(record.kind) ? { ...line, outcome: valuesText(outcome.values) } : line;
 }
 
 /** True if a later write has overwritten the value on every node. */
-function isReplaced({ kind, key, value }: OperationRecord, { at }: Holdings): boolean {
+function isReplaced({ kind, key, value }: OperationRecord, { at }: NodeValues): boolean {
   if (!OVERWRITING.includes(kind) || value === null) return false;
   const current = [...at.values()].flatMap((shown) => shown.get(key) ?? []);
   return current.length > 0 && !current.some(({ text }) => text === String(value));

@@ -42,23 +42,24 @@ export class Wall {
 
   /** How the acts went, once all are over and counted; null before. */
   readonly results: readonly (readonly ActResult[])[] | null = $derived.by(() => {
-    const { ended = false, past = [], clusters = [] } = this.classroom.news ?? {};
+    const { ended = false, past = [], clusters = [] } = this.classroom.summary ?? {};
     const hasLast = past.at(-1)?.some(({ recording }) => clusters.some(({ id }) => id === recording));
     return ended && hasLast === true ? past : null;
   });
 
   readonly view: View = $derived.by(() => {
-    const { news, onWall, slide } = this.classroom;
-    if (this.results !== null && !this.#turned && this.watch.moment === null) return 'results';
-    if (slide !== null && news?.ended !== true) {
+    const { summary, onWall, slide } = this.classroom;
+    if (this.results !== null && !this.#turned && this.watch.pastView === null) return 'results';
+    if (slide !== null && summary?.ended !== true) {
       if (this.#turned && !isSolo) return 'join';
       // A moment of the past that the teacher shows needs the whole cluster.
-      return this.watch.moment === null ? 'slide' : 'one';
+      return this.watch.pastView === null ? 'slide' : 'one';
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.watch.simulation?.header.id;
-    if (this.#isActStarting || (shown !== undefined && isEarlier(shown, news?.clusters[0]?.id))) return 'act';
-    if (news?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
+    if (this.#isActStarting || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id)))
+      return 'act';
+    if (summary?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
     if (this.#large !== null && this.#first.shows === this.#large) return 'one';
     return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
   });
@@ -69,7 +70,7 @@ export class Wall {
     this.#open = open;
     this.#first = new Sight(code, () => this.#large, open);
     this.classroom.listen(this.#first.socket);
-    this.#first.socket.on('classroom', (news) => this.#follow(news));
+    this.#first.socket.on('classroom', (summary) => this.#follow(summary));
     this.#first.socket.on('slide', ({ slide }) => {
       // The next slide takes the join card away.
       if (slide?.index !== this.#slideIndex) this.#turned = false;
@@ -109,10 +110,10 @@ export class Wall {
       this.#hasStarted = true;
       this.#turned = false;
     }
-    const { news, onWall } = this.classroom;
-    const isPair = onWall.length === 2 && onWall.some(({ id }) => id === news?.looksAt);
+    const { summary, onWall } = this.classroom;
+    const isPair = onWall.length === 2 && onWall.some(({ id }) => id === summary?.looksAt);
     const other =
-      isPair && !this.isLarge ? (onWall.find(({ id }) => id !== news?.looksAt)?.id ?? null) : null;
+      isPair && !this.isLarge ? (onWall.find(({ id }) => id !== summary?.looksAt)?.id ?? null) : null;
     if (other === this.#secondOf) return;
     this.#secondOf = other;
     untrack(() => this.#second?.close());
@@ -141,12 +142,12 @@ export class Wall {
 
   /** True once anything has happened to a cluster: before, the wall is there for joining. */
   #hasActStarted(): boolean {
-    const { news } = this.classroom;
-    const isElsewhere = news?.clusters.some(({ summary }) => {
+    const { summary } = this.classroom;
+    const isElsewhere = summary?.clusters.some(({ summary }) => {
       const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
       return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
     });
-    if (isElsewhere === true || (news?.act ?? 1) > 1) return true;
+    if (isElsewhere === true || (summary?.act ?? 1) > 1) return true;
     const { simulation } = this.watch;
     if (simulation === null) return false;
     const { world, header } = simulation;

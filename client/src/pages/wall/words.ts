@@ -1,12 +1,12 @@
 import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
 import { counted, plural } from '../../text/format.ts';
-import type { Fate } from './headline-look.ts';
+import type { ClusterOutcome } from './headline-style.ts';
 import { formatList } from '../../text/lists.ts';
 
 const NAMED_MAX = 4;
 
 /** What clusters have done, after their number. */
-const DID: Readonly<Record<Fate, (count: number) => string>> = {
+const DID: Readonly<Record<ClusterOutcome, (count: number) => string>> = {
   lost: (): string => 'lost writes',
   conflicts: (count: number): string =>
     `${plural(count, { one: 'holds', other: 'hold' })} conflicting values`,
@@ -82,8 +82,8 @@ export const wallWords = {
   allClusters: 'All clusters',
   now: 'Now',
 
-  held: 'EYES UP',
-  heldText: 'Time is paused.',
+  paused: 'EYES UP',
+  pausedText: 'Time is paused.',
   deciding: (nodes: readonly string[]): string =>
     `Time is paused while ${nodes.length > NAMED_MAX ? `${nodes.length} nodes` : formatList(nodes)} ${plural(nodes.length, { one: 'decides', other: 'decide' })}.`,
   replay: 'Open the replay',

@@ -9,7 +9,7 @@
   import { Drag } from './drag.svelte.ts';
   import { NO_GROUP, sideOf } from './groups.ts';
   import { hasRoomUnder, layOutPicture, regionAt } from './layout.ts';
-  import type { Holdings } from './holdings.ts';
+  import type { NodeValues } from './node-values.ts';
   import MessageOverlay from './MessageOverlay.svelte';
   import { directionOfKey, neighbour, nextGroup } from './neighbour.ts';
   import NodeMark from './NodeMark.svelte';
@@ -35,7 +35,7 @@
     /** Nodes and bundles can be focused, chosen and moved. */
     interactive?: boolean;
     /** Colours of the values that nodes hold: a node without any keeps no copy. */
-    holdings?: Holdings | null;
+    nodeValues?: NodeValues | null;
     /** No text smaller than this, in pixels; what would be is left out. 20 on a wall. */
     textMin?: number;
     /** Says which links are cut, to draw the selected node's links one by one: `fold.world.isCut`. */
@@ -54,7 +54,7 @@
     sides = [],
     selected = null,
     interactive = false,
-    holdings = null,
+    nodeValues = null,
     textMin = 13,
     isCut = null,
     onselect,
@@ -154,7 +154,7 @@
         selected={selected === node.id}
         {labelled}
         {worded}
-        held={holdings?.at.get(node.id)}
+        held={nodeValues?.at.get(node.id)}
       />
     {/if}
   {/snippet}

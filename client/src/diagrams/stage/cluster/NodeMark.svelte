@@ -2,7 +2,7 @@
   import { clusterWords as words } from './words.ts';
   import { shapePath, type GroupLook } from '../../../ui/groups.ts';
   import Glyph from './Glyph.svelte';
-  import type { ShownValue } from './holdings.ts';
+  import type { ShownValue } from './node-values.ts';
   import type { NodePicture } from './picture.ts';
   import { signOf } from './roles.ts';
 

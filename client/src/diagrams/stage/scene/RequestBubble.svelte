@@ -1,6 +1,6 @@
 <script lang="ts">
   import { OUTCOME_MARKS, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
-  import type { Fate, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
+  import type { SceneOutcome, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
@@ -14,7 +14,7 @@
   };
   const { request, namesSender }: Props = $props();
 
-  const STYLES: Readonly<Record<OutcomeClass | 'planned', { icon: Fate; tone: Tone }>> = {
+  const STYLES: Readonly<Record<OutcomeClass | 'planned', { icon: SceneOutcome; tone: Tone }>> = {
     planned: { icon: 'planned', tone: 'plain' },
     open: { icon: 'waiting', tone: 'plain' },
     ok: { icon: 'ok', tone: 'good' },

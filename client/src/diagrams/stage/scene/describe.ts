@@ -41,11 +41,11 @@ function describeVersions({ writers, rows }: VersionTable): string[] {
   });
 }
 
-function describeNode({ label, role, holdings, log, notes, meter }: SceneNode): string {
+function describeNode({ label, role, holdings: nodeValues, log, notes, meter }: SceneNode): string {
   const entries = log.map((entry) => join([entry.label, entry.text, words.log[entry.state]], ' '));
   const facts = [
     role,
-    ...holdings.map(describeHolding),
+    ...nodeValues.map(describeHolding),
     ...entries,
     ...notes.map(({ text }) => text),
     meter?.text,

@@ -11,8 +11,8 @@
 
   const words = actWords.clusters;
   const { cues } = $derived(classroom);
-  const clusters = $derived(classroom.news?.clusters ?? []);
-  const wall = $derived(classroom.news?.wall ?? []);
+  const clusters = $derived(classroom.summary?.clusters ?? []);
+  const wall = $derived(classroom.summary?.wall ?? []);
   const isMixed = $derived(new Set(clusters.map(({ system }) => system)).size > 1);
 
   /** Another cluster that the wall shows alone, so that this one can be put beside it. */

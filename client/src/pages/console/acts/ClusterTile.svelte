@@ -1,7 +1,7 @@
 <script lang="ts">
   import MonitorUp from '@lucide/svelte/icons/monitor-up';
   import { currentEngine } from '../../../../../shared/engine/engines.ts';
-  import type { ClusterNews } from '../../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
   import { headlineTones } from '../../../diagrams/stage/cluster/tones.ts';
   import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
   import { setupWords } from '../../../features/cluster-setup/words.ts';
@@ -9,7 +9,7 @@
 
   /** One cluster of several in a few words. A press brings it into view. */
   type Props = {
-    readonly cluster: ClusterNews;
+    readonly cluster: ActClusterSummary;
     /** From 1. */
     readonly number: number;
     /** The clusters of the act play different systems. */
@@ -25,7 +25,7 @@
   const system = $derived(
     currentEngine.systems.find(({ id }) => id === cluster.system)?.title ?? cluster.system,
   );
-  const state = $derived(cluster.ended ? words.ended : cluster.held ? words.held : null);
+  const state = $derived(cluster.ended ? words.ended : cluster.held ? words.paused : null);
   const writes = $derived.by(() => {
     if (summary === null) return [];
     const { ok, fail, lost } = summary.writes;

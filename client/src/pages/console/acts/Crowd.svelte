@@ -10,11 +10,11 @@
 
   const words = actWords.crowd;
   const { cues } = $derived(classroom);
-  const waiting = $derived(classroom.news?.waiting ?? 0);
-  const overflow = $derived(classroom.news?.overflow);
-  const sharing = $derived(classroom.news?.sharing ?? []);
+  const waiting = $derived(classroom.summary?.waiting ?? 0);
+  const overflow = $derived(classroom.summary?.overflow);
+  const sharing = $derived(classroom.summary?.sharing ?? []);
   const shared = $derived(new Set(sharing.map(({ cluster, node }) => `${cluster} ${node}`)).size);
-  const isOver = $derived(classroom.news?.ended ?? false);
+  const isOver = $derived(classroom.summary?.ended ?? false);
 </script>
 
 {#if !isOver && (waiting > 0 || shared > 0)}

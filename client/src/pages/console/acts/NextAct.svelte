@@ -11,11 +11,11 @@
   let { desk }: { readonly desk: Desk } = $props();
 
   const { classroom } = $derived(desk);
-  const { cues, news } = $derived(classroom);
+  const { cues, summary } = $derived(classroom);
 
   async function startAct({ forms, overflow }: SetupDraft): Promise<string | null> {
     if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
-    const act = (news?.act ?? 0) + 1;
+    const act = (summary?.act ?? 0) + 1;
     if (!(await cues.act(forms, overflow))) return cues.refusal('act');
     classroom.overlay = null;
     toasts.show(words.started(act));
@@ -29,15 +29,15 @@
   bind:open={() => classroom.overlay === 'act', (open: boolean) => (classroom.overlay = open ? 'act' : null)}
 >
   <p>{words.text}</p>
-  {#if news !== null && desk.watch.simulation !== null}
+  {#if summary !== null && desk.watch.simulation !== null}
     <ClusterForm
       pairs
-      start={startOf(news, desk.watch.simulation)}
+      start={startOf(summary, desk.watch.simulation)}
       submit={[words.start, words.starting]}
       onsubmit={startAct}
     >
       {#snippet outlook({ forms, overflow }: SetupDraft)}
-        <p role="status">{words.outlook(outlookOf(forms, overflow, news))}</p>
+        <p role="status">{words.outlook(outlookOf(forms, overflow, summary))}</p>
       {/snippet}
     </ClusterForm>
   {/if}

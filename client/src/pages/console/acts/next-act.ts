@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { currentEngine } from '../../../../../shared/engine/engines.ts';
 import { hasMembership } from '../../../../../shared/systems/system.ts';
-import { CLUSTERS_MAX, type ClusterNews, type Overflow } from '../../../../../shared/wire/classroom.ts';
+import { CLUSTERS_MAX, type ActClusterSummary, type Overflow } from '../../../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Chosen, Start } from '../../../features/cluster-setup/draft.svelte.ts';
 
@@ -11,20 +11,20 @@ const NODES_MAX = 300;
 const CLASS_NODES_MAX = 1200;
 const GROUPS_MAX = 26;
 
-type News = ServerPayload<'classroom'>;
+type ClassroomSummary = ServerPayload<'classroom'>;
 
 /** What the form of the next act begins with: what is played now, with a node for everybody. `fold`: of any cluster. */
-export function startOf(news: News, { header, world }: Simulation): Start {
-  const [first = null, second = null] = kindsOf(news.clusters);
+export function startOf(summary: ClassroomSummary, { header, world }: Simulation): Start {
+  const [first = null, second = null] = kindsOf(summary.clusters);
   const spares = header.spares?.length ?? 0;
-  const membersOf = (cluster: ClusterNews | null): number => {
+  const membersOf = (cluster: ActClusterSummary | null): number => {
     if (cluster === null) return 0;
     const system = currentEngine.systems.find(({ id }) => id === cluster.system);
     return cluster.nodes - (system !== undefined && hasMembership(system) ? spares : 0);
   };
   const nodes = membersOf(first) + membersOf(second);
   // Where further clusters begin, they make room; each stays as large as it is.
-  const needed = news.overflow === 'grow' ? 0 : news.students + news.waiting;
+  const needed = summary.overflow === 'grow' ? 0 : summary.students + summary.waiting;
   const choose = (system: string): Chosen => ({
     system,
     knobs: system === header.system ? header.knobs : {},
@@ -38,12 +38,12 @@ export function startOf(news: News, { header, world }: Simulation): Start {
     spares,
     groups: Math.min(GROUPS_MAX, Math.max(1, groups.length)),
     stores: header.stores ?? {},
-    overflow: news.overflow,
+    overflow: summary.overflow,
   };
 }
 
 /** One cluster of each system that is played. */
-function kindsOf(clusters: readonly ClusterNews[]): ClusterNews[] {
+function kindsOf(clusters: readonly ActClusterSummary[]): ActClusterSummary[] {
   return clusters.filter(({ system }, at) => clusters.findIndex((other) => other.system === system) === at);
 }
 
@@ -63,9 +63,9 @@ export type Outlook = {
 export function outlookOf(
   forms: readonly { readonly nodes: number }[],
   overflow: Overflow,
-  news: Pick<News, 'students' | 'waiting' | 'sharing' | 'clusters'>,
+  summary: Pick<ClassroomSummary, 'students' | 'waiting' | 'sharing' | 'clusters'>,
 ): Outlook {
-  const { students: people, waiting } = news;
+  const { students: people, waiting } = summary;
   const sizes = forms.map(({ nodes }) => nodes);
   let nodes = sizes.reduce((sum, size) => sum + size, 0);
   while (overflow === 'grow' && nodes < people && sizes.length < CLUSTERS_MAX) {
@@ -75,6 +75,7 @@ export function outlookOf(
     nodes += next;
   }
   const isAsNow =
-    sizes.length === news.clusters.length && sizes.every((size, i) => size >= (news.clusters[i]?.nodes ?? 0));
-  return { people, waiting, keeps: isAsNow && news.sharing.length === 0, clusters: sizes.length, nodes };
+    sizes.length === summary.clusters.length &&
+    sizes.every((size, i) => size >= (summary.clusters[i]?.nodes ?? 0));
+  return { people, waiting, keeps: isAsNow && summary.sharing.length === 0, clusters: sizes.length, nodes };
 }

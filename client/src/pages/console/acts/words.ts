@@ -48,7 +48,7 @@ export const actWords = {
     title: 'Clusters',
     number: (number: number): string => `Cluster ${number}`,
     students: (count: number): string => counted(count, PEOPLE),
-    held: 'paused',
+    paused: 'paused',
     ended: 'ended',
     onWall: 'on the wall',
     writes: { ok: 'ok', refused: 'failed', lost: 'lost' },

@@ -26,7 +26,7 @@
   let { desk, controls, shortcuts }: Props = $props();
 
   const words = consoleWords.essentials;
-  const held = $derived(desk.class?.held ?? false);
+  const paused = $derived(desk.class?.held ?? false);
   const locked = $derived(desk.class?.locked ?? false);
   const pace = $derived(desk.class?.pacePerMille ?? 1000);
   const isOver = $derived(desk.class?.ended ?? false);
@@ -35,15 +35,15 @@
 <div class="essentials">
   <div class="buttons">
     <div class="wide">
-      <KeyButton {shortcuts} key=" " strong lit={held} disabled={isOver} onclick={controls.hold}>
-        {#snippet icon()}{#if held}<Play size={20} />{:else}<Pause size={20} />{/if}{/snippet}
-        {held ? words.goOn : words.hold}
+      <KeyButton {shortcuts} key=" " strong lit={paused} disabled={isOver} onclick={controls.hold}>
+        {#snippet icon()}{#if paused}<Play size={20} />{:else}<Pause size={20} />{/if}{/snippet}
+        {paused ? words.goOn : words.hold}
       </KeyButton>
     </div>
     <KeyButton
       {shortcuts}
       key="."
-      disabled={!held || isOver}
+      disabled={!paused || isOver}
       title={desk.classroom.isMany ? words.stepOne : words.stepText}
       onclick={controls.step}
     >

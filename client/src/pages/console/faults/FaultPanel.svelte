@@ -16,7 +16,7 @@
   import QualityForm from './QualityForm.svelte';
   import Refused from '../shell/Refused.svelte';
   import ShapeForm from './ShapeForm.svelte';
-  import StandingFaults from './StandingFaults.svelte';
+  import ActiveFaultList from './ActiveFaultList.svelte';
 
   /** The faults that stand, and the forms for making new ones. */
   type Props = {
@@ -38,7 +38,7 @@
 </script>
 
 <div class="faults">
-  <StandingFaults {desk} />
+  <ActiveFaultList {desk} />
   <hr />
   <Segmented
     label={words.kinds}

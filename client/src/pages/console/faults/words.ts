@@ -5,7 +5,7 @@ import type { DistanceName } from '../../../../../shared/simulate/distances.ts';
 
 /** The words of the fault panel. Every fault has one sentence on what it models in the world outside. */
 export const faultWords = {
-  standing: 'Current faults',
+  activeFaults: 'Current faults',
   none: 'No faults. Every link is up and every node is running.',
   since: (ms: number): string => `since ${seconds(ms)}`,
   undo: 'Undo',

@@ -22,7 +22,7 @@
 
   const isShared = $derived(desk.sharers.has(row.node));
   const who = $derived(row.name ?? row.node);
-  const hasNews = $derived(
+  const hasStatus = $derived(
     row.presence === 'away' || row.machine !== 'up' || row.agrees === false || row.lastOutcome !== null,
   );
   const presence = $derived.by(() => {
@@ -40,7 +40,7 @@
     <button
       type="button"
       class="main"
-      class:tall={hasNews}
+      class:tall={hasStatus}
       class:lost={row.presence === 'away'}
       onclick={() => desk.select(row.node)}
     >
@@ -54,7 +54,7 @@
       <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
         <span class="dot" aria-hidden="true"></span><span class="tabular">{presence}</span>
       </span>
-      <span class="last" hidden={!hasNews}>
+      <span class="last" hidden={!hasStatus}>
         {#if row.machine !== 'up'}
           <span class="machine">{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span>
         {:else if row.agrees === false}

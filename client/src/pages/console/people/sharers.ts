@@ -6,11 +6,11 @@ export type Sharer = Pick<ServerPayload<'classroom'>['sharing'][number], 'person
 
 /** The students of one cluster who are not alone at their node, by node; each in the order in which they came. */
 export function sharersOf(
-  news: Pick<ServerPayload<'classroom'>, 'sharing'> | null,
+  summary: Pick<ServerPayload<'classroom'>, 'sharing'> | null,
   cluster: string,
 ): ReadonlyMap<NodeId, readonly Sharer[]> {
   const nodes = new Map<NodeId, Sharer[]>();
-  for (const { node, cluster: where, person, name } of news?.sharing ?? []) {
+  for (const { node, cluster: where, person, name } of summary?.sharing ?? []) {
     if (where !== cluster) continue;
     nodes.set(node, [...(nodes.get(node) ?? []), { person, name }]);
   }

@@ -26,7 +26,7 @@
     <p class="text" dir="auto">{isGoal ? `${t.goal}: ` : ''}{question.text}</p>
     {#if isGoal}
       <p class={{ right: reached > 0 }} role="status">
-        {reached > 0 ? t.reached(reached, classroom.news?.clusters.length ?? 1) : t.notYet}
+        {reached > 0 ? t.reached(reached, classroom.summary?.clusters.length ?? 1) : t.notYet}
         {question.by === null ? '' : questionWords.by(question.by)}
       </p>
     {/if}

@@ -35,7 +35,7 @@
   <header>
     <div class="title">
       <h1 dir="auto">{slide.lesson.title}</h1>
-      <p>{t.facts(classroom.news?.students ?? 0, slide.lesson.minutes, formatRoomCode(code))}</p>
+      <p>{t.facts(classroom.summary?.students ?? 0, slide.lesson.minutes, formatRoomCode(code))}</p>
     </div>
     <nav aria-label={t.views}>
       <span class="wide">

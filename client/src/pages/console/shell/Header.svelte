@@ -18,9 +18,9 @@
   let { desk }: { readonly desk: Desk } = $props();
 
   const words = consoleWords.header;
-  const news = $derived(desk.classroom.news);
+  const summary = $derived(desk.classroom.summary);
   /** One cluster may have stopped while others go on, and the next act leads out of it. */
-  const isOver = $derived(news?.ended ?? desk.class?.ended ?? false);
+  const isOver = $derived(summary?.ended ?? desk.class?.ended ?? false);
   const address = $derived(desk.joinUrl?.replace(/^https?:\/\//, '') ?? '');
 </script>
 
@@ -34,9 +34,9 @@
     </div>{/if}
   <div class="facts">
     <p>
-      {#if desk.classroom.isMany && news !== null}
+      {#if desk.classroom.isMany && summary !== null}
         <strong class="tabular" title={words.inClustersText}
-          >{words.inClusters(news.students, news.clusters.length)}</strong
+          >{words.inClusters(summary.students, summary.clusters.length)}</strong
         >
       {:else}
         <strong class="tabular" title={words.peopleText}>

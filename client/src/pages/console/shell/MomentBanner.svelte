@@ -10,8 +10,8 @@
   const isOver = $derived(desk.class?.ended ?? false);
 </script>
 
-{#if desk.watch.moment !== null}
-  {@const at = clockTime(desk.watch.moment.at)}
+{#if desk.watch.pastView !== null}
+  {@const at = clockTime(desk.watch.pastView.at)}
   <div role="status">
     <p>{isOver ? words.wallShows(at) : words.everybodySees(at)}</p>
     <Button size="s" tone="primary" onclick={() => void desk.commands.show('moment', null)}

@@ -12,7 +12,7 @@
 
   const control = 'moment';
   const newestFirst = $derived([...desk.moments.list].reverse());
-  const shownAt = $derived(desk.watch.moment?.at ?? null);
+  const shownAt = $derived(desk.watch.pastView?.at ?? null);
   const isOver = $derived(desk.class?.ended ?? false);
 
   $effect(() => {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Standings } from '../state/standings.svelte.ts';
+  import type { ControlStatuses } from '../state/control-statuses.svelte.ts';
 
   /** Why a control's last request did not happen, right where it was asked. */
-  type Props = { readonly commands: Pick<Standings, 'refusal'>; readonly control: string };
+  type Props = { readonly commands: Pick<ControlStatuses, 'refusal'>; readonly control: string };
   let { commands, control }: Props = $props();
   const text = $derived(commands.refusal(control));
 </script>

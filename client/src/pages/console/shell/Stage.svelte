@@ -11,7 +11,7 @@
   /** The middle of the console: the cluster as it stands, or what happened lately as a space-time diagram. */
   let { desk }: { readonly desk: Desk } = $props();
 
-  const past = $derived(desk.classroom.news?.past ?? []);
+  const past = $derived(desk.classroom.summary?.past ?? []);
   const tabs = $derived([
     { value: 'cluster' as const, label: words.cluster },
     { value: 'diagram' as const, label: words.title },

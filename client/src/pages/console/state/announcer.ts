@@ -1,22 +1,22 @@
 import type { Headline, SideReport, Situation } from '../../../../../shared/analysis/situation.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { StandingFault } from '../../../moments/faults.ts';
+import type { ActiveFault } from '../../../moments/faults.ts';
 
 /** The class at one moment, as a person who does not see the picture is told about it. */
-type Moment = {
-  readonly faults: readonly StandingFault[];
+type AnnouncerState = {
+  readonly faults: readonly ActiveFault[];
   readonly situation: Situation;
   readonly leader: NodeId | null;
-  readonly held: boolean;
+  readonly paused: boolean;
 };
 
 /** Something worth saying aloud, once. */
-export type News =
-  | { readonly kind: 'fault'; readonly fault: StandingFault }
-  | { readonly kind: 'undone'; readonly fault: StandingFault }
+export type Announcement =
+  | { readonly kind: 'fault'; readonly fault: ActiveFault }
+  | { readonly kind: 'undone'; readonly fault: ActiveFault }
   | { readonly kind: 'whole' }
   | { readonly kind: 'leader'; readonly node: NodeId | null }
-  | { readonly kind: 'held'; readonly held: boolean }
+  | { readonly kind: 'held'; readonly paused: boolean }
   | { readonly kind: 'side'; readonly side: SideReport }
   /** The whole cluster came into a state that no single side shows. */
   | { readonly kind: 'headline'; readonly situation: Situation };
@@ -29,14 +29,14 @@ const LEADERLESS_MIN = 3000;
  * is, and only when it differs from what its nodes could do before.
  */
 export class Announcer {
-  #before: Moment | null = null;
+  #before: AnnouncerState | null = null;
   /** The state of each node's side when it last settled. */
   #settled = new Map<NodeId, SideReport['state']>();
   #announced: NodeId | null = null;
   #leaderlessSince: number | null = null;
 
   /** `now`: virtual time. The first moment is where listening begins, and no news. */
-  read(moment: Moment, now: number): News[] {
+  read(moment: AnnouncerState, now: number): Announcement[] {
     const before = this.#before;
     this.#before = moment;
     if (before === null) {
@@ -45,15 +45,15 @@ export class Announcer {
       return [];
     }
     return [
-      ...faultNews(before.faults, moment.faults),
-      ...this.#settle(moment.situation).map((side): News => ({ kind: 'side', side })),
-      ...headlineNews(before.situation, moment.situation),
-      ...this.#leaderNews(moment.leader, now),
-      ...(before.held === moment.held ? [] : [{ kind: 'held', held: moment.held } as const]),
+      ...faultAnnouncements(before.faults, moment.faults),
+      ...this.#settle(moment.situation).map((side): Announcement => ({ kind: 'side', side })),
+      ...headlineAnnouncements(before.situation, moment.situation),
+      ...this.#leaderAnnouncements(moment.leader, now),
+      ...(before.paused === moment.paused ? [] : [{ kind: 'held', paused: moment.paused } as const]),
     ];
   }
 
-  #leaderNews(leader: NodeId | null, now: number): News[] {
+  #leaderAnnouncements(leader: NodeId | null, now: number): Announcement[] {
     if (leader === this.#announced) {
       this.#leaderlessSince = null;
       return [];
@@ -81,16 +81,18 @@ export class Announcer {
 /** Headlines that are true of the sides together only. */
 const WHOLE: readonly Headline[] = ['split-brain', 'healing', 'conflicts'];
 
-function headlineNews(before: Situation, situation: Situation): News[] {
+function headlineAnnouncements(before: Situation, situation: Situation): Announcement[] {
   const isNew = before.headline !== situation.headline && WHOLE.includes(situation.headline);
   return isNew ? [{ kind: 'headline', situation }] : [];
 }
 
-function faultNews(before: readonly StandingFault[], now: readonly StandingFault[]): News[] {
+function faultAnnouncements(before: readonly ActiveFault[], now: readonly ActiveFault[]): Announcement[] {
   const were = new Set(before.map((fault) => fault.key));
   const are = new Set(now.map((fault) => fault.key));
   const gone = before.filter((fault) => !are.has(fault.key));
-  const made = now.filter((fault) => !were.has(fault.key)).map((fault): News => ({ kind: 'fault', fault }));
+  const made = now
+    .filter((fault) => !were.has(fault.key))
+    .map((fault): Announcement => ({ kind: 'fault', fault }));
   if (now.length === 0 && gone.length > 0) return [{ kind: 'whole' }];
-  return [...gone.map((fault): News => ({ kind: 'undone', fault })), ...made];
+  return [...gone.map((fault): Announcement => ({ kind: 'undone', fault })), ...made];
 }

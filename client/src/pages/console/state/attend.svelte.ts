@@ -2,7 +2,7 @@ import { untrack } from 'svelte';
 import { announce } from '../../../ui/announce.svelte.ts';
 import { Announcer } from './announcer.ts';
 import type { Desk } from './desk.svelte.ts';
-import { newsText } from '../words.ts';
+import { announcementText } from '../words.ts';
 
 /**
  * Attends to the cluster in view without being asked: judges, remembers moments, says aloud what is new, and ticks off
@@ -12,7 +12,9 @@ export function attend(desk: Desk): void {
   const announcer = new Announcer();
   const { classroom } = desk;
   const isSummedUp = $derived(
-    classroom.news !== null && classroom.news.ended && classroom.news.past.length === classroom.news.act,
+    classroom.summary !== null &&
+      classroom.summary.ended &&
+      classroom.summary.past.length === classroom.summary.act,
   );
 
   $effect(() => {
@@ -33,16 +35,16 @@ export function attend(desk: Desk): void {
   $effect(() => {
     const { situation, now } = desk.watch;
     const { faults, leader } = desk;
-    const held = desk.class?.held ?? false;
+    const paused = desk.class?.held ?? false;
     if (situation === null) return;
-    const news = announcer.read({ faults, situation, leader, held }, now);
-    if (news.length > 0) announce(news.map(newsText).join(' '));
+    const announcements = announcer.read({ faults, situation, leader, paused }, now);
+    if (announcements.length > 0) announce(announcements.map(announcementText).join(' '));
   });
   $effect(() => {
     const { here } = desk.attendance;
     const groups = desk.groups.filter((group) => group.nodes.length > 0).length;
     const hasCut = desk.faults.some(({ what }) => what.kind === 'cut' || what.kind === 'isolate');
-    const act = classroom.news?.act ?? 1;
+    const act = classroom.summary?.act ?? 1;
     untrack(() => classroom.checklist.watch({ students: here, groups, hasCut, act }));
   });
   $effect(() => {

@@ -6,7 +6,7 @@ import { newRequestId } from '../../../net/request-id.ts';
 import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
-import { Standings, type Outcome } from './standings.svelte.ts';
+import { ControlStatuses, type Outcome } from './control-statuses.svelte.ts';
 import { actWords } from '../acts/words.ts';
 
 const TOO_LATE = { ok: false, code: 'offline' } as const;
@@ -20,7 +20,7 @@ export interface Reach {
 }
 
 /** The commands that this console gives while it looks at one cluster, to that one or to every cluster of the act. */
-export class Commands extends Standings {
+export class Commands extends ControlStatuses {
   readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
   readonly #reach: Reach;

@@ -29,7 +29,7 @@ export class ConsoleClassroom extends ClassroomState {
   reach: 'all' | 'one' = $state('all');
   /** The lesson being given; null in free play and after the class. */
   readonly lesson = $derived(
-    this.slide === null || this.notes === null || this.news?.ended === true
+    this.slide === null || this.notes === null || this.summary?.ended === true
       ? null
       : { slide: this.slide, notes: this.notes },
   );

@@ -4,12 +4,12 @@ import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
-import { Standings } from './standings.svelte.ts';
+import { ControlStatuses } from './control-statuses.svelte.ts';
 
 type ActCue = Extract<Cue, { kind: 'act' }>;
 
 /** Cues of this console, which the whole classroom follows whichever cluster is in view. */
-export class Cues extends Standings {
+export class Cues extends ControlStatuses {
   readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
   /** By control, a cue of which nobody knows whether it was followed. */

@@ -9,7 +9,7 @@ import { LivePast } from '../../../diagrams/spacetime/live-past.ts';
 import { Commands } from './commands.svelte.ts';
 import { forEveryCluster } from '../acts/everywhere.ts';
 import type { ConsoleClassroom } from './console-classroom.svelte.ts';
-import { FaultList, type StandingFault } from '../../../moments/faults.ts';
+import { FaultList, type ActiveFault } from '../../../moments/faults.ts';
 import { groupOf, groupsOf, type Group } from '../groups/groups.ts';
 import { History, latest, SideTallies, type SideTally } from '../operations/history.ts';
 import { inspect, type Inspection } from '../node/inspect.ts';
@@ -100,7 +100,7 @@ export class Desk {
   readonly picture: Picture | null = $derived.by(
     () => (this.#lastPicture = this.watch.picture ?? this.#lastPicture),
   );
-  readonly faults: readonly StandingFault[] = $derived.by(() => this.#follow(this.#readFaults));
+  readonly faults: readonly ActiveFault[] = $derived.by(() => this.#follow(this.#readFaults));
   /** What the button Undo takes back; null when there is nothing. */
   readonly undoing: Undoing | null = $derived(this.healed.undoing(this.faults));
   readonly groups: readonly Group[] = $derived.by(() => this.#follow(this.#readGroups));
@@ -129,7 +129,7 @@ export class Desk {
   readonly names: Readonly<Record<NodeId, string>> = $derived(namesOf(this.roster));
   /** Everybody who is not alone at their node, by node. */
   readonly sharers: ReadonlyMap<NodeId, readonly Sharer[]> = $derived.by(() =>
-    sharersOf(this.classroom.news, this.recording),
+    sharersOf(this.classroom.summary, this.recording),
   );
   /** Groups to choose from: all but empty ones that were put away. */
   readonly shownGroups: readonly Group[] = $derived(

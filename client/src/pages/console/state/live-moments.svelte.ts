@@ -5,7 +5,7 @@ import {
   momentOfLeader,
   momentOfRefusal,
   momentsOf,
-  type Moment,
+  type KeyMoment,
 } from '../../../moments/key-moments.ts';
 import { TurningPoints } from '../../../moments/turning-points.ts';
 
@@ -18,15 +18,15 @@ const MOMENTS_MAX = 300;
  */
 export class LiveMoments {
   /** In order. */
-  list: readonly Moment[] = $state.raw([]);
+  list: readonly KeyMoment[] = $state.raw([]);
   readonly #turns = new TurningPoints();
-  #found: Moment[] = [];
+  #found: KeyMoment[] = [];
   /** The last entry that was looked at. */
   #seq = 0;
   #known = '';
 
   /** Takes in what is known by now of the time up to `until`, in place of what this page made of it. */
-  recall(moments: readonly Moment[], until: number): void {
+  recall(moments: readonly KeyMoment[], until: number): void {
     this.#found = [...moments.filter(({ at }) => at <= until), ...this.#found.filter(({ at }) => at > until)];
     this.#known = '';
   }

@@ -1,6 +1,6 @@
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 import { faultText } from '../../../text/faults.ts';
-import { again, isCut, type StandingFault } from '../../../moments/faults.ts';
+import { again, isCut, type ActiveFault } from '../../../moments/faults.ts';
 
 /** The commands that take back what was done last, in words what that was, and whether it was a healing. */
 export type Undoing = {
@@ -11,10 +11,10 @@ export type Undoing = {
 
 /** Remembers what was healed, so that links can be cut again as they were. */
 export class Healed {
-  #last: { readonly cuts: readonly StandingFault[]; readonly seq: number } | null = $state.raw(null);
+  #last: { readonly cuts: readonly ActiveFault[]; readonly seq: number } | null = $state.raw(null);
 
   /** All links were healed. `faults`: those that stood before. `seq`: the last entry of that time. */
-  note(faults: readonly StandingFault[], seq: number): void {
+  note(faults: readonly ActiveFault[], seq: number): void {
     const cuts = faults.filter(isCut);
     this.#last = cuts.length === 0 ? null : { cuts, seq };
   }
@@ -25,7 +25,7 @@ export class Healed {
   }
 
   /** What would be taken back now: the last fault, or the healing if that came later. Null when there is nothing. */
-  undoing(faults: readonly StandingFault[]): Undoing | null {
+  undoing(faults: readonly ActiveFault[]): Undoing | null {
     const latest = faults.at(-1);
     const healed = this.#last;
     const isLater = healed !== null && faults.every(({ made }) => made === null || made.seq <= healed.seq);

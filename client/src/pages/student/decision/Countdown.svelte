@@ -7,9 +7,9 @@
     readonly limitMs: number | null;
     /** When `leftMs` was true, by `performance.now()`. */
     readonly since: number;
-    readonly isHeld: boolean;
+    readonly isPaused: boolean;
   };
-  let { leftMs, limitMs, since, isHeld }: Props = $props();
+  let { leftMs, limitMs, since, isPaused }: Props = $props();
 
   const TICK_MS = 200;
   const URGENT_MS = 5000;
@@ -19,7 +19,7 @@
     return () => clearInterval(timer);
   });
   const left = $derived(
-    leftMs === null ? null : Math.max(0, leftMs - (isHeld ? 0 : Math.max(0, now - since))),
+    leftMs === null ? null : Math.max(0, leftMs - (isPaused ? 0 : Math.max(0, now - since))),
   );
 </script>
 
@@ -31,7 +31,9 @@
   {#if left !== null && limitMs !== null}
     <span class="track"><span style:width="{(100 * left) / limitMs}%"></span></span>
   {/if}
-  <b class="tabular">{isHeld ? t.held : left === null ? t.noLimit : t.secondsLeft(Math.ceil(left / 1000))}</b>
+  <b class="tabular"
+    >{isPaused ? t.paused : left === null ? t.noLimit : t.secondsLeft(Math.ceil(left / 1000))}</b
+  >
 </div>
 
 <style>

@@ -3,7 +3,7 @@
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
   import Countdown from './Countdown.svelte';
-  import type { Deciding } from './deciding.svelte.ts';
+  import type { DecisionSender } from './decision-sender.svelte.ts';
   import { turnWords as t } from './words.ts';
 
   /** One open decision: what the node knows, the time left, and a button for each option. */
@@ -12,9 +12,9 @@
     readonly open: NonNullable<Turn['open']>;
     readonly turn: Turn;
     readonly since: number;
-    readonly deciding: Deciding;
+    readonly sender: DecisionSender;
   };
-  let { node, open, turn, since, deciding }: Props = $props();
+  let { node, open, turn, since, sender }: Props = $props();
 
   /** A second tap on the previous card must not answer this one unread. */
   const READING_MS = 400;
@@ -25,12 +25,12 @@
   });
 
   const text = $derived(wordDecision(open, node));
-  const { tap } = $derived(deciding);
+  const { tap } = $derived(sender);
 </script>
 
 <main aria-label={t.yourDecision}>
   <div class="content">
-    <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isHeld={turn.isHeld} />
+    <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
     <h2>{text.title}</h2>
     <div class="card"><DecisionFacts facts={text.facts} /></div>
   </div>
@@ -43,7 +43,7 @@
         type="button"
         class={{ other: tap !== null && tap.option !== option }}
         disabled={!isArmed || tap !== null}
-        onclick={() => deciding.choose(option)}
+        onclick={() => sender.choose(option)}
       >
         {text.option(option).button}
       </button>

@@ -7,7 +7,7 @@
   import type { StudentState } from '../student-state.svelte.ts';
   import DecisionCard from './DecisionCard.svelte';
   import MoveList from './MoveList.svelte';
-  import { Deciding } from './deciding.svelte.ts';
+  import { DecisionSender } from './decision-sender.svelte.ts';
   import { turnWords as t } from './words.ts';
 
   /** A phone whose student makes the node's decisions. Where it has little to say, it is a strip above the usual page. */
@@ -21,25 +21,25 @@
 
   const { turns, lesson } = $derived(student);
   // svelte-ignore state_referenced_locally
-  const deciding = new Deciding(student.turns);
+  const sender = new DecisionSender(student.turns);
   const { turn } = $derived(turns);
   const open = $derived(turn?.open ?? null);
   const isAsking = $derived(student.voting.openQuestion !== null || lesson.activity?.hasPoll === true);
-  const stage = $derived(isAsking || student.moment.shown !== null ? null : (turn?.stage ?? null));
+  const stage = $derived(isAsking || student.pastView.shown !== null ? null : (turn?.stage ?? null));
   const [latest, ...earlier] = $derived([...turns.rounds].reverse());
   let hasRejoinFailed = $state(false);
 
   $effect(() => oncover(open !== null || stage !== null));
   onDestroy(() => {
     oncover(false);
-    deciding.stop();
+    sender.stop();
   });
 
   const openId = $derived(open?.id);
   $effect(() => {
     void openId;
     untrack(() => {
-      deciding.observe(open);
+      sender.observe(open);
       if (open === null) return;
       showTopOfPage();
       vibrate();
@@ -50,15 +50,15 @@
   const caption = $derived(lesson.activity?.caption ?? null);
   $effect(() => {
     void caption;
-    untrack(() => deciding.clear());
+    untrack(() => sender.clear());
   });
 
   const made = $derived(
-    deciding.moves.map((move) => t.did(t.you, wordDecision(move, node).option(move.option).deed)),
+    sender.moves.map((move) => t.did(t.you, wordDecision(move, node).option(move.option).deed)),
   );
 
   async function rejoin(): Promise<void> {
-    deciding.mishap = null;
+    sender.mishap = null;
     hasRejoinFailed = !(await turns.connection.request('rejoin', {})).ok;
   }
 </script>
@@ -74,13 +74,13 @@
 {#snippet status()}
   {#if turn?.isSittingOut === true}
     {@render sittingOut()}
-  {:else if deciding.mishap !== null}
-    <p class="card notice" role="status">{t.mishaps[deciding.mishap]}</p>
+  {:else if sender.mishap !== null}
+    <p class="card notice" role="status">{t.mishaps[sender.mishap]}</p>
   {/if}
 {/snippet}
 
 {#if turn !== null && open !== null}
-  {#key open.id}<DecisionCard {node} {open} {turn} since={turns.receivedAt} {deciding} />{/key}
+  {#key open.id}<DecisionCard {node} {open} {turn} since={turns.receivedAt} {sender} />{/key}
 {:else if stage === 'debrief'}
   <main>
     {#if turn?.isSittingOut === true}{@render sittingOut()}{/if}

@@ -4,7 +4,7 @@ export const turnWords = {
   secondsLeft: (seconds: number): string => `${seconds} s`,
   timeLeft: 'Time left',
   noLimit: 'No time limit',
-  held: 'Paused',
+  paused: 'Paused',
   sending: 'Sending…',
   retrying: 'Not sent yet. Trying again…',
 

@@ -2,7 +2,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
   import type { NodePicture } from '../node-picture.ts';
-  import { isHeard } from '../standing.ts';
+  import { isHeard } from '../role-summary.ts';
   import { lessonWords as t } from './words.ts';
 
   /** Whom this node hears from. A peer that it has no reason to talk to is neither heard nor silent. */

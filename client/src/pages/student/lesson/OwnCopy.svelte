@@ -1,7 +1,7 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { Activity } from '../../../../../shared/teaching/slide.ts';
-  import { heldBy } from '../held.ts';
+  import { keyValuesOf } from '../key-values.ts';
   import type { NodePicture } from '../node-picture.ts';
   import { lessonWords as t } from './words.ts';
 
@@ -9,14 +9,14 @@
   type Props = { readonly picture: NodePicture; readonly keys: Activity['keys'] };
   let { picture, keys }: Props = $props();
 
-  const held = $derived(heldBy(picture).filter(({ fromRead }) => !fromRead));
+  const keyValues = $derived(keyValuesOf(picture).filter(({ fromRead }) => !fromRead));
 </script>
 
 <section class="card" aria-labelledby="copy-title">
   <h3 id="copy-title" class="eyebrow">{t.yourCopy}</h3>
   <dl>
     {#each keys as { key, label } (key)}
-      {@const values = held.find((copy) => copy.key === key)?.values.map(valueText) ?? []}
+      {@const values = keyValues.find((copy) => copy.key === key)?.values.map(valueText) ?? []}
       <div>
         <dt dir="auto">{label}{values.length > 1 ? `: ${t.versions(values.length)}` : ''}</dt>
         {#each values as value, index (`${index} ${value}`)}

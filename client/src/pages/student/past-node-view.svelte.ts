@@ -5,7 +5,7 @@ import { pictureOf, type NodePicture } from './node-picture.ts';
 import { loadRunner } from './parts.ts';
 
 /** The moment of the past that the instructor has everybody look at, through this node's own eyes. */
-export class ShownMoment {
+export class PastNodeView {
   /** Virtual milliseconds, and the node as it was then; null: the present is shown. */
   shown: { readonly at: number; readonly picture: NodePicture } | null = $state.raw(null);
   readonly #stops: readonly (() => void)[];

@@ -3,7 +3,7 @@ import type { OperationRecord, Value } from '../../../../shared/sim/operation.ts
 import type { NodePicture } from './node-picture.ts';
 
 /** The known values under one key: held by this node, or seen in this student's last read of it. */
-export type Held = {
+export type KeyValues = {
   readonly key: string;
   readonly values: readonly (Value | readonly Value[])[];
   readonly version: string;
@@ -15,16 +15,16 @@ export type Held = {
  * The node's data, and what its student has last read of keys kept elsewhere: concurrent values have to be
  * merged by somebody, who may sit at any node.
  */
-export function heldBy(picture: Pick<NodePicture, 'view' | 'operations'>): Held[] {
+export function keyValuesOf(picture: Pick<NodePicture, 'view' | 'operations'>): KeyValues[] {
   const { data } = picture.view;
-  const own = keysOf(data).flatMap((key): Held[] => {
+  const own = keysOf(data).flatMap((key): KeyValues[] => {
     const found = data[key];
     return found === undefined
       ? []
       : [{ key, values: found.values, version: found.version, fromRead: false }];
   });
   const seen = new Set(own.map(({ key }) => key));
-  const read: Held[] = [];
+  const read: KeyValues[] = [];
   for (const record of picture.operations) {
     if (record.class !== 'ok' || record.returned === null || seen.has(record.key)) continue;
     // The latest word on the key decides: what was written since is merged already.

@@ -6,7 +6,7 @@ import { unpackSimulation } from '../../../shared/wire/whole.ts';
 import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
 
 /** The class at a moment of its past. */
-export type PastMoment = {
+export type PastView = {
   readonly at: number;
   readonly simulation: Simulation;
   readonly picture: Picture;
@@ -14,7 +14,7 @@ export type PastMoment = {
 };
 
 /** The moment that a server shows; null for the present. */
-export function pastMomentOf(header: Header, { at, state }: ServerPayload<'scene'>): PastMoment | null {
+export function pastViewOf(header: Header, { at, state }: ServerPayload<'scene'>): PastView | null {
   if (at === null || state === null) return null;
   const simulation = unpackSimulation(header, state);
   return { at, simulation, picture: pictureOf(simulation), situation: assess(simulation) };

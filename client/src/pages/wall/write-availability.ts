@@ -4,7 +4,7 @@ import { headlineTones } from '../../diagrams/stage/cluster/tones.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { whyOf } from '../../diagrams/stage/cluster/late.ts';
 import { inOrder, sideName } from './blocs.ts';
-import type { Tone } from './headline-look.ts';
+import type { Tone } from './headline-style.ts';
 import type { SideView, SituationView } from './stranded.ts';
 import { formatList } from '../../text/lists.ts';
 import { wallWords as words } from './words.ts';
@@ -13,7 +13,7 @@ import { wallWords as words } from './words.ts';
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
 /** The first answer that the last row wants: who can write. Each part has the colour of what it says. */
-export type Standing = {
+export type WriteAvailability = {
   readonly parts: readonly { readonly text: string; readonly tone: Tone }[];
   /** The sign beside it. */
   readonly sign: Headline | 'cut';
@@ -51,12 +51,15 @@ export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStr
 }
 
 /** Says who can write. A part of the room that is cut off from those who can is never left out. */
-export function standingOf(situation: SituationView, groups: readonly GroupPicture[]): Standing {
+export function writeAvailabilityOf(
+  situation: SituationView,
+  groups: readonly GroupPicture[],
+): WriteAvailability {
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
   const tone = headlineTones[headline];
   const whole = { sign: headline, tone, term: clusterWords.headline[headline], why: whyOf(situation) };
-  const saying = (said: string): Standing => ({ ...whole, parts: [{ text: said, tone }] });
+  const saying = (said: string): WriteAvailability => ({ ...whole, parts: [{ text: said, tone }] });
   if (headline === 'healing') return saying(words.healing);
   if (headline === 'conflicts')
     return { ...saying(words.meet(conflicts)), term: `${whole.term} ${conflicts}` };

@@ -18,7 +18,7 @@ export type MadeMove = SeenDecision & { readonly option: string };
 export type Mishap = 'late' | 'missed';
 
 /** A student's taps on decisions, and what became of the latest. */
-export class Deciding {
+export class DecisionSender {
   /** The moves that the server has accepted from this page, newest first. */
   moves: readonly MadeMove[] = $state.raw([]);
   mishap: Mishap | null = $state(null);

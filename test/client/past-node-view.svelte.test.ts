@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
-import { ShownMoment } from '../../client/src/pages/student/shown-moment.svelte.ts';
-import { Cluster, FakeConnection, news } from './student-support.ts';
+import { PastNodeView } from '../../client/src/pages/student/past-node-view.svelte.ts';
+import { Cluster, FakeConnection, summary } from './student-support.ts';
 
 /** A class that went on after the moment that is shown. */
 async function shown() {
   const connection = new FakeConnection();
-  const moment = new ShownMoment(connection);
+  const moment = new PastNodeView(connection);
   const cluster = new Cluster('etcd', 'n2');
   cluster.world.advance(3000);
   const { mirror } = cluster.seat();
@@ -31,16 +31,16 @@ test('the way back: the instructor ends it, or lets everybody go on', async () =
   first.connection.say('moment', { at: null, mirror: null });
   expect(first.moment.shown).toBeNull();
   const second = await shown();
-  second.connection.say('class', { ...news(), held: true });
+  second.connection.say('class', { ...summary(), held: true });
   expect(second.moment.shown).not.toBeNull();
-  second.connection.say('class', { ...news(), held: false });
+  second.connection.say('class', { ...summary(), held: false });
   expect(second.moment.shown).toBeNull();
 });
 
 test('a page that comes back is told the moment before or after its seat', async () => {
   const { cluster } = await shown();
   const connection = new FakeConnection();
-  const moment = new ShownMoment(connection);
+  const moment = new PastNodeView(connection);
   const seat = cluster.seat();
   connection.say('moment', { at: 4000, mirror: seat.mirror });
   expect(moment.shown).toBeNull();

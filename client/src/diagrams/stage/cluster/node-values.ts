@@ -19,7 +19,7 @@ export type ShownValue = {
 };
 
 /** Values that running nodes hold: by node and key all concurrent ones; null where a node keeps no copy of a key. */
-export type Holdings = {
+export type NodeValues = {
   readonly keys: readonly string[];
   readonly at: ReadonlyMap<NodeId, ReadonlyMap<string, readonly ShownValue[] | null>>;
 };
@@ -33,7 +33,7 @@ const KEYS_MAX = 6;
 const WHOLE = ['transfer', 'reserve', 'checkout'];
 
 /** Values that every running node holds under the keys in use. */
-export function holdingsOf(run: Run): Holdings {
+export function nodeValuesOf(run: Run): NodeValues {
   const { header, world } = run;
   const views = new Map<NodeId, ReplicaView>();
   for (const node of header.nodes) {
@@ -124,7 +124,7 @@ function keysInUse({ world, plan }: Run, views: readonly ReplicaView[]): string[
 export type Version = { readonly values: readonly ShownValue[]; readonly nodes: number };
 
 /** Values that these nodes hold under a key, the version that most of them have first. Empty where none keeps a copy. */
-export function versionsAt({ at }: Holdings, key: string, nodes: readonly NodeId[]): readonly Version[] {
+export function versionsAt({ at }: NodeValues, key: string, nodes: readonly NodeId[]): readonly Version[] {
   const versions = new Map<string, { values: readonly ShownValue[]; nodes: number }>();
   for (const node of nodes) {
     const values = at.get(node)?.get(key);

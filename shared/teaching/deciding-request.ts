@@ -4,7 +4,7 @@ import { valuesOf } from '../describe/values.ts';
 import { Request, type OperationRecord } from '../sim/operation.ts';
 
 /** An operation that decided a question, as people read it. */
-export const Deciding = v.strictObject({
+export const DecidingRequest = v.strictObject({
   node: v.string(),
   request: Request,
   /** What came back; null if the answer had no value. */
@@ -12,7 +12,7 @@ export const Deciding = v.strictObject({
   class: v.picklist(['ok', 'fail', 'info']),
   error: v.nullable(v.string()),
 });
-export type Deciding = v.InferOutput<typeof Deciding>;
+export type DecidingRequest = v.InferOutput<typeof DecidingRequest>;
 
 export function describeOperation({
   node,
@@ -20,7 +20,7 @@ export function describeOperation({
   result,
   error,
   ...operation
-}: OperationRecord): Deciding {
+}: OperationRecord): DecidingRequest {
   const { kind, key, value, expected, to, options } = operation;
   const got = valuesOf(result);
   return {
@@ -39,7 +39,7 @@ export function describeOperation({
 }
 
 /** A stored request has only its class, which does not tell `pending` from `unknown` or `not-applied` from `ok`. */
-export function storedOutcomeKind({ class: outcomeClass }: Deciding): OutcomeKind {
+export function storedOutcomeKind({ class: outcomeClass }: DecidingRequest): OutcomeKind {
   return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
 }
 

@@ -4,7 +4,7 @@ import type { Headline } from '../../../../shared/analysis/situation.ts';
  * What a wall says of one cluster among many: how its writes have ended where that tells something, the worst first,
  * and else how it stands now.
  */
-export type Fate =
+export type ClusterOutcome =
   'lost' | 'conflicts' | 'split-brain' | 'fail' | 'info' | 'no-quorum' | 'ok' | 'ready' | 'unseen';
 
 /** Good, bad, or neither: the colours of outcomes. */

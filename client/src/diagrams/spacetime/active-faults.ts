@@ -4,7 +4,7 @@ import { describeNetworkFault } from '../../moments/faults.ts';
 import type { Span, SpanWhat } from './chunk.ts';
 
 /** Follows what stands in a world: faults, nodes that are down or paused, and who can reach whom. */
-export class Standing {
+export class ActiveFaults {
   #open = new Map<string, { readonly from: number; readonly what: SpanWhat }>();
   #spans: Span[] = [];
 
@@ -17,7 +17,7 @@ export class Standing {
 
   /** Looks again at a world in which something has changed at this time. */
   look(world: World, at: number): void {
-    const now = new Map(standingIn(world));
+    const now = new Map(activeFaultsIn(world));
     for (const key of this.#open.keys()) if (!now.has(key)) this.#close(key, at);
     for (const [key, what] of now) if (!this.#open.has(key)) this.#open.set(key, { from: at, what });
   }
@@ -41,7 +41,7 @@ export class Standing {
 }
 
 /** All that stands in a world, each under a key that is the same as long as it stands unchanged. */
-function standingIn(world: World): [key: string, what: SpanWhat][] {
+function activeFaultsIn(world: World): [key: string, what: SpanWhat][] {
   const found: [string, SpanWhat][] = world.faults.map((fault) => {
     const text = faultText(describeNetworkFault(fault));
     return [`fault ${fault.id} ${text}`, { kind: 'fault', id: fault.id, cuts: fault.kind !== 'link', text }];

@@ -1,23 +1,23 @@
 <script lang="ts">
   import type { Headline } from '../../../../shared/analysis/situation.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { SIGNS, type Fate } from './headline-look.ts';
+  import { SIGNS, type ClusterOutcome } from './headline-style.ts';
 
   /** A cluster's fate as a shape, which says the same as its colour. `size`: any length of CSS. */
   type Props = {
-    readonly fate: Fate;
+    readonly outcome: ClusterOutcome;
     readonly headline?: Headline | 'cut' | undefined;
     readonly size?: string;
   };
-  let { fate, headline = 'serving', size = '1.1em' }: Props = $props();
+  let { outcome, headline = 'serving', size = '1.1em' }: Props = $props();
   const sign = $derived(
-    fate === 'conflicts' || fate === 'split-brain' || fate === 'no-quorum' ? fate : headline,
+    outcome === 'conflicts' || outcome === 'split-brain' || outcome === 'no-quorum' ? outcome : headline,
   );
 </script>
 
-{#if fate === 'lost' || fate === 'fail' || fate === 'info' || fate === 'ok'}
-  <OutcomeMark outcome={fate} {size} />
-{:else if fate !== 'unseen'}
+{#if outcome === 'lost' || outcome === 'fail' || outcome === 'info' || outcome === 'ok'}
+  <OutcomeMark {outcome} {size} />
+{:else if outcome !== 'unseen'}
   <svg viewBox="-13 -13 26 26" width={size} height={size} aria-hidden="true"><path d={SIGNS[sign]} /></svg>
 {/if}
 

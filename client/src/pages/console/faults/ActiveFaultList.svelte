@@ -3,7 +3,7 @@
   import { faultText } from '../../../text/faults.ts';
   import { faultWords } from './words.ts';
   import type { Desk } from '../state/desk.svelte.ts';
-  import { undoAll, type StandingFault } from '../../../moments/faults.ts';
+  import { undoAll, type ActiveFault } from '../../../moments/faults.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
 
@@ -12,7 +12,7 @@
 
   const newestFirst = $derived(desk.faults.toReversed());
 
-  function undo(fault: StandingFault): void {
+  function undo(fault: ActiveFault): void {
     void desk.commands.give(`undo ${fault.key}`, fault.undo);
   }
 </script>
@@ -20,7 +20,7 @@
 <section aria-labelledby="standing-title">
   <header>
     <h3 id="standing-title">
-      {faultWords.standing}{desk.faults.length > 0 ? ` · ${desk.faults.length}` : ''}
+      {faultWords.activeFaults}{desk.faults.length > 0 ? ` · ${desk.faults.length}` : ''}
     </h3>
     {#if desk.faults.length > 1}
       <Button size="s" tone="quiet" onclick={() => desk.commands.give('undo-every', ...undoAll(desk.faults))}>

@@ -3,17 +3,17 @@ import type { NodePicture } from './node-picture.ts';
 import { age as ago } from '../../text/format.ts';
 import { student as t } from './words.ts';
 import { minorityText } from './reasons.ts';
-import { heldBy } from './held.ts';
+import { keyValuesOf } from './key-values.ts';
 
 /** Silence that a person should notice, virtual milliseconds: members of a MongoDB replica set speak every 2 s. */
 export const SILENT_MS = 3000;
 
 /** One sentence on where the node stands, from what the node itself can know. */
-export function standing(picture: NodePicture, now: number): string {
+export function roleSummary(picture: NodePicture, now: number): string {
   const { view, peers, system, id } = picture;
   if (!picture.up) return t.standing.down;
   if (picture.paused) return t.standing.paused;
-  const conflicts = heldBy(picture).filter(({ values }) => values.length > 1).length;
+  const conflicts = keyValuesOf(picture).filter(({ values }) => values.length > 1).length;
   if (conflicts > 0) return t.standing.conflicts(conflicts);
   // Where keys have owners, a leader only says who owns which: nobody waits for it with a write.
   if (system.hasLeader && system.judgeKey !== undefined) {

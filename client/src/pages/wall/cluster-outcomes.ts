@@ -1,11 +1,11 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-import type { ClusterNews } from '../../../../shared/wire/classroom.ts';
+import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
-import type { Fate, Tone } from './headline-look.ts';
+import type { ClusterOutcome, Tone } from './headline-style.ts';
 import { wallWords as words } from './words.ts';
 
-type Summary = NonNullable<ClusterNews['summary']>;
+type Summary = NonNullable<ActClusterSummary['summary']>;
 
 /** In the order in which a sentence names them. */
 const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-quorum'] as const;
@@ -13,9 +13,13 @@ const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-
 const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 
 /** What some clusters have in common, as a part of a sentence. */
-export type OutcomeGroup = { readonly fate: Fate; readonly subject: string; readonly did: string };
+export type OutcomeGroup = {
+  readonly outcome: ClusterOutcome;
+  readonly subject: string;
+  readonly did: string;
+};
 
-export function fateOf({ summary }: ClusterNews): Fate {
+export function clusterOutcomeOf({ summary }: ActClusterSummary): ClusterOutcome {
   if (summary === null) return 'unseen';
   const { headline, conflicts, writes } = summary;
   if (writes.lost > 0) return 'lost';
@@ -26,8 +30,8 @@ export function fateOf({ summary }: ClusterNews): Fate {
   return writes.ok > 0 ? 'ok' : 'ready';
 }
 
-export function toneOf(fate: Fate): Tone | null {
-  switch (fate) {
+export function toneOf(outcome: ClusterOutcome): Tone | null {
+  switch (outcome) {
     case 'lost':
     case 'split-brain':
       return 'fail';
@@ -42,11 +46,11 @@ export function toneOf(fate: Fate): Tone | null {
 }
 
 /** The fate in a word or two, with its number, for a small picture. */
-export function fateText(cluster: ClusterNews): string {
+export function outcomeText(cluster: ActClusterSummary): string {
   const { summary } = cluster;
-  const fate = fateOf(cluster);
+  const outcome = clusterOutcomeOf(cluster);
   if (summary === null) return '…';
-  switch (fate) {
+  switch (outcome) {
     case 'lost':
       return `${summary.writes.lost} ${words.lost}`;
     case 'conflicts':
@@ -54,7 +58,7 @@ export function fateText(cluster: ClusterNews): string {
     case 'ok':
     case 'fail':
     case 'info':
-      return `${summary.writes[fate]} ${outcomeClassWords[fate].short}`;
+      return `${summary.writes[outcome]} ${outcomeClassWords[outcome].short}`;
     default:
       return isUneven(summary) ? words.cut : clusterWords.headline[summary.headline].toLowerCase();
   }
@@ -66,16 +70,16 @@ export function isUneven({ headline, sides }: Summary): boolean {
 }
 
 /** All clusters in one sentence: `14 clusters lost writes, 6 had failed writes`. Those of which nothing bad is known go unsaid. */
-export function totalsOf(clusters: readonly ClusterNews[]): readonly OutcomeGroup[] {
-  const fates = clusters.map(fateOf);
+export function totalsOf(clusters: readonly ActClusterSummary[]): readonly OutcomeGroup[] {
+  const outcomes = clusters.map(clusterOutcomeOf);
   const outcomeGroups: OutcomeGroup[] = [];
-  for (const fate of SENTENCE_ORDER) {
-    const count = fates.filter((one) => one === fate).length;
+  for (const outcome of SENTENCE_ORDER) {
+    const count = outcomes.filter((one) => one === outcome).length;
     if (count === 0) continue;
     const subject = outcomeGroups.length === 0 ? words.clusters(count) : String(count);
-    outcomeGroups.push({ fate, subject, did: words.did[fate](count) });
+    outcomeGroups.push({ outcome, subject, did: words.did[outcome](count) });
   }
   if (outcomeGroups.length > 0) return outcomeGroups;
-  const fate = fates.includes('ok') ? 'ok' : 'ready';
-  return [{ fate, subject: words.clusters(clusters.length), did: words.did[fate](clusters.length) }];
+  const outcome = outcomes.includes('ok') ? 'ok' : 'ready';
+  return [{ outcome, subject: words.clusters(clusters.length), did: words.did[outcome](clusters.length) }];
 }

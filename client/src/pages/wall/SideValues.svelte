@@ -2,7 +2,7 @@
   import { lookUp, type Table } from '../../../../shared/base/table.ts';
   import type { KeyService } from '../../../../shared/systems/system.ts';
   import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
-  import { versionsAt, type Holdings } from '../../diagrams/stage/cluster/holdings.ts';
+  import { versionsAt, type NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
   import type { NodeId } from '../../../../shared/sim/operation.ts';
   import Live from './Live.svelte';
   import ValueText from './ValueText.svelte';
@@ -10,18 +10,18 @@
 
   /** The data that some nodes hold, as large as there is room: each key with its value, or with those that differ. */
   type Props = {
-    readonly holdings: Holdings;
+    readonly nodeValues: NodeValues;
     readonly nodes: readonly NodeId[];
     /** Where availability is by key: what can be done with each here. */
     readonly services: Readonly<Table<KeyService>>;
   };
-  let { holdings, nodes, services }: Props = $props();
+  let { nodeValues, nodes, services }: Props = $props();
 
   /** More versions are not told apart at a glance. */
   const VERSIONS_MAX = 2;
   const cells = $derived(
-    holdings.keys.map((key) => {
-      const versions = versionsAt(holdings, key, nodes);
+    nodeValues.keys.map((key) => {
+      const versions = versionsAt(nodeValues, key, nodes);
       const service = lookUp(services, key) ?? 'read-write';
       return {
         key,

@@ -1,5 +1,5 @@
 import { canonical } from '../base/json.ts';
-import type { Stretch } from '../checker/scorecard.ts';
+import type { StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import { isAdministration, type NodeId, type OperationRequest } from '../sim/operation.ts';
 
@@ -21,9 +21,9 @@ const STEP_MAX = 500;
 const WRONG_CLOCKS: readonly Entry['command']['kind'][] = ['skew', 'jump'];
 
 /** When the first fault of a run came, virtual milliseconds; infinite when there was none. */
-export function firstFault(entries: readonly Entry[], stretches: readonly Stretch[]): number {
-  const nodes = Math.max(0, ...stretches.map(({ sides }) => sides.flatMap((side) => side.nodes).length));
-  const broken = stretches.find(({ sides }) => sides.length !== 1 || sides[0]?.nodes.length !== nodes);
+export function firstFault(entries: readonly Entry[], intervals: readonly StableInterval[]): number {
+  const nodes = Math.max(0, ...intervals.map(({ sides }) => sides.flatMap((side) => side.nodes).length));
+  const broken = intervals.find(({ sides }) => sides.length !== 1 || sides[0]?.nodes.length !== nodes);
   const wrong = entries.find(({ command }) => WRONG_CLOCKS.includes(command.kind));
   return Math.min(broken?.from ?? Infinity, wrong?.at ?? Infinity);
 }
@@ -43,16 +43,16 @@ export type WithBots = {
  */
 export function withBots(
   recorded: readonly Entry[],
-  stood: readonly (readonly Stretch[])[],
+  stood: readonly (readonly StableInterval[])[],
   from: number,
 ): WithBots {
   const keys = [...keysAsked(recorded), OWN_KEY];
   const wrong = recorded.flatMap(({ command }) =>
     command.kind === 'skew' || command.kind === 'jump' ? [command.node] : [],
   );
-  const rounds = stood.flatMap((stretches) => {
+  const rounds = stood.flatMap((intervals) => {
     let met: Sides = [];
-    return periodsOf(stretches, Math.max(from, firstFault(recorded, stretches))).map((period) => {
+    return periodsOf(intervals, Math.max(from, firstFault(recorded, intervals))).map((period) => {
       if (period.sides.length > 1) met = period.sides;
       return roundsIn(period, requestersIn(period.sides, met, wrong), keys);
     });
@@ -87,10 +87,10 @@ function keysAsked(entries: readonly Entry[]): string[] {
 }
 
 /** The times from `since` on during which the sides were the same. */
-function periodsOf(stretches: readonly Stretch[], since: number): Period[] {
+function periodsOf(intervals: readonly StableInterval[], since: number): Period[] {
   const periods: (Period & { until: number })[] = [];
   let before = '';
-  for (const { from, until, sides: stood } of stretches) {
+  for (const { from, until, sides: stood } of intervals) {
     if (until <= since) continue;
     const sides = stood.map(({ nodes }) => nodes);
     const text = canonical(sides);

@@ -11,12 +11,12 @@ import {
   availabilityResult,
   score,
   type TargetResult,
-  type Promises,
+  type ServiceTargets,
   type Scorecard,
-  type Stretch,
+  type StableInterval,
 } from '../checker/scorecard.ts';
 import { servedAs, type Served } from '../checker/served.ts';
-import { deed } from '../checker/story.ts';
+import { pastTense } from '../checker/story.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { cutsOf } from './observation.ts';
 import type { Header } from '../engine/header.ts';
@@ -24,10 +24,10 @@ import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind, type OperationRecord } from '../sim/operation.ts';
 
 /** A run as it is judged: what was asked, how the cluster stood, and what is left at the end. */
-export type JudgedRun = {
+export type AnalysedRun = {
   readonly header: Header;
   readonly operations: readonly OperationRecord[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly StableInterval[];
   readonly groups: readonly { readonly name: string; readonly nodes: readonly NodeId[] }[];
   /** The values that replicas hold of each key; null while the run goes on, when nothing is lost for good. */
   readonly held: Readonly<Table<readonly Json[]>> | null;
@@ -46,7 +46,7 @@ export type Verdict = {
   readonly witness: readonly string[];
 };
 
-export const MISHAP_KINDS = [
+export const RUN_ANOMALY_KINDS = [
   ...ANOMALY_KINDS,
   'concurrent values',
   'two leaders',
@@ -55,8 +55,8 @@ export const MISHAP_KINDS = [
 ] as const;
 
 /** Something that went wrong, in plain words. `at`: when it could first be known, virtual milliseconds. */
-export type Mishap = {
-  readonly kind: (typeof MISHAP_KINDS)[number];
+export type RunAnomaly = {
+  readonly kind: (typeof RUN_ANOMALY_KINDS)[number];
   readonly at: number;
   readonly story: string;
   readonly operations: readonly string[];
@@ -65,9 +65,9 @@ export type Mishap = {
 /** Everything the judge says of a run. */
 export type RunJudgement = {
   readonly verdicts: readonly Verdict[];
-  readonly mishaps: readonly Mishap[];
+  readonly anomalies: readonly RunAnomaly[];
   readonly scorecard: Scorecard;
-  readonly promises: { readonly availability: TargetResult | null; readonly window: TargetResult | null };
+  readonly targets: { readonly availability: TargetResult | null; readonly window: TargetResult | null };
   /** Keys of which no rule says what is right, each with the reason. */
   readonly untested: Judgeable['untested'];
   readonly stale: readonly string[];
@@ -86,13 +86,13 @@ const EVERY = Infinity;
 const REPORTED_MAX = 20;
 
 /** Findings that take long in a long run: everything but the verdicts and the plain counts. */
-export type Findings = Pick<RunJudgement, 'mishaps' | 'untested' | 'stale' | 'lost'> & {
+export type Findings = Pick<RunJudgement, 'anomalies' | 'untested' | 'stale' | 'lost'> & {
   readonly window: TargetResult | null;
 };
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
-export function judge(run: JudgedRun, promises: Promises): RunJudgement {
-  const { counted, verdictOn } = atOnce(examine(run, promises));
+export function judge(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
+  const { counted, verdictOn } = atOnce(examine(run, targets));
   return { ...counted, verdicts: CONSISTENCIES.map(verdictOn) };
 }
 
@@ -103,24 +103,24 @@ export type Examination = {
 };
 
 /** Yields between its steps, so that a server can do other work. */
-export function* examine(run: JudgedRun, promises: Promises): Generator<void, Examination> {
+export function* examine(run: AnalysedRun, targets: ServiceTargets): Generator<void, Examination> {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
-  const counted = count(run, yield* find(run, judgeable, promises), promises);
+  const counted = count(run, yield* find(run, judgeable, targets), targets);
   const verdicts: Partial<Record<Consistency, Verdict>> = {};
-  return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, promises, model)) };
+  return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, targets, model)) };
 }
 
 /** Everything that can be found in a run without asking any model for a verdict. */
-export function findIn(run: JudgedRun, promises: Promises): Findings {
+export function findIn(run: AnalysedRun, targets: ServiceTargets): Findings {
   const operations = dataOperations(run.operations);
-  return atOnce(find(run, judgeableOf({ header: run.header, operations }), promises));
+  return atOnce(find(run, judgeableOf({ header: run.header, operations }), targets));
 }
 
 /** Counts a run, with what was found in it. */
 export function count(
-  { operations, stretches, groups }: JudgedRun,
+  { operations, intervals, groups }: AnalysedRun,
   { window, ...found }: Findings,
-  { availability }: Promises,
+  { availability }: ServiceTargets,
 ): Omit<RunJudgement, 'verdicts'> {
   const stale = new Set(found.stale);
   const lost = new Set(found.lost);
@@ -129,7 +129,7 @@ export function count(
     asked.map(({ node, kind, invoked, returned, class: outcome }) => {
       return { node, invoked, returned, class: outcome, isPatient: PATIENT.includes(kind) };
     }),
-    stretches,
+    intervals,
   );
   const idsOf = (wanted: Served) => asked.flatMap(({ id }, index) => (served[index] === wanted ? [id] : []));
   const scorecard = score({
@@ -138,7 +138,7 @@ export function count(
       const isStale = stale.has(id);
       return { node, invoked, served: served[index] ?? 'open', took, isStale, isLost: lost.has(id) };
     }),
-    stretches,
+    intervals,
     groups,
   });
   const kept = availability === null ? null : availabilityResult(scorecard.everybody, availability);
@@ -147,15 +147,19 @@ export function count(
     scorecard,
     late: idsOf('late'),
     down: idsOf('down'),
-    promises: { availability: kept, window },
+    targets: { availability: kept, window },
   };
 }
 
-function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Generator<void, Findings> {
+function* find(
+  run: AnalysedRun,
+  judgeable: Judgeable,
+  { window }: ServiceTargets,
+): Generator<void, Findings> {
   const { held } = run;
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
-  const ending = { held, since: settledSince(run.stretches) };
+  const ending = { held, since: settledSince(run.intervals) };
   const found = yield* flatMapIncrementally(judgeable.parts, ({ history }) =>
     anomaliesOf(history, EVERY, ending),
   );
@@ -165,18 +169,18 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
       ? null
       : yield* flatMapIncrementally(judgeable.parts, ({ history }) => lostWrites(history, held));
   const reported = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
-  const mishaps = [
-    ...reported.map(({ kind, story, operations: shown }): Mishap => {
+  const anomalies = [
+    ...reported.map(({ kind, story, operations: shown }): RunAnomaly => {
       return { kind, at: knownAt(shown), story, operations: shown.map(idOf).filter((id) => id !== '') };
     }),
-    ...(losses ?? []).map((write): Mishap => {
-      const story = `${deed(write)} and it was acknowledged, but by the end no replica had it or a newer value.`;
+    ...(losses ?? []).map((write): RunAnomaly => {
+      const story = `${pastTense(write)} and it was acknowledged, but by the end no replica had it or a newer value.`;
       return { kind: 'lost acknowledged write', at: write.ret, story, operations: [idOf(write)] };
     }),
     ...concurrentValues(operations),
     ...(run.damage ?? [])
       .filter(({ kind }) => !reported.some((anomaly) => anomaly.kind === kind))
-      .map((damage): Mishap => {
+      .map((damage): RunAnomaly => {
         return {
           kind: damage.kind,
           at: damage.at,
@@ -186,7 +190,7 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
       }),
   ];
   return {
-    mishaps: firstOfEach(mishaps),
+    anomalies: firstOfEach(anomalies),
     untested: judgeable.untested,
     stale: [...new Set(stale.flatMap((anomaly) => anomaly.operations.slice(-1).map(idOf)))],
     lost: [...new Set((losses ?? unseenWrites(found)).map(idOf))],
@@ -195,13 +199,13 @@ function* find(run: JudgedRun, judgeable: Judgeable, { window }: Promises): Gene
 }
 
 function verdictOf(
-  run: JudgedRun,
+  run: AnalysedRun,
   { parts }: Judgeable,
-  { window }: Promises,
+  { window }: ServiceTargets,
   consistency: Consistency,
 ): Verdict {
   const operations = dataOperations(run.operations);
-  const options = { cuts: cutsOf(run.stretches), ...(window === null ? {} : { bound: window }) };
+  const options = { cuts: cutsOf(run.intervals), ...(window === null ? {} : { bound: window }) };
   const judgement = checkParts(parts, consistency, options);
   const { verdict, reason, story = null, witness = [] } = judgement;
   const at = verdict === 'violated' ? timeOf(judgement) : null;
@@ -210,9 +214,9 @@ function verdictOf(
 }
 
 /** Since when all running nodes have been on one side and have held the same; infinite where they do not yet. */
-function settledSince(stretches: readonly Stretch[]): number {
-  const last = stretches.findLastIndex(({ sides, diverged }) => sides.length > 1 || diverged > 0);
-  return last === -1 ? -Infinity : (stretches[last + 1]?.from ?? Infinity);
+function settledSince(intervals: readonly StableInterval[]): number {
+  const last = intervals.findLastIndex(({ sides, diverged }) => sides.length > 1 || diverged > 0);
+  return last === -1 ? -Infinity : (intervals[last + 1]?.from ?? Infinity);
 }
 
 /** Acknowledged writes that a later read should have shown: all that can be said while replicas still change. */
@@ -228,8 +232,8 @@ function knownAt(operations: readonly Operation[]): number {
 }
 
 /** A read of several values: nobody had told the writers of each other. */
-function concurrentValues(operations: readonly OperationRecord[]): Mishap[] {
-  return operations.flatMap((operation): Mishap[] => {
+function concurrentValues(operations: readonly OperationRecord[]): RunAnomaly[] {
+  return operations.flatMap((operation): RunAnomaly[] => {
     const { id, node, kind, key, returned, result } = operation;
     const values = result?.values ?? [];
     if (kind !== 'read' || returned === null || values.length < 2) return [];
@@ -238,9 +242,9 @@ function concurrentValues(operations: readonly OperationRecord[]): Mishap[] {
   });
 }
 
-function firstOfEach(mishaps: readonly Mishap[]): Mishap[] {
+function firstOfEach(anomalies: readonly RunAnomaly[]): RunAnomaly[] {
   const counts = new Map<string, number>();
-  return [...mishaps]
+  return [...anomalies]
     .sort((a, b) => a.at - b.at)
     .filter(({ kind }) => {
       const count = (counts.get(kind) ?? 0) + 1;

@@ -1,6 +1,6 @@
 import { canonical, type Json } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import type { ScoredSide, Stretch } from '../checker/scorecard.ts';
+import type { ScoredSide, StableInterval } from '../checker/scorecard.ts';
 import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation } from '../engine/api.ts';
@@ -12,7 +12,7 @@ import { acceptsWrites, assess, type Situation } from './situation.ts';
 
 /** Notes of somebody who watches the whole cluster: how it stood when, only where that changed. */
 export class Observation {
-  readonly #stretches: { -readonly [Field in keyof Stretch]: Stretch[Field] }[] = [];
+  readonly #intervals: { -readonly [Field in keyof StableInterval]: StableInterval[Field] }[] = [];
   #last = '';
 
   /** The cluster as it stands now. Times never go back. */
@@ -23,18 +23,18 @@ export class Observation {
       acceptsWrites: acceptsWrites(side),
     }));
     const text = canonical([seen, isSplit, diverged, conflicts]);
-    const current = this.#stretches.at(-1);
+    const current = this.#intervals.at(-1);
     if (current !== undefined) current.until = at;
     if (text === this.#last) return;
     this.#last = text;
     // A state that lasted no time at all is not worth a stretch of its own.
-    if (current !== undefined && current.from === at) this.#stretches.pop();
-    this.#stretches.push({ from: at, until: at, sides: seen, isSplit, diverged, conflicts });
+    if (current !== undefined && current.from === at) this.#intervals.pop();
+    this.#intervals.push({ from: at, until: at, sides: seen, isSplit, diverged, conflicts });
   }
 
   /** Everything so far, in order. */
-  get stretches(): readonly Stretch[] {
-    return this.#stretches;
+  get intervals(): readonly StableInterval[] {
+    return this.#intervals;
   }
 }
 
@@ -77,10 +77,10 @@ export function observe(
 }
 
 /** The times during which there was more than one side, for a story to mention. */
-export function cutsOf(stretches: readonly Stretch[]): Cut[] {
+export function cutsOf(intervals: readonly StableInterval[]): Cut[] {
   const cuts: { from: number; until: number | null; sides: readonly (readonly string[])[] }[] = [];
   let last = '';
-  for (const { from, until, sides } of stretches) {
+  for (const { from, until, sides } of intervals) {
     const nodes = sides.map((side) => side.nodes);
     const text = canonical(nodes);
     const current = cuts.at(-1);

@@ -2,7 +2,7 @@ import { lookUp } from '../base/table.ts';
 import type { Anomaly, Ending } from './anomaly.ts';
 import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';
 import { Overwrites } from './overwrites.ts';
-import { deed, nameOf, seconds } from './story.ts';
+import { pastTense, nameOf, seconds } from './story.ts';
 
 /** Faults of a count: more sold than there was, changes that got lost, and some that count twice. */
 export function countAnomalies(part: readonly Operation[], ending: Ending): Anomaly[] {
@@ -20,7 +20,7 @@ function soldTooMuch(part: readonly Operation[]): Anomaly[] {
     sales.push(sale);
     sold += sale.value as number;
     if (sold > had && !part.some(({ kind }) => kind === 'increment')) {
-      const story = `${deed(sale)}: ${sold} were sold, but the stock never exceeded ${had}.`;
+      const story = `${pastTense(sale)}: ${sold} were sold, but the stock never exceeded ${had}.`;
       return [{ kind: 'oversold stock', operations: [...stocked, ...sales], story }];
     }
   }
@@ -34,7 +34,7 @@ function belowZero(part: readonly Operation[]): Anomaly[] {
   const sales = part.filter(
     ({ kind, value, call }) => kind === 'increment' && (value as number) < 0 && call <= below.ret,
   );
-  const story = `${deed(below)}: ${-(below.out as number)} more were sold than were in stock.`;
+  const story = `${pastTense(below)}: ${-(below.out as number)} more were sold than were in stock.`;
   return [{ kind: 'oversold stock', operations: [...new Set([...sales, below])], story }];
 }
 
@@ -47,7 +47,7 @@ function lostChanges(part: readonly Operation[], ending: Ending): Anomaly[] {
   return sameCounts(part).flatMap(([first, other]): Anomaly[] => {
     if (missing <= 0) return [];
     missing -= Math.abs(other.value as number);
-    const story = `${deed(first)}, and ${deed(other)}: both got the same result, so one update was lost.`;
+    const story = `${pastTense(first)}, and ${pastTense(other)}: both got the same result, so one update was lost.`;
     return [{ kind: 'lost update', operations: byCall([first, other]), story }];
   });
 }
@@ -89,12 +89,12 @@ function wrongCounts(part: readonly Operation[]): Anomaly[] {
     const before = returned.upTo(read.call, false);
     const last = acknowledged.latestBefore(read.call);
     if (last !== undefined && shown < before.sum) {
-      const story = `${deed(read)}, although changes totalling ${before.sum} had been acknowledged, the last being ${nameOf(last)}’s at ${seconds(last.ret)}.`;
+      const story = `${pastTense(read)}, although changes totalling ${before.sum} had been acknowledged, the last being ${nameOf(last)}’s at ${seconds(last.ret)}.`;
       return [{ kind: 'stale read', operations: byCall([last, read]), story }];
     }
     const possible = called.upTo(read.ret, true);
     if (shown <= possible.sum) return [];
-    const story = `${deed(read)}, although the changes totalled only ${possible.sum}.`;
+    const story = `${pastTense(read)}, although the changes totalled only ${possible.sum}.`;
     return [{ kind: 'done twice', operations: byCall([...possible.last, read]), story }];
   });
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';
-import { deed, nameOf, seconds, show } from './story.ts';
+import { pastTense, nameOf, seconds, show } from './story.ts';
 
 /** Faults of a set or list: a read that lacks an item that was put there, or shows it more often than it was. */
 export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
@@ -93,7 +93,7 @@ export function twiceTaken(part: readonly Operation[]): Anomaly[] {
     const takers = [...(taken.get(item) ?? []), remove];
     taken.set(item, takers);
     if (takers.length <= (added.get(item) ?? 0)) return [];
-    const story = `${takers.map(deed).join(', and ')}: the same item was taken ${takers.length} times.`;
+    const story = `${takers.map(pastTense).join(', and ')}: the same item was taken ${takers.length} times.`;
     return [{ kind: 'oversold stock', operations: takers, story }];
   });
 }

@@ -1,6 +1,6 @@
 import type { Anomaly } from './anomaly.ts';
 import { byClient, isCertain, type Operation } from './history.ts';
-import { deed, nameOf, seconds } from './story.ts';
+import { pastTense, nameOf, seconds } from './story.ts';
 
 /** Two clients that surely held the lock at one time. */
 export function twoHolders(part: readonly Operation[]): Anomaly[] {
@@ -18,7 +18,7 @@ export function twoHolders(part: readonly Operation[]): Anomaly[] {
       .slice(0, index)
       .find((hold) => hold.until > from && hold.acquire.client !== acquire.client);
     if (other === undefined) return [];
-    const story = `${deed(acquire)}, while ${nameOf(other.acquire)} had held it since ${seconds(other.from)}.`;
+    const story = `${pastTense(acquire)}, while ${nameOf(other.acquire)} had held it since ${seconds(other.from)}.`;
     return [{ kind: 'two lock holders', operations: [other.acquire, acquire], story }];
   });
 }

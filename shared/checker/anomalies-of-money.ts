@@ -2,7 +2,7 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, isCertain, type Operation } from './history.ts';
 import type { Transfer } from './models/bank.ts';
-import { deed } from './story.ts';
+import { pastTense } from './story.ts';
 
 /**
  * Money made or lost: while no transfer was under way, reads that together show every account add up to another sum
@@ -34,7 +34,7 @@ export function moneyMadeOrLost(part: readonly Operation[]): Anomaly[] {
     }
     const total = [...balances.values()].reduce((sum, balance) => sum + balance, 0);
     if (total === had || [...accounts].some((name) => !balances.has(name))) return [];
-    const story = `${[...showing].map(deed).join(', and ')}: the total is ${total} instead of ${had}, with no transfer in progress.`;
+    const story = `${[...showing].map(pastTense).join(', and ')}: the total is ${total} instead of ${had}, with no transfer in progress.`;
     return [{ kind: 'money made or lost', operations: byCall([...openings, ...showing]), story }];
   });
 }
@@ -76,7 +76,7 @@ export function doubleSpends(part: readonly Operation[]): Anomaly[] {
     const total = spends.reduce((sum, { value }) => sum + (value as Transfer).amount, 0);
     const had = funds.get(account) ?? 0;
     if (total <= had) return [];
-    const story = `${deed(transfer)}: ${total} was paid out of account ${account}, which never held more than ${had}.`;
+    const story = `${pastTense(transfer)}: ${total} was paid out of account ${account}, which never held more than ${had}.`;
     return [{ kind: 'double spend', operations: [opening, ...spends], story }];
   });
 }

@@ -18,7 +18,7 @@ import { isText } from './models/index.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';
 import { isWrite } from './sources.ts';
-import { deed, nameOf, seconds, show } from './story.ts';
+import { pastTense, nameOf, seconds, show } from './story.ts';
 
 /** How many of each kind are named: the first ones say enough. */
 const MOST_OF_A_KIND = 20;
@@ -85,7 +85,7 @@ function staleRead(
   if (textOf(valueWritten(newer)) === value) return [];
   const isDeleted = valueShown(newer) === null;
   const what = isDeleted ? 'deletion' : `write of ${show(valueShown(newer), newer)}`;
-  const story = `${deed(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret)}.`;
+  const story = `${pastTense(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret)}.`;
   const kind = isDeleted ? 'resurrected delete' : 'stale read';
   return [{ kind, operations: byCall([...sources, newer, read]), story }];
 }
@@ -111,7 +111,7 @@ function lostWrites(
       (sources.length === 0 && value !== 'null')
     )
       return [];
-    const story = `${deed(write)} and it was acknowledged, but nobody ever read it: ${deed(last)}.`;
+    const story = `${pastTense(write)} and it was acknowledged, but nobody ever read it: ${pastTense(last)}.`;
     return [{ kind: 'lost acknowledged write', operations: byCall([...sources, write, last]), story }];
   });
 }
@@ -131,7 +131,7 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
     replaced.set(value, cas);
     const times = (makers.get(value) ?? 0) + (value === 'null' ? 1 : 0);
     if (other === undefined || times > 1) return [];
-    const story = `${deed(other)}, and ${deed(cas)}: both replaced the same value, so one update was lost.`;
+    const story = `${pastTense(other)}, and ${pastTense(cas)}: both replaced the same value, so one update was lost.`;
     return [{ kind: 'lost update', operations: [other, cas], story }];
   });
 }
@@ -150,7 +150,7 @@ function doubleClaims(part: readonly Operation[]): Anomaly[] {
       .find((hold) => hold.until > claim.ret && textOf(hold.claim.line.value) !== textOf(claim.line.value));
     if (other === undefined) return [];
     const isLock = claim.line.op === 'hold';
-    const story = `${deed(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
+    const story = `${pastTense(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
     return [
       { kind: isLock ? 'two lock holders' : 'double booking', operations: [other.claim, claim], story },
     ];
@@ -173,7 +173,7 @@ function dirtyRead(
     (each) => (each.kind === 'write' || each.kind === 'cas') && textOf(valueWritten(each)) === value,
   );
   if (source === undefined) return [];
-  const story = `${deed(read)}, although the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;
+  const story = `${pastTense(read)}, although the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;
   return [{ kind: 'dirty read', operations: byCall([source, read]), story }];
 }
 
@@ -190,7 +190,7 @@ function divergedReplicas(part: readonly Operation[]): Anomaly[] {
   if (first === undefined || writes.some((write) => !isCertain(write))) return [];
   const other = late.find((read) => textOf(inOrder(read, part)) !== textOf(inOrder(first, part)));
   if (other === undefined) return [];
-  const story = `Nobody wrote after ${seconds(last)}, yet ${deed(first)} and ${deed(other)}.`;
+  const story = `Nobody wrote after ${seconds(last)}, yet ${pastTense(first)} and ${pastTense(other)}.`;
   return [{ kind: 'diverged replicas', operations: [first, other], story }];
 }
 

@@ -2,9 +2,9 @@ import { assert } from '../base/assert.ts';
 import { isProof } from './certificate.ts';
 import { byCall, byKey, type History, type HistoryLine } from './history.ts';
 import { impliedBy, linearizability } from './implied.ts';
-import { DEFAULT_BOUND, timeOf, type Judged, type Judgement, type Options } from './judgement.ts';
+import { DEFAULT_BOUND, timeOf, type PartJudgement, type Judgement, type Options } from './judgement.ts';
 import type { Part } from './parts.ts';
-import { deed, type Cut } from './story.ts';
+import { pastTense, type Cut } from './story.ts';
 import { describeWitness } from './describe-witness.ts';
 import type { Weaker } from './weak/contradiction.ts';
 import { judgeWeaker, leftOpen } from './weak/judge.ts';
@@ -72,10 +72,10 @@ const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferred
 /** The question that the parts leave open of a model that is about all objects at once; null when there is none. */
 function openBetween(
   parts: readonly Part[],
-  judged: readonly Judged[],
+  judged: readonly PartJudgement[],
   model: Weaker,
   options: Options,
-): Judged | null {
+): PartJudgement | null {
   const open = leftOpen(judged, model);
   if (open === null || parts.some(({ plural }) => plural.length > 0)) return open;
   const implied = impliedBy(
@@ -99,7 +99,7 @@ function checkPart({ history, plural }: Part, consistency: Consistency, options:
     reason: 'a read returned several values',
     witness: [read],
     brokenAt: read.ret,
-    story: `${deed(read)}: several values were returned, but a single copy can hold only one.`,
+    story: `${pastTense(read)}: several values were returned, but a single copy can hold only one.`,
   };
 }
 
@@ -111,7 +111,7 @@ function settled(history: History, cuts: readonly Cut[]): History {
   return { ...history, operations };
 }
 
-function judgeLinearizable(history: History, { steps, cuts }: Options): Judged {
+function judgeLinearizable(history: History, { steps, cuts }: Options): PartJudgement {
   const finding = linearizability(history, steps);
   if (finding.verdict !== 'violated') return finding;
   const { certificate, part } = finding.violation;
@@ -129,4 +129,4 @@ function judgeLinearizable(history: History, { steps, cuts }: Options): Judged {
   };
 }
 
-const NOTHING: Judged = { verdict: 'vacuous', reason: 'none of the operations can be checked' };
+const NOTHING: PartJudgement = { verdict: 'vacuous', reason: 'none of the operations can be checked' };

@@ -3,7 +3,7 @@ import { sameCounts } from './anomalies-of-counts.ts';
 import { textOf, type Model, type Operation } from './history.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
-import { deed, nameOf, seconds, show, type Cut } from './story.ts';
+import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
 
 /** A sentence about a violation, and the operations that it accounts for. */
 type Account = { readonly sentence: string; readonly operations: readonly Operation[] };
@@ -29,7 +29,7 @@ export function describeWitness(
     : null;
   const told = new Set(account?.operations ?? witness);
   const others = witness.filter((operation) => !told.has(operation));
-  const rest = others.length === 0 ? '' : `; also, ${others.map(deed).join('; ')}`;
+  const rest = others.length === 0 ? '' : `; also, ${others.map(pastTense).join('; ')}`;
   const between = cutBetween(witness, cuts);
   const tail =
     between === null
@@ -54,7 +54,7 @@ function staleRead(witness: readonly Operation[]): Account | null {
     const sources = witness.filter((each) => isWrite(each) && textOf(valueWritten(each)) === value);
     const what = newer.kind === 'cas' ? 'change to' : 'write of';
     const write = valueShown(newer) === null ? 'deletion' : `${what} ${show(valueShown(newer), newer)}`;
-    const sentence = `${deed(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
+    const sentence = `${pastTense(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
     const operations = [read, newer, ...sources];
     const isOlder = sources.length === 0 ? value === 'null' : sources.every(({ ret }) => ret < newer.call);
     if (isOlder) return { sentence, operations };
@@ -62,7 +62,7 @@ function staleRead(witness: readonly Operation[]): Account | null {
     const earlier = witness.find((each) => each.ret < newer.call && valueSeenBy(each)[0] === value);
     if (earlier !== undefined && sources.length === 1)
       return {
-        sentence: `${sentence}; before that write, ${deed(earlier)}`,
+        sentence: `${sentence}; before that write, ${pastTense(earlier)}`,
         operations: [...operations, earlier],
       };
   }
@@ -78,7 +78,7 @@ function thinAir(model: Model, witness: readonly Operation[]): Account | null {
     : model === 'register' || model === 'kv'
       ? ', which nobody had written'
       : ', which no combination of the changes made by then produces';
-  return { sentence: deed(read) + ending, operations: witness };
+  return { sentence: pastTense(read) + ending, operations: witness };
 }
 
 /** A fault that people have a name for is told as they would. */
@@ -95,7 +95,10 @@ function named(model: Model, witness: readonly Operation[]): Account | null {
 function sameCount(model: Model, witness: readonly Operation[]): Account | null {
   const [pair] = model === 'counter' ? sameCounts(witness) : [];
   if (pair === undefined) return null;
-  return { sentence: `${deed(pair[0])}, and ${deed(pair[1])}: both got the same result`, operations: pair };
+  return {
+    sentence: `${pastTense(pair[0])}, and ${pastTense(pair[1])}: both got the same result`,
+    operations: pair,
+  };
 }
 
 /** A list that somebody had seen longer, or two that went different ways; a count that somebody had seen further on. */
@@ -108,12 +111,17 @@ function backwards(model: Model, witness: readonly Operation[]): Account | null 
   if (textOf(first.out) === textOf(second.out)) return null;
   const [early, late] = second.ret < first.call ? [second, first] : [first, second];
   if (Array.isArray(early.out) && Array.isArray(late.out) && model !== 'register' && witness.length === 2)
-    return { sentence: `${deed(early)} and ${deed(late)}: neither is a prefix of the other`, operations };
-  return early.ret < late.call ? { sentence: `${deed(late)}, after ${deed(early)}`, operations } : null;
+    return {
+      sentence: `${pastTense(early)} and ${pastTense(late)}: neither is a prefix of the other`,
+      operations,
+    };
+  return early.ret < late.call
+    ? { sentence: `${pastTense(late)}, after ${pastTense(early)}`, operations }
+    : null;
 }
 
 function conflict(witness: readonly Operation[]): string {
-  const [first, ...others] = [...witness].sort((a, b) => (a.ret < b.ret ? -1 : 1)).map(deed);
+  const [first, ...others] = [...witness].sort((a, b) => (a.ret < b.ret ? -1 : 1)).map(pastTense);
   if (first === undefined) return 'No valid order explains the results';
   if (others.length === 0) return `${first}, which is impossible`;
   return `No order of these operations explains their results: ${[first, ...others].join('; ')}`;

@@ -1,5 +1,5 @@
 import { byCall, byClient, type History, type Operation } from './history.ts';
-import type { Judged, Options } from './judgement.ts';
+import type { PartJudgement, Options } from './judgement.ts';
 import { checkLinearizable, DEFAULT_STEPS, type Finding } from './linearizable.ts';
 import { describeWitness } from './describe-witness.ts';
 import { STEP_COST, type Weaker } from './weak/contradiction.ts';
@@ -22,7 +22,7 @@ export function impliedBy(
   histories: readonly History[],
   model: Weaker,
   { steps = DEFAULT_STEPS, cuts }: Options,
-): Judged | null {
+): PartJudgement | null {
   if (areLinearizable(histories, steps)) return IMPLIED;
   if (!OF_ONE_ORDER.includes(model)) return null;
   const order = orderOf(histories, Math.floor(steps / STEP_COST));
@@ -34,10 +34,14 @@ export function impliedBy(
   return { verdict: 'violated', reason: 'no valid order exists for these operations', witness, story };
 }
 
-const IMPLIED: Judged = { verdict: 'ok', reason: 'implied by linearizability' };
+const IMPLIED: PartJudgement = { verdict: 'ok', reason: 'implied by linearizability' };
 
 /** Sequential consistency takes a search: what is known to be linearizable is spared it. */
-export function spared(history: History, model: Weaker, { steps = DEFAULT_STEPS }: Options): Judged | null {
+export function spared(
+  history: History,
+  model: Weaker,
+  { steps = DEFAULT_STEPS }: Options,
+): PartJudgement | null {
   const isOk = () => areApart(history.operations) && linearizability(history, steps).verdict === 'ok';
   return model === 'sequential' && isOk() ? IMPLIED : null;
 }

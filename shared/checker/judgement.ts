@@ -29,13 +29,13 @@ export type Options = {
 export const DEFAULT_BOUND = 5000;
 
 /** A judgement without its counts. */
-export type Judged = Omit<Judgement, 'operations' | 'keys'>;
+export type PartJudgement = Omit<Judgement, 'operations' | 'keys'>;
 
 /** When a violation could first be known, milliseconds. */
-export function timeOf({ brokenAt, witness = [] }: Judged): number {
+export function timeOf({ brokenAt, witness = [] }: PartJudgement): number {
   const known = (time: number, { call, ret }: Operation) => Math.max(time, ret === Infinity ? call : ret);
   return brokenAt ?? witness.reduce(known, 0);
 }
 
-export const OK: Judged = { verdict: 'ok', reason: 'no violation was found' };
-export const UNTESTED: Judged = { verdict: 'vacuous', reason: 'no operation could have violated it' };
+export const OK: PartJudgement = { verdict: 'ok', reason: 'no violation was found' };
+export const UNTESTED: PartJudgement = { verdict: 'vacuous', reason: 'no operation could have violated it' };

@@ -21,7 +21,7 @@ export type ScoredSide = {
 };
 
 /** A time during which the cluster stood as it did. Stretches follow each other without a gap. */
-export type Stretch = {
+export type StableInterval = {
   readonly from: number;
   readonly until: number;
   readonly sides: readonly ScoredSide[];
@@ -34,7 +34,7 @@ export type Stretch = {
 
 export type ScoredRun = {
   readonly operations: readonly ScoredOperation[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly StableInterval[];
   readonly groups: readonly { readonly name: string; readonly nodes: readonly string[] }[];
 };
 
@@ -74,25 +74,25 @@ export type Scorecard = {
 };
 
 /** Counts a run. */
-export function score({ operations, stretches, groups }: ScoredRun): Scorecard {
-  const diverged = intervalsOf(stretches, (stretch) => stretch.diverged > 0);
+export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
+  const diverged = intervalsOf(intervals, (interval) => interval.diverged > 0);
   return {
     everybody: tallyOf(operations),
     groups: groups.map(({ name, nodes }) => {
       const members = new Set(nodes);
       return { name, nodes, tally: tallyOf(operations.filter(({ node }) => members.has(node))) };
     }),
-    sides: sidesOf(operations, stretches, groups),
-    withoutQuorum: intervalsOf(stretches, ({ sides }) => !sides.some(({ acceptsWrites }) => acceptsWrites)),
-    splitBrain: intervalsOf(stretches, ({ isSplit }) => isSplit),
+    sides: sidesOf(operations, intervals, groups),
+    withoutQuorum: intervalsOf(intervals, ({ sides }) => !sides.some(({ acceptsWrites }) => acceptsWrites)),
+    splitBrain: intervalsOf(intervals, ({ isSplit }) => isSplit),
     longestDivergence: diverged.reduce((longest, { from, until }) => Math.max(longest, until - from), 0),
-    divergence: changesOf(stretches),
-    conflicts: conflictsOf(stretches),
+    divergence: changesOf(intervals),
+    conflicts: conflictsOf(intervals),
   };
 }
 
 /** The promises of a class, made beforehand. Null: nothing. */
-export type Promises = {
+export type ServiceTargets = {
   /** The least share of operations that succeed, from 0 to 1. */
   readonly availability: number | null;
   /** How stale a read may be, virtual milliseconds. */
@@ -145,12 +145,12 @@ function rank(sorted: readonly number[], percent: number): number | null {
 /** An operation belongs to the side on which its node was when it was asked. */
 function sidesOf(
   operations: readonly ScoredOperation[],
-  stretches: readonly Stretch[],
+  intervals: readonly StableInterval[],
   groups: ScoredRun['groups'],
 ): SideTally[] {
   type Found = { readonly side: ScoredSide; lasted: number; readonly operations: ScoredOperation[] };
   const found = new Map<string, Found>();
-  for (const { from, until, sides } of stretches) {
+  for (const { from, until, sides } of intervals) {
     for (const side of sides) {
       const key = side.nodes.join(' ');
       const known = found.get(key) ?? { side, lasted: 0, operations: [] };
@@ -159,7 +159,7 @@ function sidesOf(
     }
   }
   for (const operation of operations) {
-    const side = stretchAt(stretches, operation.invoked)?.sides.find(({ nodes }) =>
+    const side = intervalAt(intervals, operation.invoked)?.sides.find(({ nodes }) =>
       nodes.includes(operation.node),
     );
     if (side !== undefined) found.get(side.nodes.join(' '))?.operations.push(operation);
@@ -181,40 +181,43 @@ function nameOf({ nodes, groups: on }: ScoredSide, groups: ScoredRun['groups']):
 }
 
 /** The last stretch that had begun by a time: what is asked at the instant of a cut meets the cut. */
-function stretchAt(stretches: readonly Stretch[], at: number): Stretch | undefined {
+function intervalAt(intervals: readonly StableInterval[], at: number): StableInterval | undefined {
   let low = 0;
-  let high = stretches.length;
+  let high = intervals.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((stretches[middle] as Stretch).from <= at) low = middle + 1;
+    if ((intervals[middle] as StableInterval).from <= at) low = middle + 1;
     else high = middle;
   }
-  return stretches[low - 1];
+  return intervals[low - 1];
 }
 
 /** The times during which something held, those that touch joined. */
-function intervalsOf(stretches: readonly Stretch[], holds: (stretch: Stretch) => boolean): Interval[] {
+function intervalsOf(
+  intervals: readonly StableInterval[],
+  holds: (interval: StableInterval) => boolean,
+): Interval[] {
   const found: { from: number; until: number }[] = [];
-  for (const stretch of stretches) {
-    if (!holds(stretch) || stretch.until === stretch.from) continue;
+  for (const interval of intervals) {
+    if (!holds(interval) || interval.until === interval.from) continue;
     const last = found.at(-1);
-    if (last !== undefined && last.until === stretch.from) last.until = stretch.until;
-    else found.push({ from: stretch.from, until: stretch.until });
+    if (last !== undefined && last.until === interval.from) last.until = interval.until;
+    else found.push({ from: interval.from, until: interval.until });
   }
   return found;
 }
 
-function changesOf(stretches: readonly Stretch[]): { at: number; keys: number }[] {
-  return stretches.flatMap(({ from, diverged }, index) =>
-    stretches[index - 1]?.diverged === diverged ? [] : [{ at: from, keys: diverged }],
+function changesOf(intervals: readonly StableInterval[]): { at: number; keys: number }[] {
+  return intervals.flatMap(({ from, diverged }, index) =>
+    intervals[index - 1]?.diverged === diverged ? [] : [{ at: from, keys: diverged }],
   );
 }
 
-function conflictsOf(stretches: readonly Stretch[]): Scorecard['conflicts'] {
+function conflictsOf(intervals: readonly StableInterval[]): Scorecard['conflicts'] {
   let opened = 0;
   let merged = 0;
   let before = 0;
-  for (const { conflicts } of stretches) {
+  for (const { conflicts } of intervals) {
     opened += Math.max(0, conflicts - before);
     merged += Math.max(0, before - conflicts);
     before = conflicts;

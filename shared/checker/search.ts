@@ -56,7 +56,7 @@ export class Search {
     this.#frames = new Frames(operations.length + 1);
     this.#standing = new Int32Array(operations.length).fill(-1);
     this.#stood = new Int32Array(operations.length);
-    if (machine.outlook?.isImpossible(machine.start) === true) this.#verdict = 'violated';
+    if (machine.lookahead?.isImpossible(machine.start) === true) this.#verdict = 'violated';
     else this.#open(-1, machine.start);
   }
 
@@ -94,7 +94,7 @@ export class Search {
     const before = this.#frames.state;
     const after = this.#machine.step(before, operation);
     this.#take(operation);
-    if (this.#machine.outlook?.isHopeless(before, after) === true || !this.#isNew(operation, after)) {
+    if (this.#machine.lookahead?.isHopeless(before, after) === true || !this.#isNew(operation, after)) {
       this.#giveBack();
       return;
     }
@@ -136,7 +136,7 @@ export class Search {
 
   #canSettle(state: number, operation: number): boolean {
     if (this.#observers[operation] === 1) return this.#machine.step(state, operation) === state;
-    if (this.#machine.outlook?.isFree(operation) !== true) return false;
+    if (this.#machine.lookahead?.isFree(operation) !== true) return false;
     return this.#machine.step(state, operation) !== REFUSED;
   }
 
@@ -164,7 +164,7 @@ export class Search {
   #take(operation: number): void {
     this.#agenda.take(operation);
     this.#done.add(operation);
-    this.#machine.outlook?.take(operation);
+    this.#machine.lookahead?.take(operation);
     this.#order[this.#taken++] = operation;
     if (this.#unknown[operation] === 0) this.#certainLeft--;
   }
@@ -172,7 +172,7 @@ export class Search {
   #giveBack(): void {
     const operation = this.#order[--this.#taken] as number;
     if (this.#unknown[operation] === 0) this.#certainLeft++;
-    this.#machine.outlook?.giveBack(operation);
+    this.#machine.lookahead?.giveBack(operation);
     this.#done.remove(operation);
     this.#agenda.giveBack(operation);
   }

@@ -35,13 +35,13 @@ export const ANSWER_MAX = 10_000;
 const SEEN_LATE_MAX = 1000;
 
 /** How each operation counts, in the order given. `stretches`: the cluster as far as it was watched; before, all nodes ran. */
-export function servedAs(operations: readonly ServedRequest[], stretches: readonly Watched[]): Served[] {
+export function servedAs(operations: readonly ServedRequest[], intervals: readonly Watched[]): Served[] {
   const end = operations.reduce(
     (time, { invoked, returned }) => Math.max(time, returned ?? invoked),
-    stretches.at(-1)?.until ?? 0,
+    intervals.at(-1)?.until ?? 0,
   );
   const unserved = operations.filter((operation) => !isServed(operation));
-  const stops = stopsOf(new Set(unserved.map(({ node }) => node)), stretches);
+  const stops = stopsOf(new Set(unserved.map(({ node }) => node)), intervals);
   return operations.map((operation): Served => {
     if (isServed(operation)) return 'ok';
     const { node, invoked, returned, class: outcome, isPatient } = operation;
@@ -69,13 +69,13 @@ function triedUntil({ invoked, returned, class: outcome }: ServedRequest): numbe
 type Stop = { readonly from: number; until: number };
 
 /** The times during which each of these nodes did not run, in order; the last one may go on. */
-function stopsOf(nodes: ReadonlySet<string>, stretches: readonly Watched[]): Map<string, Stop[]> {
+function stopsOf(nodes: ReadonlySet<string>, intervals: readonly Watched[]): Map<string, Stop[]> {
   const stops = new Map<string, Stop[]>([...nodes].map((node) => [node, []]));
-  stretches.forEach(({ from, until, sides }, index) => {
+  intervals.forEach(({ from, until, sides }, index) => {
     const running = new Set(sides.flatMap((side) => side.nodes));
     for (const [node, known] of stops) {
       if (running.has(node)) continue;
-      const end = index === stretches.length - 1 ? Infinity : until;
+      const end = index === intervals.length - 1 ? Infinity : until;
       const last = known.at(-1);
       if (last?.until === from) last.until = end;
       else known.push({ from, until: end });

@@ -29,7 +29,7 @@ export function show(value: Json, { alike }: Pick<Operation, 'alike'>): string {
 }
 
 /** An operation in the past tense, as in "n4 read 3 at 10.42 s". */
-export function deed(operation: Operation): string {
+export function pastTense(operation: Operation): string {
   if (operation.ret < 0 && operation.line.client === null)
     return `the initial value was ${show(operation.line.value, operation)}`;
   const { key } = operation.line;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MISHAP_KINDS } from '../analysis/judge.ts';
+import { RUN_ANOMALY_KINDS } from '../analysis/judge.ts';
 import { isDeeper } from '../base/json.ts';
 import { keysOf } from '../base/table.ts';
 import { describeIssue } from '../simulate/explain.ts';
@@ -108,7 +108,7 @@ function checkNames(fact: Fact | Measure | undefined, place: string, runs: Runs,
     );
   };
   oneOf('run', 'run', fact.run, keysOf(runs));
-  if ('mishap' in fact) oneOf('mishap', 'mishap', fact.mishap, MISHAP_KINDS);
+  if ('mishap' in fact) oneOf('mishap', 'mishap', fact.mishap, RUN_ANOMALY_KINDS);
   for (const end of ['min', 'max'] as const) {
     const share = 'share' in fact && end in fact ? (fact as Record<string, unknown>)[end] : undefined;
     if (typeof share === 'number' && share > 1)

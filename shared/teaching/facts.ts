@@ -29,16 +29,16 @@ export type Finding = { readonly is: Truth; readonly by: readonly OperationRecor
 export type Runs = { readonly main: Evidence; readonly [name: string]: Evidence };
 
 /** Whether a fact is about how the class's cluster stood when, which only somebody knows who has watched it. */
-export function needsStretches(fact: Fact): boolean {
-  if ('all' in fact) return fact.all.some(needsStretches);
-  if ('any' in fact) return fact.any.some(needsStretches);
-  if ('not' in fact) return needsStretches(fact.not);
-  if ('none' in fact) return needsStretches(fact.none);
+export function needsIntervals(fact: Fact): boolean {
+  if ('all' in fact) return fact.all.some(needsIntervals);
+  if ('any' in fact) return fact.any.some(needsIntervals);
+  if ('not' in fact) return needsIntervals(fact.not);
+  if ('none' in fact) return needsIntervals(fact.none);
   return 'divergence' in fact || 'split' in fact;
 }
 
 /** The fields of facts and measures that the judge answers. */
-const JUDGED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'lost'];
+const ANALYSED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'lost'];
 
 function objectsWithin(value: unknown): object[] {
   if (typeof value !== 'object' || value === null) return [];
@@ -48,7 +48,7 @@ function objectsWithin(value: unknown): object[] {
 
 /** Whether any fact or measure within a value, such as a question or a slide, needs the judge. */
 export function needsJudgement(value: unknown): boolean {
-  return objectsWithin(value).some((object) => JUDGED_FIELDS.some((field) => field in object));
+  return objectsWithin(value).some((object) => ANALYSED_FIELDS.some((field) => field in object));
 }
 
 /** The consistency models on which the facts within a value want a verdict. */
@@ -104,12 +104,12 @@ function findIn(fact: SimpleFact, run: Evidence | null): Finding {
     return { is, by: run.operations.filter(({ key, kind }) => key === fact.held && kind !== 'read') };
   }
   const shown = new Set(shownBy(fact, run));
-  return { is: findJudged(fact, run), by: run.operations.filter(({ id }) => shown.has(id)) };
+  return { is: findAnalysed(fact, run), by: run.operations.filter(({ id }) => shown.has(id)) };
 }
 
 /** The ids of the operations that show what the judge has found. */
-function shownBy(fact: JudgedFact, { judgement: { mishaps }, verdictOn }: Evidence): readonly string[] {
-  if ('mishap' in fact) return mishaps.find(({ kind }) => kind === fact.mishap)?.operations ?? [];
+function shownBy(fact: AnalysedFact, { judgement: { anomalies }, verdictOn }: Evidence): readonly string[] {
+  if ('mishap' in fact) return anomalies.find(({ kind }) => kind === fact.mishap)?.operations ?? [];
   if ('verdict' in fact) return verdictOn(fact.verdict).witness;
   return [];
 }
@@ -125,17 +125,20 @@ function negate({ is, by }: Finding): Finding {
   return { is: is === null ? null : !is, by };
 }
 
-type JudgedFact = Extract<
+type AnalysedFact = Extract<
   Fact,
   { verdict: unknown } | { mishap: unknown } | { divergence: unknown } | { split: unknown }
 >;
 
-function findJudged(fact: JudgedFact, { judgement: { mishaps, scorecard }, verdictOn }: Evidence): Truth {
+function findAnalysed(
+  fact: AnalysedFact,
+  { judgement: { anomalies, scorecard }, verdictOn }: Evidence,
+): Truth {
   if ('verdict' in fact) {
     const { verdict } = verdictOn(fact.verdict);
     return verdict === 'ok' || verdict === 'violated' ? verdict === (fact.is ?? 'ok') : null;
   }
-  if ('mishap' in fact) return mishaps.some(({ kind }) => kind === fact.mishap);
+  if ('mishap' in fact) return anomalies.some(({ kind }) => kind === fact.mishap);
   if ('divergence' in fact) return isWithin(scorecard.longestDivergence, fact.divergence);
   if ('split' in fact) return scorecard.splitBrain.length > 0 === fact.split;
   return unreachable(fact);

@@ -2,7 +2,7 @@ import type { Damage } from '../analysis/damage.ts';
 import { damageByHand } from '../analysis/find-damage.ts';
 import { atOnce, flatMapIncrementally } from '../base/incremental.ts';
 import { keysOf } from '../base/table.ts';
-import { score, type Stretch } from '../checker/scorecard.ts';
+import { score, type StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { OperationRecord } from '../sim/operation.ts';
@@ -65,9 +65,9 @@ export function faultsAfter(
 export function evidenceOf(
   simulation: Simulation,
   faults: Evidence['faults'],
-  stretches: readonly Stretch[],
+  intervals: readonly StableInterval[],
 ): Evidence {
-  return gather(simulation, faults, stretches).evidence;
+  return gather(simulation, faults, intervals).evidence;
 }
 
 /** The same for a server: what the facts within `asked` need of the judge is worked out now, in pieces. */
@@ -75,9 +75,9 @@ export function* evidenceFor(
   asked: unknown,
   simulation: Simulation,
   faults: Evidence['faults'],
-  stretches: readonly Stretch[],
+  intervals: readonly StableInterval[],
 ): Generator<void, Evidence> {
-  const { evidence, examined } = gather(simulation, faults, stretches);
+  const { evidence, examined } = gather(simulation, faults, intervals);
   if (needsJudgement(asked)) {
     const { verdictOn } = yield* examined();
     yield* flatMapIncrementally(modelsWithin(asked), (model) => [verdictOn(model)]);
@@ -88,7 +88,7 @@ export function* evidenceFor(
 function gather(
   simulation: Simulation,
   faults: Evidence['faults'],
-  stretches: readonly Stretch[],
+  intervals: readonly StableInterval[],
 ): { readonly evidence: Evidence; readonly examined: () => Generator<void, Examination> } {
   const { header, world } = simulation;
   // A live cluster goes on while it is judged.
@@ -99,7 +99,7 @@ function gather(
   let examination: Examination | null = null;
   function* examined(): Generator<void, Examination> {
     damage ??= yield* finding;
-    const run = { header, operations, stretches, groups, held, damage };
+    const run = { header, operations, intervals, groups, held, damage };
     return (examination ??= yield* examine(run, { availability: null, window: null }));
   }
   const evidence: Evidence = {
@@ -118,12 +118,12 @@ function gather(
 /** A run restricted to what happened since a moment. `answeredOnly`: requests that still wait do not count yet. */
 export function since(
   run: Evidence,
-  stretches: readonly Stretch[],
+  intervals: readonly StableInterval[],
   at: number,
   answeredOnly: boolean,
 ): Evidence {
   const { groups, faults, held, verdictOn } = run;
-  const recent = stretches
+  const recent = intervals
     .filter(({ until }) => until > at)
     .map((one) => ({ ...one, from: Math.max(one.from, at) }));
   return {
@@ -135,11 +135,11 @@ export function since(
     held,
     verdictOn,
     get judgement() {
-      const { mishaps, scorecard, ...judgement } = run.judgement;
-      const { longestDivergence, splitBrain } = score({ operations: [], stretches: recent, groups: [] });
+      const { anomalies, scorecard, ...judgement } = run.judgement;
+      const { longestDivergence, splitBrain } = score({ operations: [], intervals: recent, groups: [] });
       return {
         ...judgement,
-        mishaps: mishaps.filter((mishap) => mishap.at >= at),
+        anomalies: anomalies.filter((anomaly) => anomaly.at >= at),
         scorecard: { ...scorecard, longestDivergence, splitBrain },
       };
     },

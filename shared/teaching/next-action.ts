@@ -6,7 +6,7 @@ import type { Step } from './steps.ts';
 /** How long a student has for a card before a bot plays it, in real milliseconds. */
 export const CARD_TIMEOUT_MS = 30_000;
 /** The stretch between two steps is played within about this long, in real milliseconds. */
-const STRETCH_MS = 2000;
+const INTERVAL_MS = 2000;
 /** Few paces, so that few changes are recorded. */
 const PACES = [1000, 2000, 4000, 10_000] as const;
 const PACE_MAX = 10_000;
@@ -39,7 +39,7 @@ export function nextAction(
   const until = (step?.at ?? slide.until) + offset;
   if (now < until) {
     const isCatchingUp = progress.next < firstCard;
-    const pace = isCatchingUp ? PACE_MAX : paceFor(stretchAround(steps, progress.next, slide));
+    const pace = isCatchingUp ? PACE_MAX : paceFor(intervalAround(steps, progress.next, slide));
     return { kind: 'advance', until, pace: Math.max(pace, progress.pace) };
   }
   if (step === undefined) return { kind: 'done', isFree: slide.isFree };
@@ -52,7 +52,7 @@ export function nextAction(
 }
 
 /** The virtual time between the steps that people see before and after this point. Load does not slow a scene down. */
-function stretchAround(
+function intervalAround(
   steps: readonly Step[],
   next: number,
   slide: Pick<PlannedSlide, 'until' | 'stepsEnd'>,
@@ -64,6 +64,6 @@ function stretchAround(
   return end - (steps[before]?.at ?? 0);
 }
 
-function paceFor(stretch: number): number {
-  return PACES.find((pace) => 1000 * stretch <= pace * STRETCH_MS) ?? PACE_MAX;
+function paceFor(interval: number): number {
+  return PACES.find((pace) => 1000 * interval <= pace * INTERVAL_MS) ?? PACE_MAX;
 }

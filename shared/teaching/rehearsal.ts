@@ -111,7 +111,7 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
       yield;
       if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
       const { when } = slide.spec;
-      const main = yield* evidenceFor(when, simulation, faults, observation.stretches);
+      const main = yield* evidenceFor(when, simulation, faults, observation.intervals);
       still.holds = find(when, { main }).is === true;
     }
   }
@@ -135,7 +135,7 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
     predictionOf(plan.lesson),
     plan.slides.filter(({ spec }) => spec.kind === 'compare').map(({ spec }) => spec),
   ];
-  return yield* evidenceFor(asked, simulation, faults, observation.stretches);
+  return yield* evidenceFor(asked, simulation, faults, observation.intervals);
 }
 
 function* advance(simulation: Simulation, until: number, run: string): Generator<void> {

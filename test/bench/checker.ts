@@ -157,8 +157,8 @@ function measureLiveJudge(): Row[] {
         const from = Math.floor((tick * operations.length) / TICKS);
         const until = Math.floor(((tick + 1) * operations.length) / TICKS);
         const news = operations.slice(from, until).map((operation, i) => ({ at: from + i, operation }));
-        const stretches = { from: 0, of: [] };
-        live.take({ header, isResync: tick === 0, operations: news, stretches, groups: [], held: null });
+        const intervals = { from: 0, of: [] };
+        live.take({ header, isResync: tick === 0, operations: news, intervals, groups: [], held: null });
         if (live.run !== null) live.judgeSoFar(live.run, none);
       }
     });

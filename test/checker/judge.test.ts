@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { operationRows, toCsv } from '../../client/src/features/analysis/csv.ts';
 import { revealFor } from '../../client/src/features/analysis/reveal.ts';
-import type { Script } from '../../client/src/features/analysis/judged-run.ts';
+import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
 import { carryOut, type Order, type Report } from '../../client/src/features/analysis/orders.ts';
 import { keyMinutes } from '../../client/src/features/report/key-minutes.ts';
 import { pack, unpack } from '../../client/src/features/report/packed.ts';
 import { reportHtml } from '../../client/src/features/report/report.ts';
 import type { KeyMoment } from '../../client/src/moments/key-moments.ts';
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
-import type { Promises } from '../../shared/checker/scorecard.ts';
+import type { ServiceTargets } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { planOf } from '../../shared/engine/engines.ts';
@@ -55,27 +55,27 @@ function reports(order: Order): Report[] {
   return heard;
 }
 
-function judged(script: Script, promises: Promises = NONE) {
-  const last = reports({ kind: 'judge', script, promises }).at(-1);
+function analysed(script: Script, targets: ServiceTargets = NONE) {
+  const last = reports({ kind: 'judge', script, targets }).at(-1);
   if (last?.kind !== 'judged') throw new Error(JSON.stringify(last));
-  return last.judged;
+  return last.analysed;
 }
 
 describe('the judge of a run', () => {
   test('etcd keeps its word: linearizable, and refuses on the smaller side', () => {
-    const { judgement } = judged(scriptOf('etcd', 60_000, CLASS), { availability: 0.9, window: 1000 });
+    const { judgement } = analysed(scriptOf('etcd', 60_000, CLASS), { availability: 0.9, window: 1000 });
     const verdicts = new Map(judgement.verdicts.map(({ consistency, verdict }) => [consistency, verdict]));
     expect(verdicts.get('linearizable')).toBe('ok');
-    expect(judgement.mishaps).toEqual([]);
+    expect(judgement.anomalies).toEqual([]);
     expect(judgement.scorecard.splitBrain).toEqual([]);
     const sides = judgement.scorecard.sides.map(({ name, tally }) => [name, tally.ok, tally.info]);
     expect(sides).toContainEqual(['A', 2, 0]);
     expect(sides).toContainEqual(['B', 0, 1]);
-    expect(judgement.promises).toEqual({ availability: 'broken', window: 'kept' });
+    expect(judgement.targets).toEqual({ availability: 'broken', window: 'kept' });
   });
 
   test('Dynamo takes both writes: broken when the other side reads, with seats, times and the cut', () => {
-    const { judgement, operations } = judged(scriptOf('dynamo', 60_000, CLASS));
+    const { judgement, operations } = analysed(scriptOf('dynamo', 60_000, CLASS));
     const linearizable = judgement.verdicts.find(({ consistency }) => consistency === 'linearizable');
     const stale = operations.find(({ kind, node }) => kind === 'read' && node === 'n2');
     expect(linearizable).toMatchObject({ verdict: 'violated', at: stale?.returned });
@@ -84,7 +84,7 @@ describe('the judge of a run', () => {
     );
     expect(linearizable?.witness).toContain(stale?.id);
     expect(judgement.stale).toEqual([stale?.id]);
-    expect(judgement.mishaps.map(({ kind }) => kind)).toContain('concurrent values');
+    expect(judgement.anomalies.map(({ kind }) => kind)).toContain('concurrent values');
     expect(judgement.scorecard.splitBrain).toEqual([{ from: 5000, until: 30_000 }]);
     expect(judgement.verdicts.find(({ consistency }) => consistency === 'causal')?.verdict).toBe('ok');
     const plural = operations.find(({ node }) => node === 'n5');
@@ -93,7 +93,7 @@ describe('the judge of a run', () => {
   });
 
   test('a write that was acknowledged and is gone is found in what replicas hold', () => {
-    const { judgement, operations } = judged(
+    const { judgement, operations } = analysed(
       scriptOf('last-write-wins', 60_000, [
         [3000, write('n1', 'a')],
         [4000, { kind: 'skew', node: 'n4', offset: -3_600_000 }],
@@ -107,15 +107,15 @@ describe('the judge of a run', () => {
   });
 
   test('nothing asked is not tested', () => {
-    const { judgement } = judged(scriptOf('etcd', 5000, []), { availability: 0.9, window: 1000 });
+    const { judgement } = analysed(scriptOf('etcd', 5000, []), { availability: 0.9, window: 1000 });
     expect(new Set(judgement.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(['vacuous']));
-    expect(judgement.promises).toEqual({ availability: 'not tested', window: 'not tested' });
+    expect(judgement.targets).toEqual({ availability: 'not tested', window: 'not tested' });
   });
 
   test('a run that cannot be is told, not thrown', () => {
     const script = scriptOf('etcd', 5000, []);
     const broken = { ...script, header: { ...script.header, system: 'abacus' } };
-    expect(reports({ kind: 'judge', script: broken, promises: NONE }).at(-1)?.kind).toBe('failed');
+    expect(reports({ kind: 'judge', script: broken, targets: NONE }).at(-1)?.kind).toBe('failed');
   });
 });
 
@@ -126,7 +126,7 @@ describe('other runs', () => {
       kind: 'what-if',
       script,
       change: { ...NO_CHANGE, without: [2] },
-      promises: NONE,
+      targets: NONE,
     });
     const last = heard.at(-1);
     if (last?.kind !== 'other') throw new Error(JSON.stringify(last));
@@ -143,12 +143,12 @@ describe('other runs', () => {
 describe('what a student is shown', () => {
   test('each operation has what it told and what became of it', () => {
     const script = scriptOf('etcd', 60_000, CLASS);
-    const { judgement, operations } = judged(script);
+    const { judgement, operations } = analysed(script);
     const [revealed] = revealFor('n4', operations, judgement, planOf(script.header).system);
     expect(revealed).toMatchObject({ truth: 'unknown' });
     expect(revealed?.why).not.toBeNull();
     const dynamo = scriptOf('dynamo', 60_000, CLASS);
-    const other = judged(dynamo);
+    const other = analysed(dynamo);
     const [stale] = revealFor('n2', other.operations, other.judgement, planOf(dynamo.header).system);
     expect(stale?.truth).toBe('stale');
     expect(stale?.why).toContain('n4');
@@ -169,7 +169,7 @@ describe('what is taken along', () => {
   });
 
   test('names are in it only when they are told', () => {
-    const { judgement, operations } = judged(script);
+    const { judgement, operations } = analysed(script);
     const [head, first] = operationRows(operations, judgement, { 'n1-1': 'Ada' });
     expect(head).toContain('Person');
     expect(first).toContain('Ada');
@@ -185,7 +185,7 @@ describe('what is taken along', () => {
       [7000, write('n4', 'c')],
       [39_000, write('n5', 'd')],
     ]);
-    const { judgement, operations } = judged(stopped);
+    const { judgement, operations } = analysed(stopped);
     const [head, ...rows] = operationRows(operations, judgement, null);
     expect(head?.at(-1)).toBe('Available');
     expect(rows.map((row) => row.at(-1))).toEqual([
@@ -205,10 +205,10 @@ describe('what is taken along', () => {
 
   test('a report that needs nothing else, with what people wrote as text', () => {
     const content = { script: scriptOf('etcd', 20_000, [[3000, write('n1', '<img src=x>')]]), moments: [] };
-    const judgedRun = judged(content.script);
+    const judgedRun = analysed(content.script);
     const html = reportHtml({
       ...content,
-      judged: judgedRun,
+      analysed: judgedRun,
       names: null,
       figures: [],
       lesson: null,
@@ -234,7 +234,7 @@ describe('what is taken along', () => {
     };
     const content = {
       script,
-      judged: judged(script),
+      analysed: analysed(script),
       moments: [],
       names: null,
       figures: [],

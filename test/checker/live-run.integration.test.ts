@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { judge, type JudgedRun } from '../../shared/analysis/judge.ts';
+import { judge, type AnalysedRun } from '../../shared/analysis/judge.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
@@ -8,7 +8,7 @@ import type { OperationRecord } from '../../shared/sim/operation.ts';
 const NONE = { availability: null, window: null };
 const EVERY = 1000;
 
-function runOf(system: string, seed: number, workload: string, every = 150): JudgedRun {
+function runOf(system: string, seed: number, workload: string, every = 150): AnalysedRun {
   const script = {
     system,
     seed,
@@ -23,7 +23,7 @@ function runOf(system: string, seed: number, workload: string, every = 150): Jud
     until: 40_000,
   };
   const { header, world } = runScript(parseScript(JSON.stringify(script)));
-  return { header, operations: world.operations, stretches: [], groups: [], held: null };
+  return { header, operations: world.operations, intervals: [], groups: [], held: null };
 }
 
 /** An operation as it stood at a time; null when it had not been asked. */
@@ -34,7 +34,7 @@ function asOf(operation: OperationRecord, time: number): OperationRecord | null 
 }
 
 /** Tells the judge of a run second by second, as a console does, and returns what he said each time. */
-function follow({ operations, ...rest }: JudgedRun): {
+function follow({ operations, ...rest }: AnalysedRun): {
   readonly live: LiveRun;
   readonly said: readonly string[];
 } {
@@ -49,7 +49,7 @@ function follow({ operations, ...rest }: JudgedRun): {
       known.set(at, text);
       return [{ at, operation: now }];
     });
-    live.take({ ...rest, isResync: time === 0, operations: news, stretches: { from: 0, of: [] } });
+    live.take({ ...rest, isResync: time === 0, operations: news, intervals: { from: 0, of: [] } });
     if (live.run !== null) said.push(live.judgeSoFar(live.run, NONE).verdicts[0]?.verdict ?? '');
   }
   return { live, said };
@@ -91,11 +91,11 @@ test('in a long class what went wrong is looked for when enough is new, and at l
   const { live } = follow(run);
   if (live.run === null) throw new Error('nothing was told');
   const whole = judge(run, NONE);
-  expect(whole.mishaps.length).toBeGreaterThan(0);
-  live.take({ ...run, isResync: false, operations: [], stretches: { from: 0, of: [] } });
-  const { mishaps, stale, scorecard } = live.judgeSoFar(live.run, NONE);
-  expect({ mishaps, stale, scorecard }).toEqual({
-    mishaps: whole.mishaps,
+  expect(whole.anomalies.length).toBeGreaterThan(0);
+  live.take({ ...run, isResync: false, operations: [], intervals: { from: 0, of: [] } });
+  const { anomalies, stale, scorecard } = live.judgeSoFar(live.run, NONE);
+  expect({ anomalies, stale, scorecard }).toEqual({
+    anomalies: whole.anomalies,
     stale: whole.stale,
     scorecard: whole.scorecard,
   });

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Script } from '../../client/src/features/analysis/judged-run.ts';
+import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
 import { carryOut } from '../../client/src/features/analysis/orders.ts';
 import type { OtherRun, SystemRow } from '../../client/src/features/analysis/other-runs.ts';
 import { NO_CHANGE, type Change } from '../../shared/recording/what-if.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 
-const promises = { availability: null, window: null };
+const targets = { availability: null, window: null };
 const A = ['n1', 'n2'];
 const B = ['n3', 'n4', 'n5'];
 
@@ -28,7 +28,7 @@ function scriptOf(steps: readonly object[], until = 45_000): Script {
 
 function compared(script: Script): SystemRow[] {
   const rows: SystemRow[] = [];
-  carryOut({ kind: 'compare', script, promises }, (report) => {
+  carryOut({ kind: 'compare', script, targets }, (report) => {
     if (report.kind === 'row') rows.push(report.row);
     expect(report.kind).not.toBe('failed');
   });
@@ -37,7 +37,7 @@ function compared(script: Script): SystemRow[] {
 
 function played(script: Script, change: Partial<Change>): OtherRun {
   const found: OtherRun[] = [];
-  carryOut({ kind: 'what-if', script, change: { ...NO_CHANGE, ...change }, promises }, (report) => {
+  carryOut({ kind: 'what-if', script, change: { ...NO_CHANGE, ...change }, targets }, (report) => {
     if (report.kind === 'other') found.push(report.other);
     expect(report.kind).not.toBe('failed');
   });
@@ -114,8 +114,8 @@ describe('a what-if', () => {
       { seq: 2, at: 45_000 },
       { seq: 6, at: 65_000 },
     ];
-    const { judgement, stretches } = played(script, { moved });
-    expect(stretches.find(({ sides }) => sides.length > 1)).toMatchObject({ from: 45_000 });
+    const { judgement, intervals } = played(script, { moved });
+    expect(intervals.find(({ sides }) => sides.length > 1)).toMatchObject({ from: 45_000 });
     const smaller = judgement.scorecard.sides.find(({ nodes }) => nodes.length === 2);
     expect(smaller?.tally.availability).toBeLessThan(0.5);
     const without = played(script, { without: [2, 6] });

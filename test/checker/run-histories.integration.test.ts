@@ -44,7 +44,7 @@ function verdicts(script: Script) {
   const simulation = runScript(parseScript(JSON.stringify(script)));
   const { header, world } = simulation;
   const { operations } = world;
-  const judgement = judge({ header, operations, stretches: [], groups: [], held: heldBy(simulation) }, NONE);
+  const judgement = judge({ header, operations, intervals: [], groups: [], held: heldBy(simulation) }, NONE);
   const parts = partsOf(readHistory(historyText(historyOf({ header, operations }))).lines);
   const ofFile = CONSISTENCIES.map(
     (consistency) => `${consistency} ${checkParts(parts, consistency).verdict}`,

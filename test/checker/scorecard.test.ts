@@ -7,7 +7,7 @@ import {
   score,
   timeOf,
   type ScoredOperation,
-  type Stretch,
+  type StableInterval,
 } from '../../shared/checker/scorecard.ts';
 
 const LEFT = { nodes: ['n1', 'n2'], groups: ['A'], acceptsWrites: true };
@@ -23,18 +23,24 @@ function asked(node: string, invoked: number, took: number | null, more: Partial
   return { node, invoked, served, took, isStale: false, isLost: false, ...more } as const;
 }
 
-function stretch(from: number, until: number, sides: Stretch['sides'], diverged = 0, conflicts = 0): Stretch {
+function interval(
+  from: number,
+  until: number,
+  sides: StableInterval['sides'],
+  diverged = 0,
+  conflicts = 0,
+): StableInterval {
   const isSplit = sides.filter(({ acceptsWrites }) => acceptsWrites).length > 1;
   return { from, until, sides, isSplit, diverged, conflicts };
 }
 
 describe('a scorecard', () => {
-  const stretches = [
-    stretch(0, 1000, [WHOLE]),
-    stretch(1000, 3000, [LEFT, RIGHT]),
-    stretch(3000, 4000, [LEFT, { ...RIGHT, acceptsWrites: true }], 2, 2),
-    stretch(4000, 6000, [WHOLE], 1, 1),
-    stretch(6000, 7000, [{ ...WHOLE, acceptsWrites: false }]),
+  const intervals = [
+    interval(0, 1000, [WHOLE]),
+    interval(1000, 3000, [LEFT, RIGHT]),
+    interval(3000, 4000, [LEFT, { ...RIGHT, acceptsWrites: true }], 2, 2),
+    interval(4000, 6000, [WHOLE], 1, 1),
+    interval(6000, 7000, [{ ...WHOLE, acceptsWrites: false }]),
   ];
 
   test('counts by side, by the side on which the node was when it asked', () => {
@@ -46,7 +52,7 @@ describe('a scorecard', () => {
       asked('n1', 5000, null),
       asked('n2', 5500, null, { served: 'down' }),
     ];
-    const { everybody, sides, groups } = score({ operations, stretches, groups: GROUPS });
+    const { everybody, sides, groups } = score({ operations, intervals, groups: GROUPS });
     expect(everybody).toMatchObject({ ok: 2, fail: 1, info: 1, open: 1, down: 1, availability: 0.5 });
     expect(sides.map(({ name, lasted }) => [name, lasted])).toEqual([
       ['A + B', 4000],
@@ -59,28 +65,28 @@ describe('a scorecard', () => {
 
   test('names a side by its groups, and says where one is not all there', () => {
     const crashed = { nodes: ['n1', 'n3'], groups: ['A', 'B'], acceptsWrites: true };
-    const { sides } = score({ operations: [], stretches: [stretch(0, 10, [crashed])], groups: GROUPS });
+    const { sides } = score({ operations: [], intervals: [interval(0, 10, [crashed])], groups: GROUPS });
     expect(sides[0]?.name).toBe('A (1 of 2) + B');
   });
 
   test('says "not tested" of a side without requests, and never 100 %', () => {
-    const { sides, groups } = score({ operations: [asked('n1', 2000, 10)], stretches, groups: GROUPS });
+    const { sides, groups } = score({ operations: [asked('n1', 2000, 10)], intervals, groups: GROUPS });
     expect(sides[2]?.tally).toMatchObject({ availability: null, median: null, p99: null });
     expect(groups[1]?.tally.availability).toBeNull();
     expect(groups[0]?.tally.availability).toBe(1);
-    const only = score({ operations: [asked('n3', 10, null)], stretches, groups: GROUPS }).everybody;
+    const only = score({ operations: [asked('n3', 10, null)], intervals, groups: GROUPS }).everybody;
     expect(only.availability).toBeNull();
   });
 
   test('takes latencies of what succeeded only, by nearest rank', () => {
     const operations = Array.from({ length: 100 }, (_, i) => asked('n1', 0, i + 1));
     const late = asked('n1', 0, null, { served: 'fail' });
-    const { median, p99 } = score({ operations: [...operations, late], stretches, groups: [] }).everybody;
+    const { median, p99 } = score({ operations: [...operations, late], intervals, groups: [] }).everybody;
     expect([median, p99]).toEqual([50, 99]);
   });
 
   test('joins the times without a quorum and of split brain, and follows divergence and conflicts', () => {
-    const card = score({ operations: [], stretches, groups: [] });
+    const card = score({ operations: [], intervals, groups: [] });
     expect(card.splitBrain).toEqual([{ from: 3000, until: 4000 }]);
     expect(card.withoutQuorum).toEqual([{ from: 6000, until: 7000 }]);
     expect(timeOf(card.splitBrain)).toBe(1000);
@@ -96,13 +102,13 @@ describe('a scorecard', () => {
 
   test('counts stale reads and lost writes', () => {
     const operations = [asked('n1', 500, 20, { isStale: true }), asked('n3', 2000, 5, { isLost: true })];
-    const { everybody, sides } = score({ operations, stretches, groups: [] });
+    const { everybody, sides } = score({ operations, intervals, groups: [] });
     expect([everybody.stale, everybody.lost]).toEqual([1, 1]);
     expect(sides[2]?.tally.lost).toBe(1);
   });
 
   test('keeps promises by what was reached', () => {
-    const { everybody } = score({ operations: [asked('n1', 0, 1)], stretches, groups: [] });
+    const { everybody } = score({ operations: [asked('n1', 0, 1)], intervals, groups: [] });
     expect(availabilityResult(everybody, 0.99)).toBe('kept');
     expect(availabilityResult({ ...everybody, availability: 0.98 }, 0.99)).toBe('broken');
     expect(availabilityResult({ ...everybody, availability: null }, 0.99)).toBe('not tested');

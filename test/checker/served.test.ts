@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Stretch } from '../../shared/checker/scorecard.ts';
+import type { StableInterval } from '../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, servedAs, type ServedRequest } from '../../shared/checker/served.ts';
 import { judge, type RunJudgement } from '../../shared/analysis/judge.ts';
 import { heldBy, observe } from '../../shared/analysis/observation.ts';
@@ -8,7 +8,7 @@ import { parseScript } from '../../shared/simulate/script.ts';
 
 const ALL = ['n1', 'n2', 'n3'];
 
-function stretch(from: number, until: number, nodes: readonly string[]): Stretch {
+function interval(from: number, until: number, nodes: readonly string[]): StableInterval {
   const sides = nodes.length === 0 ? [] : [{ nodes, groups: [], acceptsWrites: true }];
   return { from, until, sides, isSplit: false, diverged: 0, conflicts: 0 };
 }
@@ -30,11 +30,11 @@ function asked(
 
 describe('how an operation counts for availability', () => {
   /** n1 is down from 40 s to 60 s, and again at the end. */
-  const stretches = [
-    stretch(0, 40_000, ALL),
-    stretch(40_000, 60_000, ['n2', 'n3']),
-    stretch(60_000, 90_000, ALL),
-    stretch(90_000, 100_000, []),
+  const intervals = [
+    interval(0, 40_000, ALL),
+    interval(40_000, 60_000, ['n2', 'n3']),
+    interval(60_000, 90_000, ALL),
+    interval(90_000, 100_000, []),
   ];
 
   test.each<[what: string, operation: ServedRequest, as: string]>([
@@ -54,11 +54,11 @@ describe('how an operation counts for availability', () => {
     ['answered by the machine that came back', asked(60_000, 20, 'ok'), 'ok'],
     ['refused by the machine that came back', asked(60_000, 0, 'fail'), 'fail'],
   ])('%s: %j', (_, operation, as) => {
-    expect(servedAs([operation], stretches)).toEqual([as]);
+    expect(servedAs([operation], intervals)).toEqual([as]);
   });
 
   test('what was asked a moment ago does not count yet, and what hangs does', () => {
-    const known = [stretch(0, 20_000, ALL)];
+    const known = [interval(0, 20_000, ALL)];
     const hanging = [asked(20_000 - ANSWER_MAX, null, 'info'), asked(9999, null, 'info')];
     expect(servedAs(hanging, known)).toEqual(['open', 'late']);
     expect(servedAs(hanging, [])).toEqual(['open', 'open']);
@@ -71,26 +71,26 @@ function judged(system: string, until: number, steps: readonly object[]): RunJud
   const script = { system, seed: 1, nodes: 5, workload: 'key-value', groups, until, steps };
   const { simulation, observation } = observe(compileScript(parseScript(JSON.stringify(script))), until);
   const { header, world } = simulation;
-  const { stretches } = observation;
-  const run = { header, operations: world.operations, stretches, groups: [], held: heldBy(simulation) };
+  const { intervals } = observation;
+  const run = { header, operations: world.operations, intervals, groups: [], held: heldBy(simulation) };
   return judge(run, { availability: 0.9, window: null });
 }
 
 describe('a promised availability', () => {
   test('is broken by a service that hangs', () => {
     const ask = (at: number, node: string) => ({ at, do: 'write', node, key: 'colour', value: node });
-    const { scorecard, promises, late } = judged('hbase', 60_000, [
+    const { scorecard, targets, late } = judged('hbase', 60_000, [
       { at: 20_000, do: 'cut', between: ['A', 'B'] },
       ...['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => ask(24_000, node)),
     ]);
     expect(late.length).toBeGreaterThan(0);
     expect(scorecard.everybody.availability).toBeLessThan(0.9);
-    expect(promises.availability).toBe('broken');
+    expect(targets.availability).toBe('broken');
   });
 
   test('is kept by those who run, whatever is asked of a machine that is down', () => {
     const ask = (at: number, node: string) => ({ at, do: 'read', node, key: 'colour' });
-    const { scorecard, promises, down } = judged('etcd', 60_000, [
+    const { scorecard, targets, down } = judged('etcd', 60_000, [
       { at: 9990, do: 'write', node: 'n1', key: 'colour', value: 'red' },
       { at: 10_000, do: 'crash', node: 'n1' },
       ...Array.from({ length: 10 }, (_, i) => ask(20_000 + 1000 * i, 'n1')),
@@ -98,6 +98,6 @@ describe('a promised availability', () => {
     ]);
     expect(scorecard.everybody).toMatchObject({ ok: 10, down: 11, fail: 0, availability: 1 });
     expect(down).toHaveLength(11);
-    expect(promises.availability).toBe('kept');
+    expect(targets.availability).toBe('kept');
   });
 });

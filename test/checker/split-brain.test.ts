@@ -41,7 +41,7 @@ function watched(system: string, nodes: number, steps: readonly Timed[], knobs: 
     const isStuck = !situation.sides.some(acceptsWrites);
     moments.push({ at, isSplit: situation.headline === 'split-brain', isStuck });
   }
-  const card = score({ operations: [], stretches: observation.stretches, groups: [] });
+  const card = score({ operations: [], intervals: observation.intervals, groups: [] });
   return { moments, card, situations, operations: simulation.world.operations };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Mishap, type RunJudgement, type Verdict } from '../../shared/analysis/judge.ts';
-import type { Stretch } from '../../shared/checker/scorecard.ts';
+import { judge, type RunAnomaly, type RunJudgement, type Verdict } from '../../shared/analysis/judge.ts';
+import type { StableInterval } from '../../shared/checker/scorecard.ts';
 import { heldBy } from '../../shared/analysis/observation.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
@@ -12,7 +12,7 @@ type Step = { readonly at: number; readonly do: string; readonly node: string; r
 const A = ['n1', 'n2', 'n3'];
 const B = ['n4', 'n5'];
 const NONE = { availability: null, window: null };
-const SPLIT: Stretch = {
+const SPLIT: StableInterval = {
   from: 5000,
   until: 30_000,
   sides: [A, B].map((nodes) => ({ nodes, groups: [], acceptsWrites: true })),
@@ -20,7 +20,7 @@ const SPLIT: Stretch = {
   diverged: 0,
   conflicts: 0,
 };
-const WHOLE: Stretch = {
+const WHOLE: StableInterval = {
   ...SPLIT,
   from: 30_000,
   until: 90_000,
@@ -31,7 +31,7 @@ const WHOLE: Stretch = {
 /** A class of five that is cut in three and two from 5 s to 30 s, as the judge sees it. */
 function judged(workload: string, system: string, steps: readonly Step[], stores?: object): RunJudgement {
   const { simulation, run } = played(workload, system, steps, stores);
-  return judge({ ...run, stretches: [SPLIT, WHOLE], held: heldBy(simulation) }, NONE);
+  return judge({ ...run, intervals: [SPLIT, WHOLE], held: heldBy(simulation) }, NONE);
 }
 
 /** The same, not judged yet. */
@@ -62,7 +62,7 @@ type Case = {
   readonly fails: string;
   readonly holds: string;
   readonly stores?: object;
-  readonly kind: Mishap['kind'];
+  readonly kind: RunAnomaly['kind'];
   /** What the story of the broken rule says. */
   readonly story: RegExp;
 };
@@ -219,7 +219,7 @@ describe.each(CASES)(
     test('what goes wrong is found, by its name and with a story', () => {
       const judgement = judged(workload, fails, steps);
       expect(judgement.untested).toEqual([]);
-      expect(judgement.mishaps.map((mishap) => mishap.kind)).toContain(kind);
+      expect(judgement.anomalies.map((anomaly) => anomaly.kind)).toContain(kind);
       expect(linearizable(judgement)).toMatchObject({ verdict: 'violated' });
       expect(linearizable(judgement)?.story).toMatch(story);
       expect(linearizable(judgement)?.witness.length).toBeGreaterThan(0);
@@ -229,7 +229,7 @@ describe.each(CASES)(
     test('where it cannot go wrong nothing is found', () => {
       const judgement = judged(workload, holds, steps, stores);
       expect(judgement.untested).toEqual([]);
-      expect(judgement.mishaps).toEqual([]);
+      expect(judgement.anomalies).toEqual([]);
       expect(linearizable(judgement)?.verdict).toBe('ok');
     });
   },
@@ -240,20 +240,20 @@ describe('likes on both sides of a cut', () => {
     return { at: 8000 + 1000 * i, do: 'like', node, key: 'likes' };
   });
   const readAt = (at: number): Step => ({ at, do: 'read', node: 'n3', key: 'likes' });
-  const lostUpdates = ({ mishaps }: RunJudgement) => mishaps.filter(({ kind }) => kind === 'lost update');
+  const lostUpdates = ({ anomalies }: RunJudgement) => anomalies.filter(({ kind }) => kind === 'lost update');
 
   test('counted by a counter that merges: two are told the same, and none is lost', () => {
     const judgement = judged('feed', 'outbox', [...likes, readAt(60_000)]);
     const answers = played('feed', 'outbox', likes).run.operations.map(({ result }) => result?.value);
     expect(new Set(answers).size).toBeLessThan(likes.length);
-    expect(judgement.mishaps).toEqual([]);
+    expect(judgement.anomalies).toEqual([]);
     expect(linearizable(judgement)?.story).not.toMatch(/lost/);
   });
 
   test('nobody is accused for what was read before the sides had met', () => {
     const { run } = played('feed', 'outbox', [...likes, readAt(20_000)]);
-    for (const stretches of [[SPLIT], [SPLIT, WHOLE]]) {
-      expect(lostUpdates(judge({ ...run, stretches, held: null }, NONE))).toEqual([]);
+    for (const intervals of [[SPLIT], [SPLIT, WHOLE]]) {
+      expect(lostUpdates(judge({ ...run, intervals, held: null }, NONE))).toEqual([]);
     }
   });
 

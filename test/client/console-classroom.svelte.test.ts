@@ -1,7 +1,7 @@
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { forEveryCluster } from '../../client/src/pages/console/acts/everywhere.ts';
-import { outlookOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
+import { seatingPreviewOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
 import { actWords } from '../../client/src/pages/console/acts/words.ts';
 import { ConnectedConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
 import type { Connection } from '../../client/src/net/connection.ts';
@@ -173,8 +173,8 @@ describe('the form of the next act', () => {
   test('says what becomes of everybody', () => {
     const summary = { ...NEWS, clusters: [cluster('a')] };
     const say = (nodes: number[], overflow: 'share' | 'grow', more: Partial<typeof NEWS> = {}): string =>
-      actWords.outlook(
-        outlookOf(
+      actWords.seatingPreview(
+        seatingPreviewOf(
           nodes.map((count) => ({ nodes: count })),
           overflow,
           { ...summary, ...more },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../client/src/features/analysis/judged-run.ts';
+import { judgeScript } from '../../client/src/features/analysis/analysed-run.ts';
 import { compare, playOther } from '../../client/src/features/analysis/other-runs.ts';
 import { judgeWords } from '../../client/src/features/analysis/words.ts';
 import { NO_CHANGE } from '../../shared/recording/what-if.ts';
@@ -22,7 +22,7 @@ const script = {
   }),
   until,
 };
-const kindsIn = ({ judgement }) => judgement.mishaps.map(({ kind }) => kind);
+const kindsIn = ({ judgement }) => judgement.anomalies.map(({ kind }) => kind);
 
 test('the judge finds what nobody read, and names the moves', () => {
   const judged = judgeScript(script, NOTHING, ignore);

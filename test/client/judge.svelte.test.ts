@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { Judging, type Bench } from '../../client/src/features/analysis/judging.svelte.ts';
+import { Analysis, type Bench } from '../../client/src/features/analysis/analysis.svelte.ts';
 import { LiveJudge } from '../../client/src/features/analysis/live-judge.svelte.ts';
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
-import { Recollection } from '../../client/src/features/analysis/recollection.svelte.ts';
+import { Backfill } from '../../client/src/features/analysis/backfill.svelte.ts';
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { promisedIn, promiseOf } from '../../client/src/features/analysis/promises.ts';
-import type { Script } from '../../client/src/features/analysis/judged-run.ts';
+import { promisedIn, promiseOf } from '../../client/src/features/analysis/targets.ts';
+import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
 import { carryOut, type Order } from '../../client/src/features/analysis/orders.ts';
 import JudgePanel from '../../client/src/features/analysis/JudgePanel.svelte';
 import WhatIf from '../../client/src/features/analysis/WhatIf.svelte';
@@ -67,20 +67,20 @@ class Waiting implements Bench {
   }
 }
 
-function judgingWith(bench: Bench): Judging {
-  return new Judging(promisedIn(SCRIPT.entries), () => bench);
+function analysisWith(bench: Bench): Analysis {
+  return new Analysis(promisedIn(SCRIPT.entries), () => bench);
 }
 
 describe('the judge', () => {
   test('works elsewhere, tells how far, and rests when all is said', () => {
     const bench = new Waiting();
-    const judging = judgingWith(bench);
-    judging.judge(SCRIPT);
-    expect(judging.work).toEqual({ kind: 'judge', share: 0 });
-    expect(judging.judged).toBeNull();
+    const analysis = analysisWith(bench);
+    analysis.judge(SCRIPT);
+    expect(analysis.work).toEqual({ kind: 'judge', share: 0 });
+    expect(analysis.analysed).toBeNull();
     bench.work();
-    expect(judging.work).toBeNull();
-    expect(judging.judged?.operations).toHaveLength(3);
+    expect(analysis.work).toBeNull();
+    expect(analysis.analysed?.operations).toHaveLength(3);
   });
 
   test('is told of a live class what is new, and not while the last answer is awaited', () => {
@@ -117,12 +117,12 @@ describe('the judge', () => {
     entries.forEach((entry) => simulation.apply(entry));
     const horizon: Entry = { seq: 5, at: 12_000, command: { kind: 'horizon', until: 18_000 }, ref: null };
     const text = recordingText({ header, entries: [...entries, horizon] });
-    const recollection = new Recollection(open, () => Promise.resolve(text));
-    const live = new LiveJudge(open, recollection);
+    const backfill = new Backfill(open, () => Promise.resolve(text));
+    const live = new LiveJudge(open, backfill);
     const asked = () => {
       live.judge(simulation);
       benches[0]?.work();
-      const sides = live.judging?.judged?.judgement.scorecard.sides ?? [];
+      const sides = live.analysis?.analysed?.judgement.scorecard.sides ?? [];
       return sides.map(({ name, lasted, tally }) => [name, Math.round(lasted / 1000), tally.ok]);
     };
     live.look(simulation, assess(simulation), true);
@@ -133,18 +133,18 @@ describe('the judge', () => {
       ['A', 0, 0],
       ['B', 0, 0],
     ]);
-    const fetched = recollection.recall('judged');
-    expect(recollection.share).toBe(0);
+    const fetched = backfill.load('judged');
+    expect(backfill.share).toBe(0);
     await fetched;
     benches[1]?.work();
-    expect(recollection.share).toBeNull();
-    expect(recollection.recalled?.moments).toContainEqual({
+    expect(backfill.share).toBeNull();
+    expect(backfill.recalled?.moments).toContainEqual({
       at: 5000,
       sign: 'cut',
       node: null,
       text: 'Cut A ↔ B',
     });
-    expect(recollection.entriesWith(entries.slice(3)).map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
+    expect(backfill.entriesWith(entries.slice(3)).map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
     simulation.advance(21_000);
     live.look(simulation, assess(simulation));
     expect(asked()).toEqual([
@@ -156,11 +156,11 @@ describe('the judge', () => {
     live.look(simulation, assess(simulation), true);
     simulation.advance(30_000);
     live.look(simulation, assess(simulation));
-    expect([live.since, recollection.recalled]).toEqual([30_000, null]);
-    const tooLate = recollection.recall('judged');
-    recollection.forget();
+    expect([live.since, backfill.recalled]).toEqual([30_000, null]);
+    const tooLate = backfill.load('judged');
+    backfill.forget();
     await tooLate;
-    expect([benches.length, recollection.share]).toEqual([2, null]);
+    expect([benches.length, backfill.share]).toEqual([2, null]);
   });
 
   test('knows what the class promised itself: what was said last counts', () => {
@@ -182,25 +182,25 @@ describe('the judge', () => {
     entries.forEach((entry) => simulation.apply(entry));
     const live = new LiveJudge(() => new Waiting());
     live.look(simulation, assess(simulation));
-    expect(live.judging?.promises).toEqual({ availability: 0.99, window: 500 });
+    expect(live.analysis?.targets).toEqual({ availability: 0.99, window: 500 });
   });
 });
 
 describe('the panel', () => {
   test('says what holds so far, what broke and when; a witness leads to its moment', async () => {
     const bench = new Waiting();
-    const judging = judgingWith(bench);
-    judging.judge(SCRIPT);
+    const analysis = analysisWith(bench);
+    analysis.judge(SCRIPT);
     bench.work();
     const sought: number[] = [];
-    const props = { judging, end: 20_000, onseek: (at: number) => sought.push(at), onpromise: null };
+    const props = { analysis, end: 20_000, onseek: (at: number) => sought.push(at), onpromise: null };
     const { rerender } = render(JudgePanel, { ...props, at: 20_000 });
     const item = screen.getAllByText('Linearizable')[0]?.closest('li');
     if (item === null || item === undefined) throw new Error('there is no verdict');
     within(item).getByText(/^violated/);
     within(item).getByText(/n2 read red at 12\.\d+ s, after n4's write of blue/);
     await fireEvent.click(within(item).getByRole('button', { name: /n2.*read colour/ }));
-    const read = judging.judged?.operations.find(({ node }) => node === 'n2');
+    const read = analysis.analysed?.operations.find(({ node }) => node === 'n2');
     expect(sought).toEqual([read?.returned]);
     await rerender({ ...props, at: 9000 });
     within(item).getByText(/^holds so far/);
@@ -214,10 +214,10 @@ describe('the panel', () => {
 
   test('a cut left out: both runs stand side by side', async () => {
     const bench = new Waiting();
-    const judging = judgingWith(bench);
-    judging.judge(SCRIPT);
+    const analysis = analysisWith(bench);
+    analysis.judge(SCRIPT);
     bench.work();
-    render(WhatIf, { judging, script: SCRIPT, at: 4000, moments: [], simulationAt });
+    render(WhatIf, { analysis, script: SCRIPT, at: 4000, moments: [], simulationAt });
     await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A/ }));
     await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
     expect(bench.orders).toMatchObject([{ kind: 'what-if', change: { without: [2] } }]);
@@ -228,11 +228,11 @@ describe('the panel', () => {
 
   test('a moment is chosen, and a cut that stands then can end there', async () => {
     const bench = new Waiting();
-    const judging = judgingWith(bench);
-    judging.judge(SCRIPT);
+    const analysis = analysisWith(bench);
+    analysis.judge(SCRIPT);
     bench.work();
     const moments = [{ at: 5000, sign: 'cut' as const, node: null, text: 'Cut A | B' }];
-    render(WhatIf, { judging, script: SCRIPT, at: 7000, moments, simulationAt });
+    render(WhatIf, { analysis, script: SCRIPT, at: 7000, moments, simulationAt });
     await fireEvent.click(screen.getByRole('button', { name: 'From here: 0:07.0' }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A.*ends at that point$/ }));
     await fireEvent.change(screen.getByLabelText('System'), { target: { value: 'etcd' } });

@@ -38,7 +38,7 @@ test('what is recalled stands in place of what a page that came late made of it'
   }
   late.look(run.simulation, run.entries);
   expect(late.list.find(({ sign }) => sign === 'no-quorum')?.at).toBe(4500);
-  late.recall(
+  late.backfill(
     whole.list.filter(({ sign }) => sign !== 'leader'),
     4500,
   );

@@ -154,7 +154,7 @@ describe('a decision whose acknowledgement was lost', () => {
     await wait(1000);
     await connection.asked[1].answer({ ok: false, code: 'refused', message: '' });
     await wait(5000);
-    expect(deciding.mishap).toBe('late');
+    expect(deciding.problem).toBe('late');
     expect(connection.asked).toHaveLength(2);
   });
 
@@ -166,6 +166,6 @@ describe('a decision whose acknowledgement was lost', () => {
     connection.say('part', { ...PART, act: 2 });
     await wait(5000);
     expect(connection.asked).toHaveLength(1);
-    expect(deciding.mishap).toBeNull();
+    expect(deciding.problem).toBeNull();
   });
 });

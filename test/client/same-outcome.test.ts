@@ -45,7 +45,7 @@ const EXPECTED: Record<OutcomeKind, { readonly text: RegExp; readonly mark: stri
 };
 const MARKS = ['open', 'ok', 'fail', 'info'];
 const SLIDE_TONES: Record<string, string> = { plain: 'open', good: 'ok', bad: 'fail', warning: 'info' };
-const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], mishaps: [] } as never;
+const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], anomalies: [] } as never;
 const lessonPlan = planOf(BUILT_IN[0] as never);
 
 function expectedKind({ returned, class: outcomeClass, result }: OperationRecord): OutcomeKind {
@@ -126,7 +126,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   },
   report: ({ record }) => {
     const page = document.createElement('div');
-    page.innerHTML = operationTable({ operations: [record], judgement: NO_FINDINGS, stretches: [] }, null);
+    page.innerHTML = operationTable({ operations: [record], judgement: NO_FINDINGS, intervals: [] }, null);
     return { text: [...page.querySelectorAll('tr')].at(-1)?.children[3]?.textContent ?? '' };
   },
 };

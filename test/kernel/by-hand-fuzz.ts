@@ -78,15 +78,15 @@ export function playByHand(system, seed, students, seen = new Set()) {
       }
       if (resumed === null && simulation.now > LENGTH / 3)
         resumed = createSimulation(header, copy(simulation.save()));
-      const mishap = [
+      const anomaly = [
         { kind: 'crash', node, disk: 'kept' },
         { kind: 'crash', node, disk: 'kept', only: 'server' },
         { kind: 'pause', node },
         { kind: 'skew', node, offset: chance(9000) - 4500, drift: chance(600_000) - 300_000 },
       ][chance(60)];
-      if (mishap === undefined) continue;
-      seen.add(`${mishap.kind} while deciding`);
-      give(mishap);
+      if (anomaly === undefined) continue;
+      seen.add(`${anomaly.kind} while deciding`);
+      give(anomaly);
     }
   }
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MISHAP_KINDS } from '../../shared/analysis/judge.ts';
+import { RUN_ANOMALY_KINDS } from '../../shared/analysis/judge.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { EXAMPLE, STAGED } from '../teaching/example.ts';
 import { BUILT_IN, check } from './support.ts';
@@ -154,5 +154,5 @@ test('the manual lists every mishap and every limit', () => {
     `${untilMs / 60_000} minutes`,
     ...Object.values(counts).map((count) => count.toLocaleString('en')),
   ];
-  expect([...MISHAP_KINDS, ...figures].filter((text) => !page.includes(text))).toEqual([]);
+  expect([...RUN_ANOMALY_KINDS, ...figures].filter((text) => !page.includes(text))).toEqual([]);
 });

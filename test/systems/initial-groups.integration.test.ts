@@ -40,7 +40,7 @@ function playCut(system: System, workload: Workload, nodes: number) {
     const answered = asked.filter(({ class: ended, error }) => ended === 'ok' || REFUSED.test(error ?? ''));
     return answered.length / asked.length;
   });
-  const differ = observation.stretches.some(({ isSplit, diverged }) => isSplit || diverged > 0);
+  const differ = observation.intervals.some(({ isSplit, diverged }) => isSplit || diverged > 0);
   return { served, differ };
 }
 

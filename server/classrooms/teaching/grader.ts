@@ -1,11 +1,11 @@
 import { observing } from '../../../shared/analysis/observation.ts';
 import type { Table } from '../../../shared/base/table.ts';
-import type { Stretch } from '../../../shared/checker/scorecard.ts';
+import type { StableInterval } from '../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
-import { needsStretches, type Evidence } from '../../../shared/teaching/facts.ts';
+import { needsIntervals, type Evidence } from '../../../shared/teaching/facts.ts';
 import { evidenceFor, faultsAfter, grade, hasActiveFault, since } from '../../../shared/teaching/grading.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -50,12 +50,12 @@ export class Grader {
   ): Promise<ClusterGrade> {
     const { at = 0, isBroken = false } = asked ?? {};
     const entries = await this.entriesOf(cluster);
-    const stretches = await this.#stretchesOf(cluster, question, entries);
+    const intervals = await this.#intervalsOf(cluster, question, entries);
     const faults = faultsAfter(entries, at, isBroken);
     const run = await this.#background.run(
-      evidenceFor(question, cluster.sequencer.simulation, faults, stretches),
+      evidenceFor(question, cluster.sequencer.simulation, faults, intervals),
     );
-    return gradeOf(question, since(run, stretches, at, question.goal !== undefined), others);
+    return gradeOf(question, since(run, intervals, at, question.goal !== undefined), others);
   }
 
   /** Grades a lesson's prediction by the whole of a cluster's own run. `faults`: the period that facts call `during`, or the time after which to look for it. */
@@ -66,24 +66,24 @@ export class Grader {
     others: OtherRuns,
   ): Promise<ClusterGrade> {
     const entries = await this.entriesOf(cluster);
-    const stretches = await this.#stretchesOf(cluster, question, entries);
+    const intervals = await this.#intervalsOf(cluster, question, entries);
     const period = typeof faults === 'number' ? faultsAfter(entries, faults) : faults;
     const run = await this.#background.run(
-      evidenceFor(question, cluster.sequencer.simulation, period, stretches),
+      evidenceFor(question, cluster.sequencer.simulation, period, intervals),
     );
     return gradeOf(question, run, others);
   }
 
-  async #stretchesOf(
+  async #intervalsOf(
     cluster: Cluster,
     question: Question,
     entries: readonly Entry[],
-  ): Promise<readonly Stretch[]> {
+  ): Promise<readonly StableInterval[]> {
     await this.#background.pause();
     if (!isWatched(question)) return [];
     const { header, now } = cluster.sequencer.simulation;
     const { observation } = await this.#background.run(observing({ header, entries }, now));
-    return observation.stretches;
+    return observation.intervals;
   }
 }
 
@@ -97,5 +97,5 @@ function gradeOf(question: Question, main: Evidence, others: OtherRuns): Cluster
 /** Whether the answer depends on how the cluster stood over time. */
 function isWatched({ choices = [], number, goal }: Question): boolean {
   const facts = [goal, ...choices.map(({ when }) => when)].filter((fact) => fact !== undefined);
-  return facts.some(needsStretches) || (number?.of !== undefined && 'divergence' in number.of);
+  return facts.some(needsIntervals) || (number?.of !== undefined && 'divergence' in number.of);
 }

@@ -9,13 +9,13 @@ export interface Machine {
   /** The state after an operation, or REFUSED when it cannot have returned what it did in this state. */
   step(state: number, operation: number): number;
   /** Finds what the operations that are left make impossible; null when the object offers no such short cut. */
-  readonly outlook: Outlook | null;
+  readonly lookahead: Lookahead | null;
   /** Per operation 1 when it replaces the state whatever it was, and 0 otherwise. Null: none does. */
   readonly overwrites: Uint8Array | null;
 }
 
 /** Keeps count of what is left, so that a state from which some answer cannot come true any more is left at once. */
-export interface Outlook {
+export interface Lookahead {
   take(operation: number): void;
   /** Undoes the last `take` that is not undone. */
   giveBack(operation: number): void;
@@ -94,7 +94,7 @@ export function tabulate<State>(operations: readonly Operation[], rules: Rules<S
   };
   return {
     start: numberOf(rules.start),
-    outlook: null,
+    lookahead: null,
     overwrites: null,
     step(state, operation) {
       const name = state * width + (classes[operation] ?? 0);

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts';
 import { isCertain, textOf, type Operation } from '../history.ts';
-import { Numbering, REFUSED, type Machine, type Outlook } from './machine.ts';
+import { Numbering, REFUSED, type Machine, type Lookahead } from './machine.ts';
 
 const READ = 0;
 const WRITE = 1;
@@ -23,7 +23,7 @@ export function registerMachine(operations: readonly Operation[]): Machine {
   return {
     start: 0,
     overwrites: kinds.map((kind) => (kind === WRITE ? 1 : 0)),
-    outlook: outlookOf(operations, effects, values.size),
+    lookahead: lookaheadOf(operations, effects, values.size),
     step(state, operation) {
       const kind = kinds[operation];
       if (kind === WRITE) return to[operation] as number;
@@ -43,7 +43,11 @@ function effectOf({ kind, value, out }: Operation, numberOf: (value: Json) => nu
 }
 
 /** Counts who still has to see each value and who can still write it. A value needed that none can write must stay. */
-function outlookOf(operations: readonly Operation[], effects: readonly Effect[], values: number): Outlook {
+function lookaheadOf(
+  operations: readonly Operation[],
+  effects: readonly Effect[],
+  values: number,
+): Lookahead {
   const needed = new Int32Array(values);
   const makers = new Int32Array(values);
   const change = (operation: number, by: number) => {

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts';
 import { textOf, type Operation } from '../history.ts';
-import { Numbering, tabulate, type Machine, type Outlook } from './machine.ts';
+import { Numbering, tabulate, type Machine, type Lookahead } from './machine.ts';
 
 /** A set that begins empty. A remove that returned false did not find its item; one that returned true did. */
 export function setMachine(operations: readonly Operation[]): Machine {
@@ -9,7 +9,7 @@ export function setMachine(operations: readonly Operation[]): Machine {
     textOf: (items) => items.join('\n'),
     apply,
   });
-  return { ...machine, outlook: outlookOf(operations) };
+  return { ...machine, lookahead: lookaheadOf(operations) };
 }
 
 function apply(items: readonly string[], { kind, value, out }: Operation): readonly string[] | null {
@@ -35,7 +35,7 @@ function itemsOf(out: Json): string[] {
  */
 type Item = { present: number; absent: number; adds: number; removes: number };
 
-function outlookOf(operations: readonly Operation[]): Outlook {
+function lookaheadOf(operations: readonly Operation[]): Lookahead {
   const numbering = new Numbering();
   const targets = operations.map(({ kind, value }) => (kind === 'read' ? -1 : numbering.of(textOf(value))));
   const reads = operations.map(({ kind, out }) => (kind === 'read' ? itemsOf(out) : []));

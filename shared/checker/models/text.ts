@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts';
 import { isCertain, textOf, type Operation } from '../history.ts';
-import { tabulate, type Machine, type Outlook } from './machine.ts';
+import { tabulate, type Machine, type Lookahead } from './machine.ts';
 
 /**
  * A value that can be appended to, as one text: a list is its items, each as canonical JSON and a line feed, so
@@ -41,7 +41,7 @@ export function textMachine(operations: readonly Operation[]): Machine {
     apply: (state, operation) => applyTo(state, operation, view),
     onState: (state) => states.push(state),
   });
-  return { ...machine, outlook: new PrefixOutlook(operations, view, states) };
+  return { ...machine, lookahead: new PrefixLookahead(operations, view, states) };
 }
 
 function applyTo(state: string, { kind, value, out }: Operation, view: TextView): string | null {
@@ -62,7 +62,7 @@ function applyTo(state: string, { kind, value, out }: Operation, view: TextView)
 }
 
 /** Once nothing is left that replaces the text, it only grows: every read that is left must begin with it. */
-class PrefixOutlook implements Outlook {
+class PrefixLookahead implements Lookahead {
   readonly #reads: readonly (string | null)[];
   readonly #replaces: readonly boolean[];
   readonly #compares: boolean;

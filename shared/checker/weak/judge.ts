@@ -1,6 +1,6 @@
 import type { History, Operation } from '../history.ts';
 import { impliedBy, linearizability, spared } from '../implied.ts';
-import { DEFAULT_BOUND, OK, UNTESTED, type Judged, type Options } from '../judgement.ts';
+import { DEFAULT_BOUND, OK, UNTESTED, type PartJudgement, type Options } from '../judgement.ts';
 import { describeWitness } from '../describe-witness.ts';
 import { additiveContradiction } from './additive.ts';
 import { collectionsOf } from './collections.ts';
@@ -15,7 +15,7 @@ import { fewest, smallest, smallestOfCollections } from './witness.ts';
  * Judges a history against a weaker model than linearizability, by what its objects tell of who saw whom: registers by
  * their values, sets and lists by their items, counters and banks by their sums, locks by their fencing tokens.
  */
-export function judgeWeaker(history: History, model: Weaker, options: Options): Judged {
+export function judgeWeaker(history: History, model: Weaker, options: Options): PartJudgement {
   const known = spared(history, model, options);
   if (known !== null) return known;
   if (history.model === 'txn') return judgeTransactions(history, model, options);
@@ -35,7 +35,7 @@ export function judgeWeaker(history: History, model: Weaker, options: Options): 
 }
 
 /** Transactions tell by one order of all whether a model is kept, or not at all. */
-function judgeTransactions(history: History, model: Weaker, options: Options): Judged {
+function judgeTransactions(history: History, model: Weaker, options: Options): PartJudgement {
   if (linearizability(history, options.steps).verdict === 'vacuous') return UNTESTED;
   return (
     impliedBy([history], model, options) ??
@@ -44,7 +44,7 @@ function judgeTransactions(history: History, model: Weaker, options: Options): J
 }
 
 /** Models that are about all keys at once do not follow from what holds of some keys each. */
-export function leftOpen(judged: readonly Judged[], model: Weaker): Judged | null {
+export function leftOpen(judged: readonly PartJudgement[], model: Weaker): PartJudgement | null {
   const isOfAllKeys = ['sequential', 'causal', 'causal-convergence'].includes(model);
   if (!isOfAllKeys || judged.length < 2) return null;
   return {
@@ -54,7 +54,7 @@ export function leftOpen(judged: readonly Judged[], model: Weaker): Judged | nul
 }
 
 /** Null when there are none. */
-function judgeRegisters(history: History, model: Weaker, options: Options): Judged | null {
+function judgeRegisters(history: History, model: Weaker, options: Options): PartJudgement | null {
   const { steps, bound = DEFAULT_BOUND } = options;
   const relations = relationsOf(history);
   if (relations.kind === 'thin-air') return contradicted([relations.reader], history, options);
@@ -72,7 +72,7 @@ function judgeRegisters(history: History, model: Weaker, options: Options): Judg
 }
 
 /** Null when there are none. */
-function judgeCollections(history: History, model: Weaker, options: Options): Judged | null {
+function judgeCollections(history: History, model: Weaker, options: Options): PartJudgement | null {
   const { bound = DEFAULT_BOUND } = options;
   const collections = collectionsOf(history);
   if (collections.kind === 'thin-air') return contradicted(collections.witness, history, options);
@@ -87,7 +87,7 @@ function judgeCollections(history: History, model: Weaker, options: Options): Ju
 }
 
 /** Null when there are none. */
-function judgeTallies(history: History, model: Weaker, options: Options): Judged | null {
+function judgeTallies(history: History, model: Weaker, options: Options): PartJudgement | null {
   const { bound = DEFAULT_BOUND } = options;
   const found = talliesOf(history);
   if (found.kind === 'undecided') return undecided(found.reason);
@@ -104,7 +104,7 @@ function judgeTallies(history: History, model: Weaker, options: Options): Judged
 }
 
 /** Null when there are none. */
-function judgeTokens(history: History, model: Weaker, options: Options): Judged | null {
+function judgeTokens(history: History, model: Weaker, options: Options): PartJudgement | null {
   if (history.model !== 'lock') return null;
   const { bound = DEFAULT_BOUND } = options;
   const tokens = tokensOf(history);
@@ -124,7 +124,7 @@ function judgedBy(
   history: History,
   options: Options,
   shrink: (contradiction: readonly Operation[]) => Operation[],
-): Judged {
+): PartJudgement {
   if (contradiction === 'undecided') return undecided('the results do not show whose changes they include');
   if (contradiction !== null) return contradicted(shrink(contradiction), history, options);
   if (doubt !== null) return undecided(doubt);
@@ -139,13 +139,13 @@ function isFailedCompare({ kind, out, ret }: Operation): boolean {
   return kind === 'cas' && out === false && ret !== Infinity;
 }
 
-const SEARCHED: Judged = undecided('neither an order nor a contradiction was found in time');
+const SEARCHED: PartJudgement = undecided('neither an order nor a contradiction was found in time');
 
-function undecided(reason: string): Judged {
+function undecided(reason: string): PartJudgement {
   return { verdict: 'unknown', reason };
 }
 
-function contradicted(witness: readonly Operation[], { model }: History, { cuts }: Options): Judged {
+function contradicted(witness: readonly Operation[], { model }: History, { cuts }: Options): PartJudgement {
   const story = describeWitness(model, witness, cuts);
   return { verdict: 'violated', reason: 'these operations contradict each other', witness, story };
 }

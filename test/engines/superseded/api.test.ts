@@ -18,7 +18,7 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   const recording = golden(file);
   const end = endOf(recording);
   const script = { header: recording.header, entries: recording.entries, until: end };
-  const promises = { availability: null, window: null };
+  const targets = { availability: null, window: null };
   beforeAll(() => loadEngine({ engine: number }));
 
   const reports = (order: Order): Report[] => {
@@ -45,10 +45,10 @@ describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %
   });
 
   test('the judge, and the table of all systems, which are those of the engine', () => {
-    const [judged] = reports({ kind: 'judge', script, promises });
+    const [judged] = reports({ kind: 'judge', script, targets });
     expect(judged).toMatchObject({ kind: 'judged' });
     const short = { ...script, until: 3000, entries: [] };
-    const rows = reports({ kind: 'compare', script: short, promises });
+    const rows = reports({ kind: 'compare', script: short, targets });
     const { systems } = engineOf(recording.header);
     expect(rows.flatMap((report) => (report.kind === 'row' ? report.row.id : []))).toEqual(
       systems.map(({ id }) => id),

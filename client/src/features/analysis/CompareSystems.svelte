@@ -1,33 +1,33 @@
 <script lang="ts">
-  import type { Judging } from './judging.svelte.ts';
-  import type { Script } from './judged-run.ts';
+  import type { Analysis } from './analysis.svelte.ts';
+  import type { Script } from './analysed-run.ts';
   import { judgeWords as words } from './words.ts';
   import Button from '../../ui/Button.svelte';
   import SystemTable from './SystemTable.svelte';
 
   /** The same class under every system. */
-  type Props = { readonly judging: Judging; readonly script: Script };
-  let { judging, script }: Props = $props();
+  type Props = { readonly analysis: Analysis; readonly script: Script };
+  let { analysis, script }: Props = $props();
 </script>
 
 <div class="form">
   <p>{words.compareText}</p>
   <div class="buttons">
-    <Button tone="primary" disabled={judging.work !== null} onclick={() => judging.compare(script)}>
+    <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.compare(script)}>
       {words.compare}
     </Button>
-    {#if judging.work !== null}
-      <Button tone="quiet" onclick={() => judging.stop()}>{words.stop}</Button>
+    {#if analysis.work !== null}
+      <Button tone="quiet" onclick={() => analysis.stop()}>{words.stop}</Button>
     {/if}
   </div>
-  {#if judging.work !== null && judging.work.kind !== 'live'}
-    <p class="note">{words.working(Math.floor(judging.work.share * 100))}</p>
+  {#if analysis.work !== null && analysis.work.kind !== 'live'}
+    <p class="note">{words.working(Math.floor(analysis.work.share * 100))}</p>
   {/if}
-  {#if judging.rows.length > 0}
-    {#if judging.rows.some((row) => row.error === null && row.bots !== null)}
+  {#if analysis.rows.length > 0}
+    {#if analysis.rows.some((row) => row.error === null && row.bots !== null)}
       <p class="note">{words.compareBots}</p>
     {/if}
-    <SystemTable rows={judging.rows} />
+    <SystemTable rows={analysis.rows} />
     <p class="note">{words.available}</p>
   {/if}
 </div>

@@ -27,8 +27,8 @@
 
 <ul>
   {#each entries as entry (entry.seq)}
-    {@const deed = describeCommand(entry.command)}
-    {@const text = entry.command.kind === 'decide' ? words.choiceAt(deed, entry.at) : deed}
+    {@const description = describeCommand(entry.command)}
+    {@const text = entry.command.kind === 'decide' ? words.choiceAt(description, entry.at) : description}
     {@const isOut = change.without.includes(entry.seq)}
     <li class={{ out: isOut }}>
       <label>

@@ -1,32 +1,32 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { countOf, type Promises } from '../../../../shared/checker/scorecard.ts';
-  import type { Judging } from './judging.svelte.ts';
+  import { countOf, type ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+  import type { Analysis } from './analysis.svelte.ts';
   import { judgeWords as words } from './words.ts';
   import DivergenceChart from './DivergenceChart.svelte';
-  import MishapList from './MishapList.svelte';
-  import PromisesForm from './PromisesForm.svelte';
+  import AnomalyList from './AnomalyList.svelte';
+  import TargetsForm from './TargetsForm.svelte';
   import OutcomeBars from './OutcomeBars.svelte';
   import ScoreTable from './ScoreTable.svelte';
   import VerdictList from './VerdictList.svelte';
 
   /** Everything that the judge says of a run. */
   type Props = {
-    readonly judging: Judging;
+    readonly analysis: Analysis;
     /** The moment looked at, and how long the run is. Virtual milliseconds. */
     readonly at: number;
     readonly end: number;
     /** Goes to a moment; null where the view is live. */
     readonly onseek: ((at: number) => void) | null;
     /** Promises something; null where what was promised stays as it was. */
-    readonly onpromise: ((promises: Promises) => void) | null;
+    readonly onpromise: ((targets: ServiceTargets) => void) | null;
     /** Content at the top, and content after the scorecard. */
     readonly first?: Snippet;
     readonly children?: Snippet;
   };
-  let { judging, at, end, onseek, onpromise, first, children }: Props = $props();
+  let { analysis, at, end, onseek, onpromise, first, children }: Props = $props();
 
-  const { judgement, operations } = $derived(judging.judged ?? { judgement: null, operations: [] });
+  const { judgement, operations } = $derived(analysis.analysed ?? { judgement: null, operations: [] });
   const byId = $derived(new Map(operations.map((operation) => [operation.id, operation])));
   const card = $derived(judgement?.scorecard ?? null);
   const sides = $derived(
@@ -43,13 +43,13 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="judge" aria-label={words.title} tabindex="0">
   <div class="content">
-    {#if judging.failure !== null}
-      <p class="failure" role="alert">{words.failed(judging.failure)}</p>
+    {#if analysis.failure !== null}
+      <p class="failure" role="alert">{words.failed(analysis.failure)}</p>
     {/if}
-    {#if judging.work !== null && judging.work.kind !== 'live'}
+    {#if analysis.work !== null && analysis.work.kind !== 'live'}
       <p class="work">
-        <progress value={judging.work.share} aria-label={words.title}></progress>
-        {words.working(Math.floor(judging.work.share * 100))}
+        <progress value={analysis.work.share} aria-label={words.title}></progress>
+        {words.working(Math.floor(analysis.work.share * 100))}
       </p>
     {/if}
     {@render first?.()}
@@ -57,8 +57,8 @@
       <h3>{words.verdicts}</h3>
       <VerdictList verdicts={judgement.verdicts} {byId} {at} {onseek} />
       {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
-      <h3>{words.mishaps}</h3>
-      <MishapList mishaps={judgement.mishaps} {byId} {onseek} />
+      <h3>{words.anomaliesTitle}</h3>
+      <AnomalyList anomalies={judgement.anomalies} {byId} {onseek} />
       <h3>{words.scorecard}</h3>
       <OutcomeBars rows={sides} />
       <ScoreTable caption={words.bySide} parts={sides} />
@@ -66,8 +66,8 @@
       <p class="note">{words.available}</p>
       <DivergenceChart scorecard={card} {end} />
     {/if}
-    <h3>{words.promises}</h3>
-    <PromisesForm {judging} {onpromise} />
+    <h3>{words.targets}</h3>
+    <TargetsForm {analysis} {onpromise} />
     {@render children?.()}
   </div>
 </section>

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { timeOf } from '../../../../shared/checker/scorecard.ts';
   import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
-  import type { Judged } from './judged-run.ts';
+  import type { AnalysisResult } from './analysed-run.ts';
   import type { OtherRun } from './other-runs.ts';
   import { clockTime, duration } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
 
   /** A changed run beside the original: both scorecards, the first event that differs, and what could not be done. */
-  type Props = { readonly original: Judged; readonly other: OtherRun };
+  type Props = { readonly original: AnalysisResult; readonly other: OtherRun };
   let { original, other }: Props = $props();
   const { columns } = words;
 
@@ -17,7 +17,7 @@
     return (texts[0] ?? []).map(([name, was], index) => ({ name, was, now: texts[1]?.[index]?.[1] ?? '' }));
   });
 
-  function textsOf({ scorecard, verdicts, mishaps }: RunJudgement): [name: string, text: string][] {
+  function textsOf({ scorecard, verdicts, anomalies }: RunJudgement): [name: string, text: string][] {
     const { everybody: tally, withoutQuorum, splitBrain, conflicts } = scorecard;
     const models = verdicts.map(({ consistency, verdict, at }): [string, string] => [
       words.consistencies[consistency],
@@ -41,7 +41,7 @@
       [words.conflicts, words.conflictsText(conflicts.opened, conflicts.merged)],
       ...(original.findings === undefined
         ? []
-        : [[words.mishaps, String(mishaps.length)] as [string, string]]),
+        : [[words.anomaliesTitle, String(anomalies.length)] as [string, string]]),
       ...models,
     ];
   }

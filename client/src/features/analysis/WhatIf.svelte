@@ -5,8 +5,8 @@
   import { NO_CHANGE, type Change } from '../../../../shared/recording/what-if.ts';
   import { engineOf } from '../../../../shared/engine/engines.ts';
   import { FaultList } from '../../moments/faults.ts';
-  import type { Judging } from './judging.svelte.ts';
-  import type { Script } from './judged-run.ts';
+  import type { Analysis } from './analysis.svelte.ts';
+  import type { Script } from './analysed-run.ts';
   import { judgeWords as words } from './words.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import type { Settings } from '../../net/http.ts';
@@ -18,7 +18,7 @@
 
   /** The same class again with something changed from some moment on. */
   type Props = {
-    readonly judging: Judging;
+    readonly analysis: Analysis;
     readonly script: Script;
     /** The moment looked at, virtual milliseconds, and the turning points of the run. */
     readonly at: number;
@@ -26,7 +26,7 @@
     /** The run as it stood at a time; null where it cannot be folded so far. */
     readonly simulationAt: (at: number) => Simulation | null;
   };
-  let { judging, script, at, moments, simulationAt }: Props = $props();
+  let { analysis, script, at, moments, simulationAt }: Props = $props();
 
   const FAULTS: readonly Entry['command']['kind'][] = [
     ...(['cut', 'isolate', 'shape', 'sever', 'link', 'heal'] as const),
@@ -106,18 +106,18 @@
   {/if}
   {#if isReplaced}<p class="note">{words.replaces}</p>{/if}
   <div class="buttons">
-    <Button tone="primary" disabled={judging.work !== null} onclick={() => judging.whatIf(script, change)}>
+    <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.whatIf(script, change)}>
       {words.run}
     </Button>
-    {#if judging.work !== null}
-      <Button tone="quiet" onclick={() => judging.stop()}>{words.stop}</Button>
+    {#if analysis.work !== null}
+      <Button tone="quiet" onclick={() => analysis.stop()}>{words.stop}</Button>
     {/if}
   </div>
-  {#if judging.work !== null && judging.work.kind !== 'live'}
-    <p class="note">{words.working(Math.floor(judging.work.share * 100))}</p>
+  {#if analysis.work !== null && analysis.work.kind !== 'live'}
+    <p class="note">{words.working(Math.floor(analysis.work.share * 100))}</p>
   {/if}
-  {#if judging.other !== null && judging.judged !== null}
-    <SideBySide original={judging.judged} other={judging.other} />
+  {#if analysis.other !== null && analysis.analysed !== null}
+    <SideBySide original={analysis.analysed} other={analysis.other} />
   {/if}
 </div>
 

@@ -2,13 +2,13 @@ import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { atOnce } from '../../../../shared/base/incremental.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
-import type { Stretch } from '../../../../shared/checker/scorecard.ts';
+import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
-import { Judging, type Bench } from './judging.svelte.ts';
+import { Analysis, type Bench } from './analysis.svelte.ts';
 import type { LiveUpdate } from './live-run.ts';
-import { groupsIn } from './judged-run.ts';
-import { promisesOf } from './promises.ts';
-import { joinStretches, Recollection } from './recollection.svelte.ts';
+import { groupsIn } from './analysed-run.ts';
+import { targetsOf } from './targets.ts';
+import { joinIntervals, Backfill } from './backfill.svelte.ts';
 
 /** Finding the damage of decisions by hand runs a copy of the cluster, on the thread that draws. */
 const DAMAGE_NODES_MAX = 9;
@@ -22,24 +22,24 @@ const MISSED_MS = 1000;
  */
 export class LiveJudge {
   /** Null until the recording has come. */
-  judging: Judging | null = $state.raw(null);
+  analysis: Analysis | null = $state.raw(null);
   /** Since when this page has been watching, virtual milliseconds; null: from the beginning. */
   since: number | null = $state(null);
-  readonly recollection: Recollection;
+  readonly backfill: Backfill;
   readonly #open: (() => Bench) | undefined;
   #observation = new Observation();
   #last = 0;
   #isBehind = true;
   #reported = new ReportedState();
 
-  constructor(open?: () => Bench, recollection = new Recollection(open)) {
+  constructor(open?: () => Bench, backfill = new Backfill(open)) {
     this.#open = open;
-    this.recollection = recollection;
+    this.backfill = backfill;
   }
 
   /** Takes note of how the cluster stands; not of what a page that catches up hurries through. */
   look(simulation: Simulation, situation: Situation, isCatchingUp = false): void {
-    this.judging ??= new Judging(promisesOf(simulation.class.promised), this.#open);
+    this.analysis ??= new Analysis(targetsOf(simulation.class.promised), this.#open);
     if (isCatchingUp) this.#isBehind = true;
     if (isCatchingUp || simulation.now < this.#last) return;
     if (this.#isBehind && simulation.now - this.#last > MISSED_MS) this.#watchFrom(simulation.now);
@@ -51,46 +51,46 @@ export class LiveJudge {
   #watchFrom(now: number): void {
     this.since = now;
     this.#observation = new Observation();
-    this.recollection.forget();
+    this.backfill.forget();
     this.#reported = new ReportedState();
   }
 
   /** Has what happened since the last time judged, or with `inFull` everything, by every model. */
   judge(simulation: Simulation, inFull = false): void {
-    if (this.judging === null || this.judging.work !== null) return;
-    this.judging.promises = promisesOf(simulation.class.promised);
-    this.judging.judgeLive(this.#reported.nextUpdate(simulation, this.#stood()), inFull);
+    if (this.analysis === null || this.analysis.work !== null) return;
+    this.analysis.targets = targetsOf(simulation.class.promised);
+    this.analysis.judgeLive(this.#reported.nextUpdate(simulation, this.#stood()), inFull);
   }
 
   stop(): void {
-    this.judging?.stop();
+    this.analysis?.stop();
     // The next judge begins anew and has heard of nothing.
     this.#reported = new ReportedState();
   }
 
   /** Operations of a time of which it is not known how the cluster stood count on no side. */
   #stood(): Stood {
-    const { recalled } = this.recollection;
-    const seen = this.#observation.stretches;
-    const stretches = recalled === null ? seen : joinStretches(recalled.stretches, seen);
-    return { stretches, since: recalled === null ? this.since : null };
+    const { recalled } = this.backfill;
+    const seen = this.#observation.intervals;
+    const intervals = recalled === null ? seen : joinIntervals(recalled.intervals, seen);
+    return { intervals, since: recalled === null ? this.since : null };
   }
 }
 
 /** How the cluster stood; `since`: null when that is known from the beginning. */
-type Stood = { readonly stretches: readonly Stretch[]; readonly since: number | null };
+type Stood = { readonly intervals: readonly StableInterval[]; readonly since: number | null };
 
 /** The part of the class that the judge has been told already. */
 class ReportedState {
   #isFirst = true;
   #operations = 0;
   #lastId: string | null = null;
-  #stretches = 0;
+  #intervals = 0;
   #since: number | null = null;
   /** Places of operations that had not ended when they were told. */
   #open: readonly number[] = [];
 
-  nextUpdate(simulation: Simulation, { stretches, since: stoodSince }: Stood): LiveUpdate {
+  nextUpdate(simulation: Simulation, { intervals, since: stoodSince }: Stood): LiveUpdate {
     const { operations } = simulation.world;
     const isResync = this.#isFirst || (operations[this.#operations - 1]?.id ?? null) !== this.#lastId;
     this.#isFirst = false;
@@ -99,12 +99,12 @@ class ReportedState {
     const asked = operations.slice(since).map((_, index) => since + index);
     const places = [...ended, ...asked];
     const isOther = isResync || stoodSince !== this.#since;
-    const from = isOther ? 0 : Math.max(0, this.#stretches - 1);
+    const from = isOther ? 0 : Math.max(0, this.#intervals - 1);
     const stillOpen = isResync ? [] : this.#open.filter((at) => operations[at]?.returned === null);
     this.#open = [...stillOpen, ...asked.filter((at) => operations[at]?.returned === null)];
     this.#operations = operations.length;
     this.#lastId = operations.at(-1)?.id ?? null;
-    this.#stretches = stretches.length;
+    this.#intervals = intervals.length;
     this.#since = stoodSince;
     return {
       header: simulation.header,
@@ -113,7 +113,7 @@ class ReportedState {
         const operation = operations[at];
         return operation === undefined ? [] : [{ at, operation }];
       }),
-      stretches: { from, of: stretches.slice(from) },
+      intervals: { from, of: intervals.slice(from) },
       groups: groupsIn(simulation),
       held: simulation.class.ended ? heldBy(simulation) : null,
       damage: simulation.header.nodes.length <= DAMAGE_NODES_MAX ? atOnce(damageByHand(simulation)) : [],

@@ -1,5 +1,5 @@
 import { assert } from '../../../../shared/base/assert.ts';
-import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
+import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { observe } from '../../../../shared/analysis/observation.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
 import { engineOf } from '../../../../shared/engine/engines.ts';
@@ -10,26 +10,26 @@ import { endOf } from '../../../../shared/recording/recording.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
 import { inOrder, momentsOf, type KeyMoment } from '../../moments/key-moments.ts';
 import { TurningPoints } from '../../moments/turning-points.ts';
-import { judgeScript, type Judged, type Script } from './judged-run.ts';
+import { judgeScript, type AnalysisResult, type Script } from './analysed-run.ts';
 import { LiveRun, type LiveUpdate } from './live-run.ts';
 import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
 
 /** Orders to the worker. */
 export type Order =
-  | { readonly kind: 'judge'; readonly script: Script; readonly promises: Promises }
+  | { readonly kind: 'judge'; readonly script: Script; readonly targets: ServiceTargets }
   | {
       readonly kind: 'live';
       readonly update: LiveUpdate;
       readonly inFull: boolean;
-      readonly promises: Promises;
+      readonly targets: ServiceTargets;
     }
   | {
       readonly kind: 'what-if';
       readonly script: Script;
       readonly change: Change;
-      readonly promises: Promises;
+      readonly targets: ServiceTargets;
     }
-  | { readonly kind: 'compare'; readonly script: Script; readonly promises: Promises }
+  | { readonly kind: 'compare'; readonly script: Script; readonly targets: ServiceTargets }
   | { readonly kind: 'recollect'; readonly text: string };
 
 /** A class up to some time: what was done, how the cluster stood, and what turned. */
@@ -37,14 +37,14 @@ export type Recalled = {
   /** Virtual milliseconds. */
   readonly until: number;
   readonly entries: readonly Entry[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly StableInterval[];
   readonly moments: readonly KeyMoment[];
 };
 
 /** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected` or `failed`. */
 export type Report =
   | { readonly kind: 'progress'; readonly share: number }
-  | { readonly kind: 'judged'; readonly judged: Judged }
+  | { readonly kind: 'judged'; readonly analysed: AnalysisResult }
   | { readonly kind: 'other'; readonly other: OtherRun }
   | { readonly kind: 'row'; readonly row: SystemRow }
   | { readonly kind: 'compared' }
@@ -76,36 +76,36 @@ function work(order: Order, report: (report: Report) => void, live: LiveRun): vo
   const progress = (share: number): void => report({ kind: 'progress', share });
   switch (order.kind) {
     case 'judge':
-      return report({ kind: 'judged', judged: judgeScript(order.script, order.promises, steps(progress)) });
+      return report({ kind: 'judged', analysed: judgeScript(order.script, order.targets, steps(progress)) });
     case 'live':
-      return report({ kind: 'judged', judged: judgeLive(order, live) });
+      return report({ kind: 'judged', analysed: judgeLive(order, live) });
     case 'what-if': {
-      const { script, change, promises } = order;
-      return report({ kind: 'other', other: playOther(script, change, promises, steps(progress)) });
+      const { script, change, targets } = order;
+      return report({ kind: 'other', other: playOther(script, change, targets, steps(progress)) });
     }
     case 'compare': {
       const { systems } = engineOf(order.script.header);
       let done = 0;
-      compare(order.script, systems, order.promises, (row) => {
+      compare(order.script, systems, order.targets, (row) => {
         report({ kind: 'row', row });
         progress(++done / systems.length);
       });
       return report({ kind: 'compared' });
     }
     case 'recollect':
-      return report({ kind: 'recollected', recalled: recollect(order.text, steps(progress)) });
+      return report({ kind: 'recollected', recalled: backfill(order.text, steps(progress)) });
   }
 }
 
-function judgeLive({ update, inFull, promises }: Order & { kind: 'live' }, live: LiveRun): Judged {
+function judgeLive({ update, inFull, targets }: Order & { kind: 'live' }, live: LiveRun): AnalysisResult {
   live.take(update);
   const { run } = live;
   assert(run !== null, 'a class was told of');
-  const judgement = inFull ? live.judgeInFull(run, promises) : live.judgeSoFar(run, promises);
-  return { judgement, operations: [...run.operations], stretches: run.stretches, asOf: live.asOf };
+  const judgement = inFull ? live.judgeInFull(run, targets) : live.judgeSoFar(run, targets);
+  return { judgement, operations: [...run.operations], intervals: run.intervals, asOf: live.asOf };
 }
 
-function recollect(text: string, progress: (share: number) => void): Recalled {
+function backfill(text: string, progress: (share: number) => void): Recalled {
   const { recording, damage } = readRecording(text);
   if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
   const turns = new TurningPoints();
@@ -118,7 +118,7 @@ function recollect(text: string, progress: (share: number) => void): Recalled {
   return {
     until,
     entries,
-    stretches: observation.stretches,
+    intervals: observation.intervals,
     moments: inOrder([...momentsOf(entries), ...turned]),
   };
 }

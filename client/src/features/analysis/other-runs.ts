@@ -1,4 +1,4 @@
-import type { Promises, Scorecard, Stretch } from '../../../../shared/checker/scorecard.ts';
+import type { ServiceTargets, Scorecard, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { firstFault, withBots } from '../../../../shared/analysis/asking-bots.ts';
 import { judge, type RunJudgement, type Verdict } from '../../../../shared/analysis/judge.ts';
 import { Observation, observe } from '../../../../shared/analysis/observation.ts';
@@ -9,11 +9,11 @@ import type { Skipped } from '../../../../shared/recording/changed-run.ts';
 import type { Difference } from '../../../../shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import { judgeScript, runOf, type Judged, type Script } from './judged-run.ts';
+import { judgeScript, runOf, type AnalysisResult, type Script } from './analysed-run.ts';
 import { verdictReasons } from './verdict-words.ts';
 
 /** A changed run beside the original. */
-export type OtherRun = Judged & {
+export type OtherRun = AnalysisResult & {
   readonly title: string;
   /** From when on it is another run, virtual milliseconds. */
   readonly from: number;
@@ -23,7 +23,7 @@ export type OtherRun = Judged & {
   readonly difference: Difference | null;
   readonly handedOver: { readonly carried: number; readonly missed: number } | null;
   /** Where bots asked in both runs: how much, and the original with it. Null in a run without a fault. */
-  readonly bots: { readonly asked: number; readonly original: Judged } | null;
+  readonly bots: { readonly asked: number; readonly original: AnalysisResult } | null;
 };
 
 /** One system's row: how the class would have gone under it, or why it cannot run. */
@@ -56,7 +56,7 @@ const READS_MIN = 3;
 export function playOther(
   recorded: Script,
   wanted: Change,
-  promises: Promises,
+  targets: ServiceTargets,
   progress: (share: number) => void,
 ): OtherRun {
   const isCompared = wanted.system !== undefined && wanted.system !== recorded.header.system;
@@ -64,14 +64,14 @@ export function playOther(
   // What the class itself asked tells best what it would have seen without a fault. Bots ask where that is too little:
   // under another system, and on the sides of a fault that comes at another time.
   const stood = [
-    ...(isCompared || isMoved ? [stretchesOf(recorded)] : []),
-    ...(isMoved ? [watch(recorded, wanted).stretches] : []),
+    ...(isCompared || isMoved ? [intervalsOf(recorded)] : []),
+    ...(isMoved ? [watch(recorded, wanted).intervals] : []),
   ];
   const asked = withBotRequests(recorded, wanted, stood, isCompared);
   const half = (started: number) => (share: number) => progress(started + share / 2);
-  const other = play(asked, promises, asked.bots === null ? progress : half(0));
+  const other = play(asked, targets, asked.bots === null ? progress : half(0));
   if (asked.bots === null) return { ...other, bots: null };
-  const original = judgeScript(asked.script, promises, half(0.5));
+  const original = judgeScript(asked.script, targets, half(0.5));
   const judgement = weigh(original.judgement, original.operations, asked.fault);
   return { ...other, bots: { asked: asked.bots, original: { ...original, judgement } } };
 }
@@ -80,18 +80,18 @@ export function playOther(
 export function compare(
   recorded: Script,
   systems: readonly { readonly id: string; readonly title: string }[],
-  promises: Promises,
+  targets: ServiceTargets,
   onRow: (row: SystemRow) => void,
 ): void {
-  const asked = withBotRequests(recorded, NO_CHANGE, [stretchesOf(recorded)], true);
-  for (const { id, title } of systems) onRow(rowOf(asked, id, title, promises));
+  const asked = withBotRequests(recorded, NO_CHANGE, [intervalsOf(recorded)], true);
+  for (const { id, title } of systems) onRow(rowOf(asked, id, title, targets));
 }
 
-function rowOf(asked: BotRun, id: string, title: string, promises: Promises): SystemRow {
+function rowOf(asked: BotRun, id: string, title: string, targets: ServiceTargets): SystemRow {
   const isRecorded = asked.script.header.system === id;
   try {
     const change = { ...NO_CHANGE, ...(isRecorded ? {} : { system: id }) };
-    const { judgement, skipped } = play({ ...asked, change }, promises, () => undefined);
+    const { judgement, skipped } = play({ ...asked, change }, targets, () => undefined);
     const linearizable = judgement.verdicts.find(({ consistency }) => consistency === 'linearizable');
     if (linearizable === undefined) throw new Error('nobody asked whether it is linearizable');
     const { scorecard } = judgement;
@@ -104,16 +104,16 @@ function rowOf(asked: BotRun, id: string, title: string, promises: Promises): Sy
 
 function play(
   { script, change, bots, fault }: BotRun,
-  promises: Promises,
+  targets: ServiceTargets,
   progress: (share: number) => void,
 ): Omit<OtherRun, 'bots'> {
-  const { recording, simulation, operations, stretches, ...others } = watch(script, change, progress);
-  const judgement = judge({ ...runOf(simulation, stretches), operations }, promises);
+  const { recording, simulation, operations, intervals, ...others } = watch(script, change, progress);
+  const judgement = judge({ ...runOf(simulation, intervals), operations }, targets);
   return {
     ...others,
     judgement: bots === null ? judgement : weigh(judgement, operations, fault),
     operations,
-    stretches,
+    intervals,
     title: simulation.plan.system.title,
     from: change.from,
     script:
@@ -128,21 +128,21 @@ function watch(script: Script, change: Change, progress: (share: number) => void
   const observation = new Observation();
   const look = (changed: Simulation): void => observation.look(changed.now, assess(changed));
   const other = whatIf(script, script.until, change, { progress, look });
-  return { ...other, stretches: observation.stretches };
+  return { ...other, intervals: observation.intervals };
 }
 
-function stretchesOf(script: Script): readonly Stretch[] {
-  return observe(script, script.until).observation.stretches;
+function intervalsOf(script: Script): readonly StableInterval[] {
+  return observe(script, script.until).observation.intervals;
 }
 
 /** Has bots ask in a run with a fault. Options belong to one system: where systems are compared nobody uses them. */
 function withBotRequests(
   script: Script,
   change: Change,
-  stood: readonly (readonly Stretch[])[],
+  stood: readonly (readonly StableInterval[])[],
   isCompared: boolean,
 ): BotRun {
-  const fault = Math.min(...stood.map((stretches) => firstFault(script.entries, stretches)));
+  const fault = Math.min(...stood.map((intervals) => firstFault(script.entries, intervals)));
   // Further requests would change which decisions come up, and the recorded choices would not fit them.
   const hasChoices = script.entries.some(({ command }) => command.kind === 'decide');
   if (fault === Infinity || hasChoices) return { script, change, bots: null, fault };

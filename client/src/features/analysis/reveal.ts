@@ -25,7 +25,7 @@ export function revealFor(
   system: System,
 ): Revealed[] {
   const stories = new Map<string, string>();
-  for (const { kind, operations: involved, story } of judgement.mishaps) {
+  for (const { kind, operations: involved, story } of judgement.anomalies) {
     const last = involved.at(-1);
     if (last !== undefined && (kind === 'stale read' || kind === 'resurrected delete'))
       stories.set(last, story);

@@ -1,7 +1,7 @@
 import type { Consistency } from '../../../../shared/checker/check.ts';
 import type { TargetResult } from '../../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
-import type { Mishap, Verdict } from '../../../../shared/analysis/judge.ts';
+import type { RunAnomaly, Verdict } from '../../../../shared/analysis/judge.ts';
 import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { Move } from '../../../../shared/sim/decision.ts';
@@ -74,9 +74,9 @@ export const judgeWords = {
       ? `Not checked: ${counted(keys.length, KEYS)}. ${keys[0]?.why ?? ''}`
       : `Not checked: ${keys.map(({ why }) => why).join(' ')}`,
 
-  mishaps: 'Anomalies',
-  noMishaps: 'No known anomalies found.',
-  mishap: {
+  anomaliesTitle: 'Anomalies',
+  noAnomalies: 'No known anomalies found.',
+  anomaly: {
     'stale read': 'Stale read',
     'lost acknowledged write': 'Acknowledged write lost',
     'lost update': 'Lost update',
@@ -93,7 +93,7 @@ export const judgeWords = {
     'copies differ': 'Copies differ',
     overdraft: 'Overdraft',
     'concurrent values': 'Conflicting values',
-  } satisfies Record<Mishap['kind'], string>,
+  } satisfies Record<RunAnomaly['kind'], string>,
 
   damage: 'Decisions by hand',
   noDamage: 'No decision did any damage.',
@@ -155,7 +155,7 @@ export const judgeWords = {
 
   seenSince: (at: number): string =>
     `Figures by side start at ${clockTime(at)}, when this page began following the class.`,
-  recollect: 'Count from the beginning',
+  backfill: 'Count from the beginning',
   recollecting: (percent: number): string =>
     `Loading what happened before this page was opened: ${percent} %`,
   askAll: 'Check all models now',
@@ -164,7 +164,7 @@ export const judgeWords = {
       ? 'The weaker models are checked on request.'
       : `The weaker models were checked at ${clockTime(at)}.`,
 
-  promises: 'Targets',
+  targets: 'Targets',
   availabilityAim: 'Minimum availability (%)',
   windowAim: 'Maximum staleness (ms)',
   kept: {

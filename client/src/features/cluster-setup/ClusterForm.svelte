@@ -18,9 +18,9 @@
     /** Resolves to why it could not be done; null when it was. */
     readonly onsubmit: (draft: SetupDraft) => Promise<string | null>;
     /** What will happen, beside the button. */
-    readonly outlook?: Snippet<[SetupDraft]>;
+    readonly seatingPreview?: Snippet<[SetupDraft]>;
   };
-  let { start = null, pairs = false, submit, onsubmit, outlook }: Props = $props();
+  let { start = null, pairs = false, submit, onsubmit, seatingPreview }: Props = $props();
 
   let draft = $state.raw<SetupDraft | null>(null);
   let loadFailed = $state(false);
@@ -52,7 +52,7 @@
     <ClusterFields {draft} {pairs} />
     <div class="end">
       {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
-      {@render outlook?.(draft)}
+      {@render seatingPreview?.(draft)}
       <Button type="submit" tone="primary" size="l" wide disabled={isUnderWay}>
         {submit[isUnderWay ? 1 : 0]}
       </Button>

@@ -2,7 +2,7 @@
   import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
   import type { Recording } from '../../../../shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
-  import type { Judged, Script } from '../analysis/judged-run.ts';
+  import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
   import { recordingText } from '../analysis/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../analysis/words.ts';
@@ -22,7 +22,7 @@
   /** A run's report and its operations, as files. Names go in only where they are known and ticked. */
   type Props = {
     readonly script: Script;
-    readonly judged: Judged;
+    readonly analysed: AnalysisResult;
     readonly moments: readonly KeyMoment[];
     /** The students' names by node, as they are seated now. */
     readonly names: Readonly<Record<string, string>>;
@@ -31,7 +31,7 @@
     /** The whole recording; null where it cannot be had. */
     readonly record: () => Promise<Recording | null>;
   };
-  let { script, judged, moments, names, question = null, record }: Props = $props();
+  let { script, analysed, moments, names, question = null, record }: Props = $props();
 
   let withNames = $state(false);
   let hasPastQuestions = $state(false);
@@ -74,10 +74,10 @@
 
   async function saveReport(): Promise<void> {
     preparing = true;
-    const content = { script, judged, moments, lesson: await fetchRecordedLesson(name) };
+    const content = { script, analysed, moments, lesson: await fetchRecordedLesson(name) };
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
-    const figures = recording === null ? [] : await drawFigures(recording, judged.operations, moments);
+    const figures = recording === null ? [] : await drawFigures(recording, analysed.operations, moments);
     const replay =
       recording === null
         ? null
@@ -98,7 +98,7 @@
     saveText(
       `${name}.csv`,
       'text/csv',
-      toCsv(operationRows(judged.operations, judged.judgement, requesters)),
+      toCsv(operationRows(analysed.operations, analysed.judgement, requesters)),
     );
   }
 </script>

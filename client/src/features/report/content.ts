@@ -1,7 +1,7 @@
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
-import type { Judged, Script } from '../analysis/judged-run.ts';
+import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
 import type { KeyMoment } from '../../moments/key-moments.ts';
 import type { KeyMinute } from './key-minutes.ts';
 import type { Packed } from './packed.ts';
@@ -29,7 +29,7 @@ export type Enclosed = {
 export type ReportContent = {
   readonly script: Script;
   readonly lesson: RecordedLesson | null;
-  readonly judged: Judged;
+  readonly analysed: AnalysisResult;
   readonly moments: readonly KeyMoment[];
   readonly names: Names | null;
   readonly figures: readonly Figure[];

@@ -15,14 +15,14 @@ import { reportWords } from './words.ts';
 export function reportHtml({
   script,
   lesson,
-  judged,
+  analysed,
   moments,
   names,
   figures,
   questions,
   replay,
 }: ReportContent): string {
-  const { judgement } = judged;
+  const { judgement } = analysed;
   const { header } = script;
   const system = planOf(header).system.title;
   const title = lesson === null ? words.reportTitle(system) : reportWords.lessonTitle(lesson.title, system);
@@ -48,20 +48,20 @@ ${questionSection(questions)}
 <h2>${words.scorecard}</h2>
 ${scoreTables(judgement.scorecard)}
 <h2>${words.verdicts}</h2>
-${verdictTable(judged)}
-<h2>${words.mishaps}</h2>
+${verdictTable(analysed)}
+<h2>${words.anomaliesTitle}</h2>
 ${list(
-  judgement.mishaps.map(
-    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.mishap[kind])}</b> ${escape(story)}`,
+  judgement.anomalies.map(
+    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(story)}`,
   ),
-  words.noMishaps,
+  words.noAnomalies,
 )}
-${damageSection(judged)}
+${damageSection(analysed)}
 ${figures.length === 0 ? '' : `<h2>${words.keyMinutes}</h2>\n${figures.map(figure).join('\n')}`}
 <h2>${words.moments}</h2>
 ${momentList(moments)}
 <h2>${words.operations}</h2>
-<div class="wide">${operationTable(judged, names)}</div>
+<div class="wide">${operationTable(analysed, names)}</div>
 <footer>${words.reportFooter}</footer>
 </article>
 ${replay === null ? '' : enclosed(replay, lesson)}
@@ -70,7 +70,7 @@ ${replay === null ? '' : enclosed(replay, lesson)}
 `;
 }
 
-function damageSection({ findings }: ReportContent['judged']): string {
+function damageSection({ findings }: ReportContent['analysed']): string {
   if (findings === undefined) return '';
   const lines = findings.map(
     (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(words.cause(finding))}`,

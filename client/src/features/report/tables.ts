@@ -3,11 +3,11 @@ import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { Judged } from '../analysis/judged-run.ts';
+import type { AnalysisResult } from '../analysis/analysed-run.ts';
 import { escape } from './escape.ts';
 
 /** The verdict of each model on the run. */
-export function verdictTable({ judgement }: Judged): string {
+export function verdictTable({ judgement }: AnalysisResult): string {
   const rows = judgement.verdicts.map(({ consistency, verdict, at, story, reason }) => [
     words.consistencies[consistency],
     `${SIGNS[verdict]} ${words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
@@ -17,7 +17,7 @@ export function verdictTable({ judgement }: Judged): string {
 }
 
 /** Every request with its outcome, in the words of the screens. */
-export function operationTable({ operations, judgement }: Judged, names: Names | null): string {
+export function operationTable({ operations, judgement }: AnalysisResult, names: Names | null): string {
   return table(operationRows(operations, judgement, names, outcomeText));
 }
 

@@ -18,14 +18,14 @@
   import Pictures from './Pictures.svelte';
   import Scrubber from './Scrubber.svelte';
   import Sidebar from './Sidebar.svelte';
-  import { isJudged, type JudgedTab, type Tab } from './tab.ts';
+  import { isAnalysisTab, type AnalysisTab, type Tab } from './tab.ts';
   import Transport from './Transport.svelte';
 
   /** A recording on its desk: the picture, the line of time, and what happened or what one node knew of it. */
   type Props = {
     readonly run: ReplayRun;
     readonly lesson: RecordedLesson | null;
-    readonly judge?: Snippet<[JudgedTab]>;
+    readonly judge?: Snippet<[AnalysisTab]>;
   };
   let { run, lesson, judge }: Props = $props();
 
@@ -65,7 +65,7 @@
   }}
 />
 
-<div class={['player', { judged: isJudged(tab) }]}>
+<div class={['player', { judged: isAnalysisTab(tab) }]}>
   <div class={['stage', { drawn: stage === 'diagram' }]}>
     <div class="bar">
       <h1>{title}</h1>

@@ -5,7 +5,7 @@
   import { replayWords as words } from './words.ts';
   import { pathOf } from '../../ui/router.ts';
   import ReplayJudge from './ReplayJudge.svelte';
-  import type { JudgedTab } from './tab.ts';
+  import type { AnalysisTab } from './tab.ts';
   import Logo from '../../ui/Logo.svelte';
   import DropFile from './DropFile.svelte';
   import { takeHandedOver } from './handed.ts';
@@ -64,7 +64,7 @@
     {:else if run !== null}
       {#key run}<div class="desk">
           <Player {run} lesson={opened?.lesson ?? null}>
-            {#snippet judge(tab: JudgedTab)}<ReplayJudge {run} {tab} />{/snippet}
+            {#snippet judge(tab: AnalysisTab)}<ReplayJudge {run} {tab} />{/snippet}
           </Player>
         </div>{/key}
     {:else}

@@ -1,11 +1,11 @@
 <script module lang="ts">
   /** Verdicts stay while one looks at another panel. */
-  const cached = new WeakMap<ReplayRun, Judging>();
+  const cached = new WeakMap<ReplayRun, Analysis>();
 
-  function judgingOf(run: ReplayRun): Judging {
-    const judging = cached.get(run) ?? new Judging(promisedIn(run.recording.entries));
-    cached.set(run, judging);
-    return judging;
+  function analysisOf(run: ReplayRun): Analysis {
+    const analysis = cached.get(run) ?? new Analysis(promisedIn(run.recording.entries));
+    cached.set(run, analysis);
+    return analysis;
   }
 </script>
 
@@ -15,13 +15,13 @@
   import MakeLesson from '../../features/lesson-from-run/MakeLesson.svelte';
   import type { Move } from '../../../../shared/sim/decision.ts';
   import { revealFor } from '../../features/analysis/reveal.ts';
-  import { Judging } from '../../features/analysis/judging.svelte.ts';
-  import { promisedIn } from '../../features/analysis/promises.ts';
+  import { Analysis } from '../../features/analysis/analysis.svelte.ts';
+  import { promisedIn } from '../../features/analysis/targets.ts';
   import { recordingText } from '../../features/analysis/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../../features/analysis/words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
-  import type { JudgedTab } from './tab.ts';
+  import type { AnalysisTab } from './tab.ts';
   import CompareSystems from '../../features/analysis/CompareSystems.svelte';
   import Button from '../../ui/Button.svelte';
   import Files from '../../features/report/Files.svelte';
@@ -31,16 +31,16 @@
   import WhatIf from '../../features/analysis/WhatIf.svelte';
 
   /** The judge of a recording: what he says of it, what would have been, and what to take along. */
-  let { run, tab }: { readonly run: ReplayRun; readonly tab: JudgedTab } = $props();
+  let { run, tab }: { readonly run: ReplayRun; readonly tab: AnalysisTab } = $props();
 
   const { header, entries } = $derived(run.recording);
   const script = $derived({ header, entries, until: run.end });
-  const judging = $derived(judgingOf(run));
-  const judge = (): void => judging.judge(script);
+  const analysis = $derived(analysisOf(run));
+  const judge = (): void => analysis.judge(script);
   onMount(() => {
-    if (judging.judged === null) judge();
+    if (analysis.analysed === null) judge();
   });
-  onDestroy(() => judging.stop());
+  onDestroy(() => analysis.stop());
 
   function replay({ node, opened }: Move): void {
     run.playing = false;
@@ -49,18 +49,23 @@
   }
 
   const revealed = $derived(
-    run.seenBy === null || judging.judged === null
+    run.seenBy === null || analysis.analysed === null
       ? null
-      : revealFor(run.seenBy, judging.judged.operations, judging.judged.judgement, planOf(header).system),
+      : revealFor(
+          run.seenBy,
+          analysis.analysed.operations,
+          analysis.analysed.judgement,
+          planOf(header).system,
+        ),
   );
 </script>
 
 {#if tab === 'judge'}
-  <JudgePanel {judging} at={run.at} end={run.end} onseek={(at) => run.seek(at)} onpromise={null}>
+  <JudgePanel {analysis} at={run.at} end={run.end} onseek={(at) => run.seek(at)} onpromise={null}>
     {#snippet first()}
-      {#if judging.judged?.findings !== undefined}
+      {#if analysis.analysed?.findings !== undefined}
         <h3>{words.damage}</h3>
-        <DamageList findings={judging.judged.findings} onreplay={replay} />
+        <DamageList findings={analysis.analysed.findings} onreplay={replay} />
       {/if}
       {#if revealed !== null && run.seenBy !== null}
         <h3>{words.reveal(run.seenBy)}</h3>
@@ -74,14 +79,14 @@
   <section aria-label={words.title} tabindex="0">
     {#if tab === 'what-if'}
       <WhatIf
-        {judging}
+        {analysis}
         {script}
         at={run.at}
         moments={run.moments}
         simulationAt={(at) => run.simulationAt(at)}
       />
-      {#if judging.other !== null && judging.other.script !== null}
-        {@const other = judging.other.script}
+      {#if analysis.other !== null && analysis.other.script !== null}
+        {@const other = analysis.other.script}
         <Button
           onclick={() => saveText(`${header.id}-what-if.jsonl`, 'application/x-ndjson', recordingText(other))}
         >
@@ -89,11 +94,11 @@
         </Button>
       {/if}
     {:else if tab === 'compare'}
-      <CompareSystems {judging} {script} />
-    {:else if judging.judged !== null}
+      <CompareSystems {analysis} {script} />
+    {:else if analysis.analysed !== null}
       <Files
         {script}
-        judged={judging.judged}
+        analysed={analysis.analysed}
         moments={run.moments}
         names={{}}
         record={() => Promise.resolve(run.recording)}

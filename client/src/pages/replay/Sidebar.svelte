@@ -7,7 +7,7 @@
   import KnowledgePanel from './KnowledgePanel.svelte';
   import MomentList from './MomentList.svelte';
   import OperationTable from './OperationTable.svelte';
-  import { isJudged, type JudgedTab, type Tab } from './tab.ts';
+  import { isAnalysisTab, type AnalysisTab, type Tab } from './tab.ts';
 
   /** The node whose view is shown, its knowledge, and the run in words. */
   type Props = {
@@ -15,7 +15,7 @@
     tab: Tab;
     beside: boolean;
     /** The judge, where there is one. */
-    readonly judge?: Snippet<[JudgedTab]> | undefined;
+    readonly judge?: Snippet<[AnalysisTab]> | undefined;
   };
   let { run, tab = $bindable(), beside = $bindable(), judge }: Props = $props();
 
@@ -51,7 +51,7 @@
   <Segmented label={words.moments} hideLabel compact options={tabs} bind:value={tab} />
   {#if tab === 'moments'}
     <MomentList moments={run.moments} at={run.at} onseek={(at) => run.seek(at)} />
-  {:else if isJudged(tab)}
+  {:else if isAnalysisTab(tab)}
     {@render judge?.(tab)}
   {:else}
     <OperationTable operations={run.operations} node={run.seenBy} />

@@ -1,9 +1,9 @@
 /** What the judge has to say, in parts that people look for by name. */
-export type JudgedTab = 'judge' | 'what-if' | 'compare' | 'report';
+export type AnalysisTab = 'judge' | 'what-if' | 'compare' | 'report';
 
 /** The panels of the player's sidebar. */
-export type Tab = 'moments' | 'operations' | JudgedTab;
+export type Tab = 'moments' | 'operations' | AnalysisTab;
 
-export function isJudged(tab: Tab): tab is JudgedTab {
+export function isAnalysisTab(tab: Tab): tab is AnalysisTab {
   return tab !== 'moments' && tab !== 'operations';
 }

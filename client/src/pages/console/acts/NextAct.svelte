@@ -4,7 +4,7 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import type { Desk } from '../state/desk.svelte.ts';
-  import { outlookOf, startOf } from './next-act.ts';
+  import { seatingPreviewOf, startOf } from './next-act.ts';
   import { actWords as words } from './words.ts';
 
   /** The same people, with what they are to play next. */
@@ -36,8 +36,8 @@
       submit={[words.start, words.starting]}
       onsubmit={startAct}
     >
-      {#snippet outlook({ forms, overflow }: SetupDraft)}
-        <p role="status">{words.outlook(outlookOf(forms, overflow, summary))}</p>
+      {#snippet seatingPreview({ forms, overflow }: SetupDraft)}
+        <p role="status">{words.seatingPreview(seatingPreviewOf(forms, overflow, summary))}</p>
       {/snippet}
     </ClusterForm>
   {/if}

@@ -48,7 +48,7 @@ function kindsOf(clusters: readonly ActClusterSummary[]): ActClusterSummary[] {
 }
 
 /** What becomes of the people when an act begins. */
-export type Outlook = {
+export type SeatingPreview = {
   readonly people: number;
   /** Students who have no node now. */
   readonly waiting: number;
@@ -60,11 +60,11 @@ export type Outlook = {
 };
 
 /** Works out what the server will do with an act of these forms. */
-export function outlookOf(
+export function seatingPreviewOf(
   forms: readonly { readonly nodes: number }[],
   overflow: Overflow,
   summary: Pick<ClassroomSummary, 'students' | 'waiting' | 'sharing' | 'clusters'>,
-): Outlook {
+): SeatingPreview {
   const { students: people, waiting } = summary;
   const sizes = forms.map(({ nodes }) => nodes);
   let nodes = sizes.reduce((sum, size) => sum + size, 0);

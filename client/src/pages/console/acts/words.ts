@@ -1,6 +1,6 @@
 import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
 import { counted, plural } from '../../../text/format.ts';
-import type { Outlook } from './next-act.ts';
+import type { SeatingPreview } from './next-act.ts';
 import { formatCommaList } from '../../../text/lists.ts';
 
 const PEOPLE = { one: 'student', other: 'students' };
@@ -17,7 +17,7 @@ export const actWords = {
   results: 'Acts so far',
   started: (act: number): string => `Act ${act} has started.`,
 
-  outlook: ({ people, waiting, clusters, keeps, nodes }: Outlook): string => {
+  seatingPreview: ({ people, waiting, clusters, keeps, nodes }: SeatingPreview): string => {
     const sentences = [
       people === 0
         ? 'Nobody has joined yet, so bots play every node.'

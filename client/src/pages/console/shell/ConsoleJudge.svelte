@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { Promises } from '../../../../../shared/checker/scorecard.ts';
-  import { promiseOf } from '../../../features/analysis/promises.ts';
+  import type { ServiceTargets } from '../../../../../shared/checker/scorecard.ts';
+  import { promiseOf } from '../../../features/analysis/targets.ts';
   import { judgeWords as words } from '../../../features/analysis/words.ts';
   import { momentsOf } from '../../../moments/key-moments.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
@@ -16,19 +16,19 @@
 
   /** Real milliseconds. */
   const JUDGE_EVERY = 2000;
-  const { judging, since, recollection } = $derived(desk.judge);
-  const entries = $derived(recollection.entriesWith(desk.watch.entries));
+  const { analysis, since, backfill } = $derived(desk.judge);
+  const entries = $derived(backfill.entriesWith(desk.watch.entries));
 
   function judge(inFull: boolean): void {
     if (desk.watch.simulation !== null) desk.judge.judge(desk.watch.simulation, inFull);
   }
 
-  function promise(promises: Promises): void {
-    void desk.commands.give('promise', { kind: 'promise', ...promiseOf(promises) });
+  function promise(targets: ServiceTargets): void {
+    void desk.commands.give('promise', { kind: 'promise', ...promiseOf(targets) });
   }
 
   $effect(() => {
-    if (since !== null) untrack(() => desk.recollect());
+    if (since !== null) untrack(() => desk.backfill());
   });
   onMount(() => {
     judge(false);
@@ -40,33 +40,33 @@
   });
 </script>
 
-{#if judging === null}
+{#if analysis === null}
   <p>{words.waiting}</p>
 {:else}
-  <JudgePanel {judging} at={desk.watch.now} end={desk.watch.now} onseek={null} onpromise={promise}>
+  <JudgePanel {analysis} at={desk.watch.now} end={desk.watch.now} onseek={null} onpromise={promise}>
     {#snippet first()}
       <p class="models">
         <Button onclick={() => judge(true)}>{words.askAll}</Button>
-        <span>{words.asOf(judging.judged?.asOf ?? null)}</span>
+        <span>{words.asOf(analysis.analysed?.asOf ?? null)}</span>
       </p>
-      {#if since !== null && recollection.recalled === null}
+      {#if since !== null && backfill.recalled === null}
         <p class="models">
-          {#if recollection.share === null}
+          {#if backfill.share === null}
             <span>{words.seenSince(since)}</span>
-            <Button onclick={() => desk.recollect()}>{words.recollect}</Button>
+            <Button onclick={() => desk.backfill()}>{words.backfill}</Button>
           {:else}
-            <span>{words.recollecting(Math.floor(recollection.share * 100))}</span>
+            <span>{words.recollecting(Math.floor(backfill.share * 100))}</span>
           {/if}
         </p>
       {/if}
       <Refused commands={desk.commands} control="promise" />
     {/snippet}
-    {#if judging.judged !== null && desk.watch.simulation !== null}
+    {#if analysis.analysed !== null && desk.watch.simulation !== null}
       {@const { header } = desk.watch.simulation}
       <h3>{words.files}</h3>
       <Files
         script={{ header, entries, until: desk.watch.now }}
-        judged={judging.judged}
+        analysed={analysis.analysed}
         moments={momentsOf(entries)}
         names={desk.names}
         question={desk.classroom.question}

@@ -16,7 +16,7 @@
   const isOver = $derived(desk.class?.ended ?? false);
 
   $effect(() => {
-    if (desk.judge.since !== null) untrack(() => desk.recollect());
+    if (desk.judge.since !== null) untrack(() => desk.backfill());
   });
 
   async function show(at: number): Promise<void> {

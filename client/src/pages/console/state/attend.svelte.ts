@@ -26,11 +26,11 @@ export function attend(desk: Desk): void {
     });
   });
   $effect(() => {
-    const { since, recollection } = desk.judge;
-    const { recalled } = recollection;
+    const { since, backfill } = desk.judge;
+    const { recalled } = backfill;
     if (since === null || recalled === null) return;
     const until = Math.min(since, recalled.until);
-    untrack(() => desk.moments.recall(recalled.moments, until));
+    untrack(() => desk.moments.backfill(recalled.moments, until));
   });
   $effect(() => {
     const { situation, now } = desk.watch;

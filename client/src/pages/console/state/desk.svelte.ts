@@ -166,11 +166,11 @@ export class Desk {
   }
 
   /** Has it worked out what this page did not see of the class, where that is anything. */
-  recollect(): void {
-    const { since, recollection } = this.judge;
+  backfill(): void {
+    const { since, backfill } = this.judge;
     const { simulation } = this.watch;
-    if (since !== null && recollection.recalled === null && simulation !== null)
-      void recollection.recall(simulation.header.id);
+    if (since !== null && backfill.recalled === null && simulation !== null)
+      void backfill.load(simulation.header.id);
   }
 
   /** Virtual time from which operations are counted by side. */

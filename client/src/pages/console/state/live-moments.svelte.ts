@@ -26,7 +26,7 @@ export class LiveMoments {
   #known = '';
 
   /** Takes in what is known by now of the time up to `until`, in place of what this page made of it. */
-  recall(moments: readonly KeyMoment[], until: number): void {
+  backfill(moments: readonly KeyMoment[], until: number): void {
     this.#found = [...moments.filter(({ at }) => at <= until), ...this.#found.filter(({ at }) => at > until)];
     this.#known = '';
   }

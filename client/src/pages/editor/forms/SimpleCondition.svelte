@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MISHAP_KINDS } from '../../../../../shared/analysis/judge.ts';
+  import { RUN_ANOMALY_KINDS } from '../../../../../shared/analysis/judge.ts';
   import type { Fact, SimpleFact } from '../../../../../shared/teaching/fact.ts';
   import { MAIN } from '../../../../../shared/teaching/scripts.ts';
   import { judgeWords } from '../../../features/analysis/words.ts';
@@ -76,7 +76,7 @@
   {:else if 'mishap' in fact}
     <Select
       label={t.labels.mishap}
-      options={plainOptions(MISHAP_KINDS)}
+      options={plainOptions(RUN_ANOMALY_KINDS)}
       value={fact.mishap}
       onchange={(mishap) => onchange({ ...fact, mishap })}
     />

@@ -58,7 +58,7 @@
   );
 
   async function rejoin(): Promise<void> {
-    sender.mishap = null;
+    sender.problem = null;
     hasRejoinFailed = !(await turns.connection.request('rejoin', {})).ok;
   }
 </script>
@@ -74,8 +74,8 @@
 {#snippet status()}
   {#if turn?.isSittingOut === true}
     {@render sittingOut()}
-  {:else if sender.mishap !== null}
-    <p class="card notice" role="status">{t.mishaps[sender.mishap]}</p>
+  {:else if sender.problem !== null}
+    <p class="card notice" role="status">{t.problems[sender.problem]}</p>
   {/if}
 {/snippet}
 

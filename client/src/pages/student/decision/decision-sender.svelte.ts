@@ -15,13 +15,13 @@ type Tap = {
 export type MadeMove = SeenDecision & { readonly option: string };
 
 /** `late`: the tap came after the decision was over. `missed`: it went without a tap. */
-export type Mishap = 'late' | 'missed';
+export type DecisionProblem = 'late' | 'missed';
 
 /** A student's taps on decisions, and what became of the latest. */
 export class DecisionSender {
   /** The moves that the server has accepted from this page, newest first. */
   moves: readonly MadeMove[] = $state.raw([]);
-  mishap: Mishap | null = $state(null);
+  problem: DecisionProblem | null = $state(null);
   #tap: Tap | null = $state.raw(null);
   #seen: Open | null = null;
   readonly #turns: Turns;
@@ -39,7 +39,7 @@ export class DecisionSender {
     const decision = this.#turns.turn?.open ?? null;
     if (decision === null || this.tap !== null) return;
     this.#tap = { decision, option, ref: newRequestId(), isRetrying: false };
-    this.mishap = null;
+    this.problem = null;
     void this.#send(this.#tap);
   }
 
@@ -48,13 +48,13 @@ export class DecisionSender {
     const before = this.#seen;
     this.#seen = open;
     if (before !== null && before.id !== open?.id && before.id !== this.#tap?.decision.id)
-      this.mishap = 'missed';
+      this.problem = 'missed';
   }
 
   /** Forgets the moves of an earlier round. */
   clear(): void {
     this.moves = [];
-    this.mishap = null;
+    this.problem = null;
   }
 
   stop(): void {
@@ -75,7 +75,7 @@ export class DecisionSender {
       },
     );
     if (reply.ok) this.moves = [{ ...decision, option }, ...this.moves].slice(0, MOVES_MAX);
-    else if (!isObsolete()) this.mishap = 'late';
+    else if (!isObsolete()) this.problem = 'late';
   }
 }
 

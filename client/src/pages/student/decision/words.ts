@@ -13,7 +13,7 @@ export const turnWords = {
   waiting: 'Waiting for the others in your cluster to decide.',
   played: 'You’re done for now.',
   playedText: 'Look at the wall.',
-  mishaps: {
+  problems: {
     late: 'Too late: that decision had already been made.',
     missed: 'That decision was made without you.',
   },

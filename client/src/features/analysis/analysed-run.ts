@@ -3,8 +3,8 @@ import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { traceDamage, type Finding } from '../../../../shared/analysis/trace-damage.ts';
 import { kindsByHand } from '../../../../shared/systems/system.ts';
 import { keysOf } from '../../../../shared/base/table.ts';
-import type { Promises, Stretch } from '../../../../shared/checker/scorecard.ts';
-import { judge, type JudgedRun, type RunJudgement } from '../../../../shared/analysis/judge.ts';
+import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
+import { judge, type AnalysedRun, type RunJudgement } from '../../../../shared/analysis/judge.ts';
 import { heldBy, observe } from '../../../../shared/analysis/observation.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
@@ -14,33 +14,37 @@ import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 export type Script = Pick<Recording, 'header' | 'entries'> & { readonly until: number };
 
 /** A judged run with what it was judged by. */
-export type Judged = {
+export type AnalysisResult = {
   readonly judgement: RunJudgement;
   readonly operations: readonly OperationRecord[];
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly StableInterval[];
   /** For a finished run with decisions by hand: its damage, traced to the moves. */
   readonly findings?: readonly Finding[];
   /** For a live class, the time up to which all models were checked, or null. Absent for a finished run. */
   readonly asOf?: number | null;
 };
 
-export function judgeScript(script: Script, promises: Promises, progress: (share: number) => void): Judged {
+export function judgeScript(
+  script: Script,
+  targets: ServiceTargets,
+  progress: (share: number) => void,
+): AnalysisResult {
   const { simulation, observation } = observe(script, script.until, progress);
-  const { stretches } = observation;
-  const judgement = judge(runOf(simulation, stretches), promises);
+  const { intervals } = observation;
+  const judgement = judge(runOf(simulation, intervals), targets);
   const isByHand = kindsByHand(simulation.plan.knobs).length > 0;
   const traced = isByHand ? { findings: atOnce(traceDamage(script, script.until)) } : {};
-  return { judgement, operations: simulation.world.operations, stretches, ...traced };
+  return { judgement, operations: simulation.world.operations, intervals, ...traced };
 }
 
 /** A finished run, ready to be judged. */
-export function runOf(simulation: Simulation, stretches: readonly Stretch[]): JudgedRun {
+export function runOf(simulation: Simulation, intervals: readonly StableInterval[]): AnalysedRun {
   const { header, world } = simulation;
   const damage = atOnce(damageByHand(simulation));
   return {
     header,
     operations: world.operations,
-    stretches,
+    intervals,
     groups: groupsIn(simulation),
     held: heldBy(simulation),
     damage,
@@ -48,7 +52,7 @@ export function runOf(simulation: Simulation, stretches: readonly Stretch[]): Ju
 }
 
 /** Groups as they are now, those without members left out. */
-export function groupsIn({ world: { groups } }: Simulation): JudgedRun['groups'] {
+export function groupsIn({ world: { groups } }: Simulation): AnalysedRun['groups'] {
   return keysOf(groups)
     .map((name) => ({ name, nodes: groups[name] ?? [] }))
     .filter(({ nodes }) => nodes.length > 0);

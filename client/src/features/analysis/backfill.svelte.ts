@@ -1,14 +1,14 @@
-import type { Stretch } from '../../../../shared/checker/scorecard.ts';
+import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
 import { fetchRecordingText } from '../../net/recordings.ts';
-import { openWorker, type Bench } from './judging.svelte.ts';
+import { openWorker, type Bench } from './analysis.svelte.ts';
 import type { Recalled } from './orders.ts';
 
 /**
  * The part of a class that this page did not see, because it came late or was away: the recording so far is
  * fetched, read and folded from its beginning in a thread of its own.
  */
-export class Recollection {
+export class Backfill {
   recalled: Recalled | null = $state.raw(null);
   /** How much is worked out, 0 to 1; null while nothing is done. */
   share: number | null = $state(null);
@@ -24,7 +24,7 @@ export class Recollection {
   }
 
   /** Works it out. Where the recording cannot be had all stays as it was, and may be asked for again. */
-  async recall(id: string): Promise<void> {
+  async load(id: string): Promise<void> {
     if (this.share !== null) return;
     this.share = 0;
     const started = this.#forgotten;
@@ -68,7 +68,10 @@ export class Recollection {
 }
 
 /** How the cluster stood: recalled up to where the page began to watch, then as it saw it. */
-export function joinStretches(recalled: readonly Stretch[], seen: readonly Stretch[]): readonly Stretch[] {
+export function joinIntervals(
+  recalled: readonly StableInterval[],
+  seen: readonly StableInterval[],
+): readonly StableInterval[] {
   const since = seen[0]?.from ?? Infinity;
   const before = recalled.filter(({ from }) => from < since);
   const last = before.at(-1);

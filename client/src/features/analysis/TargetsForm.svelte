@@ -1,20 +1,20 @@
 <script lang="ts">
-  import type { TargetResult, Promises } from '../../../../shared/checker/scorecard.ts';
-  import type { Judging } from './judging.svelte.ts';
+  import type { TargetResult, ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+  import type { Analysis } from './analysis.svelte.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
 
   /** The promises of a class to itself, made beforehand, and whether they were kept. */
   type Props = {
-    readonly judging: Judging;
+    readonly analysis: Analysis;
     /** Null where what was promised stays as it was. */
-    readonly onpromise: ((promises: Promises) => void) | null;
+    readonly onpromise: ((targets: ServiceTargets) => void) | null;
   };
-  let { judging, onpromise }: Props = $props();
+  let { analysis, onpromise }: Props = $props();
 
-  const kept = $derived(judging.judged?.judgement.promises ?? { availability: null, window: null });
+  const kept = $derived(analysis.analysed?.judgement.targets ?? { availability: null, window: null });
   const marks = { kept: 'ok', broken: 'violated', 'not tested': 'vacuous', unknown: 'unknown' } as const;
-  const { availability, window } = $derived(judging.promises);
+  const { availability, window } = $derived(analysis.targets);
 
   function numberIn(event: Event & { currentTarget: HTMLInputElement }): number | null {
     const { value, valueAsNumber } = event.currentTarget;
@@ -40,7 +40,7 @@
       value={availability === null ? '' : Math.round(availability * 1000) / 10}
       onchange={(event) => {
         const percent = numberIn(event);
-        onpromise?.({ ...judging.promises, availability: percent === null ? null : percent / 100 });
+        onpromise?.({ ...analysis.targets, availability: percent === null ? null : percent / 100 });
       }}
     />
     {@render outcome(kept.availability)}
@@ -54,7 +54,7 @@
       disabled={onpromise === null}
       value={window ?? ''}
       onchange={(event) => {
-        onpromise?.({ ...judging.promises, window: numberIn(event) });
+        onpromise?.({ ...analysis.targets, window: numberIn(event) });
       }}
     />
     {@render outcome(kept.window)}

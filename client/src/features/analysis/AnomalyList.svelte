@@ -1,32 +1,32 @@
 <script lang="ts">
   import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-  import type { Mishap } from '../../../../shared/analysis/judge.ts';
+  import type { RunAnomaly } from '../../../../shared/analysis/judge.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import WitnessList from './WitnessList.svelte';
 
   /** Anomalies by the names that people have for them, in the order of time. */
   type Props = {
-    readonly mishaps: readonly Mishap[];
+    readonly anomalies: readonly RunAnomaly[];
     readonly byId: ReadonlyMap<string, OperationRecord>;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { mishaps, byId, onseek }: Props = $props();
+  let { anomalies, byId, onseek }: Props = $props();
 </script>
 
-{#if mishaps.length === 0}
-  <p>{words.noMishaps}</p>
+{#if anomalies.length === 0}
+  <p>{words.noAnomalies}</p>
 {:else}
   <ul>
-    {#each mishaps as mishap, index (index)}
+    {#each anomalies as anomaly, index (index)}
       <li>
         <details>
           <summary>
-            <span class="tabular">{clockTime(mishap.at)}</span>
-            <strong>{words.mishap[mishap.kind]}</strong>
-            <span>{mishap.story}</span>
+            <span class="tabular">{clockTime(anomaly.at)}</span>
+            <strong>{words.anomaly[anomaly.kind]}</strong>
+            <span>{anomaly.story}</span>
           </summary>
-          <WitnessList operations={mishap.operations.flatMap((id) => byId.get(id) ?? [])} {onseek} />
+          <WitnessList operations={anomaly.operations.flatMap((id) => byId.get(id) ?? [])} {onseek} />
         </details>
       </li>
     {/each}

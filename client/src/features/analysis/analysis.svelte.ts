@@ -1,8 +1,8 @@
-import type { Promises } from '../../../../shared/checker/scorecard.ts';
-import { NOTHING_PROMISED } from './promises.ts';
+import type { ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+import { NOTHING_PROMISED } from './targets.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
 import type { LiveUpdate } from './live-run.ts';
-import type { Judged, Script } from './judged-run.ts';
+import type { AnalysisResult, Script } from './analysed-run.ts';
 import type { Order, Report } from './orders.ts';
 import type { OtherRun, SystemRow } from './other-runs.ts';
 
@@ -14,42 +14,42 @@ export interface Bench {
 }
 
 /** A run's judge: the verdicts so far, and the work under way. The work is done in a worker. */
-export class Judging {
-  judged: Judged | null = $state.raw(null);
+export class Analysis {
+  analysed: AnalysisResult | null = $state.raw(null);
   other: OtherRun | null = $state.raw(null);
   rows: readonly SystemRow[] = $state.raw([]);
   /** The order under way, and how much of it is done, 0 to 1; null while the judge rests. */
   work: { readonly kind: Order['kind']; readonly share: number } | null = $state.raw(null);
   failure: string | null = $state(null);
   /** The promises of the class, by which it is judged. */
-  promises: Promises = $state.raw(NOTHING_PROMISED);
+  targets: ServiceTargets = $state.raw(NOTHING_PROMISED);
 
   readonly #open: () => Bench;
   #bench: Bench | null = null;
   #orders: Order['kind'][] = [];
 
-  constructor(promises: Promises, open: () => Bench = openWorker) {
+  constructor(targets: ServiceTargets, open: () => Bench = openWorker) {
     this.#open = open;
-    this.promises = promises;
+    this.targets = targets;
   }
 
   judge(script: Script): void {
-    this.#request({ kind: 'judge', script, promises: this.promises });
+    this.#request({ kind: 'judge', script, targets: this.targets });
   }
 
   /** Judges what has happened since the last time; `inFull`: everything, by every model. */
   judgeLive(update: LiveUpdate, inFull: boolean): void {
-    this.#request({ kind: 'live', update, inFull, promises: this.promises });
+    this.#request({ kind: 'live', update, inFull, targets: this.targets });
   }
 
   whatIf(script: Script, change: Change): void {
     this.other = null;
-    this.#request({ kind: 'what-if', script, change, promises: this.promises });
+    this.#request({ kind: 'what-if', script, change, targets: this.targets });
   }
 
   compare(script: Script): void {
     this.rows = [];
-    this.#request({ kind: 'compare', script, promises: this.promises });
+    this.#request({ kind: 'compare', script, targets: this.targets });
   }
 
   /** Ends whatever is being done. */
@@ -85,7 +85,7 @@ export class Judging {
         this.rows = [...this.rows, report.row];
         return;
       case 'judged':
-        this.judged = report.judged;
+        this.analysed = report.analysed;
         break;
       case 'other':
         this.other = report.other;

@@ -18,7 +18,7 @@ const PROBES_MAX = 16;
 const DISTANT_LINKS_MAX = 3;
 
 /** The links of a cluster as they are, together with the faults that a question announces. */
-export class NetworkPicture {
+export class SceneNetwork {
   readonly #subject: Subject;
   readonly #plannedCuts = new Map<number, Traffic | 'all'>();
   readonly #plannedQuality = new Map<number, Partial<Quality>>();

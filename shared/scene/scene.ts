@@ -1,7 +1,7 @@
 import type { Simulation } from '../engine/api.ts';
 import { condense } from './condense.ts';
 import type { Note, Scene, SceneOptions } from './model.ts';
-import { NetworkPicture } from './network.ts';
+import { SceneNetwork } from './network.ts';
 import { sceneNode } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import { requestsOf } from './requests.ts';
@@ -48,7 +48,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
 export function sceneOf(simulation: Simulation, options: SceneOptions): Scene {
   const subject = new Subject(simulation, options);
   const overlay = OVERLAYS[options.view?.kind ?? defaultView(simulation)](subject);
-  const network = new NetworkPicture(subject);
+  const network = new SceneNetwork(subject);
   const inView = (overlay.blocks ?? network.namedBlocks())
     .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => subject.nodes.has(node)) }))
     .filter(({ nodes }) => nodes.length > 0);

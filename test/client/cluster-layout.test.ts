@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupsOf, type GroupPicture } from '../../client/src/diagrams/stage/cluster/groups.ts';
+import { groupsOf, type GroupView } from '../../client/src/diagrams/stage/cluster/groups.ts';
 import {
   depthIn,
   hasRoomUnder,
@@ -20,7 +20,7 @@ const SIZES = [
 const COUNTS = [1, 2, 3, 5, 7, 12, 29, 40, 120, 300];
 
 /** Nodes dealt out to groups of very different sizes: each group gets about half of what is left. */
-function unevenGroups(nodes: number, groups: number): GroupPicture[] {
+function unevenGroups(nodes: number, groups: number): GroupView[] {
   const table: Record<string, string[]> = {};
   let next = 0;
   for (let group = 0; group < groups; group++) {
@@ -33,7 +33,7 @@ function unevenGroups(nodes: number, groups: number): GroupPicture[] {
 
 const CASES = cases();
 
-function cases(): { groups: GroupPicture[]; layout: Layout; name: string }[] {
+function cases(): { groups: GroupView[]; layout: Layout; name: string }[] {
   return SIZES.flatMap((size) =>
     COUNTS.flatMap((nodes) =>
       [1, 2, 3, 5, 8]

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import Cluster from '../../client/src/diagrams/stage/cluster/Cluster.svelte';
 import { whyOf } from '../../client/src/diagrams/stage/cluster/late.ts';
 import { InFlight } from '../../client/src/diagrams/stage/cluster/in-flight.ts';
-import { pictureOf, type Picture } from '../../client/src/diagrams/stage/cluster/picture.ts';
+import { networkViewOf, type NetworkView } from '../../client/src/diagrams/stage/cluster/network-view.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
@@ -42,18 +42,18 @@ const ONE_WAY: Command = { ...CUT, oneWay: true };
 describe('the picture as data', () => {
   test('a bundle says whether messages get through, and which way', () => {
     const states = ([[], [CUT], [ONE_WAY]] as Command[][]).map(
-      (commands) => pictureOf(simulationAfter(...commands)).bundles[0]?.state,
+      (commands) => networkViewOf(simulationAfter(...commands)).bundles[0]?.state,
     );
     expect(states).toEqual(['up', 'cut', 'one-way-ba']);
   });
 
   test('a bundle says how many messages wait for its links, and after the heal the situation says until when', () => {
     const simulation = simulationAfter(CUT);
-    const whole = pictureOf(simulationAfter());
+    const whole = networkViewOf(simulationAfter());
     simulation.advance(9000);
-    const during = pictureOf(simulation);
+    const during = networkViewOf(simulation);
     expect(during.bundles[0]?.waiting).toBeGreaterThan(3);
-    expect(pictureOf(simulation, during)).toBe(during);
+    expect(networkViewOf(simulation, during)).toBe(during);
     expect([whole.bundles[0]?.waiting, assess(simulation).late]).toEqual([0, null]);
     simulation.apply({ seq: 2, at: 9000, command: { kind: 'heal', between: null }, ref: null });
     const { late, text } = assess(simulation);
@@ -64,25 +64,25 @@ describe('the picture as data', () => {
     );
     expect(whyOf({ text, late: { messages: 4, retryIn: 900 } })).not.toContain('wait');
     simulation.advance(20_000);
-    expect(pictureOf(simulation, during).bundles[0]?.waiting).toBe(0);
+    expect(networkViewOf(simulation, during).bundles[0]?.waiting).toBe(0);
   });
 
   test('an isolated node says so itself; the bundle of the others stays up', () => {
-    const picture = pictureOf(simulationAfter({ kind: 'isolate', node: 'n4' }));
-    expect(picture.nodes.filter(({ isolated }) => isolated).map(({ id }) => id)).toEqual(['n4']);
-    expect(picture.bundles[0]?.state).toBe('up');
+    const networkView = networkViewOf(simulationAfter({ kind: 'isolate', node: 'n4' }));
+    expect(networkView.nodes.filter(({ isolated }) => isolated).map(({ id }) => id)).toEqual(['n4']);
+    expect(networkView.bundles[0]?.state).toBe('up');
   });
 
   test('a slow and lossy link shows on its bundle', () => {
     const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
-    const picture = pictureOf(
+    const networkView = networkViewOf(
       simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }),
     );
-    expect(picture.bundles[0]).toMatchObject({ state: 'up', slowBy: 200, loss: 300_000 });
+    expect(networkView.bundles[0]).toMatchObject({ state: 'up', slowBy: 200, loss: 300_000 });
   });
 
   test('a node is crashed or paused, and its student really away, independently of each other', () => {
-    const picture = pictureOf(
+    const networkView = networkViewOf(
       simulationAfter(
         { kind: 'crash', node: 'n1', disk: 'kept' },
         { kind: 'pause', node: 'n2' },
@@ -90,7 +90,7 @@ describe('the picture as data', () => {
         { kind: 'presence', node: 'n3', is: 'away' },
       ),
     );
-    expect(picture.nodes.map(({ state, seat }) => `${state} ${seat}`)).toEqual([
+    expect(networkView.nodes.map(({ state, seat }) => `${state} ${seat}`)).toEqual([
       'crashed bot',
       'paused bot',
       'up away',
@@ -101,27 +101,27 @@ describe('the picture as data', () => {
 
   test('nothing changed: the very same picture', () => {
     const simulation = simulationAfter(CUT);
-    const picture = pictureOf(simulation);
-    expect(pictureOf(simulation, picture)).toBe(picture);
+    const networkView = networkViewOf(simulation);
+    expect(networkViewOf(simulation, networkView)).toBe(networkView);
   });
 });
 
 describe('the picture on the page', () => {
-  function show(picture: Picture, props: object = {}): void {
-    render(Cluster, { picture, interactive: true, ...props });
+  function show(networkView: NetworkView, props: object = {}): void {
+    render(Cluster, { networkView, interactive: true, ...props });
   }
 
   test('every node has a name that says all that its signs say', () => {
     const simulation = simulationAfter(CUT);
     const leader = simulation.world.leader ?? '';
-    show(pictureOf(simulation));
+    show(networkViewOf(simulation));
     const group = ['n4', 'n5'].includes(leader) ? 'B' : 'A';
     const name = new RegExp(`^${leader}, Group ${group}, leader, term \\d+, bot$`);
     expect(screen.getByRole('button', { name })).toBeTruthy();
   });
 
   test('one node is in the tab order, arrows go to the others', async () => {
-    show(pictureOf(simulationAfter()));
+    show(networkViewOf(simulationAfter()));
     const nodes = screen.getAllByRole('button', { name: /^n\d/ });
     expect(nodes.filter((node) => node.getAttribute('tabindex') === '0')).toHaveLength(1);
     const first = nodes.find((node) => node.getAttribute('tabindex') === '0');
@@ -134,7 +134,7 @@ describe('the picture on the page', () => {
   test('Enter chooses a node; Shift and an arrow move it to the next group', async () => {
     const onselect = vi.fn();
     const onmove = vi.fn();
-    show(pictureOf(simulationAfter()), { onselect, onmove });
+    show(networkViewOf(simulationAfter()), { onselect, onmove });
     const node = screen.getByRole('button', { name: /^n1,/ });
     await fireEvent.keyDown(node, { key: 'Enter' });
     expect(onselect).toHaveBeenCalledWith('n1');
@@ -144,7 +144,7 @@ describe('the picture on the page', () => {
 
   test('a bundle is a button that says its state; Shift means one way', async () => {
     const onlink = vi.fn();
-    show(pictureOf(simulationAfter()), { onlink });
+    show(networkViewOf(simulationAfter()), { onlink });
     const bundle = screen.getByRole('button', { name: /Links between Group A and Group B: up/ });
     await fireEvent.keyDown(bundle, { key: 'Enter' });
     expect(onlink).toHaveBeenLastCalledWith('A', 'B', false, 'up');
@@ -154,7 +154,7 @@ describe('the picture on the page', () => {
 
   test('the same is there as text, with what each side can do', () => {
     const simulation = simulationAfter(CUT);
-    show(pictureOf(simulation), { sides: assess(simulation).sides, names: { n5: 'Ana' } });
+    show(networkViewOf(simulation), { sides: assess(simulation).sides, names: { n5: 'Ana' } });
     const twin = within(screen.getByRole('region', { name: 'The cluster as text' }));
     expect(twin.getByText('Links between Group A and Group B: cut')).toBeTruthy();
     expect(twin.getByText('Group A, 3 nodes')).toBeTruthy();
@@ -163,7 +163,7 @@ describe('the picture on the page', () => {
 
   test('messages pass under the names of nodes and groups, and over the links', () => {
     const { container } = render(Cluster, {
-      picture: pictureOf(simulationAfter()),
+      networkView: networkViewOf(simulationAfter()),
       inFlight: new InFlight(),
     });
     const order = [...container.querySelectorAll('.tube, canvas, .label, .node')].map((part) =>
@@ -175,7 +175,7 @@ describe('the picture on the page', () => {
   });
 
   test('on a wall nothing can be focused', () => {
-    render(Cluster, { picture: pictureOf(simulationAfter()) });
+    render(Cluster, { networkView: networkViewOf(simulationAfter()) });
     expect(screen.getByRole('img', { name: 'The cluster' })).toBeTruthy();
     expect(screen.queryAllByRole('button')).toEqual([]);
   });

@@ -74,16 +74,16 @@ afterEach(() => console.close());
 describe('a console in the next act', () => {
   test('has another desk, and keeps what is the instructor’s', () => {
     line.show('a');
-    const first = console.desk;
+    const first = console.clusterConsole;
     first?.select('n2');
     if (first !== null) first.chosen = ['A'];
     console.classroom.panels.show('judge');
     console.classroom.checklist.tick('wall');
 
     line.show('a');
-    expect(console.desk).toBe(first);
+    expect(console.clusterConsole).toBe(first);
     line.show('a-2-1', 'dynamo');
-    const second = console.desk;
+    const second = console.clusterConsole;
     expect(second).not.toBe(first);
     expect(second?.system?.id).toBe('dynamo');
     expect(second).toMatchObject({ selected: null, chosen: [], faults: [], operations: [] });
@@ -93,8 +93,8 @@ describe('a console in the next act', () => {
     const entries = [{ seq: 1, at: 0, command: CUT_AB, ref: null }];
     line.say('entries', { entries });
     line.say('clock', { now: 50, digest: null });
-    first?.watch.tick(0);
-    second?.watch.tick(0);
+    first?.live.tick(0);
+    second?.live.tick(0);
     flushSync();
     expect([first?.faults.length, second?.faults.length]).toEqual([0, 1]);
   });
@@ -123,11 +123,11 @@ describe('a console in the next act', () => {
 test('commands go to every cluster unless the instructor means the one in view', async () => {
   line.show('a');
   line.say('classroom', { ...NEWS, clusters: [cluster('a')] });
-  await console.desk?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
   line.say('classroom', { ...NEWS, clusters: [cluster('a'), cluster('b', 'dynamo')] });
-  await console.desk?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
   console.classroom.reach = 'one';
-  await console.desk?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
   expect(line.asked.map(({ event }) => event)).toEqual(['command', 'everywhere', 'command']);
 });
 

@@ -1,53 +1,53 @@
 import { expect, test, vi } from 'vitest';
 import { controlsOf } from '../../client/src/pages/console/controls/controls.ts';
 import { CUT_AB } from './console-support.ts';
-import { LocalDesk } from './console-desk.ts';
+import { LocalConsole } from './local-console.ts';
 
 function open() {
-  const desk = new LocalDesk();
+  const clusterConsole = new LocalConsole();
   const chooseGroups = vi.fn();
-  return { desk, chooseGroups, controls: controlsOf(() => desk.state, chooseGroups) };
+  return { clusterConsole, chooseGroups, controls: controlsOf(() => clusterConsole.state, chooseGroups) };
 }
 
 test('Cut cuts two groups apart at once, and leads to the choice when they are', async () => {
-  const { desk, chooseGroups, controls } = open();
+  const { clusterConsole, chooseGroups, controls } = open();
   controls.cut();
-  await vi.waitFor(() => expect(desk.commands).toEqual([CUT_AB]));
+  await vi.waitFor(() => expect(clusterConsole.commands).toEqual([CUT_AB]));
   expect(chooseGroups).not.toHaveBeenCalled();
   controls.cut();
-  expect(desk.commands).toHaveLength(1);
+  expect(clusterConsole.commands).toHaveLength(1);
   expect(chooseGroups).toHaveBeenCalledTimes(1);
 });
 
 test('with three groups Cut asks which', async () => {
-  const { desk, controls } = open();
-  await desk.state.commands.give('test', { kind: 'group', name: 'C', nodes: ['n5'] });
+  const { clusterConsole, controls } = open();
+  await clusterConsole.state.commands.give('test', { kind: 'group', name: 'C', nodes: ['n5'] });
   controls.cut();
-  expect(desk.state.classroom.overlay).toBe('cut');
-  expect(desk.commands).toHaveLength(1);
+  expect(clusterConsole.state.classroom.overlay).toBe('cut');
+  expect(clusterConsole.commands).toHaveLength(1);
 });
 
 test('Undo takes back the healing, too, and then the cut', async () => {
-  const { desk, controls } = open();
-  await desk.state.commands.give('test', CUT_AB);
-  await desk.state.commands.give('test', { kind: 'isolate', node: 'n4' });
+  const { clusterConsole, controls } = open();
+  await clusterConsole.state.commands.give('test', CUT_AB);
+  await clusterConsole.state.commands.give('test', { kind: 'isolate', node: 'n4' });
   controls.heal();
-  await vi.waitFor(() => expect(desk.state.undoing?.what).toMatch(/A ↔ B.*n4/));
-  expect(desk.state.faults).toEqual([]);
+  await vi.waitFor(() => expect(clusterConsole.state.undoing?.what).toMatch(/A ↔ B.*n4/));
+  expect(clusterConsole.state.faults).toEqual([]);
   controls.undo();
-  await vi.waitFor(() => expect(desk.state.faults).toHaveLength(2));
-  expect(desk.run.simulation.world.isCut('n1', 'n4')).toBe(true);
+  await vi.waitFor(() => expect(clusterConsole.state.faults).toHaveLength(2));
+  expect(clusterConsole.run.simulation.world.isCut('n1', 'n4')).toBe(true);
   controls.undo();
-  await vi.waitFor(() => expect(desk.state.faults).toHaveLength(1));
+  await vi.waitFor(() => expect(clusterConsole.state.faults).toHaveLength(1));
 });
 
 test('a fault that came after the healing is undone first', async () => {
-  const { desk, controls } = open();
-  await desk.state.commands.give('test', CUT_AB);
+  const { clusterConsole, controls } = open();
+  await clusterConsole.state.commands.give('test', CUT_AB);
   controls.heal();
-  await vi.waitFor(() => expect(desk.state.undoing?.isHealing).toBe(true));
-  await desk.state.commands.give('test', { kind: 'crash', node: 'n1', disk: 'kept' });
+  await vi.waitFor(() => expect(clusterConsole.state.undoing?.isHealing).toBe(true));
+  await clusterConsole.state.commands.give('test', { kind: 'crash', node: 'n1', disk: 'kept' });
   controls.undo();
-  await vi.waitFor(() => expect(desk.commands.at(-1)).toEqual({ kind: 'restart', node: 'n1' }));
-  expect(desk.state.undoing?.commands).toEqual([CUT_AB]);
+  await vi.waitFor(() => expect(clusterConsole.commands.at(-1)).toEqual({ kind: 'restart', node: 'n1' }));
+  expect(clusterConsole.state.undoing?.commands).toEqual([CUT_AB]);
 });

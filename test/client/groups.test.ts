@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { age, duration } from '../../client/src/text/format.ts';
-import { groupLook, shapePath } from '../../client/src/ui/groups.ts';
+import { groupStyle, shapePath } from '../../client/src/ui/groups.ts';
 import { mergeItems, mergeValue, unionOf } from '../../client/src/pages/student/merge.ts';
 import { verdictOf } from '../../client/src/pages/check/checks.ts';
 import type { OperationRecord, OperationRequest } from '../../shared/sim/operation.ts';
 
 test('groups A to H differ in hue, shape and letter, each by itself', () => {
-  const looks = [...'ABCDEFGH'].map(groupLook);
+  const looks = [...'ABCDEFGH'].map(groupStyle);
   for (const part of ['hue', 'shape', 'letter'] as const) {
     expect(new Set(looks.map((look) => look[part])).size).toBe(8);
   }
@@ -14,10 +14,10 @@ test('groups A to H differ in hue, shape and letter, each by itself', () => {
 });
 
 test('a group’s look comes from its name alone', () => {
-  expect(groupLook('b')).toEqual(groupLook('Group B'));
-  expect(groupLook('Row 3')).toMatchObject({ hue: 'c', letter: '3' });
-  expect(groupLook('Zürich')).toEqual(groupLook('Zürich'));
-  expect(groupLook('I').hue).toBe('a');
+  expect(groupStyle('b')).toEqual(groupStyle('Group B'));
+  expect(groupStyle('Row 3')).toMatchObject({ hue: 'c', letter: '3' });
+  expect(groupStyle('Zürich')).toEqual(groupStyle('Zürich'));
+  expect(groupStyle('I').hue).toBe('a');
 });
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
   ['minority', 'majority'],
   ['red', 'green', 'blue', 'yellow'],
 ])('%s, %s and what else goes with them look different', (...names) => {
-  expect(new Set(names.map((name) => groupLook(name).shape)).size).toBe(names.length);
+  expect(new Set(names.map((name) => groupStyle(name).shape)).size).toBe(names.length);
 });
 
 test('times are said as people say them', () => {

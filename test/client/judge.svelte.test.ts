@@ -89,7 +89,7 @@ describe('the judge', () => {
     const simulation = new Simulation(HEADER);
     const tick = (at: number) => {
       simulation.advance(at);
-      live.look(simulation, assess(simulation));
+      live.observe(simulation, assess(simulation));
       live.judge(simulation);
     };
     tick(1000);
@@ -125,9 +125,9 @@ describe('the judge', () => {
       const sides = live.analysis?.analysed?.judgement.scorecard.sides ?? [];
       return sides.map(({ name, lasted, tally }) => [name, Math.round(lasted / 1000), tally.ok]);
     };
-    live.look(simulation, assess(simulation), true);
+    live.observe(simulation, assess(simulation), true);
     simulation.advance(20_000);
-    live.look(simulation, assess(simulation));
+    live.observe(simulation, assess(simulation));
     expect(live.since).toBe(20_000);
     expect(asked()).toEqual([
       ['A', 0, 0],
@@ -146,16 +146,16 @@ describe('the judge', () => {
     });
     expect(backfill.entriesWith(entries.slice(3)).map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
     simulation.advance(21_000);
-    live.look(simulation, assess(simulation));
+    live.observe(simulation, assess(simulation));
     expect(asked()).toEqual([
       ['A + B', 5, 1],
       ['A', 16, 1],
       ['B', 16, 1],
     ]);
     simulation.advance(24_000);
-    live.look(simulation, assess(simulation), true);
+    live.observe(simulation, assess(simulation), true);
     simulation.advance(30_000);
-    live.look(simulation, assess(simulation));
+    live.observe(simulation, assess(simulation));
     expect([live.since, backfill.recalled]).toEqual([30_000, null]);
     const tooLate = backfill.load('judged');
     backfill.forget();
@@ -181,7 +181,7 @@ describe('the judge', () => {
     const simulation = new Simulation(HEADER);
     entries.forEach((entry) => simulation.apply(entry));
     const live = new LiveJudge(() => new Waiting());
-    live.look(simulation, assess(simulation));
+    live.observe(simulation, assess(simulation));
     expect(live.analysis?.targets).toEqual({ availability: 0.99, window: 500 });
   });
 });

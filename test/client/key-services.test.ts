@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
-import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
+import SideGroupCard from '../../client/src/pages/wall/SideGroupCard.svelte';
 import { nodeValuesOf, type NodeValues } from '../../client/src/diagrams/stage/cluster/node-values.ts';
 import { clusterWords } from '../../client/src/diagrams/stage/cluster/words.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
@@ -52,10 +52,10 @@ test('what each side can do with which key is in words on the console and on the
   }
   cleanup();
   for (const side of situation.sides) {
-    const bloc = { name: side.groups.join(), groups: side.groups, nodes: side.nodes, side };
-    render(BlocCard, { bloc, nodeValues, requests: [], names: {}, leaders: [] });
+    const sideGroup = { name: side.groups.join(), groups: side.groups, nodes: side.nodes, side };
+    render(SideGroupCard, { sideGroup, nodeValues, requests: [], names: {}, leaders: [] });
     const shut = nodeValues.keys.filter((key) => side.keys[key] === 'none').length;
-    const card = within(screen.getByRole('region', { name: bloc.name }));
+    const card = within(screen.getByRole('region', { name: sideGroup.name }));
     expect(card.queryAllByText(clusterWords.keyServices.none)).toHaveLength(shut);
   }
   expect(situation.sides.some(({ keys }) => nodeValues.keys.some((key) => keys[key] === 'none'))).toBe(true);

@@ -9,22 +9,22 @@ function texts(moments: LiveMoments): string[] {
 
 test('who leads, what people did and what turned, each once and in order', () => {
   const [run, moments] = [new Run().advance(3000), new LiveMoments()];
-  moments.look(run.simulation, run.entries);
+  moments.observe(run.simulation, run.entries);
   expect(texts(moments)).toEqual(['leader']);
   run.give(CUT_AB).advance(3500);
-  moments.look(run.simulation, run.entries);
-  moments.look(run.simulation, run.entries);
+  moments.observe(run.simulation, run.entries);
+  moments.observe(run.simulation, run.entries);
   expect(texts(moments)).toEqual(['leader', 'cut', 'no-quorum']);
 });
 
 test('a recording that comes anew with a later beginning takes nothing away, and repeats nothing', () => {
   const [run, moments] = [new Run().advance(3000), new LiveMoments()];
   run.give(CUT_AB).advance(3500);
-  moments.look(run.simulation, run.entries);
+  moments.observe(run.simulation, run.entries);
   const before = texts(moments);
   const later = new Simulation(HEADER, run.simulation.save());
   later.advance(4500);
-  moments.look(later, []);
+  moments.observe(later, []);
   expect(texts(moments).slice(0, before.length)).toEqual(before);
   expect(texts(moments).filter((sign) => sign === 'no-quorum')).toHaveLength(1);
 });
@@ -34,14 +34,14 @@ test('what is recalled stands in place of what a page that came late made of it'
   run.give(CUT_AB);
   for (const at of [3500, 4000, 4500]) {
     run.advance(at);
-    whole.look(run.simulation, run.entries);
+    whole.observe(run.simulation, run.entries);
   }
-  late.look(run.simulation, run.entries);
+  late.observe(run.simulation, run.entries);
   expect(late.list.find(({ sign }) => sign === 'no-quorum')?.at).toBe(4500);
   late.backfill(
     whole.list.filter(({ sign }) => sign !== 'leader'),
     4500,
   );
-  late.look(run.simulation, run.entries);
+  late.observe(run.simulation, run.entries);
   expect(late.list).toEqual(whole.list);
 });

@@ -50,9 +50,9 @@ test('what was asked in one act is put away with it, also when the act began whi
   expect(student.seat.pendingRequests.list).toEqual([]);
   expect(await done).toBeNull();
   // Until the new node is here there is none to press a button at.
-  expect(student.seat.picture).toBeNull();
+  expect(student.seat.nodeView).toBeNull();
   connection.say('seat', { ...new Cluster('dynamo', 'n2').seat(), run: 'life-2' });
-  expect(student.seat.picture?.system.id).toBe('dynamo');
+  expect(student.seat.nodeView?.system.id).toBe('dynamo');
   expect(operations()).toHaveLength(1);
 });
 

@@ -8,7 +8,7 @@ import Roster from '../../client/src/pages/console/people/Roster.svelte';
 import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
 import { controlsOf } from '../../client/src/pages/console/controls/controls.ts';
 import { CUT_AB } from './console-support.ts';
-import { LocalDesk } from './console-desk.ts';
+import { LocalConsole } from './local-console.ts';
 
 afterEach(cleanup);
 
@@ -18,58 +18,58 @@ function button(name: string | RegExp): HTMLElement {
 
 describe('faults', () => {
   test('two groups are chosen and cut, the cut is listed with its time, and Undo takes it back', async () => {
-    const desk = new LocalDesk();
-    render(FaultPanel, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    render(FaultPanel, { clusterConsole: clusterConsole.state });
     expect(button('Choose two or more groups').hasAttribute('disabled')).toBe(true);
     await fireEvent.click(screen.getByRole('checkbox', { name: /^A / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^B / }));
     await fireEvent.click(button('Cut A ↔ B'));
     await screen.findByText('since 3.0 s');
-    expect(desk.commands).toEqual([CUT_AB]);
+    expect(clusterConsole.commands).toEqual([CUT_AB]);
     await fireEvent.click(button('Undo: Cut A ↔ B'));
     await screen.findByText(/No faults/);
-    expect(desk.run.simulation.world.isCut('n1', 'n4')).toBe(false);
+    expect(clusterConsole.run.simulation.world.isCut('n1', 'n4')).toBe(false);
   });
 
   test('one way is in the order of choice, and can be turned round', async () => {
-    const desk = new LocalDesk();
-    render(FaultPanel, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    render(FaultPanel, { clusterConsole: clusterConsole.state });
     await fireEvent.click(screen.getByRole('checkbox', { name: /^B / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^A / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: 'One way only' }));
     await fireEvent.click(button('Reverse'));
     await fireEvent.click(button('Cut A → B'));
-    await vi.waitFor(() => expect(desk.commands).toEqual([{ ...CUT_AB, oneWay: true }]));
+    await vi.waitFor(() => expect(clusterConsole.commands).toEqual([{ ...CUT_AB, oneWay: true }]));
   });
 
   test('the qualities of a link need a number, and say which', async () => {
-    const desk = new LocalDesk();
-    render(FaultPanel, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    render(FaultPanel, { clusterConsole: clusterConsole.state });
     await fireEvent.click(screen.getByRole('radio', { name: 'Slow or lossy' }));
     await fireEvent.click(button('Apply to these links'));
     expect(screen.getByRole('alert').textContent).toContain('at least one');
     await fireEvent.input(screen.getByRole('spinbutton', { name: /^Loss/ }), { target: { value: '12.5' } });
     await fireEvent.click(button('Apply to these links'));
     await screen.findByText('A ↔ B: loss 12.5 %');
-    expect(desk.run.simulation.world.quality('n1', 'n4').loss).toBe(125_000);
+    expect(clusterConsole.run.simulation.world.quality('n1', 'n4').loss).toBe(125_000);
   });
 });
 
 test('a refusal is shown in words at the control that asked', async () => {
-  const desk = new LocalDesk();
-  render(Inspector, { desk: desk.state });
-  desk.state.select('n2');
+  const clusterConsole = new LocalConsole();
+  render(Inspector, { clusterConsole: clusterConsole.state });
+  clusterConsole.state.select('n2');
   await fireEvent.click(await screen.findByRole('button', { name: 'Pause' }));
   await screen.findByRole('button', { name: 'Resume' });
-  desk.run.give({ kind: 'resume', node: 'n2' });
+  clusterConsole.run.give({ kind: 'resume', node: 'n2' });
   await fireEvent.click(button('Resume'));
   expect((await screen.findByRole('alert')).textContent).toContain('n2 is not paused');
 });
 
 test('an operation runs at the chosen node, with the words and choices of the workload', async () => {
-  const desk = new LocalDesk();
-  desk.state.select('n3');
-  render(Inspector, { desk: desk.state });
+  const clusterConsole = new LocalConsole();
+  clusterConsole.state.select('n3');
+  render(Inspector, { clusterConsole: clusterConsole.state });
   await fireEvent.click(within(screen.getByRole('group', { name: 'Operation' })).getByText('Read'));
   await fireEvent.change(screen.getByRole('combobox', { name: 'consistency' }), {
     target: { value: 'serializable' },
@@ -78,13 +78,15 @@ test('an operation runs at the chosen node, with the words and choices of the wo
     screen.getByRole('combobox', { name: 'consistency' }).closest('form') ?? document.body,
   );
   const operation = { kind: 'read', key: 'colour', options: { consistency: 'serializable' } };
-  await vi.waitFor(() => expect(desk.commands).toEqual([{ kind: 'operate', node: 'n3', operation }]));
+  await vi.waitFor(() =>
+    expect(clusterConsole.commands).toEqual([{ kind: 'operate', node: 'n3', operation }]),
+  );
 });
 
 test('what the store can do besides the workload is there, too, with its other fields', async () => {
-  const desk = new LocalDesk();
-  desk.state.select('n3');
-  render(Inspector, { desk: desk.state });
+  const clusterConsole = new LocalConsole();
+  clusterConsole.state.select('n3');
+  render(Inspector, { clusterConsole: clusterConsole.state });
   await fireEvent.click(
     within(screen.getByRole('group', { name: 'Operation' })).getByText('Compare and set'),
   );
@@ -92,7 +94,9 @@ test('what the store can do besides the workload is there, too, with its other f
   await fireEvent.change(expected, { target: { value: 'red' } });
   await fireEvent.submit(expected.closest('form') ?? document.body);
   const operation = { kind: 'cas', key: 'colour', value: 'red', expected: 'red' };
-  await vi.waitFor(() => expect(desk.commands).toEqual([{ kind: 'operate', node: 'n3', operation }]));
+  await vi.waitFor(() =>
+    expect(clusterConsole.commands).toEqual([{ kind: 'operate', node: 'n3', operation }]),
+  );
 });
 
 describe('people', () => {
@@ -118,64 +122,64 @@ describe('people', () => {
   } as const;
 
   test('a real disconnection has its own word and counts on', () => {
-    const desk = new LocalDesk();
-    desk.seat(ana, ben);
-    render(Roster, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    clusterConsole.seat(ana, ben);
+    render(Roster, { clusterConsole: clusterConsole.state });
     expect(screen.getByText(/^away 0:2\d$/)).toBeTruthy();
     expect(screen.getByText('here')).toBeTruthy();
     expect(screen.getAllByText('bot')).toHaveLength(3);
-    expect(desk.state.attendance).toEqual({ here: 1, away: 1, seats: 5 });
+    expect(clusterConsole.state.attendance).toEqual({ here: 1, away: 1, seats: 5 });
   });
 
   test('who is only slow is told apart, and for many who are gone time can be held', async () => {
-    const desk = new LocalDesk();
-    desk.state.watch.readiness = { slow: ['n1'], polls: [], forgets: ['n5'], blocked: 0 };
-    desk.seat(ana, ben);
-    render(Roster, { desk: desk.state });
-    render(Absent, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    clusterConsole.state.live.readiness = { slow: ['n1'], polls: [], forgets: ['n5'], blocked: 0 };
+    clusterConsole.seat(ana, ben);
+    render(Roster, { clusterConsole: clusterConsole.state });
+    render(Absent, { clusterConsole: clusterConsole.state });
     expect(screen.getByText('slow')).toBeTruthy();
     expect(screen.getByText('0 of 2 students are ready')).toBeTruthy();
     expect(button('n1: slow, so the display may lag')).toBeTruthy();
     expect(button('n4: connection lost')).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Pause until they’re back' })).toBeNull();
-    desk.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
+    clusterConsole.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
     expect(await screen.findByText('2 of 3 students have lost their connection.')).toBeTruthy();
-    desk.seat(ana, { ...ana, node: 'n5', name: 'Cem' });
+    clusterConsole.seat(ana, { ...ana, node: 'n5', name: 'Cem' });
     expect(
       await screen.findByRole('button', { name: /^n5: ready, but reloading will lose this seat/ }),
     ).toBeTruthy();
     expect(screen.getByText('1 of 2 students are ready')).toBeTruthy();
-    desk.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
+    clusterConsole.seat(ana, ben, { ...ben, node: 'n5', name: 'Cem' });
     await fireEvent.click(button('Pause until they’re back'));
-    await vi.waitFor(() => expect(desk.commands).toEqual([{ kind: 'hold', held: true }]));
+    await vi.waitFor(() => expect(clusterConsole.commands).toEqual([{ kind: 'hold', held: true }]));
     await vi.waitFor(() => expect(screen.queryByText(/have lost their connection/)).toBeNull());
   });
 
   test('a student is removed without a question', async () => {
-    const desk = new LocalDesk();
-    desk.seat(ana);
-    render(Roster, { desk: desk.state });
+    const clusterConsole = new LocalConsole();
+    clusterConsole.seat(ana);
+    render(Roster, { clusterConsole: clusterConsole.state });
     await fireEvent.click(button('Actions for Ana'));
     await fireEvent.click(button('Remove'));
-    await vi.waitFor(() => expect(desk.actions).toEqual([{ kind: 'remove', node: 'n1' }]));
+    await vi.waitFor(() => expect(clusterConsole.actions).toEqual([{ kind: 'remove', node: 'n1' }]));
   });
 });
 
 test('groups are arranged in one press, and their links are cut and healed from a list', async () => {
-  const desk = new LocalDesk();
-  render(GroupsPanel, { desk: desk.state });
+  const clusterConsole = new LocalConsole();
+  render(GroupsPanel, { clusterConsole: clusterConsole.state });
   await fireEvent.click(button('Three sides'));
   await screen.findByRole('button', { name: 'Cut B from C' });
   await fireEvent.click(button('Cut B from C'));
   await fireEvent.click(await screen.findByRole('button', { name: 'Heal B and C' }));
-  await vi.waitFor(() => expect(desk.run.simulation.world.faults).toEqual([]));
+  await vi.waitFor(() => expect(clusterConsole.run.simulation.world.faults).toEqual([]));
 });
 
 test('the situation is told in words: headline, sentence, every side', () => {
-  const desk = new LocalDesk();
-  desk.run.give(CUT_AB).advance(12_000);
-  desk.show();
-  const { situation } = desk.state.watch;
+  const clusterConsole = new LocalConsole();
+  clusterConsole.run.give(CUT_AB).advance(12_000);
+  clusterConsole.show();
+  const { situation } = clusterConsole.state.live;
   if (situation === null) throw new Error('there is no situation');
   render(SituationStrip, { situation });
   expect(screen.getAllByText('QUORUM').length).toBeGreaterThan(0);
@@ -183,12 +187,12 @@ test('the situation is told in words: headline, sentence, every side', () => {
 });
 
 test('a pace pressed twice before the server answered goes two stops', async () => {
-  const desk = new LocalDesk();
+  const clusterConsole = new LocalConsole();
   const controls = controlsOf(
-    () => desk.state,
+    () => clusterConsole.state,
     () => undefined,
   );
   controls.slower();
   controls.slower();
-  await vi.waitFor(() => expect(desk.run.simulation.class.pacePerMille).toBe(200));
+  await vi.waitFor(() => expect(clusterConsole.run.simulation.class.pacePerMille).toBe(200));
 });

@@ -22,8 +22,8 @@ async function shown() {
 test('the own node is shown as it was, and what came later is not known', async () => {
   const { moment, then } = await shown();
   expect(moment.shown?.at).toBe(3000);
-  expect(moment.shown?.picture.view).toEqual(then);
-  expect(moment.shown?.picture.view.data['x']).toBeUndefined();
+  expect(moment.shown?.nodeView.view).toEqual(then);
+  expect(moment.shown?.nodeView.view.data['x']).toBeUndefined();
 });
 
 test('the way back: the instructor ends it, or lets everybody go on', async () => {

@@ -3,7 +3,7 @@ import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import Views from '../../client/src/pages/console/shell/Views.svelte';
 import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
-import { Desk } from '../../client/src/pages/console/state/desk.svelte.ts';
+import { ClusterConsole } from '../../client/src/pages/console/state/cluster-console.svelte.ts';
 import { InstructorKey } from '../../client/src/net/instructor-key.ts';
 import type { PresenterNotes, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
 import { HEADER, Run } from './console-support.ts';
@@ -42,16 +42,16 @@ function voting(changes: Partial<SlideQuestion>): Partial<Slide> {
 }
 
 let connection: FakeConnection;
-let desk: Desk;
+let clusterConsole: ClusterConsole;
 
 function open(): void {
   connection = new FakeConnection();
   const classroom = new ConsoleClassroom(CODE, connection);
   classroom.listen(connection);
-  desk = new Desk(classroom, connection, HEADER.id);
-  desk.watch.simulation = new Run().simulation;
+  clusterConsole = new ClusterConsole(classroom, connection, HEADER.id);
+  clusterConsole.live.simulation = new Run().simulation;
   show();
-  render(Views, { desk, key: new InstructorKey(CODE), secret: SECRET, onrotated: () => undefined });
+  render(Views, { clusterConsole, key: new InstructorKey(CODE), secret: SECRET, onrotated: () => undefined });
 }
 
 function show(changes: Partial<Slide> = {}, notes: Partial<PresenterNotes> = {}): void {
@@ -95,7 +95,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
-  desk.stop();
+  clusterConsole.stop();
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -230,7 +230,7 @@ describe('a mirrored screen', () => {
     await press('Present on this screen');
     expect(location.hash).toBe('');
     cleanup();
-    desk.stop();
+    clusterConsole.stop();
     open();
     await key('Escape');
     expect(pageText()).toContain('n4 writes green.');

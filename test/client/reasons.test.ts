@@ -47,13 +47,13 @@ class Sitting {
   }
 
   get latest() {
-    const latest = this.seat.picture?.operations[0];
+    const latest = this.seat.nodeView?.operations[0];
     if (latest === undefined) throw new Error('nothing was asked');
     return latest;
   }
 
   get silent(): string[] {
-    return (this.seat.picture?.peers ?? []).filter(({ silent }) => silent).map(({ id }) => id);
+    return (this.seat.nodeView?.peers ?? []).filter(({ silent }) => silent).map(({ id }) => id);
   }
 }
 

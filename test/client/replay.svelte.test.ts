@@ -146,9 +146,9 @@ test('what a node knows is its own replica and whom it heard from, never a cut',
   const run = new ReplayRun(RECORDING);
   run.seenBy = 'n4';
   run.seek(20_000);
-  expect(run.picture?.bundles[0]?.state).toBe('cut');
+  expect(run.networkView?.bundles[0]?.state).toBe('cut');
   const knowledge = run.knowledge;
-  expect(knowledge?.picture.bundles).toEqual([]);
+  expect(knowledge?.networkView.bundles).toEqual([]);
   const heard = new Map(knowledge?.heard.map(({ node, ago }) => [node, ago]));
   expect(heard.get('n5')).toBeLessThan(5000);
   expect(heard.get('n1')).toBeNull();

@@ -121,7 +121,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
     return show(Reveal, { node: record.node, revealed, onseek: () => undefined }, '.verdict', 'li');
   },
   'space-time diagram': ({ record, simulation }) => {
-    const line = new Teller(simulation).thing({ kind: 'operation', operation: record, node: 0, lane: 0 });
+    const line = new Teller(simulation).item({ kind: 'operation', operation: record, node: 0, lane: 0 });
     return { text: line.split(' · ')[2] ?? '' };
   },
   report: ({ record }) => {

@@ -42,7 +42,7 @@ test('a node run from its inputs shows what the server’s node shows, and its d
   const { connection, seat, cluster } = sit();
   for (let at = 100; at < 5000; at += 100) connection.say('frame', cluster.frame(at));
   connection.say('frame', cluster.frame(5000, true));
-  expect(seat.picture?.view).toEqual(cluster.world.view('n2'));
+  expect(seat.nodeView?.view).toEqual(cluster.world.view('n2'));
   const report = connection.asked.at(-1);
   expect(report?.event).toBe('digest');
   expect(report?.payload).toEqual({
@@ -61,11 +61,11 @@ test('an operation is shown while it waits, and ends with the record of the real
   await record(connection, 'n2-1');
   connection.say('frame', cluster.frame(3001));
   expect(seat.pendingRequests.list).toEqual([]);
-  expect(seat.picture?.operations[0]).toMatchObject({ kind: 'write', returned: null });
+  expect(seat.nodeView?.operations[0]).toMatchObject({ kind: 'write', returned: null });
 
   connection.say('frame', cluster.frame(3500));
   expect(await done).toMatchObject({ class: 'ok', key: 'colour' });
-  expect(seat.picture?.view.data['colour']?.values).toEqual(['red']);
+  expect(seat.nodeView?.view.data['colour']?.values).toEqual(['red']);
 });
 
 test('a paused node keeps what is asked of it: it is under way until the node goes on', async () => {
@@ -104,7 +104,7 @@ test('a page that is loaded anew while its node is paused finds what it had aske
   cluster.command({ kind: 'resume', node: 'n2' });
   again.say('frame', cluster.frame(5000));
   expect(back.pendingRequests.list).toEqual([]);
-  expect(back.picture?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
+  expect(back.nodeView?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
   expect(sessionStorage).toHaveLength(0);
 });
 
@@ -115,7 +115,7 @@ test('two who ask the same of a node at once each see their own outcome', async 
   // The instructor was faster, with the same request.
   cluster.command({ kind: 'operate', node: 'n2', operation: write });
   connection.say('frame', cluster.frame(3500));
-  expect(seat.picture?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
+  expect(seat.nodeView?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
   expect(seat.pendingRequests.list).toHaveLength(1);
   cluster.command({ kind: 'operate', node: 'n2', operation: write });
   await record(connection, 'n2-2');
@@ -182,9 +182,9 @@ test('another life of the server: nothing that is here is worth resuming', () =>
   expect(connection.reconnections).toBe(1);
   expect(seat.resume).toBeNull();
   // The old picture stays until the new seat comes.
-  expect(seat.picture).not.toBeNull();
+  expect(seat.nodeView).not.toBeNull();
   connection.say('seat', cluster.seat());
-  expect(seat.picture?.view).toEqual(cluster.world.view('n2'));
+  expect(seat.nodeView?.view).toEqual(cluster.world.view('n2'));
 });
 
 test('inputs that are none do not break the page: the seat is asked for anew', () => {
@@ -202,7 +202,7 @@ test('peers are those it heard, with when; who is cut off nobody says', () => {
   connection.say('frame', cluster.frame(5000));
   cluster.command({ kind: 'isolate', node: 'n2' });
   connection.say('frame', cluster.frame(9000));
-  for (const { id, heardAt } of seat.picture?.peers ?? []) {
+  for (const { id, heardAt } of seat.nodeView?.peers ?? []) {
     expect(['n1', 'n3']).toContain(id);
     expect(heardAt ?? 0).toBeLessThan(5100);
   }
@@ -211,7 +211,7 @@ test('peers are those it heard, with when; who is cut off nobody says', () => {
 test('heartbeats count up in one line instead of burying everything else', () => {
   const { connection, seat, cluster } = sit();
   for (let at = 100; at <= 6000; at += 100) connection.say('frame', cluster.frame(at));
-  const rows = seat.picture?.messages ?? [];
+  const rows = seat.nodeView?.messages ?? [];
   expect(rows.length).toBeLessThanOrEqual(24);
   expect(Math.max(...rows.map(({ count }) => count))).toBeGreaterThan(20);
 });
@@ -247,8 +247,8 @@ test('a seat waits for its parts, and so do the frames after it', async () => {
   connection.say('seat', cluster.seat());
   connection.say('frame', cluster.frame(1000));
   connection.say('frame', cluster.frame(2000));
-  expect(seat.picture).toBeNull();
-  await vi.waitFor(() => expect(seat.picture).not.toBeNull());
+  expect(seat.nodeView).toBeNull();
+  await vi.waitFor(() => expect(seat.nodeView).not.toBeNull());
   expect(connection.reconnections).toBe(0);
   expect(seat.resume?.inputs).toBe(cluster.world.node('n1').inputs);
 });

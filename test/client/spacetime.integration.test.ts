@@ -6,7 +6,7 @@ import { coneOf, sideOf } from '../../client/src/diagrams/spacetime/causality.ts
 import { Chronicle } from '../../client/src/diagrams/spacetime/chronicle.ts';
 import type { Chunk, Message } from '../../client/src/diagrams/spacetime/chunk.ts';
 import { rowsOf } from '../../client/src/diagrams/spacetime/rows.ts';
-import { heapAt } from '../../client/src/diagrams/spacetime/heaps.ts';
+import { binAt } from '../../client/src/diagrams/spacetime/message-bins.ts';
 import { arrowsIn, sceneOf } from '../../client/src/diagrams/spacetime/scene.ts';
 import { ARROWS_MAX, tilesOf } from '../../client/src/diagrams/spacetime/tiles.ts';
 import { moved, showing, ticksOf, turned, zoomed } from '../../client/src/diagrams/spacetime/view.ts';
@@ -99,7 +99,7 @@ describe.each(runs)('the timeline of %s', (_, recording) => {
     const starts = Array.from({ length: 30 }, (_, index) => 2000 + index * 500);
     const scenes = starts.map((from) => sceneIn(recording, chunks, from, from + 1500));
     const isPlain = ({ tiles, messages }: (typeof scenes)[number]): boolean =>
-      messages > 40 && tiles.every(({ heaps }) => heaps === null);
+      messages > 40 && tiles.every(({ bins }) => bins === null);
     const scene = scenes.find(isPlain);
     if (scene === undefined) throw new Error('messages are too many everywhere');
     const shown = messagesBetween(chunks, scene.view.from, scene.view.until);
@@ -148,7 +148,7 @@ function outline({ from, until, messages, spans }: Chunk): unknown {
   return {
     from,
     until,
-    messages: messages.map((m) => [m.from, m.to, m.number, m.sentAt, m.at, m.delivery, m.look]),
+    messages: messages.map((m) => [m.from, m.to, m.number, m.sentAt, m.at, m.delivery, m.style]),
     spans: [...spans].map((span) => JSON.stringify(span)).sort(),
   };
 }
@@ -212,7 +212,7 @@ describe('operations, faults and lines', () => {
     const own = chunks.flatMap((chunk) => chunk.messages).filter(({ operation }) => operation === 'n1-1');
     expect(own.length).toBeGreaterThanOrEqual(8);
     expect(own.every(({ sentAt }) => sentAt >= 3000 && sentAt < 3200)).toBe(true);
-    expect(own.some(({ look }) => look === 'beat')).toBe(false);
+    expect(own.some(({ style: look }) => look === 'beat')).toBe(false);
   });
 
   test('a message between replicas waits at a cut, on the line of its sender, and leaves after the heal', () => {
@@ -265,33 +265,33 @@ describe('where messages are too many to be told apart', () => {
   while (!chronicle.isWhole) chronicle.work(keep);
   const chunks = chronicle.chunks(0, 60_000);
   const scene = sceneIn(recording, chunks, 0, 60_000);
-  const heaped = scene.tiles.filter(({ heaps }) => heaps !== null);
+  const heaped = scene.tiles.filter(({ bins }) => bins !== null);
 
   test('every message that ended in their time is counted, or an arrow, once', () => {
     expect(heaped.length).toBeGreaterThan(3);
-    for (const { view, heaps, arrows } of heaped) {
+    for (const { view, bins, arrows } of heaped) {
       const ended = chunks.flatMap(({ messages }) => messages);
       const expected = ended.filter(({ at }) => at > view.from && at <= view.until);
       const drawn = arrows.filter(({ message: { at, delivery } }) => {
         return delivery !== 'under way' && at > view.from && at <= view.until;
       });
-      expect((heaps?.total ?? 0) + drawn.length).toBe(expected.length);
-      expect([...(heaps?.counts ?? [])].reduce((sum, count) => sum + count, 0)).toBe(heaps?.total);
-      expect(heaps?.most).toBeLessThanOrEqual(scene.scale);
-      expect(arrows.every(({ message: { look } }) => look !== 'beat')).toBe(true);
+      expect((bins?.total ?? 0) + drawn.length).toBe(expected.length);
+      expect([...(bins?.counts ?? [])].reduce((sum, count) => sum + count, 0)).toBe(bins?.total);
+      expect(bins?.most).toBeLessThanOrEqual(scene.scale);
+      expect(arrows.every(({ message: { style: look } }) => look !== 'beat')).toBe(true);
     }
   });
 
   test('one heap says what arrived on its line and what was lost from it', () => {
-    const { heaps } = heaped.find(({ heaps: found }) => (found?.total ?? 0) > 0) ?? {};
-    if (heaps === null || heaps === undefined) throw new Error('there is no heap');
+    const { bins } = heaped.find(({ bins: found }) => (found?.total ?? 0) > 0) ?? {};
+    if (bins === null || bins === undefined) throw new Error('there is no heap');
     let total = 0;
-    for (let slot = 0; slot < heaps.slots; slot++) {
-      const at = heaps.from + (slot + 0.5) * heaps.slotMs;
-      scene.rows.list.forEach((_, row) => (total += heapAt(heaps, scene.rows, row, at)?.total ?? 0));
+    for (let slot = 0; slot < bins.slots; slot++) {
+      const at = bins.from + (slot + 0.5) * bins.slotMs;
+      scene.rows.list.forEach((_, row) => (total += binAt(bins, scene.rows, row, at)?.total ?? 0));
     }
-    expect(total).toBe(heaps.total);
-    expect(heapAt(heaps, scene.rows, 0, heaps.from - 1)).toBeNull();
+    expect(total).toBe(bins.total);
+    expect(binAt(bins, scene.rows, 0, bins.from - 1)).toBeNull();
   });
 
   test('a tile with few messages has an arrow for each, at any zoom, and says so', () => {
@@ -301,8 +301,8 @@ describe('where messages are too many to be told apart', () => {
       [30_000, 30_500],
     ] as const) {
       const seen = sceneIn(recording, chunks, from, until);
-      for (const { view, heaps, arrows } of seen.tiles) {
-        if (heaps !== null) continue;
+      for (const { view, bins, arrows } of seen.tiles) {
+        if (bins !== null) continue;
         expect(arrows.length).toBeLessThanOrEqual(ARROWS_MAX);
         const touching = messagesBetween(chunks, Math.max(from, view.from), Math.min(until, view.until));
         const drawn = new Set(arrows.map(({ message }) => message));

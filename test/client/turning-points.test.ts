@@ -13,7 +13,7 @@ function signsOf(system: string): { readonly at: number; readonly sign: string |
   const goOn = (until: number): void => {
     while (simulation.now < until) {
       simulation.advance(simulation.now + 50);
-      found.push(...turns.look(simulation));
+      found.push(...turns.observe(simulation));
     }
   };
   const write = (node: string, value: string): void =>

@@ -5,8 +5,8 @@ import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
 import { nodeValuesOf, versionsAt } from '../../client/src/diagrams/stage/cluster/node-values.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { requestLinesOf, type RequestContext } from '../../client/src/pages/wall/request-lines.ts';
-import BlocCard from '../../client/src/pages/wall/BlocCard.svelte';
-import { blocsOf } from '../../client/src/pages/wall/blocs.ts';
+import SideGroupCard from '../../client/src/pages/wall/SideGroupCard.svelte';
+import { sideGroupsOf } from '../../client/src/pages/wall/side-groups.ts';
 import Headline from '../../client/src/pages/wall/Headline.svelte';
 import { lostLately } from '../../shared/analysis/lost-writes.ts';
 import { Narrator } from '../../client/src/pages/wall/narrator.ts';
@@ -164,9 +164,9 @@ describe('who can write', () => {
 
   test('a single node that is cut off has a part of its own, and its group keeps its place', () => {
     const played = new Played('etcd').give({ kind: 'isolate', node: 'n1' }, 8000);
-    const { blocs } = blocsOf(groupsIn(played), assess(played.simulation).sides);
-    expect(blocs.map(({ name }) => name).sort()).toEqual(['Group B', 'n1', 'n2']);
-    expect(blocs.at(-1)?.name).toBe('Group B');
+    const { sideGroups } = sideGroupsOf(groupsIn(played), assess(played.simulation).sides);
+    expect(sideGroups.map(({ name }) => name).sort()).toEqual(['Group B', 'n1', 'n2']);
+    expect(sideGroups.at(-1)?.name).toBe('Group B');
   });
 
   test('nodes that hear the leader by way of others only are not among those who can write', () => {
@@ -281,14 +281,14 @@ test('a changed address is marked for a while, the first one is not', () => {
 
 test('a part of the cluster says its people’s names, and an old leader that it only thinks it leads', () => {
   const played = new Played('etcd').cut().request('n1', write('blue'), 3000);
-  const { blocs } = blocsOf(groupsIn(played), assess(played.simulation).sides);
-  const [bloc] = blocs;
-  if (bloc === undefined) throw new Error('there is no part');
+  const { sideGroups } = sideGroupsOf(groupsIn(played), assess(played.simulation).sides);
+  const [sideGroup] = sideGroups;
+  if (sideGroup === undefined) throw new Error('there is no part');
   const requests = [
     { node: 'n1', label: 'Write blue', mark: 'open', outcome: 'waiting', seconds: 3 },
   ] as const;
-  render(BlocCard, {
-    bloc,
+  render(SideGroupCard, {
+    sideGroup,
     nodeValues: nodeValuesOf(played.simulation),
     requests,
     names: { n1: 'Ana' },

@@ -95,7 +95,7 @@ function open(): { wall: Wall; lines: { connection: FakeConnection; hello: () =>
 
 /** Draws the first picture of a recording that has come. */
 function draw(wall: Wall): void {
-  wall.watch.tick(0);
+  wall.live.tick(0);
   wall.notice();
   flushSync();
 }
@@ -164,8 +164,8 @@ test('two clusters are side by side, each from a socket of its own', () => {
   expect(wall.view).toBe('two');
   expect(lines).toHaveLength(2);
   expect(lines[1]?.hello()).toMatchObject({ role: 'screen', cluster: other });
-  expect(wall.watchOf(one)).toBe(wall.watch);
-  expect(wall.watchOf(other)).toBeNull();
+  expect(wall.liveClusterOf(one)).toBe(wall.live);
+  expect(wall.liveClusterOf(other)).toBeNull();
   lines[0]?.connection.say('classroom', classroom({ clusters: [...clusters, cluster(3)] }));
   wall.notice();
   expect(lines[1]?.connection.status.kind).toBe('closed');
@@ -185,7 +185,7 @@ test('the next act is named first, and never shows the picture of the one before
   vi.advanceTimersByTime(60_000);
   expect(wall.view).toBe('act');
   connection?.say('recording', recording(next.id));
-  expect(wall.watch.situation).toBeNull();
+  expect(wall.live.situation).toBeNull();
   draw(wall);
   expect(wall.view).toBe('one');
 });

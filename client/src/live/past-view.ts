@@ -3,13 +3,13 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';
-import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
+import { networkViewOf, type NetworkView } from '../diagrams/stage/cluster/network-view.ts';
 
 /** The class at a moment of its past. */
 export type PastView = {
   readonly at: number;
   readonly simulation: Simulation;
-  readonly picture: Picture;
+  readonly networkView: NetworkView;
   readonly situation: Situation;
 };
 
@@ -17,5 +17,5 @@ export type PastView = {
 export function pastViewOf(header: Header, { at, state }: ServerPayload<'scene'>): PastView | null {
   if (at === null || state === null) return null;
   const simulation = unpackSimulation(header, state);
-  return { at, simulation, picture: pictureOf(simulation), situation: assess(simulation) };
+  return { at, simulation, networkView: networkViewOf(simulation), situation: assess(simulation) };
 }

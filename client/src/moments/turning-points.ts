@@ -22,7 +22,7 @@ export class TurningPoints {
   #isDiverged = false;
 
   /** The turning points since the last look. */
-  look(simulation: Simulation): KeyMoment[] {
+  observe(simulation: Simulation): KeyMoment[] {
     const { now } = simulation;
     if (now < this.#next) return [];
     this.#next = now + LOOK_EVERY_MS * Math.ceil(simulation.header.nodes.length / NODES);

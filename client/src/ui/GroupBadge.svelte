@@ -1,13 +1,13 @@
 <script lang="ts">
   import { common } from '../text/common.ts';
   import GroupShape from './GroupShape.svelte';
-  import { groupLook } from './groups.ts';
+  import { groupStyle } from './groups.ts';
 
   /** A group by hue, shape, letter and name. */
   let { group }: { readonly group: string | null } = $props();
 </script>
 
-<span class="badge" data-group={group === null ? undefined : groupLook(group).hue}>
+<span class="badge" data-group={group === null ? undefined : groupStyle(group).hue}>
   <GroupShape {group} size={22} />
   <span>{group === null ? common.noGroup : common.group(group)}</span>
 </span>

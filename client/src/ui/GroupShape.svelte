@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { groupLook, shapePath } from './groups.ts';
+  import { groupStyle, shapePath } from './groups.ts';
 
   /** A group's shape in its hue, with its letter inside. Drawing only: the name stands beside it. */
   type Props = { readonly group: string | null; readonly size?: number; readonly letter?: boolean };
   let { group, size = 28, letter = true }: Props = $props();
-  const look = $derived(group === null ? null : groupLook(group));
+  const style = $derived(group === null ? null : groupStyle(group));
 </script>
 
-<svg viewBox="-14 -14 28 28" width={size} height={size} data-group={look?.hue} aria-hidden="true">
-  {#if look === null}
+<svg viewBox="-14 -14 28 28" width={size} height={size} data-group={style?.hue} aria-hidden="true">
+  {#if style === null}
     <circle r="9" class="none" />
   {:else}
-    <path d={shapePath(look.shape, 10)} />
-    {#if letter}<text y="3.6">{look.letter}</text>{/if}
+    <path d={shapePath(style.shape, 10)} />
+    {#if letter}<text y="3.6">{style.letter}</text>{/if}
   {/if}
 </svg>
 

@@ -1,5 +1,5 @@
 /** How a group is told apart: hue, shape and letter together, because a hue alone reaches not everybody. */
-export type GroupLook = {
+export type GroupStyle = {
   /** For the attribute `data-group`, which sets --group, --group-on, --group-line and --group-tint. */
   readonly hue: Hue;
   readonly shape: Shape;
@@ -26,7 +26,7 @@ const SHAPES: Readonly<Record<Hue, Shape>> = {
  * still show what the wall shows. The numbers are chosen so that names which go together, such as left and
  * right, look different.
  */
-export function groupLook(name: string): GroupLook {
+export function groupStyle(name: string): GroupStyle {
   const first = name.trim().toLowerCase();
   const last = /^(?:.*[\s_-])?([a-z])$/.exec(first)?.[1];
   const number = /(?:^|\D)(\d+)$/.exec(first)?.[1];

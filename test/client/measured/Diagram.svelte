@@ -4,7 +4,7 @@
   import { Bars } from '../../../client/src/diagrams/spacetime/bars.ts';
   import { CHUNK_MS, type Chunk } from '../../../client/src/diagrams/spacetime/chunk.ts';
   import { Collector } from '../../../client/src/diagrams/spacetime/collector.ts';
-  import { readInks } from '../../../client/src/diagrams/spacetime/inks.ts';
+  import { readPalette } from '../../../client/src/diagrams/spacetime/palette.ts';
   import { paint } from '../../../client/src/diagrams/spacetime/paint.ts';
   import { rowsOf } from '../../../client/src/diagrams/spacetime/rows.ts';
   import { sceneOf } from '../../../client/src/diagrams/spacetime/scene.ts';
@@ -56,7 +56,7 @@
 
   function move(ms: number): Promise<Measure> {
     const context = canvas.getContext('2d')!;
-    const inks = readInks(canvas);
+    const palette = readPalette(canvas);
     const costs: number[] = [];
     let [inWindow, arrows, from, warm] = [0, 0, 0, 0];
     return new Promise((resolve) => {
@@ -69,7 +69,7 @@
         const seen = chunks.slice(first, Math.ceil(view.until / CHUNK_MS) + 1);
         const scene = sceneOf({ chunks: seen, bars, rows, view, width: WIDTH, end, delay: 20 });
         paint(context, scene, {
-          inks,
+          palette,
           emphasis: { kind: 'none' },
           chosen: null,
           top: 0,

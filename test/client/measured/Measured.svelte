@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Cluster from '../../../client/src/diagrams/stage/cluster/Cluster.svelte';
-  import { pictureOf, type Run } from '../../../client/src/diagrams/stage/cluster/picture.ts';
+  import { networkViewOf, type Run } from '../../../client/src/diagrams/stage/cluster/network-view.ts';
   import { InFlight } from '../../../client/src/diagrams/stage/cluster/in-flight.ts';
   import { World } from '../../../shared/sim/world.ts';
   import { gossip, silent, UNDER_WAY } from './gossip.ts';
@@ -36,7 +36,7 @@
   inFlight.reset(world, 1);
   world.observe = inFlight.observe;
   world.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
-  let picture = $state.raw(pictureOf(run));
+  let networkView = $state.raw(networkViewOf(run));
 
   type Measure = { fps: number; messages: number; slowest: number };
   type Measuring = { measure?: (ms: number) => Promise<Measure> };
@@ -52,7 +52,7 @@
       last = now;
       world.advance(Math.floor(shown));
       inFlight.advance(shown, 1);
-      if (frames++ % 6 === 0) picture = pictureOf(run, picture);
+      if (frames++ % 6 === 0) networkView = networkViewOf(run, networkView);
     };
     requestAnimationFrame(follow);
     (window as unknown as Measuring).measure = (ms) => countFrames(ms, inFlight);
@@ -74,7 +74,7 @@
   }
 </script>
 
-<div><Cluster {picture} {inFlight} textMin={20} /></div>
+<div><Cluster {networkView} {inFlight} textMin={20} /></div>
 
 <style>
   div {

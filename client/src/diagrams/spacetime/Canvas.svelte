@@ -2,9 +2,9 @@
   import { operationText } from '../../text/operations.ts';
   import { theme } from '../../ui/theme.svelte.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
-  import type { Thing } from './emphasis.ts';
-  import { heapUnder, thingAt } from './hit.ts';
-  import { readInks } from './inks.ts';
+  import type { DiagramItem } from './emphasis.ts';
+  import { binUnder, itemAt } from './hit.ts';
+  import { readPalette } from './palette.ts';
   import { paint } from './paint.ts';
   import { Pointers } from './pointers.ts';
   import type { Scene } from './scene.ts';
@@ -22,25 +22,25 @@
 
   let canvas: HTMLCanvasElement | undefined = $state();
   let top = $state(0);
-  let hovered: Thing | null = $state.raw(null);
+  let hovered: DiagramItem | null = $state.raw(null);
   /** More pixels than this cost more than they show. */
   const DENSITY_MAX = 2;
   const WHEEL_ZOOM = 0.0015;
 
   const context = $derived(canvas?.getContext('2d') ?? null);
-  const inks = $derived.by(() => {
+  const palette = $derived.by(() => {
     void theme.shown;
-    return canvas === undefined ? null : readInks(canvas);
+    return canvas === undefined ? null : readPalette(canvas);
   });
 
   $effect(() => {
-    if (!canvas || !context || !inks) return;
+    if (!canvas || !context || !palette) return;
     const density = Math.min(devicePixelRatio, DENSITY_MAX);
     const [wide, high] = [Math.round(scene.width * density), Math.round(height * density)];
     if (canvas.width !== wide || canvas.height !== high) [canvas.width, canvas.height] = [wide, high];
     context.setTransform(density, 0, 0, density, 0, 0);
     paint(context, scene, {
-      inks,
+      palette,
       emphasis: diagram.emphasis,
       chosen: diagram.chosen,
       top,
@@ -64,14 +64,14 @@
     move: (pixels) => diagram.move((-pixels / scene.width) * (diagram.view.until - diagram.view.from)),
     pinch: (factor, x) => diagram.zoom(1 / factor, timeOf(x, diagram.view, scene.width)),
     press: (x, y) => {
-      const thing = thingAt(scene, x, y, top);
-      if (thing === null) onseek(timeOf(x, diagram.view, scene.width));
-      diagram.choose(thing);
+      const item = itemAt(scene, x, y, top);
+      if (item === null) onseek(timeOf(x, diagram.view, scene.width));
+      diagram.choose(item);
     },
     hover: (x, y) => {
-      hovered = thingAt(scene, x, y, top);
+      hovered = itemAt(scene, x, y, top);
       diagram.hovered = hovered;
-      diagram.heap = hovered === null ? heapUnder(scene, x, y, top) : null;
+      diagram.bin = hovered === null ? binUnder(scene, x, y, top) : null;
     },
   });
 
@@ -105,7 +105,7 @@
   onpointermove={(event) => pointers.moved(event)}
   onpointerup={(event) => pointers.up(event)}
   onpointercancel={(event) => pointers.cancel(event)}
-  onpointerleave={() => (diagram.hovered = diagram.heap = hovered = null)}
+  onpointerleave={() => (diagram.hovered = diagram.bin = hovered = null)}
 ></canvas>
 {#if cursor >= 0 && cursor <= scene.width}
   <div class="cursor" style:transform={`translateX(${cursor}px)`}></div>

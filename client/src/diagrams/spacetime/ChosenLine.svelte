@@ -4,7 +4,7 @@
   import { spacetimeWords as words } from './words.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import { operationOf } from './emphasis.ts';
-  import { startOf } from './happenings.ts';
+  import { startOf } from './events.ts';
   import type { Scene } from './scene.ts';
 
   /** The chosen thing, or the one pointed at, in words; and the actions on it. */
@@ -15,13 +15,13 @@
   };
   let { diagram, scene, onseek }: Props = $props();
 
-  const thing = $derived(diagram.chosen ?? diagram.hovered);
+  const item = $derived(diagram.chosen ?? diagram.hovered);
   const operation = $derived.by(() => {
-    const id = thing === null ? null : operationOf(thing);
+    const id = item === null ? null : operationOf(item);
     return id === null ? null : (diagram.bars.all.find((bar) => bar.operation.id === id)?.operation ?? null);
   });
-  const isHeaped = $derived(scene.tiles.some(({ heaps }) => heaps !== null));
-  const slotMs = $derived(scene.tiles.find(({ heaps }) => heaps !== null)?.heaps?.slotMs ?? 0);
+  const isHeaped = $derived(scene.tiles.some(({ bins }) => bins !== null));
+  const slotMs = $derived(scene.tiles.find(({ bins }) => bins !== null)?.bins?.slotMs ?? 0);
   const state = $derived.by(() => {
     if (diagram.failure !== null) return words.failed(diagram.failure);
     if (diagram.isOverfull) return words.overfull;
@@ -35,12 +35,12 @@
   <!-- A part that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <p class="what" aria-live="polite" tabindex="0">
-    {#if thing === null && diagram.heap !== null}
-      {@const { heap } = diagram}
-      <strong>{words.heap(scene.rows.list[heap.row]?.name ?? '', heap)}</strong>
-    {:else if thing === null}<span class="none">{words.nothingChosen}</span>{:else}
-      <strong>{diagram.teller.thing(thing)}</strong>
-      {#if operation !== null && thing.kind === 'message'}
+    {#if item === null && diagram.bin !== null}
+      {@const { bin } = diagram}
+      <strong>{words.bin(scene.rows.list[bin.row]?.name ?? '', bin)}</strong>
+    {:else if item === null}<span class="none">{words.nothingChosen}</span>{:else}
+      <strong>{diagram.teller.item(item)}</strong>
+      {#if operation !== null && item.kind === 'message'}
         <span>{words.ofOperation(`${operation.node}: ${operationText(operation)}`)}</span>
       {/if}
     {/if}

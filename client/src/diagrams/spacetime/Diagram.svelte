@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { GroupPicture } from '../stage/cluster/groups.ts';
+  import type { GroupView } from '../stage/cluster/groups.ts';
   import { spacetimeWords as words } from './words.ts';
   import { everyFrame, WORK_MS } from '../../ui/frames.ts';
   import Canvas from './Canvas.svelte';
@@ -17,7 +17,7 @@
   /** The space-time diagram (Lamport 1978) of a run: lines of nodes, and messages as arrows between them. */
   type Props = {
     readonly diagram: Diagram;
-    readonly groups: readonly GroupPicture[];
+    readonly groups: readonly GroupView[];
     /** The moment shown, virtual milliseconds. */
     readonly at: number;
     /** Goes to a moment, at once or in the next frame. */

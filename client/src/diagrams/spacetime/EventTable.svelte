@@ -14,7 +14,7 @@
 
   /** More than anybody reads. */
   const SHOWN = 400;
-  const all = $derived(diagram.happenings((node) => rows.of[node] !== -1));
+  const all = $derived(diagram.events((node) => rows.of[node] !== -1));
   const shown = $derived(all.slice(0, SHOWN));
   const [from, until] = $derived([exactTime(diagram.view.from), exactTime(diagram.view.until)]);
 </script>
@@ -36,13 +36,13 @@
         </tr>
       </thead>
       <tbody>
-        {#each shown as happening, index (index)}
-          <tr class={{ chosen: happening.thing === diagram.chosen }}>
+        {#each shown as event, index (index)}
+          <tr class={{ chosen: event.item === diagram.chosen }}>
             <td class="tabular">
-              <button onclick={() => onseek(happening.at)}>{exactTime(happening.at)}</button>
+              <button onclick={() => onseek(event.at)}>{exactTime(event.at)}</button>
             </td>
-            <td>{diagram.teller.node(happening.node)}</td>
-            <td>{diagram.teller.happening(happening)}</td>
+            <td>{diagram.teller.node(event.node)}</td>
+            <td>{diagram.teller.event(event)}</td>
           </tr>
         {/each}
       </tbody>

@@ -2,7 +2,7 @@
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import { clusterWords } from '../stage/cluster/words.ts';
   import { spacetimeWords as words } from './words.ts';
-  import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignLook } from './looks.ts';
+  import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
 
   /** The meaning of the diagram's colours and signs. */
   const ARROWS = [
@@ -12,17 +12,17 @@
     ['answer', '--ok'],
     ['client', '--info'],
   ] as const;
-  const SIGNS = Object.keys(SIGN_PATHS) as SignLook[];
+  const SIGNS = Object.keys(SIGN_PATHS) as SignStyle[];
   const BARS = ['ok', 'fail', 'info'] as const;
 </script>
 
 <ul aria-label={words.legend}>
-  {#each ARROWS as [look, token] (look)}
+  {#each ARROWS as [style, token] (style)}
     <li>
       <svg viewBox="0 0 24 12" style:color={`var(${token})`} aria-hidden="true">
         <path class="open" d="M1 6H17" /><path d="M23 6L15 1.5V10.5Z" />
       </svg>
-      {clusterWords.looks[look]}
+      {clusterWords.styles[style]}
     </li>
   {/each}
   <li>
@@ -40,12 +40,12 @@
   {#each BARS as outcome (outcome)}
     <li><span class={['bar', outcome]}></span>{outcomeClassWords[outcome].long}</li>
   {/each}
-  {#each SIGNS as look (look)}
+  {#each SIGNS as style (style)}
     <li>
-      <svg class="sign" viewBox="-7 -7 14 14" style:color={`var(${SIGN_TOKENS[look]})`} aria-hidden="true">
-        <path class={{ open: HOLLOW.has(look) }} d={SIGN_PATHS[look]} />
+      <svg class="sign" viewBox="-7 -7 14 14" style:color={`var(${SIGN_TOKENS[style]})`} aria-hidden="true">
+        <path class={{ open: HOLLOW.has(style) }} d={SIGN_PATHS[style]} />
       </svg>
-      {words.signs[look]}
+      {words.signs[style]}
     </li>
   {/each}
 </ul>

@@ -46,7 +46,7 @@
     {#if finds !== null}
       {@render button(LEFT, words.previous, () => diagram.goToFind(-1))}
       {@render button(RIGHT, words.next, () => diagram.goToFind(1))}
-      <output>{finds.isCut ? words.foundMany(finds.things.length) : words.found(finds.things.length)}</output>
+      <output>{finds.isCut ? words.foundMany(finds.items.length) : words.found(finds.items.length)}</output>
     {/if}
   </span>
   {#if diagram.hidden.size > 0}

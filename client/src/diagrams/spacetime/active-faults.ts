@@ -12,11 +12,11 @@ export class ActiveFaults {
   reset(world: World, at: number): void {
     this.#open.clear();
     this.#spans = [];
-    this.look(world, at);
+    this.observe(world, at);
   }
 
   /** Looks again at a world in which something has changed at this time. */
-  look(world: World, at: number): void {
+  observe(world: World, at: number): void {
     const now = new Map(activeFaultsIn(world));
     for (const key of this.#open.keys()) if (!now.has(key)) this.#close(key, at);
     for (const [key, what] of now) if (!this.#open.has(key)) this.#open.set(key, { from: at, what });

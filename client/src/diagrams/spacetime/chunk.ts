@@ -2,7 +2,7 @@ import type { ClusterCommand } from '../../../../shared/sim/command.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
 import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
-import type { MessageLook } from '../stage/cluster/message-look.ts';
+import type { MessageStyle } from '../stage/cluster/message-style.ts';
 
 /** The timeline is kept in pieces of this length. Virtual milliseconds. */
 export const CHUNK_MS = 1000;
@@ -26,7 +26,7 @@ export type Message = {
   at: number;
   waits: boolean;
   readonly body: Body;
-  readonly look: MessageLook;
+  readonly style: MessageStyle;
   /** Where its sending and its end stand among all events; the end is Infinity while it is under way. */
   readonly sentPlace: number;
   endPlace: number;

@@ -3,7 +3,7 @@ import type { NodeInput } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Flight, TimelineEvent } from '../../../../shared/sim/timeline.ts';
 import type { World } from '../../../../shared/engine/api.ts';
-import { lookOf } from '../stage/cluster/message-look.ts';
+import { styleOf } from '../stage/cluster/message-style.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
 import { Lineage } from './lineage.ts';
 import { ActiveFaults } from './active-faults.ts';
@@ -119,7 +119,7 @@ export class Collector {
       at: flight.at,
       waits: flight.waits === true,
       body: flight.body,
-      look: lookOf(flight.body),
+      style: styleOf(flight.body),
       sentPlace,
       endPlace: Infinity,
       delivery: 'under way',
@@ -162,7 +162,7 @@ export class Collector {
   /** A command is told before it takes effect: what it changed is seen once its millisecond is over. */
   #lookAgain(now: number): void {
     if (this.#changedAt === null || now <= this.#changedAt) return;
-    this.#activeFaults.look(this.#world, this.#changedAt);
+    this.#activeFaults.observe(this.#world, this.#changedAt);
     this.#changedAt = null;
   }
 

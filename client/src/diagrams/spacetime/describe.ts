@@ -6,8 +6,8 @@ import { operationText, outcomeText } from '../../text/operations.ts';
 import { exactTime } from '../../text/format.ts';
 import { spacetimeWords as words } from './words.ts';
 import type { Message, Sign } from './chunk.ts';
-import type { Thing } from './emphasis.ts';
-import type { Happening } from './happenings.ts';
+import type { DiagramItem } from './emphasis.ts';
+import type { DiagramEvent } from './events.ts';
 
 /** Says in words what the diagram draws. */
 export class Teller {
@@ -39,14 +39,14 @@ export class Teller {
   }
 
   /** A thing in one line, with its times. */
-  thing(thing: Thing): string {
-    switch (thing.kind) {
+  item(item: DiagramItem): string {
+    switch (item.kind) {
       case 'message':
-        return `${this.#route(thing)} · ${timesOf(thing)}`;
+        return `${this.#route(item)} · ${timesOf(item)}`;
       case 'sign':
-        return `${this.node(thing.node)} · ${this.sign(thing)} · ${exactTime(thing.at)}`;
+        return `${this.node(item.node)} · ${this.sign(item)} · ${exactTime(item.at)}`;
       case 'operation': {
-        const { operation } = thing;
+        const { operation } = item;
         const { invoked, returned } = operation;
         const times =
           returned === null ? exactTime(invoked) : `${exactTime(invoked)} to ${exactTime(returned)}`;
@@ -56,21 +56,21 @@ export class Teller {
   }
 
   /** One event of a thing, as the table has it beside its time and node. */
-  happening({ thing, isEnd }: Happening): string {
-    switch (thing.kind) {
+  event({ item, isEnd }: DiagramEvent): string {
+    switch (item.kind) {
       case 'message': {
-        const text = this.body(thing.body);
-        if (isEnd) return words.takes(this.node(thing.from), text);
-        const { delivery } = thing;
-        const to = this.node(thing.to);
+        const text = this.body(item.body);
+        if (isEnd) return words.takes(this.node(item.from), text);
+        const { delivery } = item;
+        const to = this.node(item.to);
         if (delivery === 'delivered' || delivery === 'under way') return words.sends(to, text);
         return words.loses(to, text, delivery);
       }
       case 'sign':
-        return this.sign(thing);
+        return this.sign(item);
       case 'operation': {
-        const text = operationText(thing.operation);
-        return isEnd ? words.ends(text, outcomeText(thing.operation)) : words.asks(text);
+        const text = operationText(item.operation);
+        return isEnd ? words.ends(text, outcomeText(item.operation)) : words.asks(text);
       }
     }
   }

@@ -4,9 +4,9 @@ import type { Bars } from './bars.ts';
 import { coneOf } from './causality.ts';
 import type { Chunk } from './chunk.ts';
 import { Teller } from './describe.ts';
-import { operationOf, type Emphasis, type Thing } from './emphasis.ts';
-import { happeningsOf, startOf, type Happening } from './happenings.ts';
-import type { Heap } from './heaps.ts';
+import { operationOf, type Emphasis, type DiagramItem } from './emphasis.ts';
+import { eventsOf, startOf, type DiagramEvent } from './events.ts';
+import type { MessageBin } from './message-bins.ts';
 import { search, type Finds } from './search.ts';
 import type { Source } from './source.ts';
 import { moved, showing, SPAN_MIN, turned, zoomed, type View } from './view.ts';
@@ -34,12 +34,12 @@ export class Diagram {
   /** Groups drawn as one line, and nodes not drawn. */
   collapsed: ReadonlySet<string> = $state.raw(new Set());
   hidden: ReadonlySet<NodeId> = $state.raw(new Set());
-  chosen: Thing | null = $state.raw(null);
-  hovered: Thing | null = $state.raw(null);
+  chosen: DiagramItem | null = $state.raw(null);
+  hovered: DiagramItem | null = $state.raw(null);
   /** The heap of messages that is pointed at. */
-  heap: Heap | null = $state.raw(null);
+  bin: MessageBin | null = $state.raw(null);
   /** Which of its events the keyboard stands at, where somebody chose by keyboard. */
-  stand: (Pick<Happening, 'place'> & { readonly node: number }) | null = null;
+  stand: (Pick<DiagramEvent, 'place'> & { readonly node: number }) | null = null;
   /** The view goes along with the present: of the replay, or of the class. */
   following = $state(true);
   query = $state('');
@@ -146,13 +146,13 @@ export class Diagram {
     this.view = turned(this.view, at, this.reach);
   }
 
-  choose(thing: Thing | null): void {
-    this.chosen = thing;
+  choose(item: DiagramItem | null): void {
+    this.chosen = item;
     this.stand = null;
-    if (thing === null) return;
+    if (item === null) return;
     // Nobody can read what runs away.
     if (this.isGrowing) this.following = false;
-    this.#stress = thing.kind === 'operation' ? 'operation' : 'cone';
+    this.#stress = item.kind === 'operation' ? 'operation' : 'cone';
   }
 
   /** Stresses what can have led to the chosen event and what can follow from it. */
@@ -179,23 +179,23 @@ export class Diagram {
 
   /** Chooses the next find after the chosen one, or the one before it, around the end. */
   goToFind(direction: 1 | -1): void {
-    const things = this.finds?.things ?? [];
-    const current = this.chosen === null ? -1 : things.indexOf(this.chosen);
+    const items = this.finds?.items ?? [];
+    const current = this.chosen === null ? -1 : items.indexOf(this.chosen);
     const start = current === -1 && direction === -1 ? 0 : current;
-    const thing = things[(start + direction + things.length) % Math.max(1, things.length)];
-    if (thing !== undefined) this.goTo(thing);
+    const item = items[(start + direction + items.length) % Math.max(1, items.length)];
+    if (item !== undefined) this.goTo(item);
   }
 
-  goTo(thing: Thing): void {
-    this.choose(thing);
+  goTo(item: DiagramItem): void {
+    this.choose(item);
     this.following = false;
-    this.show(startOf(thing));
+    this.show(startOf(item));
   }
 
   /** All events in view, in order. */
-  happenings(isShown: (node: number) => boolean): Happening[] {
+  events(isShown: (node: number) => boolean): DiagramEvent[] {
     const { from, until } = this.view;
-    return happeningsOf(this.chunks, this.bars.between(from, until), this.view, isShown);
+    return eventsOf(this.chunks, this.bars.between(from, until), this.view, isShown);
   }
 
   #wanted(): View {
@@ -222,7 +222,7 @@ export class Diagram {
       if (cone !== null) return { kind: 'cone', of: chosen, cone };
     }
     if (this.finds === null) return { kind: 'none' };
-    return { kind: 'search', found: new Set(this.finds.things), operations: this.finds.operations };
+    return { kind: 'search', found: new Set(this.finds.items), operations: this.finds.operations };
   }
 }
 

@@ -3,7 +3,7 @@ import { sideOf, type Cone } from './causality.ts';
 import type { Message, Sign } from './chunk.ts';
 
 /** Something in the diagram that can be chosen. */
-export type Thing = Message | Sign | Bar;
+export type DiagramItem = Message | Sign | Bar;
 
 /** How strongly a thing is drawn. `past` and `future`: of the chosen event. */
 export type Strength = 'plain' | 'strong' | 'past' | 'future' | 'faint';
@@ -13,30 +13,34 @@ export type Emphasis =
   | { readonly kind: 'none' }
   | { readonly kind: 'cone'; readonly of: Message | Sign; readonly cone: Cone }
   | { readonly kind: 'operation'; readonly id: string }
-  | { readonly kind: 'search'; readonly found: ReadonlySet<Thing>; readonly operations: ReadonlySet<string> };
+  | {
+      readonly kind: 'search';
+      readonly found: ReadonlySet<DiagramItem>;
+      readonly operations: ReadonlySet<string>;
+    };
 
-export function strengthOf(thing: Thing, emphasis: Emphasis): Strength {
+export function strengthOf(item: DiagramItem, emphasis: Emphasis): Strength {
   switch (emphasis.kind) {
     case 'none':
       return 'plain';
     case 'cone':
-      if (thing === emphasis.of) return 'strong';
-      if (thing.kind === 'message') return sideOf(thing, emphasis.cone) ?? 'faint';
-      return thing.kind === 'sign' ? sideOfSign(thing, emphasis.cone) : 'plain';
+      if (item === emphasis.of) return 'strong';
+      if (item.kind === 'message') return sideOf(item, emphasis.cone) ?? 'faint';
+      return item.kind === 'sign' ? sideOfSign(item, emphasis.cone) : 'plain';
     case 'operation':
-      return operationOf(thing) === emphasis.id ? 'strong' : 'faint';
+      return operationOf(item) === emphasis.id ? 'strong' : 'faint';
     case 'search': {
-      const operation = operationOf(thing);
-      const isFound = emphasis.found.has(thing) || (operation !== null && emphasis.operations.has(operation));
+      const operation = operationOf(item);
+      const isFound = emphasis.found.has(item) || (operation !== null && emphasis.operations.has(operation));
       return isFound ? 'strong' : 'faint';
     }
   }
 }
 
 /** The operation that a thing is, or is part of. */
-export function operationOf(thing: Thing): string | null {
-  if (thing.kind === 'operation') return thing.operation.id;
-  return thing.kind === 'message' ? thing.operation : null;
+export function operationOf(item: DiagramItem): string | null {
+  if (item.kind === 'operation') return item.operation.id;
+  return item.kind === 'message' ? item.operation : null;
 }
 
 function sideOfSign({ node, place }: Sign, { past, future }: Cone): Strength {

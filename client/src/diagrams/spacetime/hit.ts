@@ -1,7 +1,7 @@
-import type { Thing } from './emphasis.ts';
+import type { DiagramItem } from './emphasis.ts';
 import { TOP } from './rows.ts';
 import type { Arrow } from './arrows.ts';
-import { heapAt, type Heap } from './heaps.ts';
+import { binAt, type MessageBin } from './message-bins.ts';
 import { arrowsIn, type Scene } from './scene.ts';
 import { timeOf } from './view.ts';
 
@@ -13,7 +13,7 @@ const ARROW_REACH = 6;
  * The thing drawn at a place of a canvas whose lines are scrolled so far, the smallest first; null where there
  * is none.
  */
-export function thingAt(scene: Scene, x: number, onCanvas: number, scrolled: number): Thing | null {
+export function itemAt(scene: Scene, x: number, onCanvas: number, scrolled: number): DiagramItem | null {
   const y = onCanvas + scrolled;
   const sign = nearest(scene.signs, SIGN_REACH, (drawn) => {
     if (drawn.sign.node !== null) return Math.hypot(drawn.x - x, drawn.y - y);
@@ -32,12 +32,12 @@ export function thingAt(scene: Scene, x: number, onCanvas: number, scrolled: num
 }
 
 /** The heap at a place of the canvas; null where messages are drawn as arrows or where none ended. */
-export function heapUnder(scene: Scene, x: number, onCanvas: number, scrolled: number): Heap | null {
+export function binUnder(scene: Scene, x: number, onCanvas: number, scrolled: number): MessageBin | null {
   const at = timeOf(x, scene.view, scene.width);
   const y = onCanvas + scrolled;
-  const heaps = scene.tiles.find(({ view }) => at > view.from && at <= view.until)?.heaps ?? null;
+  const bins = scene.tiles.find(({ view }) => at > view.from && at <= view.until)?.bins ?? null;
   const row = scene.rows.list.findIndex((line) => y <= line.y && y > line.y - scene.rows.step);
-  return heaps === null ? null : heapAt(heaps, scene.rows, row, at);
+  return bins === null ? null : binAt(bins, scene.rows, row, at);
 }
 
 function nearest<T>(candidates: readonly T[], reach: number, measure: (candidate: T) => number): T | null {

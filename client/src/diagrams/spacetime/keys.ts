@@ -1,6 +1,6 @@
 import type { Diagram } from './diagram-state.svelte.ts';
 import { PLACES_PER_MS } from './chunk.ts';
-import { startOf, type Happening } from './happenings.ts';
+import { startOf, type DiagramEvent } from './events.ts';
 import type { Rows } from './rows.ts';
 
 /** The diagram, as far as keys act on it. */
@@ -70,7 +70,7 @@ function stepAlong(steered: Steered, direction: 1 | -1): void {
   const { diagram, rows } = steered;
   const row = rowOf(diagram.stand?.node ?? null, rows) ?? rows.list[0];
   const events = diagram
-    .happenings((node) => row?.nodes.includes(node) ?? false)
+    .events((node) => row?.nodes.includes(node) ?? false)
     .filter(({ node }) => node !== null);
   const place = diagram.stand?.place ?? steered.at * PLACES_PER_MS;
   const next =
@@ -89,10 +89,10 @@ function stepAcross(steered: Steered, direction: 1 | -1): void {
   const start =
     current === undefined ? (direction === 1 ? -1 : rows.list.length) : rows.list.indexOf(current);
   for (let index = start + direction; index >= 0 && index < rows.list.length; index += direction) {
-    const events = diagram.happenings((node) => rows.of[node] === index).filter(({ node }) => node !== null);
+    const events = diagram.events((node) => rows.of[node] === index).filter(({ node }) => node !== null);
     const [first, ...rest] = events;
     if (first === undefined) continue;
-    const away = (event: Happening): number => Math.abs(event.place - place);
+    const away = (event: DiagramEvent): number => Math.abs(event.place - place);
     stand(
       diagram,
       rest.reduce((best, event) => (away(event) < away(best) ? event : best), first),
@@ -101,8 +101,8 @@ function stepAcross(steered: Steered, direction: 1 | -1): void {
   }
 }
 
-function stand(diagram: Diagram, { thing, node, place, at }: Happening): void {
-  diagram.choose(thing);
+function stand(diagram: Diagram, { item, node, place, at }: DiagramEvent): void {
+  diagram.choose(item);
   diagram.stand = node === null ? null : { node, place };
   diagram.following = false;
   diagram.show(at);

@@ -1,6 +1,6 @@
 import type { Arrow } from './arrows.ts';
 import { strengthOf, type Strength } from './emphasis.ts';
-import type { Inks, Manner } from './inks.ts';
+import type { Palette, PaintOptions } from './palette.ts';
 
 const CROSS = 4.5;
 /** How far above its sender's line a message waits. Pixels. */
@@ -14,14 +14,16 @@ type Pen = { readonly ink: string; readonly width: number; readonly alpha: numbe
 export function paintArrows(
   context: CanvasRenderingContext2D,
   arrows: readonly Arrow[],
-  manner: Pick<Manner, 'inks' | 'emphasis' | 'chosen'>,
+  paintOptions: Pick<PaintOptions, 'palette' | 'emphasis' | 'chosen'>,
 ): void {
   const pens = new Map<string, { readonly pen: Pen; readonly arrows: Arrow[] }>();
   for (const arrow of arrows) {
-    const strength = arrow.message === manner.chosen ? 'strong' : strengthOf(arrow.message, manner.emphasis);
-    const key = `${strength} ${arrow.cross ? 'lost' : arrow.message.look} ${arrow.message.delivery === 'under way'}`;
+    const strength =
+      arrow.message === paintOptions.chosen ? 'strong' : strengthOf(arrow.message, paintOptions.emphasis);
+    const key = `${strength} ${arrow.cross ? 'lost' : arrow.message.style} ${arrow.message.delivery === 'under way'}`;
     const same = pens.get(key);
-    if (same === undefined) pens.set(key, { pen: penOf(arrow, strength, manner.inks), arrows: [arrow] });
+    if (same === undefined)
+      pens.set(key, { pen: penOf(arrow, strength, paintOptions.palette), arrows: [arrow] });
     else same.arrows.push(arrow);
   }
   const ordered = [...pens.values()].sort((a, b) => a.pen.alpha - b.pen.alpha || a.pen.width - b.pen.width);
@@ -97,19 +99,19 @@ function traceCross(context: CanvasRenderingContext2D, { message, x2: x, y2: y }
   context.arc(x, y, CROSS * 1.8, 0, 7);
 }
 
-function penOf({ message, cross }: Arrow, strength: Strength, inks: Inks): Pen {
-  const ink = cross ? inks.outcome.fail : inks.message[message.look];
-  const isChatter = message.look === 'beat' && !cross;
+function penOf({ message, cross }: Arrow, strength: Strength, palette: Palette): Pen {
+  const ink = cross ? palette.outcome.fail : palette.message[message.style];
+  const isChatter = message.style === 'beat' && !cross;
   const dash = message.delivery === 'under way' ? [3, 3] : [];
   switch (strength) {
     case 'plain':
       return { ink, width: isChatter ? 1 : 1.5, alpha: isChatter ? 0.55 : cross ? 0.8 : 0.95, dash };
     case 'strong':
-      return { ink: isChatter ? inks.ink : ink, width: 2.75, alpha: 1, dash };
+      return { ink: isChatter ? palette.ink : ink, width: 2.75, alpha: 1, dash };
     case 'past':
-      return { ink: inks.past, width: 1.75, alpha: 0.99, dash };
+      return { ink: palette.past, width: 1.75, alpha: 0.99, dash };
     case 'future':
-      return { ink: inks.future, width: 1.75, alpha: 0.99, dash: [6, 3] };
+      return { ink: palette.future, width: 1.75, alpha: 0.99, dash: [6, 3] };
     case 'faint':
       return { ink, width: 1, alpha: 0.14, dash };
   }

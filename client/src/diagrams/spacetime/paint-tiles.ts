@@ -1,5 +1,5 @@
-import { HEAP_KINDS, type Heaps } from './heaps.ts';
-import type { Manner } from './inks.ts';
+import { BIN_KINDS, type MessageBins } from './message-bins.ts';
+import type { PaintOptions } from './palette.ts';
 import { paintArrows } from './paint-arrows.ts';
 import type { Rows } from './rows.ts';
 import type { Scene } from './scene.ts';
@@ -11,9 +11,9 @@ type Painted = {
   readonly canvas: HTMLCanvasElement;
   readonly density: number;
   readonly scale: number;
-  readonly inks: Manner['inks'];
-  readonly emphasis: Manner['emphasis'];
-  readonly chosen: Manner['chosen'];
+  readonly palette: PaintOptions['palette'];
+  readonly emphasis: PaintOptions['emphasis'];
+  readonly chosen: PaintOptions['chosen'];
 };
 
 const painted = new WeakMap<Tile, Painted>();
@@ -23,14 +23,18 @@ const HIGHEST = 0.8;
 const FAINT = 0.3;
 
 /** Lays the tiles of a scene side by side; each is painted once as long as it looks the same. */
-export function paintTiles(context: CanvasRenderingContext2D, scene: Scene, manner: Manner): void {
+export function paintTiles(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  paintOptions: PaintOptions,
+): void {
   const { a: density } = context.getTransform();
   const { view, width, rows } = scene;
-  const [top, height] = [manner.top, Math.min(manner.height, rows.height - manner.top)];
+  const [top, height] = [paintOptions.top, Math.min(paintOptions.height, rows.height - paintOptions.top)];
   if (height <= 0) return;
   for (const tile of scene.tiles) {
-    if (tile.arrows.length === 0 && tile.heaps === null) continue;
-    const { canvas } = paintedTile(tile, scene, manner, density);
+    if (tile.arrows.length === 0 && tile.bins === null) continue;
+    const { canvas } = paintedTile(tile, scene, paintOptions, density);
     // On whole pixels: between them the browser would mix neighbours, which is slow and blurs.
     const left = Math.round(xOf(tile.view.from, view, width) * density) / density;
     const [high, from] = [height * density, top * density];
@@ -38,15 +42,20 @@ export function paintTiles(context: CanvasRenderingContext2D, scene: Scene, mann
   }
 }
 
-function paintedTile(tile: Tile, { rows, scale }: Scene, manner: Manner, density: number): Painted {
+function paintedTile(
+  tile: Tile,
+  { rows, scale }: Scene,
+  paintOptions: PaintOptions,
+  density: number,
+): Painted {
   const known = painted.get(tile);
-  const { inks, emphasis, chosen } = manner;
+  const { palette, emphasis, chosen } = paintOptions;
   if (
     known?.density === density &&
-    known.inks === inks &&
+    known.palette === palette &&
     isSame(known.emphasis, emphasis) &&
     known.chosen === chosen &&
-    (known.scale === scale || tile.heaps === null)
+    (known.scale === scale || tile.bins === null)
   )
     return known;
   const canvas = known?.canvas ?? document.createElement('canvas');
@@ -56,25 +65,25 @@ function paintedTile(tile: Tile, { rows, scale }: Scene, manner: Manner, density
   if (context !== null) {
     context.scale(density, density);
     context.lineJoin = 'round';
-    if (tile.heaps !== null) paintHeaps(context, tile.heaps, rows, scale, manner);
-    paintArrows(context, tile.arrows, manner);
+    if (tile.bins !== null) paintBins(context, tile.bins, rows, scale, paintOptions);
+    paintArrows(context, tile.arrows, paintOptions);
   }
-  const fresh = { canvas, density, scale, inks, emphasis, chosen };
+  const fresh = { canvas, density, scale, palette, emphasis, chosen };
   painted.set(tile, fresh);
   return fresh;
 }
 
-function isSame(one: Manner['emphasis'], other: Manner['emphasis']): boolean {
+function isSame(one: PaintOptions['emphasis'], other: PaintOptions['emphasis']): boolean {
   return one === other || (one.kind === 'none' && other.kind === 'none');
 }
 
 /** Heaps stand on their line, what was lost at the bottom, then by kind. */
-function paintHeaps(
+function paintBins(
   context: CanvasRenderingContext2D,
-  { slots, counts }: Heaps,
+  { slots, counts }: MessageBins,
   { list, step }: Rows,
   scale: number,
-  { inks, emphasis }: Manner,
+  { palette, emphasis }: PaintOptions,
 ): void {
   const width = TILE_WIDTH / slots;
   const unit = (step * HIGHEST) / scale;
@@ -82,12 +91,12 @@ function paintHeaps(
   for (let slot = 0; slot < slots; slot++) {
     list.forEach(({ y }, row) => {
       let bottom = y;
-      HEAP_KINDS.forEach((kind, index) => {
-        const count = counts[(slot * list.length + row) * HEAP_KINDS.length + index] ?? 0;
+      BIN_KINDS.forEach((kind, index) => {
+        const count = counts[(slot * list.length + row) * BIN_KINDS.length + index] ?? 0;
         if (count === 0) return;
         // A single message must be seen beside a thousand.
         const height = Math.max(1, count * unit);
-        context.fillStyle = kind === 'lost' ? inks.outcome.fail : inks.message[kind];
+        context.fillStyle = kind === 'lost' ? palette.outcome.fail : palette.message[kind];
         context.fillRect(slot * width, bottom - height, width - 0.75, height);
         bottom -= height;
       });

@@ -1,13 +1,13 @@
-import type { GroupPicture } from '../stage/cluster/groups.ts';
+import type { GroupView } from '../stage/cluster/groups.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { GroupLook } from '../../ui/groups.ts';
+import type { GroupStyle } from '../../ui/groups.ts';
 
 /** A line of the diagram: a node, or a group whose nodes are drawn as one. Pixels from the top of the drawing. */
 export type Row = {
   readonly key: string;
   readonly kind: 'node' | 'group';
   readonly name: string;
-  readonly look: GroupLook;
+  readonly style: GroupStyle;
   readonly group: string;
   /** Places of its nodes in the header's list. */
   readonly nodes: readonly number[];
@@ -32,7 +32,7 @@ const GROUP_GAP = 0.3;
 
 /** Places the lines group by group in a drawing of at least this height; it is higher when they are many. */
 export function rowsOf(
-  groups: readonly GroupPicture[],
+  groups: readonly GroupView[],
   nodes: readonly NodeId[],
   collapsed: ReadonlySet<string>,
   hidden: ReadonlySet<NodeId>,
@@ -40,16 +40,16 @@ export function rowsOf(
 ): Rows {
   const place = new Map(nodes.map((node, index) => [node, index]));
   const found: Omit<Row, 'y'>[] = [];
-  for (const { name, look, nodes: members } of groups) {
+  for (const { name, style, nodes: members } of groups) {
     const shown = members.filter((node) => !hidden.has(node));
     const places = shown.map((node) => place.get(node) ?? 0);
     if (collapsed.has(name)) {
       if (shown.length > 0)
-        found.push({ key: `group ${name}`, kind: 'group', name, look, group: name, nodes: places });
+        found.push({ key: `group ${name}`, kind: 'group', name, style, group: name, nodes: places });
       continue;
     }
     for (const node of shown)
-      found.push({ key: node, kind: 'node', name: node, look, group: name, nodes: [place.get(node) ?? 0] });
+      found.push({ key: node, kind: 'node', name: node, style, group: name, nodes: [place.get(node) ?? 0] });
   }
   const gaps = found.filter((row, index) => index > 0 && row.group !== found[index - 1]?.group).length;
   const steps = Math.max(1, found.length + gaps * GROUP_GAP);

@@ -2,8 +2,8 @@ import { answerText, operationText } from '../../text/operations.ts';
 import type { Bar } from './bars.ts';
 import type { Chunk } from './chunk.ts';
 import type { Teller } from './describe.ts';
-import type { Thing } from './emphasis.ts';
-import { startOf } from './happenings.ts';
+import type { DiagramItem } from './emphasis.ts';
+import { startOf } from './events.ts';
 import type { View } from './view.ts';
 
 /** Messages that are read for one search: beyond it typing would stutter. */
@@ -11,7 +11,7 @@ const READ_MAX = 20_000;
 
 /** The finds of a search, in the order of time. `isCut`: not all messages of the view were read. */
 export type Finds = {
-  readonly things: readonly Thing[];
+  readonly items: readonly DiagramItem[];
   readonly operations: ReadonlySet<string>;
   readonly isCut: boolean;
 };
@@ -26,13 +26,11 @@ export function search(
 ): Finds {
   const wanted = query.trim().toLowerCase();
   const has = (text: string): boolean => text.toLowerCase().includes(wanted);
-  const found: Thing[] = bars.filter(
+  const found: DiagramItem[] = bars.filter(
     ({ operation }) =>
       operation.id.toLowerCase() === wanted || has(`${operationText(operation)} ${answerText(operation)}`),
   );
-  const operations = new Set(
-    found.flatMap((thing) => (thing.kind === 'operation' ? [thing.operation.id] : [])),
-  );
+  const operations = new Set(found.flatMap((item) => (item.kind === 'operation' ? [item.operation.id] : [])));
   let read = 0;
   for (const { messages, signs } of chunks) {
     for (const sign of signs) if (isIn(sign.at, view) && has(teller.sign(sign))) found.push(sign);
@@ -43,7 +41,7 @@ export function search(
     }
   }
   found.sort((a, b) => startOf(a) - startOf(b));
-  return { things: found, operations, isCut: read > READ_MAX };
+  return { items: found, operations, isCut: read > READ_MAX };
 }
 
 function isIn(at: number, { from, until }: View): boolean {

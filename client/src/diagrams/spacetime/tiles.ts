@@ -1,7 +1,7 @@
 import type { Arrow } from './arrows.ts';
 import { arrowOf, isBetweenLines } from './arrows.ts';
 import type { Chunk, Message } from './chunk.ts';
-import { heap, type Heaps } from './heaps.ts';
+import { binMessages, type MessageBins } from './message-bins.ts';
 import type { Rows } from './rows.ts';
 import { mergeSpans } from './spans.ts';
 import type { View } from './view.ts';
@@ -16,9 +16,9 @@ export type Tile = {
   readonly view: View;
   /** With places in pixels from the tile's left edge. */
   readonly arrows: readonly Arrow[];
-  readonly heaps: Heaps | null;
+  readonly bins: MessageBins | null;
   /** The messages that are drawn as arrows: every one, all but heartbeats, or none. */
-  readonly manner: 'all' | 'lively' | 'none';
+  readonly paintOptions: 'all' | 'lively' | 'none';
   /** The chunks it was made of, and the messages that were under way then, as they were. */
   readonly chunks: readonly Chunk[];
   readonly open: readonly { readonly message: Message; readonly at: number; readonly waits: boolean }[];
@@ -64,7 +64,7 @@ export function tilesOf(
     // The tile used last stands last, so that the oldest are let go first.
     shelf.tiles.delete(index);
     shelf.tiles.set(index, tile);
-    shelf.scale = Math.max(shelf.scale, 2 ** Math.ceil(Math.log2(Math.max(1, tile.heaps?.most ?? 0))));
+    shelf.scale = Math.max(shelf.scale, 2 ** Math.ceil(Math.log2(Math.max(1, tile.bins?.most ?? 0))));
     tiles.push(tile);
   }
   for (const index of shelf.tiles.keys()) {
@@ -103,20 +103,23 @@ function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, li
   const ended = chunks.flatMap(({ messages }) => messages);
   const flying = chunks.at(-1)?.underWay ?? [];
   const touching = [...ended, ...flying].filter(touches);
-  const lively = touching.filter(({ look }) => look !== 'beat');
-  const own = mannerFor(touching.length, lively.length);
-  const manner =
-    like !== undefined && MANNERS.indexOf(like.manner) > MANNERS.indexOf(own) ? like.manner : own;
-  const drawn = manner === 'all' ? touching : manner === 'lively' ? lively : [];
+  const lively = touching.filter(({ style }) => style !== 'beat');
+  const own = paintOptionsFor(touching.length, lively.length);
+  const paintOptions =
+    like !== undefined && MANNERS.indexOf(like.paintOptions) > MANNERS.indexOf(own) ? like.paintOptions : own;
+  const drawn = paintOptions === 'all' ? touching : paintOptions === 'lively' ? lively : [];
   const all = [...ended, ...flying];
-  const left = manner === 'lively' ? all.filter(({ look }) => look === 'beat') : all;
+  const left = paintOptions === 'lively' ? all.filter(({ style }) => style === 'beat') : all;
   const slots = TILE_WIDTH / SLOT_WIDTH;
   const barriers = new Barriers(mergeSpans(chunks, view), rows);
   return {
     view,
     arrows: drawn.map((message) => arrowOf(message, { rows, view, width: TILE_WIDTH, delay, barriers })),
-    heaps: manner === 'all' ? null : heap(left, rows, view.from, (view.until - view.from) / slots, slots),
-    manner,
+    bins:
+      paintOptions === 'all'
+        ? null
+        : binMessages(left, rows, view.from, (view.until - view.from) / slots, slots),
+    paintOptions,
     chunks,
     open: flying
       .filter(({ delivery }) => delivery === 'under way')
@@ -125,9 +128,9 @@ function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, li
 }
 
 /** The finest first. */
-const MANNERS: readonly Tile['manner'][] = ['all', 'lively', 'none'];
+const MANNERS: readonly Tile['paintOptions'][] = ['all', 'lively', 'none'];
 
-function mannerFor(all: number, lively: number): Tile['manner'] {
+function paintOptionsFor(all: number, lively: number): Tile['paintOptions'] {
   if (all <= ARROWS_MAX) return 'all';
   return lively <= ARROWS_MAX ? 'lively' : 'none';
 }

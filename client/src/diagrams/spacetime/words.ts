@@ -1,6 +1,6 @@
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
 import type { MarkName } from '../../../../shared/sim/protocol.ts';
-import type { Heap } from './heaps.ts';
+import type { MessageBin } from './message-bins.ts';
 import { clusterWords } from '../stage/cluster/words.ts';
 import { counted, exactTime, LOCALE } from '../../text/format.ts';
 
@@ -49,8 +49,8 @@ export const spacetimeWords = {
   overfull: 'Too many events to show in this range. Zoom in.',
   heaped: (all: number, scale: number, slotMs: number): string =>
     `${counted(all, MESSAGES)}. Dense traffic is shown as bars: a full bar is ${scale.toLocaleString(LOCALE)} in ${length(slotMs)}. Zoom in to see arrows.`,
-  heap: (name: string, { from, until, counts }: Heap): string =>
-    `${name}, ${exactTime(from)} to ${exactTime(until)}: ${counts.map(({ kind, count }) => `${count.toLocaleString(LOCALE)} ${kind === 'lost' ? 'sent and lost' : `arrived: ${clusterWords.looks[kind]}`}`).join(', ')}`,
+  bin: (name: string, { from, until, counts }: MessageBin): string =>
+    `${name}, ${exactTime(from)} to ${exactTime(until)}: ${counts.map(({ kind, count }) => `${count.toLocaleString(LOCALE)} ${kind === 'lost' ? 'sent and lost' : `arrived: ${clusterWords.styles[kind]}`}`).join(', ')}`,
   shown: (all: number, from: string, until: string): string =>
     `${counted(all, MESSAGES)}, ${from} to ${until}`,
   nothingChosen: 'Select an arrow, a symbol or a bar to see its details and what caused it.',

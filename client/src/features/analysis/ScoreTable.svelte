@@ -13,8 +13,8 @@
   };
   let { caption, parts }: Props = $props();
 
-  type Measure = { readonly name: string; readonly cell: (part: Part) => string; readonly look?: Look };
-  type Look = (tally: Tally) => 'untested' | 'bad' | null;
+  type Measure = { readonly name: string; readonly cell: (part: Part) => string; readonly style?: CellStyle };
+  type CellStyle = (tally: Tally) => 'untested' | 'bad' | null;
 
   const { columns } = words;
   const lasted: Measure = {
@@ -31,16 +31,16 @@
     {
       name: columns.availability,
       cell: ({ tally }) => words.share(tally.availability),
-      look: ({ availability }) => (availability === null ? 'untested' : null),
+      style: ({ availability }) => (availability === null ? 'untested' : null),
     },
     { name: columns.median, cell: ({ tally }) => words.latency(tally.median) },
     { name: columns.p99, cell: ({ tally }) => words.latency(tally.p99) },
-    { name: columns.stale, cell: ({ tally }) => `${tally.stale}`, look: badIf(({ stale }) => stale) },
-    { name: columns.lost, cell: ({ tally }) => `${tally.lost}`, look: badIf(({ lost }) => lost) },
+    { name: columns.stale, cell: ({ tally }) => `${tally.stale}`, style: badIf(({ stale }) => stale) },
+    { name: columns.lost, cell: ({ tally }) => `${tally.lost}`, style: badIf(({ lost }) => lost) },
   ];
   const measures = $derived(parts.some((part) => part.lasted !== null) ? [lasted, ...counted] : counted);
 
-  function badIf(count: (tally: Tally) => number): Look {
+  function badIf(count: (tally: Tally) => number): CellStyle {
     return (tally) => (count(tally) > 0 ? 'bad' : null);
   }
 </script>
@@ -57,10 +57,10 @@
       </tr>
     </thead>
     <tbody>
-      {#each measures as { name, cell, look } (name)}
+      {#each measures as { name, cell, style } (name)}
         <tr>
           <th scope="row">{name}</th>
-          {#each parts as part, index (index)}<td class={look?.(part.tally)}>{cell(part)}</td>{/each}
+          {#each parts as part, index (index)}<td class={style?.(part.tally)}>{cell(part)}</td>{/each}
         </tr>
       {/each}
     </tbody>

@@ -10,7 +10,7 @@
   import { judgeWords as words } from './words.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import type { Settings } from '../../net/http.ts';
-  import Knobs from '../cluster-setup/Knobs.svelte';
+  import SettingFields from '../cluster-setup/SettingFields.svelte';
   import Button from '../../ui/Button.svelte';
   import BranchPoint from './BranchPoint.svelte';
   import FaultChoice from './FaultChoice.svelte';
@@ -91,7 +91,7 @@
   <details>
     <summary>{words.knobs}</summary>
     {#key system}
-      <Knobs
+      <SettingFields
         {knobs}
         values={settings}
         onchange={(name, value) => (change = { ...change, knobs: { ...settings, [name]: value } })}

@@ -38,7 +38,7 @@ export class LiveJudge {
   }
 
   /** Takes note of how the cluster stands; not of what a page that catches up hurries through. */
-  look(simulation: Simulation, situation: Situation, isCatchingUp = false): void {
+  observe(simulation: Simulation, situation: Situation, isCatchingUp = false): void {
     this.analysis ??= new Analysis(targetsOf(simulation.class.promised), this.#open);
     if (isCatchingUp) this.#isBehind = true;
     if (isCatchingUp || simulation.now < this.#last) return;

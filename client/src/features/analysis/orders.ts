@@ -112,7 +112,7 @@ function backfill(text: string, progress: (share: number) => void): Recalled {
   const turned: KeyMoment[] = [];
   const until = endOf(recording);
   const { observation } = observe(recording, until, progress, (simulation) => {
-    turned.push(...turns.look(simulation));
+    turned.push(...turns.observe(simulation));
   });
   const { entries } = recording;
   return {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { setupWords as t } from './words.ts';
   import type { Offer, Settings } from '../../net/http.ts';
-  import Knobs from './Knobs.svelte';
+  import SettingFields from './SettingFields.svelte';
 
   /** The settings of one system, put away until somebody wants them. */
   type Props = {
@@ -17,7 +17,11 @@
 <details bind:open oninvalidcapture={() => (open = true)}>
   <summary>{t.settings(system.title)}</summary>
   <p>{system.pacelc}</p>
-  <Knobs knobs={system.knobs} {values} onchange={(name, value) => onchange({ ...values, [name]: value })} />
+  <SettingFields
+    knobs={system.knobs}
+    {values}
+    onchange={(name, value) => onchange({ ...values, [name]: value })}
+  />
 </details>
 
 <style>

@@ -18,7 +18,7 @@
   import Vote from '@lucide/svelte/icons/vote';
   import type { Lesson } from '../../../../shared/teaching/lesson.ts';
   import { namedColour } from '../../diagrams/stage/cluster/value-colours.ts';
-  import { groupLook } from '../../ui/groups.ts';
+  import { groupStyle } from '../../ui/groups.ts';
   import { sketchOf } from './sketch.ts';
 
   /** The picture on a lesson's card: its cluster, its fault and the requests that the question is about. */
@@ -57,7 +57,7 @@
         <path d={cut ? 'M13 2L6 16L14 30L6 44L12 58' : 'M1 30H19'} />
       </svg>
     {/if}
-    <div class="group" data-group={groupLook(name ?? 'A').hue}>
+    <div class="group" data-group={groupStyle(name ?? 'A').hue}>
       {#each nodes as { id, isFaulty, request } (id)}
         <span class={['node', { faulty: isFaulty }]}>
           <Subject size={18} />

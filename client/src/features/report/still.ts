@@ -1,7 +1,7 @@
 import { operationText } from '../../text/operations.ts';
-import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
+import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
-import { readInks, type Inks } from '../../diagrams/spacetime/inks.ts';
+import { readPalette, type Palette } from '../../diagrams/spacetime/palette.ts';
 import { paint } from '../../diagrams/spacetime/paint.ts';
 import { rowsOf, type Rows } from '../../diagrams/spacetime/rows.ts';
 import { sceneOf } from '../../diagrams/spacetime/scene.ts';
@@ -13,7 +13,7 @@ import type { Still } from './content.ts';
 type StillOf = {
   readonly source: Source;
   readonly view: View;
-  readonly groups: readonly GroupPicture[];
+  readonly groups: readonly GroupView[];
   readonly nodes: readonly NodeId[];
   readonly delay: number;
 };
@@ -47,18 +47,18 @@ export async function drawStill({ source, view, groups, nodes, delay }: StillOf)
   [canvas.width, canvas.height] = [WIDTH * DENSITY, rows.height * DENSITY];
   const context = canvas.getContext('2d');
   if (context === null) return null;
-  const inks = lightInks();
+  const palette = lightPalette();
   context.scale(DENSITY, DENSITY);
-  context.fillStyle = inks.surface;
+  context.fillStyle = palette.surface;
   context.fillRect(0, 0, WIDTH, rows.height);
-  paintNames(context, rows, inks);
+  paintNames(context, rows, palette);
   context.translate(NAMES, 0);
   // Messages that set out before the picture begins must not run over the names.
   context.beginPath();
   context.rect(0, 0, width, rows.height);
   context.clip();
   paint(context, scene, {
-    inks,
+    palette,
     emphasis: { kind: 'none' },
     chosen: null,
     top: 0,
@@ -68,21 +68,21 @@ export async function drawStill({ source, view, groups, nodes, delay }: StillOf)
   return { url: canvas.toDataURL('image/png'), width: WIDTH, height: rows.height, messages: scene.messages };
 }
 
-function paintNames(context: CanvasRenderingContext2D, rows: Rows, inks: Inks): void {
-  context.font = `650 13px ${inks.font}`;
-  context.fillStyle = inks.ink;
+function paintNames(context: CanvasRenderingContext2D, rows: Rows, palette: Palette): void {
+  context.font = `650 13px ${palette.font}`;
+  context.fillStyle = palette.ink;
   context.textAlign = 'right';
   context.textBaseline = 'middle';
   for (const row of rows.list) context.fillText(row.name, NAMES - 10, row.y, NAMES - 14);
 }
 
 /** Colours for paper, whatever the theme of the screen is. Nothing is drawn between the two changes. */
-function lightInks(): Inks {
+function lightPalette(): Palette {
   const root = document.documentElement;
   const { theme } = root.dataset;
   root.dataset['theme'] = 'light';
-  const inks = readInks(root);
+  const palette = readPalette(root);
   if (theme === undefined) delete root.dataset['theme'];
   else root.dataset['theme'] = theme;
-  return inks;
+  return palette;
 }

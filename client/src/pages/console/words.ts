@@ -153,7 +153,7 @@ export const consoleWords = {
     show: 'Show the podium',
     hide: 'Hide the podium',
   },
-  essentials: {
+  quickControls: {
     title: 'Controls',
     hold: 'Pause time',
     goOn: 'Resume time',

@@ -5,7 +5,7 @@
   import { namedColour } from '../../diagrams/stage/cluster/value-colours.ts';
   import ValueChip from '../../diagrams/stage/scene/ValueChip.svelte';
   import Button from '../../ui/Button.svelte';
-  import { groupLook } from '../../ui/groups.ts';
+  import { groupStyle } from '../../ui/groups.ts';
   import { DemoCluster, type DemoView } from './demo-cluster.ts';
   import { demoWords as t } from './words.ts';
 
@@ -35,7 +35,7 @@
 </script>
 
 {#snippet side({ name, nodes, next }: DemoView['sides'][number])}
-  <div class="side" data-group={groupLook(name).hue} role="group" aria-label={t.side(name)}>
+  <div class="side" data-group={groupStyle(name).hue} role="group" aria-label={t.side(name)}>
     <b>{t.side(name)}</b>
     <div class="nodes">
       {#each nodes as { id, value } (id)}

@@ -30,10 +30,10 @@
     <div class="picture">
       <LiveScene simulation={run.simulation} revision={run.situation} {view} {staging} />
     </div>
-  {:else if run.picture !== null && (run.knowledge === null || beside)}
+  {:else if run.networkView !== null && (run.knowledge === null || beside)}
     <div class="picture">
       <Cluster
-        picture={run.picture}
+        networkView={run.networkView}
         inFlight={run.inFlight}
         sides={run.situation?.sides ?? []}
         selected={run.seenBy}
@@ -46,7 +46,7 @@
   {#if stage === 'cluster' && run.knowledge !== null}
     <div class="picture seen">
       <p>{words.knows(run.knowledge.node)}</p>
-      <Cluster picture={run.knowledge.picture} selected={run.knowledge.node} />
+      <Cluster networkView={run.knowledge.networkView} selected={run.knowledge.node} />
     </div>
   {/if}
 </div>

@@ -23,7 +23,7 @@
 
 <View
   {diagram}
-  groups={run.picture?.groups ?? firstGroups}
+  groups={run.networkView?.groups ?? firstGroups}
   at={run.at}
   onseek={(at) => run.seek(at)}
   onseeksoon={(at) => run.seekSoon(at)}

@@ -3,7 +3,7 @@ import type { OpenDecision } from '../../../../shared/sim/decision.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { Hearing } from './hearing.ts';
-import type { NodePicture, Picture } from '../../diagrams/stage/cluster/picture.ts';
+import type { NodeView, NetworkView } from '../../diagrams/stage/cluster/network-view.ts';
 
 /** How long ago a node heard from a peer last; null: not for `silentFor`, and before that nobody looked. */
 type Heard = { readonly node: NodeId; readonly ago: number | null; readonly silentFor: number };
@@ -17,7 +17,7 @@ export type Knowledge = {
   /** Those heard from lately first. */
   readonly heard: readonly Heard[];
   /** The cluster as this node could draw it. */
-  readonly picture: Picture;
+  readonly networkView: NetworkView;
 };
 
 /** News younger than this is fresh. Virtual milliseconds. */
@@ -26,7 +26,7 @@ const FRESH_MS = 1500;
 /** A node's knowledge of the cluster that `truth` shows, by the messages it heard. */
 export function knowledgeOf(
   { world, header }: Pick<Simulation, 'world' | 'header'>,
-  truth: Picture,
+  truth: NetworkView,
   node: NodeId,
   hearing: Hearing,
 ): Knowledge {
@@ -49,12 +49,12 @@ export function knowledgeOf(
     decision: world.decision?.(node) ?? null,
     heard: [...heard].sort((a, b) => (a.ago ?? Infinity) - (b.ago ?? Infinity)),
     // Links are what a node cannot see: it only notices silence.
-    picture: { ...truth, nodes, bundles: [] },
+    networkView: { ...truth, nodes, bundles: [] },
   };
 }
 
 /** Another node as this one imagines it: there, perhaps leading, and heard from or not. */
-function guess(node: NodePicture, view: ReplicaView, heard: readonly Heard[]): NodePicture {
+function guess(node: NodeView, view: ReplicaView, heard: readonly Heard[]): NodeView {
   const ago = heard.find((other) => other.node === node.id)?.ago ?? null;
   const leads = view.leader === node.id;
   return {

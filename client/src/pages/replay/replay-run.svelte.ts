@@ -6,7 +6,7 @@ import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.t
 import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
 import { Hearing, startOfRunUp } from './hearing.ts';
 import { knowledgeOf, type Knowledge } from './knowledge.ts';
-import { pictureOf, type Picture } from '../../diagrams/stage/cluster/picture.ts';
+import { networkViewOf, type NetworkView } from '../../diagrams/stage/cluster/network-view.ts';
 import { InFlight } from '../../diagrams/stage/cluster/in-flight.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../../ui/frames.ts';
 import {
@@ -37,7 +37,7 @@ export class ReplayRun {
   /** The moment shown, virtual milliseconds. */
   at = $state(0);
   playing = $state(false);
-  picture: Picture | null = $state.raw(null);
+  networkView: NetworkView | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
   operations: readonly OperationRecord[] = $state.raw([]);
   moments: readonly KeyMoment[] = $state.raw([]);
@@ -241,7 +241,7 @@ export class ReplayRun {
   #publish(): void {
     const { simulation } = this;
     this.at = this.#exact;
-    this.picture = pictureOf(simulation, this.picture);
+    this.networkView = networkViewOf(simulation, this.networkView);
     this.situation = assess(simulation);
     this.disagreement ??= this.#replay.disagreement;
     const { operations } = simulation.world;
@@ -251,7 +251,7 @@ export class ReplayRun {
       this.operations = operations.map((operation) => ({ ...operation }));
     }
     this.knowledge =
-      this.#seenBy === null ? null : knowledgeOf(simulation, this.picture, this.#seenBy, this.#hearing);
+      this.#seenBy === null ? null : knowledgeOf(simulation, this.networkView, this.#seenBy, this.#hearing);
   }
 
   #clamp(at: number): number {

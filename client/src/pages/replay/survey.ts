@@ -43,7 +43,7 @@ export class Survey {
   work(isOutOfTime: () => boolean): KeyMoment[] {
     do {
       this.#replay.play(Math.min(this.#end, this.#replay.simulation.now + SLICE));
-      this.#found.push(...this.#turns.look(this.#replay.simulation));
+      this.#found.push(...this.#turns.observe(this.#replay.simulation));
     } while (this.#replay.simulation.now < this.#end && !isOutOfTime());
     const found = this.#found;
     this.#found = [];

@@ -24,7 +24,7 @@
     if (student.voting.openQuestion?.mine === null) return 'vote';
     return activity?.task === 'goal' ? 'goal' : null;
   });
-  const label = $derived(student.lesson.activity?.role ?? student.seat.picture?.id ?? null);
+  const label = $derived(student.lesson.activity?.role ?? student.seat.nodeView?.id ?? null);
 
   $effect(() => {
     if (label !== null) untrack(() => host.report)(index, { label, task });

@@ -34,7 +34,7 @@
 
 {#if homework === null && (due === null || onphone === null)}
   {#if due !== null}<p class="hint" role="status">{t.hint[due]}</p>{/if}
-  <section><StepButtons {classroom} {slide} {notes} look="bar" /></section>
+  <section><StepButtons {classroom} {slide} {notes} variant="bar" /></section>
 {:else}
   <div role="group" aria-label={t.label}>
     <Button

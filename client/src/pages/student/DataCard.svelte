@@ -3,7 +3,7 @@
   import { student as t } from './words.ts';
   import { isCollection } from '../../features/request-form/request-draft.ts';
   import { isTakenByNodes } from '../../../../shared/workloads/workload.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { keyValuesOf, type KeyValues } from './key-values.ts';
@@ -16,29 +16,29 @@
   /** The node's own data. Concurrent values stand side by side until somebody merges them. */
   type Props = {
     readonly seat: Seat;
-    readonly picture: NodePicture;
+    readonly nodeView: OwnNodeView;
     readonly canMerge: boolean;
     /** The student may only look: nothing offers or suggests a request. */
     readonly isReadOnly: boolean;
   };
-  let { seat, picture, canMerge, isReadOnly }: Props = $props();
+  let { seat, nodeView, canMerge, isReadOnly }: Props = $props();
 
-  const keyValues = $derived(keyValuesOf(picture));
+  const keyValues = $derived(keyValuesOf(nodeView));
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
   function shown(value: KeyValues['values'][number]): KeyValues['values'][number] {
-    const isOwn = value === picture.id && isTakenByNodes(picture.workload);
-    return isOwn ? t.own(picture.id, seat.summary?.name ?? '') : value;
+    const isOwn = value === nodeView.id && isTakenByNodes(nodeView.workload);
+    return isOwn ? t.own(nodeView.id, seat.summary?.name ?? '') : value;
   }
 
   /** Something was done, and this node has no copy of it: where keys have their nodes, others keep that one. */
   const isElsewhere = $derived.by(() => {
-    const { system, operations } = picture;
+    const { system, operations } = nodeView;
     const isPlaced = system.placement !== undefined || system.judgeKey !== undefined;
     return isPlaced && operations.some((record) => record.class === 'ok');
   });
   const emptyText = $derived.by(() => {
     if (isElsewhere) return isReadOnly ? t.dataElsewhere : `${t.dataElsewhere} ${t.readHint}`;
-    return isReadOnly ? t.dataEmpty : `${t.dataEmpty} ${picture.workload.summary}`;
+    return isReadOnly ? t.dataEmpty : `${t.dataEmpty} ${nodeView.workload.summary}`;
   });
   let merging = $state.raw<KeyValues | null>(null);
   let mergeOpen = $state(false);
@@ -116,7 +116,7 @@
     bind:open={mergeOpen}
     {seat}
     keyValues={merging}
-    isSet={isCollection(picture.workload, merging.key)}
+    isSet={isCollection(nodeView.workload, merging.key)}
   />
 {/if}
 

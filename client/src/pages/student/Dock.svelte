@@ -1,6 +1,6 @@
 <script lang="ts">
   import { student as t } from './words.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Operation from './Operation.svelte';
   import OperationForm from './OperationForm.svelte';
@@ -9,11 +9,11 @@
   import { eye } from '../../ui/icons.ts';
 
   /** The bottom of the screen, in the reach of a thumb: what came of the last thing, and the next one to do. */
-  type Props = { readonly seat: Seat; readonly picture: NodePicture; readonly enabled: boolean };
-  let { seat, picture, enabled }: Props = $props();
+  type Props = { readonly seat: Seat; readonly nodeView: OwnNodeView; readonly enabled: boolean };
+  let { seat, nodeView, enabled }: Props = $props();
 
   const asked = $derived(seat.pendingRequests.list.at(-1));
-  const latest = $derived(picture.operations[0]);
+  const latest = $derived(nodeView.operations[0]);
 </script>
 
 <section class="dock" aria-label={t.operate}>
@@ -27,11 +27,11 @@
     <div class="latest"><Operation record={latest} now={seat.clock.now} brief /></div>
   {/if}
   <!-- The form stays: what somebody was typing is there when time goes on. -->
-  {#key picture.workload.id}
+  {#key nodeView.workload.id}
     <OperationForm
-      workload={picture.workload}
-      system={picture.system}
-      node={picture.id}
+      workload={nodeView.workload}
+      system={nodeView.system}
+      node={nodeView.id}
       name={seat.summary?.name ?? ''}
       {enabled}
       onperform={(request) => seat.pendingRequests.press(request)}

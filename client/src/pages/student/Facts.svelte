@@ -1,17 +1,17 @@
 <script lang="ts">
   import { student as t } from './words.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import Term from './Term.svelte';
 
   /** The protocol's own notes. They come and go, so they stand below what people look for. */
-  let { picture }: { readonly picture: NodePicture } = $props();
+  let { nodeView }: { readonly nodeView: OwnNodeView } = $props();
 </script>
 
-{#if picture.view.facts.length > 0 && picture.up}
+{#if nodeView.view.facts.length > 0 && nodeView.up}
   <section class="card" aria-labelledby="facts-title">
     <h2 class="eyebrow" id="facts-title">{t.facts}</h2>
     <ul>
-      {#each picture.view.facts as [label, text] (label)}
+      {#each nodeView.view.facts as [label, text] (label)}
         <li><Term text={label} /> <b class="tabular">{text}</b></li>
       {/each}
     </ul>

@@ -1,27 +1,27 @@
 <script lang="ts">
   import { student as t } from './words.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Operation from './Operation.svelte';
   import Sending from './Sending.svelte';
 
   /** Everything asked at this node, newest first, each with how it ended. */
-  let { seat, picture }: { readonly seat: Seat; readonly picture: NodePicture } = $props();
+  let { seat, nodeView }: { readonly seat: Seat; readonly nodeView: OwnNodeView } = $props();
 
   const SHOWN = 5;
-  const earlier = $derived(picture.operations.slice(SHOWN));
+  const earlier = $derived(nodeView.operations.slice(SHOWN));
 </script>
 
 <section class="card" id="history" aria-labelledby="history-title">
   <h2 class="eyebrow" id="history-title">{t.history}</h2>
-  {#if picture.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
+  {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
       {t.historyEmpty}
     </p>{/if}
   <ol>
     {#each seat.pendingRequests.list.toReversed() as pending (pending.ref)}
       <li><Sending {pending} ondismiss={() => seat.pendingRequests.dismiss(pending.ref)} /></li>
     {/each}
-    {#each picture.operations.slice(0, SHOWN) as record (record.id)}
+    {#each nodeView.operations.slice(0, SHOWN) as record (record.id)}
       <li><Operation {record} now={seat.clock.now} /></li>
     {/each}
   </ol>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { shortTitle } from '../../text/format.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import { student as t } from './words.ts';
 
   /** For a moment when an act begins: what is played now, and as which node. A touch puts it away. */
-  type Props = { readonly picture: NodePicture; readonly onseen: () => void };
-  let { picture, onseen }: Props = $props();
+  type Props = { readonly nodeView: OwnNodeView; readonly onseen: () => void };
+  let { nodeView, onseen }: Props = $props();
 
   const SHOWN_MS = 3000;
   onMount(() => {
@@ -17,8 +17,8 @@
 
 <svelte:window onpointerdown={onseen} />
 <div role="status">
-  <p class="system">{t.nowPlaying(shortTitle(picture.system.title))}</p>
-  <p>{t.nowNode(picture.id)}</p>
+  <p class="system">{t.nowPlaying(shortTitle(nodeView.system.title))}</p>
+  <p>{t.nowNode(nodeView.id)}</p>
 </div>
 
 <style>

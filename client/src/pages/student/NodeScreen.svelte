@@ -8,18 +8,18 @@
   import Peers from './Peers.svelte';
   import RoleCard from './RoleCard.svelte';
   import CardButton from './lesson/CardButton.svelte';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import QuestionCard from './question/QuestionCard.svelte';
   import type { StudentState } from './student-state.svelte.ts';
 
   /** Everything that this node knows and, in free play, the form that sends it requests. */
   type Props = {
     readonly student: StudentState;
-    readonly picture: NodePicture;
+    readonly nodeView: OwnNodeView;
     /** Returns to the lesson, which shows what became of a card. */
     readonly onback: () => void;
   };
-  let { student, picture, onback }: Props = $props();
+  let { student, nodeView, onback }: Props = $props();
 
   const { seat, voting, lesson } = $derived(student);
   const moment = $derived(student.pastView.shown);
@@ -35,7 +35,7 @@
     {/if}
     <Notices
       {seat}
-      {picture}
+      {nodeView}
       code={student.code}
       ended={student.ended}
       lookingAt={moment?.at ?? null}
@@ -43,23 +43,23 @@
     />
     <!-- A translated text no longer changes with the node. Words that stay as they are may be translated. -->
     <div class="node" translate="no">
-      <RoleCard {picture} {now} />
-      <DataCard {seat} {picture} canMerge={student.canOperate} {isReadOnly} />
-      <Facts {picture} />
+      <RoleCard {nodeView} {now} />
+      <DataCard {seat} {nodeView} canMerge={student.canOperate} {isReadOnly} />
+      <Facts {nodeView} />
     </div>
   </div>
   <div class="peers" translate="no">
-    <Peers peers={picture.peers} leader={picture.view.leader} {now} />
+    <Peers peers={nodeView.peers} leader={nodeView.view.leader} {now} />
   </div>
-  <div class="did" translate="no"><History {seat} {picture} /></div>
-  {#if moment === null}<div class="messages" translate="no"><Messages rows={picture.messages} /></div>{/if}
+  <div class="did" translate="no"><History {seat} {nodeView} /></div>
+  {#if moment === null}<div class="messages" translate="no"><Messages rows={nodeView.messages} /></div>{/if}
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
     {:else if !isReadOnly}
       <!-- Out of sight it keeps what somebody has typed. -->
       <div class="dock" translate="no" hidden={moment !== null || voting.openQuestion !== null}>
-        <Dock {seat} {picture} enabled={student.canOperate} />
+        <Dock {seat} {nodeView} enabled={student.canOperate} />
       </div>
     {/if}
   {/if}

@@ -2,7 +2,7 @@
   import { clockTime } from '../../text/format.ts';
   import { laterCards } from './cards.ts';
   import { student as t } from './words.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { eye, flag, pause, powerOff } from '../../ui/icons.ts';
@@ -10,7 +10,7 @@
   /** Events of the exercise that concern the class or this node: cards in the page, never a banner. */
   type Props = {
     readonly seat: Seat;
-    readonly picture: NodePicture;
+    readonly nodeView: OwnNodeView;
     readonly code: string;
     readonly ended: boolean;
     /** The moment of the past that is shown, virtual milliseconds; null: the present. */
@@ -18,7 +18,7 @@
     /** A lesson changes the pace all the time, which is nothing to tell. */
     readonly showsPace: boolean;
   };
-  let { seat, picture, code, ended, lookingAt, showsPace }: Props = $props();
+  let { seat, nodeView, code, ended, lookingAt, showsPace }: Props = $props();
   const summary = $derived(seat.summary);
 </script>
 
@@ -29,7 +29,7 @@
       <h2>{t.ended}</h2>
       <p>{t.endedText}</p>
       {#await laterCards() then { AfterClass }}
-        <AfterClass {code} node={picture.id} cluster={seat.part?.cluster ?? 1} />
+        <AfterClass {code} node={nodeView.id} cluster={seat.part?.cluster ?? 1} />
       {/await}
     </div>
   </section>
@@ -53,7 +53,7 @@
   <p class="pace">{t.pace(summary.pacePerMille)}</p>
 {/if}
 
-{#if !picture.up}
+{#if !nodeView.up}
   <section class="notice own">
     <Icon path={powerOff} size={26} />
     <div>
@@ -61,7 +61,7 @@
       <p>{t.crashedText}</p>
     </div>
   </section>
-{:else if picture.paused}
+{:else if nodeView.paused}
   <section class="notice own">
     <Icon path={pause} size={26} />
     <div>

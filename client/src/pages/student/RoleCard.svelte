@@ -1,17 +1,17 @@
 <script lang="ts">
   import { common } from '../../text/common.ts';
   import { student as t } from './words.ts';
-  import type { NodePicture } from './node-picture.ts';
+  import type { OwnNodeView } from './own-node-view.ts';
   import { roleSummary } from './role-summary.ts';
   import Icon from '../../ui/Icon.svelte';
   import Term from './Term.svelte';
   import { crown, ear, hand, pause, powerOff, users } from '../../ui/icons.ts';
 
   /** The node's role as it sees itself, large, with a sentence on what that means just now. */
-  let { picture, now }: { readonly picture: NodePicture; readonly now: number } = $props();
-  const view = $derived(picture.view);
+  let { nodeView, now }: { readonly nodeView: OwnNodeView; readonly now: number } = $props();
+  const view = $derived(nodeView.view);
   /** A node that is down has no role: what its replica last was is over. */
-  const role = $derived(picture.up ? view.role : 'down');
+  const role = $derived(nodeView.up ? view.role : 'down');
 </script>
 
 <section class="card" aria-labelledby="role-title">
@@ -20,7 +20,7 @@
     <p class="role">
       <span class="sign" aria-hidden="true">
         {#if role === 'down'}<Icon path={powerOff} size={26} />
-        {:else if picture.paused}<Icon path={pause} size={26} />
+        {:else if nodeView.paused}<Icon path={pause} size={26} />
         {:else if role === 'leader' || role === 'primary' || role === 'master'}<Icon path={crown} size={26} />
         {:else if role === 'follower'}<Icon path={ear} size={26} />
         {:else if role === 'candidate' || role === 'pre-candidate' || role === 'looking'}<Icon
@@ -31,13 +31,13 @@
       </span>
       <span data-testid="role"><Term text={common.role(role)} of={role} /></span>
     </p>
-    {#if view.term !== null && picture.up}
+    {#if view.term !== null && nodeView.up}
       <p class="term">
         <span class="eyebrow"><Term text={t.term} /></span> <b class="tabular">{view.term}</b>
       </p>
     {/if}
   </div>
-  <p class="standing tabular">{roleSummary(picture, now)}</p>
+  <p class="standing tabular">{roleSummary(nodeView, now)}</p>
 </section>
 
 <style>

@@ -3,7 +3,7 @@
   import SystemBanner from '../../live/SystemBanner.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
-  import { groupLook } from '../../ui/groups.ts';
+  import { groupStyle } from '../../ui/groups.ts';
   import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
   import { common } from '../../text/common.ts';
   import NextAct from './NextAct.svelte';
@@ -26,7 +26,7 @@
   const { seat, voting, lesson } = $derived(student);
   /** A moment of the past, where the instructor has everybody look at one. */
   const moment = $derived(student.pastView.shown);
-  const picture = $derived(moment?.picture ?? seat.picture);
+  const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
   const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question));
   /** A moment of the past is shown on the node's own screen, unless a question is open. */
   const hasLessonScreen = $derived(
@@ -61,12 +61,12 @@
   onDestroy(() => wakeLock.stop());
 </script>
 
-<svelte:head><title>{t.title(picture?.id ?? '', common.product)}</title></svelte:head>
+<svelte:head><title>{t.title(nodeView?.id ?? '', common.product)}</title></svelte:head>
 
-{#if glossary.Dialog !== null && picture !== null}
+{#if glossary.Dialog !== null && nodeView !== null}
   <glossary.Dialog
     tapped={glossary.tapped}
-    system={picture.system}
+    system={nodeView.system}
     onclose={() => (glossary.tapped = null)}
   />
 {/if}
@@ -83,7 +83,7 @@
   </Dialog>
 {/if}
 
-<div class="screen" data-group={student.group === null ? undefined : groupLook(student.group).hue}>
+<div class="screen" data-group={student.group === null ? undefined : groupStyle(student.group).hue}>
   <SystemBanner connection={student.connection} />
   <TopBar
     {student}
@@ -92,19 +92,19 @@
     onpredictions={() => (arePredictionsOpen = true)}
   />
   {#if voting.lost !== null}<LostVoteNotice lost={voting.lost} ondismiss={() => voting.dismissLost()} />{/if}
-  {#if isByHand && picture !== null}
+  {#if isByHand && nodeView !== null}
     {#await decisionScreen() then { default: DecisionScreen }}
-      <DecisionScreen {student} node={picture.id} oncover={(covers) => (isCovered = covers)} />
+      <DecisionScreen {student} node={nodeView.id} oncover={(covers) => (isCovered = covers)} />
     {:catch}
       <p role="alert">{t.decisionsFailed}</p>
     {/await}
   {/if}
-  {#if picture !== null}
+  {#if nodeView !== null}
     <div class="page" hidden={isCovered}>
       {#if hasLessonScreen && !isNodeOpen && lesson.activity !== null && focus !== null}
         <LessonScreen
           {student}
-          {picture}
+          {nodeView}
           {focus}
           activity={lesson.activity}
           onnode={() => showNode(true)}
@@ -112,10 +112,10 @@
         />
       {:else}
         {#if seat.changedAct && lesson.activity === null}<NextAct
-            {picture}
+            {nodeView}
             onseen={() => seat.seeAct()}
           />{/if}
-        <NodeScreen {student} {picture} onback={() => showNode(false)} />
+        <NodeScreen {student} {nodeView} onback={() => showNode(false)} />
       {/if}
     </div>
   {/if}

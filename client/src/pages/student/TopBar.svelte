@@ -54,7 +54,7 @@
   {/if}
   <div class="who">
     <h1>
-      <span class="node">{student.seat.picture?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
+      <span class="node">{student.seat.nodeView?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
       <span class="name">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class="group">

@@ -30,8 +30,8 @@ export function announceNode(student: StudentState): void {
   let started = false;
 
   $effect(() => {
-    if (seat.picture === null) return;
-    const { id: node, operations } = seat.picture;
+    if (seat.nodeView === null) return;
+    const { id: node, operations } = seat.nodeView;
     const ended = operations.filter(({ returned }) => returned !== null);
     // Operations that ended before somebody sat here are no news.
     const announcements = ended.filter(({ id }) => node === announced.node && !announced.ended.has(id));
@@ -42,7 +42,7 @@ export function announceNode(student: StudentState): void {
 
   // Pictures come many times a second: only another text may begin the wait anew.
   const role = $derived.by(() => {
-    const view = seat.picture?.view;
+    const view = seat.nodeView?.view;
     return view === undefined ? null : t.say.role(common.role(view.role), view.term);
   });
   $effect(() => {
@@ -60,7 +60,7 @@ export function announceNode(student: StudentState): void {
 
   // A cut, as far as a node can notice one, and its end: each is said once, when all that fall silent have.
   const silence = $derived.by(() => {
-    const silent = seat.picture?.peers.filter((peer) => peer.silent) ?? [];
+    const silent = seat.nodeView?.peers.filter((peer) => peer.silent) ?? [];
     return silent.length === 0 ? null : reasonWords.noAnswer(silent.map(({ id }) => id));
   });
   $effect(() => {
@@ -74,7 +74,7 @@ export function announceNode(student: StudentState): void {
   });
 
   $effect(() => {
-    const { up = true, paused = false } = seat.picture ?? {};
+    const { up = true, paused = false } = seat.nodeView ?? {};
     if (up === announced.up && paused === announced.paused) return;
     announced.up = up;
     announced.paused = paused;

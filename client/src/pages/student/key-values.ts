@@ -1,6 +1,6 @@
 import { keysOf } from '../../../../shared/base/table.ts';
 import type { OperationRecord, Value } from '../../../../shared/sim/operation.ts';
-import type { NodePicture } from './node-picture.ts';
+import type { OwnNodeView } from './own-node-view.ts';
 
 /** The known values under one key: held by this node, or seen in this student's last read of it. */
 export type KeyValues = {
@@ -15,8 +15,8 @@ export type KeyValues = {
  * The node's data, and what its student has last read of keys kept elsewhere: concurrent values have to be
  * merged by somebody, who may sit at any node.
  */
-export function keyValuesOf(picture: Pick<NodePicture, 'view' | 'operations'>): KeyValues[] {
-  const { data } = picture.view;
+export function keyValuesOf(nodeView: Pick<OwnNodeView, 'view' | 'operations'>): KeyValues[] {
+  const { data } = nodeView.view;
   const own = keysOf(data).flatMap((key): KeyValues[] => {
     const found = data[key];
     return found === undefined
@@ -25,7 +25,7 @@ export function keyValuesOf(picture: Pick<NodePicture, 'view' | 'operations'>): 
   });
   const seen = new Set(own.map(({ key }) => key));
   const read: KeyValues[] = [];
-  for (const record of picture.operations) {
+  for (const record of nodeView.operations) {
     if (record.class !== 'ok' || record.returned === null || seen.has(record.key)) continue;
     // The latest word on the key decides: what was written since is merged already.
     seen.add(record.key);

@@ -1,13 +1,13 @@
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import type { Connection } from '../../net/connection.ts';
-import { pictureOf, type NodePicture } from './node-picture.ts';
+import { ownNodeViewOf, type OwnNodeView } from './own-node-view.ts';
 import { loadRunner } from './parts.ts';
 
 /** The moment of the past that the instructor has everybody look at, through this node's own eyes. */
 export class PastNodeView {
   /** Virtual milliseconds, and the node as it was then; null: the present is shown. */
-  shown: { readonly at: number; readonly picture: NodePicture } | null = $state.raw(null);
+  shown: { readonly at: number; readonly nodeView: OwnNodeView } | null = $state.raw(null);
   readonly #stops: readonly (() => void)[];
   #engine = ENGINE_NUMBER;
   #seat: ServerPayload<'seat'> | null = null;
@@ -48,6 +48,6 @@ export class PastNodeView {
     // The seat itself loads the same code, and tries again where they cannot be had.
     const runner = await loadRunner(this.#engine, seat).catch(() => null);
     if (runner === null || payload !== this.#payload) return;
-    this.shown = { at, picture: pictureOf(runner(seat, mirror), seat.nodes, null) };
+    this.shown = { at, nodeView: ownNodeViewOf(runner(seat, mirror), seat.nodes, null) };
   }
 }

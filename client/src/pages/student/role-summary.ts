@@ -1,5 +1,5 @@
 import type { Peer } from './contacts.ts';
-import type { NodePicture } from './node-picture.ts';
+import type { OwnNodeView } from './own-node-view.ts';
 import { age as ago } from '../../text/format.ts';
 import { student as t } from './words.ts';
 import { minorityText } from './reasons.ts';
@@ -9,11 +9,11 @@ import { keyValuesOf } from './key-values.ts';
 export const SILENT_MS = 3000;
 
 /** One sentence on where the node stands, from what the node itself can know. */
-export function roleSummary(picture: NodePicture, now: number): string {
-  const { view, peers, system, id } = picture;
-  if (!picture.up) return t.standing.down;
-  if (picture.paused) return t.standing.paused;
-  const conflicts = keyValuesOf(picture).filter(({ values }) => values.length > 1).length;
+export function roleSummary(nodeView: OwnNodeView, now: number): string {
+  const { view, peers, system, id } = nodeView;
+  if (!nodeView.up) return t.standing.down;
+  if (nodeView.paused) return t.standing.paused;
+  const conflicts = keyValuesOf(nodeView).filter(({ values }) => values.length > 1).length;
   if (conflicts > 0) return t.standing.conflicts(conflicts);
   // Where keys have owners, a leader only says who owns which: nobody waits for it with a write.
   if (system.hasLeader && system.judgeKey !== undefined) {
@@ -36,9 +36,9 @@ export function roleSummary(picture: NodePicture, now: number): string {
       return t.standing.owns;
     case 'pre-candidate':
     case 'looking':
-      return leaderless(picture, t.standing.asking);
+      return leaderless(nodeView, t.standing.asking);
     case 'candidate':
-      return leaderless(picture, t.standing.standing);
+      return leaderless(nodeView, t.standing.standing);
     case 'arbiter':
       return t.standing.arbitrates;
     case 'rollback':
@@ -70,7 +70,7 @@ export function roleSummary(picture: NodePicture, now: number): string {
       )
         return t.standing.leadersByKey;
       if (leader === null)
-        return system.hasLeader ? leaderless(picture, t.standing.leaderless) : t.standing.alike;
+        return system.hasLeader ? leaderless(nodeView, t.standing.leaderless) : t.standing.alike;
       const heardAt = peers.find((peer) => peer.id === leader)?.heardAt ?? null;
       const age = heardAt === null ? now : Math.max(0, now - heardAt);
       return age > SILENT_MS
@@ -81,8 +81,8 @@ export function roleSummary(picture: NodePicture, now: number): string {
 }
 
 /** Too few for a majority is what matters then; the node's own steps are said where it may still succeed. */
-function leaderless(picture: NodePicture, otherwise: string): string {
-  const why = minorityText(picture);
+function leaderless(nodeView: OwnNodeView, otherwise: string): string {
+  const why = minorityText(nodeView);
   return why === '' ? otherwise : `${t.standing.alone} ${why}`;
 }
 

@@ -7,7 +7,7 @@ import type { Connection } from '../../net/connection.ts';
 import { PendingRequests } from './pending-requests.svelte.ts';
 import { Contacts } from './contacts.ts';
 import { Reasons } from './reasons.ts';
-import { pictureOf, type NodePicture, type Watched } from './node-picture.ts';
+import { ownNodeViewOf, type OwnNodeView, type Watched } from './own-node-view.ts';
 import { loadedRunner, loadRunner, type Runner } from './parts.ts';
 import { MessageRows } from './message-rows.ts';
 import { VirtualClock } from './virtual-clock.svelte.ts';
@@ -38,7 +38,7 @@ type Arriving = {
 export class Seat {
   readonly clock = new VirtualClock();
   readonly pendingRequests: PendingRequests;
-  #picture = $state.raw<NodePicture | null>(null);
+  #nodeView = $state.raw<OwnNodeView | null>(null);
   #summary = $state.raw<StudentClassSummary | null>(null);
   #part = $state.raw<Part | null>(null);
   #changedAct = $state(false);
@@ -76,8 +76,8 @@ export class Seat {
     ];
   }
 
-  get picture(): NodePicture | null {
-    return this.#picture;
+  get nodeView(): OwnNodeView | null {
+    return this.#nodeView;
   }
 
   get summary(): StudentClassSummary | null {
@@ -120,7 +120,7 @@ export class Seat {
     this.#part = part;
     if (before !== null && before.act !== part.act) {
       this.#running = this.#arriving = this.#sat = null;
-      this.#picture = null;
+      this.#nodeView = null;
       this.#changedAct = true;
       this.#isWaiting = false;
       this.pendingRequests.clear();
@@ -248,7 +248,7 @@ export class Seat {
   #draw(): void {
     if (this.#running === null) return;
     const { mirror, nodes, watched } = this.#running;
-    this.#picture = pictureOf(mirror, nodes, watched);
+    this.#nodeView = ownNodeViewOf(mirror, nodes, watched);
     this.pendingRequests.follow(mirror.operations);
   }
 }

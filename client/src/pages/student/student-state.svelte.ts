@@ -49,11 +49,11 @@ export class StudentState {
     const { status } = this.connection;
     const { kind } = status;
     // The last view of a class that has ended stays there to be read.
-    const stays = this.ended && this.seat.picture !== null;
+    const stays = this.ended && this.seat.nodeView !== null;
     if (kind === 'gone' && !stays) return 'gone';
     if (this.#isJoining) return 'door';
     if (kind === 'refused' && !stays) return 'gone';
-    return this.seat.picture === null ? 'resuming' : 'seated';
+    return this.seat.nodeView === null ? 'resuming' : 'seated';
   });
 
   /** `open` makes the connection; tests give one of their own. */
@@ -203,7 +203,7 @@ export class StudentState {
 
   #expectSeat(): void {
     setTimeout(() => {
-      if (!this.#hasSeat && this.seat.picture === null && this.connection.online) this.forget();
+      if (!this.#hasSeat && this.seat.nodeView === null && this.connection.online) this.forget();
     }, SEAT_MS);
   }
 }

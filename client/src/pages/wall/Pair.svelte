@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import Legend from '../../diagrams/stage/cluster/Legend.svelte';
-  import type { Watch } from '../../live/watch.svelte.ts';
+  import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import { clusterNames } from './names.ts';
   import Pane from './Pane.svelte';
@@ -15,10 +15,10 @@
     readonly code: string;
     readonly address: string;
     readonly textMin: number;
-    readonly watchOf: (cluster: string) => Watch | null;
+    readonly liveClusterOf: (cluster: string) => LiveCluster | null;
     readonly onopen: (cluster: string) => void;
   };
-  let { clusters, students, code, address, textMin, watchOf, onopen }: Props = $props();
+  let { clusters, students, code, address, textMin, liveClusterOf, onopen }: Props = $props();
 
   const names = $derived(clusterNames(clusters));
   const outcomeGroups = $derived(
@@ -36,7 +36,7 @@
       <Pane
         {cluster}
         name={names[index] ?? ''}
-        watch={watchOf(cluster.id)}
+        live={liveClusterOf(cluster.id)}
         {textMin}
         onopen={() => onopen(cluster.id)}
       />

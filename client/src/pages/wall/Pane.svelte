@@ -3,9 +3,9 @@
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
   import { nodeValuesOf } from '../../diagrams/stage/cluster/node-values.ts';
-  import type { Watch } from '../../live/watch.svelte.ts';
+  import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { blocsOf } from './blocs.ts';
+  import { sideGroupsOf } from './side-groups.ts';
   import Live from './Live.svelte';
   import PaneSides from './PaneSides.svelte';
   import { pauseOf } from './pause.ts';
@@ -18,29 +18,29 @@
     readonly cluster: ActClusterSummary;
     readonly name: string;
     /** Null until there is a picture of this cluster. */
-    readonly watch: Watch | null;
+    readonly live: LiveCluster | null;
     readonly textMin: number;
     readonly onopen: () => void;
   };
-  let { cluster, name, watch, textMin, onopen }: Props = $props();
+  let { cluster, name, live, textMin, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const picture = $derived(watch?.pastView?.picture ?? watch?.picture ?? null);
+  const networkView = $derived(live?.pastView?.networkView ?? live?.networkView ?? null);
   /** Read anew with each judgement of the situation: the fold itself advances in place. */
   const seen = $derived.by(() => {
-    const situation = watch?.pastView?.situation ?? watch?.situation ?? null;
-    const simulation = watch?.pastView?.simulation ?? watch?.simulation ?? null;
-    if (situation === null || simulation === null || picture === null) return null;
+    const situation = live?.pastView?.situation ?? live?.situation ?? null;
+    const simulation = live?.pastView?.simulation ?? live?.simulation ?? null;
+    if (situation === null || simulation === null || networkView === null) return null;
     const situationView = withStranded(situation, simulation);
-    const { groups } = picture;
+    const { groups } = networkView;
     return {
       sides: situationView.sides,
       availability: writeAvailabilityOf(situationView, groups),
-      blocs: blocsOf(groups, situationView.sides).blocs,
+      sideGroups: sideGroupsOf(groups, situationView.sides).sideGroups,
       nodeValues: nodeValuesOf(simulation),
     };
   });
-  const pause = $derived(watch === null ? null : pauseOf(watch));
+  const pause = $derived(live === null ? null : pauseOf(live));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
 </script>
 
@@ -55,13 +55,14 @@
       </p>
     {/if}
   </h2>
-  {#if seen !== null}<PaneSides blocs={seen.blocs} nodeValues={seen.nodeValues} />{:else}<div></div>{/if}
+  {#if seen !== null}<PaneSides sideGroups={seen.sideGroups} nodeValues={seen.nodeValues} />{:else}<div
+    ></div>{/if}
   <div class="picture">
-    {#if picture !== null && watch !== null}
+    {#if networkView !== null && live !== null}
       <Cluster
-        {picture}
-        inFlight={watch.pastView === null ? watch.inFlight : null}
-        names={watch.names}
+        {networkView}
+        inFlight={live.pastView === null ? live.inFlight : null}
+        names={live.names}
         sides={seen?.sides ?? []}
         nodeValues={seen?.nodeValues ?? null}
         {textMin}

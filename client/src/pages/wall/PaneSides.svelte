@@ -1,30 +1,30 @@
 <script lang="ts">
   import type { NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
-  import { groupLook } from '../../ui/groups.ts';
-  import type { Bloc } from './blocs.ts';
+  import { groupStyle } from '../../ui/groups.ts';
+  import type { SideGroup } from './side-groups.ts';
   import SideValues from './SideValues.svelte';
   import { abilityOf, TONES } from './write-availability.ts';
   import { wallWords as words } from './words.ts';
 
   /** What each part of a cluster can do and holds, beside another cluster: the value and a sign, in few words. */
-  type Props = { readonly blocs: readonly Bloc[]; readonly nodeValues: NodeValues };
-  let { blocs, nodeValues }: Props = $props();
+  type Props = { readonly sideGroups: readonly SideGroup[]; readonly nodeValues: NodeValues };
+  let { sideGroups, nodeValues }: Props = $props();
 </script>
 
 <ul translate="no">
-  {#each blocs as bloc (`${bloc.groups.join(' ')} ${bloc.nodes[0] ?? ''}`)}
-    {@const ability = bloc.side === null ? 'cannot' : abilityOf(bloc.side)}
-    {@const [group = ''] = bloc.groups}
+  {#each sideGroups as sideGroup (`${sideGroup.groups.join(' ')} ${sideGroup.nodes[0] ?? ''}`)}
+    {@const ability = sideGroup.side === null ? 'cannot' : abilityOf(sideGroup.side)}
+    {@const [group = ''] = sideGroup.groups}
     <li
-      aria-label={`${bloc.name}: ${words.short[ability]}`}
-      data-group={group === '' ? undefined : groupLook(group).hue}
+      aria-label={`${sideGroup.name}: ${words.short[ability]}`}
+      data-group={group === '' ? undefined : groupStyle(group).hue}
     >
       <p>
         {#if group !== ''}<GroupShape {group} />{/if}
         <b class={TONES[ability]} aria-hidden="true">{words.signs[ability]}</b>
       </p>
-      <SideValues {nodeValues} nodes={bloc.nodes} services={bloc.side?.keys ?? {}} />
+      <SideValues {nodeValues} nodes={sideGroup.nodes} services={sideGroup.side?.keys ?? {}} />
     </li>
   {/each}
 </ul>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import { coloursOf } from '../../diagrams/stage/cluster/value-colours.ts';
-  import { groupLook } from '../../ui/groups.ts';
+  import { groupStyle } from '../../ui/groups.ts';
   import { clusterOutcomeOf, outcomeText, isUneven, toneOf } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
   import { wallWords as words } from './words.ts';
@@ -31,7 +31,7 @@
   const isCut = $derived(cluster.summary !== null && isUneven(cluster.summary));
 
   function hueOf([group]: readonly string[]): string | undefined {
-    return group === undefined ? undefined : groupLook(group).hue;
+    return group === undefined ? undefined : groupStyle(group).hue;
   }
 </script>
 

@@ -8,11 +8,11 @@
   import type { ViewChoice } from '../../diagrams/stage/scene/view-choice.ts';
   import ViewSelect from '../../diagrams/stage/scene/ViewSelect.svelte';
   import { clockTime } from '../../text/format.ts';
-  import type { Watch } from '../../live/watch.svelte.ts';
+  import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { isSolo } from '../../ui/site.ts';
   import { requestLinesOf } from './request-lines.ts';
-  import BlocCard from './BlocCard.svelte';
-  import { blocsOf } from './blocs.ts';
+  import SideGroupCard from './SideGroupCard.svelte';
+  import { sideGroupsOf } from './side-groups.ts';
   import Headline from './Headline.svelte';
   import JoinStrip from './JoinStrip.svelte';
   import { lostLately } from '../../../../shared/analysis/lost-writes.ts';
@@ -23,7 +23,7 @@
 
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
   type Props = {
-    readonly watch: Watch;
+    readonly live: LiveCluster;
     readonly simulation: Simulation;
     readonly code: string;
     readonly url: string;
@@ -35,19 +35,19 @@
     /** Which of several clusters this is; null where there is but one. */
     readonly place: string | null;
   };
-  let { watch, simulation, code, url, address, isNew, textMin, place }: Props = $props();
+  let { live, simulation, code, url, address, isNew, textMin, place }: Props = $props();
 
   /** So many questions have room under what a bloc holds, by the number of blocs. */
   const REQUEST_LINES = [3, 4, 2, 1, 1];
   let view = $state<ViewChoice | null>(null);
-  const moment = $derived(watch.pastView);
-  const picture = $derived(moment?.picture ?? watch.picture);
+  const moment = $derived(live.pastView);
+  const networkView = $derived(moment?.networkView ?? live.networkView);
   const situation = $derived.by(() => {
-    const found = moment?.situation ?? watch.situation;
+    const found = moment?.situation ?? live.situation;
     return found === null ? null : withStranded(found, moment?.simulation ?? simulation);
   });
   const lesson = $derived.by(() => {
-    void watch.now;
+    void live.now;
     return simulation.class;
   });
   const system = $derived(simulation.plan.system);
@@ -58,24 +58,24 @@
     return { nodeValues: nodeValuesOf(shown), lost: lostLately(shown), shown };
   });
   const availability = $derived(
-    situation === null || picture === null ? null : writeAvailabilityOf(situation, picture.groups),
+    situation === null || networkView === null ? null : writeAvailabilityOf(situation, networkView.groups),
   );
-  const parts = $derived(blocsOf(picture?.groups ?? [], situation?.sides ?? []));
+  const parts = $derived(sideGroupsOf(networkView?.groups ?? [], situation?.sides ?? []));
   const people = $derived(
-    new Set((picture?.nodes ?? []).flatMap(({ id, seat }) => (seat === 'bot' ? [] : [id]))),
+    new Set((networkView?.nodes ?? []).flatMap(({ id, seat }) => (seat === 'bot' ? [] : [id]))),
   );
   const requestContext = $derived.by(() => {
-    void watch.now;
+    void live.now;
     const { shown, lost, nodeValues } = data;
     return { operations: shown.world.operations, now: shown.now, lost, people, nodeValues };
   });
-  const most = $derived(REQUEST_LINES[parts.blocs.length] ?? 1);
+  const most = $derived(REQUEST_LINES[parts.sideGroups.length] ?? 1);
 </script>
 
 <div class="wall">
   <Headline
     {availability}
-    pause={pauseOf(watch)}
+    pause={pauseOf(live)}
     over={lesson.ended
       ? { word: system.title, text: words.ended }
       : moment !== null
@@ -88,12 +88,12 @@
     <div class="seen">
       <div class="picture">
         {#if view !== null}
-          <LiveScene simulation={data.shown} revision={data} {view} names={watch.names} />
-        {:else if picture !== null}
+          <LiveScene simulation={data.shown} revision={data} {view} names={live.names} />
+        {:else if networkView !== null}
           <Cluster
-            {picture}
-            inFlight={moment === null ? watch.inFlight : null}
-            names={watch.names}
+            {networkView}
+            inFlight={moment === null ? live.inFlight : null}
+            names={live.names}
             sides={situation?.sides ?? []}
             nodeValues={data.nodeValues}
             {textMin}
@@ -109,13 +109,13 @@
         </div>
       </footer>
     </div>
-    <div class={['blocs', `of-${parts.blocs.length}`]}>
-      {#each parts.blocs as bloc (`${bloc.groups.join(' ')} ${bloc.nodes[0] ?? ''}`)}
-        <BlocCard
-          {bloc}
+    <div class={['blocs', `of-${parts.sideGroups.length}`]}>
+      {#each parts.sideGroups as sideGroup (`${sideGroup.groups.join(' ')} ${sideGroup.nodes[0] ?? ''}`)}
+        <SideGroupCard
+          {sideGroup}
           nodeValues={data.nodeValues}
-          requests={requestLinesOf(requestContext, bloc.nodes, most)}
-          names={watch.names}
+          requests={requestLinesOf(requestContext, sideGroup.nodes, most)}
+          names={live.names}
           leaders={situation?.leaders ?? []}
         />
       {/each}

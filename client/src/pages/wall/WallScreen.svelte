@@ -41,8 +41,8 @@
     return () => opened.close();
   });
   $effect(() => {
-    void wall?.watch.now;
-    void wall?.watch.picture;
+    void wall?.live.now;
+    void wall?.live.networkView;
     void wall?.classroom.summary;
     wall?.notice();
   });
@@ -57,22 +57,28 @@
     };
   });
 
-  const watch = $derived(wall?.watch ?? null);
+  const live = $derived(wall?.live ?? null);
   const newAddress = new NewAddress();
-  $effect(() => newAddress.see(watch?.joinUrls[0] ?? null));
+  $effect(() => newAddress.see(live?.joinUrls[0] ?? null));
   /** Of the cluster that is shown alone: of many, nobody could follow all. */
-  const narrated = $derived(wall?.view === 'one' ? (watch?.simulation ?? null) : null);
+  const narrated = $derived(wall?.view === 'one' ? (live?.simulation ?? null) : null);
   const narrator = $derived(narrated === null ? null : new Narrator());
   $effect(() => {
-    const { situation = null, picture = null, pastView: moment = null } = watch ?? {};
-    if (narrator === null || narrated === null || situation === null || picture === null || moment !== null)
+    const { situation = null, networkView = null, pastView: moment = null } = live ?? {};
+    if (
+      narrator === null ||
+      narrated === null ||
+      situation === null ||
+      networkView === null ||
+      moment !== null
+    )
       return;
-    const announcements = narrator.read(withStranded(situation, narrated), picture.groups, narrated.now);
+    const announcements = narrator.read(withStranded(situation, narrated), networkView.groups, narrated.now);
     if (announcements.length > 0) announce(announcements.join(' '));
   });
 
   const url = $derived(
-    watch?.joinUrls[0] ?? (room === null ? '' : location.origin + pathOf({ name: 'join', code: room })),
+    live?.joinUrls[0] ?? (room === null ? '' : location.origin + pathOf({ name: 'join', code: room })),
   );
   const address = $derived(typedAddress(url));
   const shown = $derived(room === null ? '' : formatRoomCode(room));
@@ -81,8 +87,8 @@
   const summary = $derived(wall?.classroom.summary ?? null);
   const joined = $derived.by(() => {
     if (summary !== null) return summary.students;
-    void watch?.picture;
-    return Object.values(watch?.simulation?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
+    void live?.networkView;
+    return Object.values(live?.simulation?.class.seats ?? {}).filter((seat) => seat.by === 'student').length;
   });
   /** A question in free play. In a lesson the slide shows it. */
   const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
@@ -93,7 +99,7 @@
   const status = $derived(wall?.connection.status ?? null);
   const stopped = $derived.by(() => {
     if (room === null) return words.notFound;
-    if (watch !== null && watch.failure !== null) return words.failed(watch.failure);
+    if (live !== null && live.failure !== null) return words.failed(live.failure);
     if (status?.kind === 'refused') return refusalText(status);
     return status?.kind === 'gone' ? goneWords[status.reason] : null;
   });
@@ -101,7 +107,7 @@
   /** Which of several clusters is shown alone. */
   const place = $derived.by(() => {
     const { clusters = [] } = summary ?? {};
-    const number = clusters.findIndex(({ id }) => id === watch?.simulation?.header.id) + 1;
+    const number = clusters.findIndex(({ id }) => id === live?.simulation?.header.id) + 1;
     return clusters.length > 1 && number > 0 ? words.clusterOf(number, clusters.length) : null;
   });
   const origin = $derived(url === '' ? location.origin : new URL(url).origin);
@@ -144,7 +150,7 @@
         poll={wall.classroom.question}
       />
     </main>
-  {:else if wall !== null && watch !== null && watch.simulation !== null}
+  {:else if wall !== null && live !== null && live.simulation !== null}
     {@const { view, classroom } = wall}
     {@const open = (cluster: string) => wall?.enlarge(cluster)}
     {#if view === 'results' && wall.results !== null}
@@ -159,7 +165,7 @@
     {:else if view === 'join'}
       <main>
         <h1 class="unseen">{words.title(shown)}</h1>
-        <JoinCard {join} {joined} names={watch.names} />
+        <JoinCard {join} {joined} names={live.names} />
       </main>
     {:else if view === 'many'}
       <Clusters
@@ -178,13 +184,13 @@
         code={shown}
         address={newAddress.isNew ? `${words.newAddress}: ${address}` : address}
         {textMin}
-        watchOf={(cluster) => wall?.watchOf(cluster) ?? null}
+        liveClusterOf={(cluster) => wall?.liveClusterOf(cluster) ?? null}
         onopen={open}
       />
     {:else}
       <Wall
-        {watch}
-        simulation={watch.simulation}
+        {live}
+        simulation={live.simulation}
         code={shown}
         {url}
         {address}
@@ -207,9 +213,9 @@
   {#if goal !== null && stopped === null}
     <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
   {/if}
-  {#if status !== null && stopped === null && status.kind !== 'online' && watch?.simulation}
+  {#if status !== null && stopped === null && status.kind !== 'online' && live?.simulation}
     <p class="strip" role="status">{words.offline}</p>
-  {:else if watch?.simulation && !watch.instructorHere}
+  {:else if live?.simulation && !live.instructorHere}
     <p class="strip mild" role="status">{words.instructorAway}</p>
   {/if}
 </div>

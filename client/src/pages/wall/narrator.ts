@@ -1,5 +1,5 @@
-import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
-import { inOrder, sideName } from './blocs.ts';
+import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
+import { inOrder, sideName } from './side-groups.ts';
 import { formatList } from '../../text/lists.ts';
 import { writeAvailabilityOf } from './write-availability.ts';
 import type { SituationView } from './stranded.ts';
@@ -16,7 +16,7 @@ export class Narrator {
   #since = 0;
 
   /** The sentences that are news now. The first look is where listening begins. `now`: virtual time. */
-  read(situation: SituationView, groups: readonly GroupPicture[], now: number): string[] {
+  read(situation: SituationView, groups: readonly GroupView[], now: number): string[] {
     const sides = inOrder(situation.sides, groups);
     const names = sides.map((side) => sideName(side, groups, sides));
     const isWhole = sides.length < 2;

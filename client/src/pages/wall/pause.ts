@@ -1,4 +1,4 @@
-import type { Watch } from '../../live/watch.svelte.ts';
+import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { wallWords as words } from './words.ts';
 
 /** Says whose decisions a cluster's time is paused for; null while it is not. */
@@ -6,7 +6,7 @@ export function pauseOf({
   simulation,
   now,
   entries,
-}: Pick<Watch, 'simulation' | 'now' | 'entries'>): string | null {
+}: Pick<LiveCluster, 'simulation' | 'now' | 'entries'>): string | null {
   // The fold advances in place, and a choice adds an entry without moving the time.
   void entries;
   if (simulation === null) return null;

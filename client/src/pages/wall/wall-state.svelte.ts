@@ -4,7 +4,7 @@ import type { ActResult } from '../../../../shared/wire/act-result.ts';
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import { ClassroomState } from '../../live/classroom.svelte.ts';
 import type { ConnectionState } from '../../live/connection.svelte.ts';
-import type { Watch } from '../../live/watch.svelte.ts';
+import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { openConnection } from '../../net/connection.ts';
 import { isSolo } from '../../ui/site.ts';
 import { Sight } from './sight.svelte.ts';
@@ -49,14 +49,14 @@ export class Wall {
 
   readonly view: View = $derived.by(() => {
     const { summary, onWall, slide } = this.classroom;
-    if (this.results !== null && !this.#turned && this.watch.pastView === null) return 'results';
+    if (this.results !== null && !this.#turned && this.live.pastView === null) return 'results';
     if (slide !== null && summary?.ended !== true) {
       if (this.#turned && !isSolo) return 'join';
       // A moment of the past that the teacher shows needs the whole cluster.
-      return this.watch.pastView === null ? 'slide' : 'one';
+      return this.live.pastView === null ? 'slide' : 'one';
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
-    const shown = this.watch.simulation?.header.id;
+    const shown = this.live.simulation?.header.id;
     if (this.#isActStarting || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id)))
       return 'act';
     if (summary?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
@@ -83,13 +83,13 @@ export class Wall {
   }
 
   /** Of the cluster that is shown alone, or first. */
-  get watch(): Watch {
-    return this.#first.watch;
+  get live(): LiveCluster {
+    return this.#first.live;
   }
 
   /** Of one cluster beside another; null until there is a picture of it. */
-  watchOf(cluster: string): Watch | null {
-    return [this.#first, this.#second].find((sight) => sight?.shows === cluster)?.watch ?? null;
+  liveClusterOf(cluster: string): LiveCluster | null {
+    return [this.#first, this.#second].find((sight) => sight?.shows === cluster)?.live ?? null;
   }
 
   /** One of several clusters is shown large, because somebody has pressed on it. */
@@ -148,7 +148,7 @@ export class Wall {
       return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
     });
     if (isElsewhere === true || (summary?.act ?? 1) > 1) return true;
-    const { simulation } = this.watch;
+    const { simulation } = this.live;
     if (simulation === null) return false;
     const { world, header } = simulation;
     return (

@@ -1,9 +1,9 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
-import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
+import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
 import { headlineTones } from '../../diagrams/stage/cluster/tones.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { whyOf } from '../../diagrams/stage/cluster/late.ts';
-import { inOrder, sideName } from './blocs.ts';
+import { inOrder, sideName } from './side-groups.ts';
 import type { Tone } from './headline-style.ts';
 import type { SideView, SituationView } from './stranded.ts';
 import { formatList } from '../../text/lists.ts';
@@ -53,7 +53,7 @@ export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStr
 /** Says who can write. A part of the room that is cut off from those who can is never left out. */
 export function writeAvailabilityOf(
   situation: SituationView,
-  groups: readonly GroupPicture[],
+  groups: readonly GroupView[],
 ): WriteAvailability {
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
@@ -98,7 +98,7 @@ export function writeAvailabilityOf(
 }
 
 /** Who is meant where there is one side: everybody, or all but those whose nodes are down. */
-function runners(groups: readonly GroupPicture[], sides: readonly SideView[]): string {
+function runners(groups: readonly GroupView[], sides: readonly SideView[]): string {
   const missing = groups.flatMap(({ nodes }) =>
     nodes.filter((node) => !sides.some((side) => side.nodes.includes(node))),
   );

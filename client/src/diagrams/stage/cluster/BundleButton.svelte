@@ -1,30 +1,30 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { clusterWords as words } from './words.ts';
-  import type { BundlePicture } from './bundles.ts';
+  import type { BundleView } from './bundles.ts';
   import { describeBundle } from './describe.ts';
-  import type { Picture } from './picture.ts';
+  import type { NetworkView } from './network-view.ts';
   import type { Spot } from './ring.ts';
   import type { Tube } from './route.ts';
 
   /** A bundle that can be cut and healed by pressing it; with Shift one way, away from the end that was pressed. */
   type Props = {
-    readonly bundle: BundlePicture;
-    readonly picture: Picture;
+    readonly bundle: BundleView;
+    readonly networkView: NetworkView;
     readonly tube: Tube;
-    readonly onlink: (from: string, to: string, oneWay: boolean, state: BundlePicture['state']) => void;
+    readonly onlink: (from: string, to: string, oneWay: boolean, state: BundleView['state']) => void;
     /** The bundle as it is drawn. */
     readonly children: Snippet;
   };
-  let { bundle, picture, tube, onlink, children }: Props = $props();
+  let { bundle, networkView, tube, onlink, children }: Props = $props();
 
   let mark: SVGGElement | undefined = $state();
   const label = $derived(
-    `${describeBundle(bundle, picture)}. ${bundle.state === 'up' ? words.pressToCut : words.pressToHeal}`,
+    `${describeBundle(bundle, networkView)}. ${bundle.state === 'up' ? words.pressToCut : words.pressToHeal}`,
   );
 
   function press(from: number, to: number, oneWay: boolean): void {
-    onlink(picture.groups[from]?.name ?? '', picture.groups[to]?.name ?? '', oneWay, bundle.state);
+    onlink(networkView.groups[from]?.name ?? '', networkView.groups[to]?.name ?? '', oneWay, bundle.state);
   }
 
   function onClick(event: MouseEvent): void {

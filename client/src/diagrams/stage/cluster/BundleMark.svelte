@@ -1,12 +1,12 @@
 <script lang="ts">
   import { clusterWords as words } from './words.ts';
-  import type { BundlePicture } from './bundles.ts';
+  import type { BundleView } from './bundles.ts';
   import Glyph from './Glyph.svelte';
   import { alongTube, directionOf, pathOf, type Tube } from './route.ts';
 
   /** All links between two groups as one tube: a gap where it is cut, an arrow where it is one-way. */
   type Props = {
-    readonly bundle: BundlePicture;
+    readonly bundle: BundleView;
     readonly tube: Tube;
     readonly textMin: number;
     readonly faint: boolean;

@@ -4,7 +4,7 @@
   import { clusterWords as words } from './words.ts';
   import BundleButton from './BundleButton.svelte';
   import BundleMark from './BundleMark.svelte';
-  import type { BundlePicture } from './bundles.ts';
+  import type { BundleView } from './bundles.ts';
   import { describeNode } from './describe.ts';
   import { Drag } from './drag.svelte.ts';
   import { NO_GROUP, sideOf } from './groups.ts';
@@ -13,7 +13,7 @@
   import MessageOverlay from './MessageOverlay.svelte';
   import { directionOfKey, neighbour, nextGroup } from './neighbour.ts';
   import NodeMark from './NodeMark.svelte';
-  import type { NodePicture, Picture } from './picture.ts';
+  import type { NodeView, NetworkView } from './network-view.ts';
   import RegionLabel from './RegionLabel.svelte';
   import RegionMark from './RegionMark.svelte';
   import type { Tube } from './route.ts';
@@ -24,7 +24,7 @@
 
   interface Props {
     /** The cluster at one moment: `watch.picture`, or `pictureOf(fold)`. */
-    picture: Picture;
+    networkView: NetworkView;
     /** Messages in flight: `watch.inFlight`. Null draws none. */
     inFlight?: InFlight | null;
     /** People's names by node, where they may be shown. */
@@ -44,11 +44,11 @@
     /** A node was dragged, or moved with Shift and an arrow key, to a group. */
     onmove?: (node: NodeId, group: string) => void;
     /** A bundle was clicked (Shift: one way), with the state it has now. One way is from `from` to `to`. */
-    onlink?: (from: string, to: string, oneWay: boolean, state: BundlePicture['state']) => void;
+    onlink?: (from: string, to: string, oneWay: boolean, state: BundleView['state']) => void;
   }
 
   let {
-    picture,
+    networkView,
     inFlight = null,
     names = {},
     sides = [],
@@ -69,25 +69,25 @@
   let roving: NodeId | null = $state(null);
   /** True when the click that comes now only ends a drag. */
   let wasDragged = false;
-  const groups = $derived(picture.groups);
+  const groups = $derived(networkView.groups);
   const layout = $derived(
     layOutPicture(groups, { width: Math.max(width, 40), height: Math.max(height, 40) }),
   );
   const routes = $derived(new Routes(layout, groups));
   /** Ids stand in all nodes or in none: some with and some without would look like a difference. */
   const labelled = $derived.by(() => {
-    const longest = Math.max(...picture.nodes.map(({ id }) => id.length));
+    const longest = Math.max(...networkView.nodes.map(({ id }) => id.length));
     return longest * textMin * 0.58 <= layout.radius * 2.1;
   });
   const worded = $derived(hasRoomUnder(layout, textMin));
   /** Leaders on top: a crown reaches over the node above it. */
   const stacked = $derived([
-    ...picture.nodes.filter(({ role }) => role !== 'leader'),
-    ...picture.nodes.filter(({ role }) => role === 'leader'),
+    ...networkView.nodes.filter(({ role }) => role !== 'leader'),
+    ...networkView.nodes.filter(({ role }) => role === 'leader'),
   ]);
   const sideOfGroup = $derived(groups.map((group) => sideOf(group, sides)));
   const tabStop = $derived(
-    picture.nodes.some(({ id }) => id === roving) ? roving : (picture.nodes[0]?.id ?? null),
+    networkView.nodes.some(({ id }) => id === roving) ? roving : (networkView.nodes[0]?.id ?? null),
   );
   const drag = new Drag({
     spotOf(event) {
@@ -100,16 +100,16 @@
 
   function moveTo(node: NodeId, index: number): void {
     const group = groups[index];
-    const current = picture.nodes.find(({ id }) => id === node)?.group;
+    const current = networkView.nodes.find(({ id }) => id === node)?.group;
     if (group !== undefined && group.name !== NO_GROUP && index !== current) onmove?.(node, group.name);
   }
 
-  function choose(node: NodePicture): void {
+  function choose(node: NodeView): void {
     roving = node.id;
     onselect?.(selected === node.id ? null : node.id);
   }
 
-  function onNodeKey(event: KeyboardEvent, node: NodePicture): void {
+  function onNodeKey(event: KeyboardEvent, node: NodeView): void {
     const direction = directionOfKey(event.key);
     if (event.key === 'Enter' || event.key === ' ') choose(node);
     else if (event.key === 'Escape' && (drag.now !== null || selected !== null)) {
@@ -132,21 +132,21 @@
 </script>
 
 <div class="frame" bind:this={frame} bind:clientWidth={width} bind:clientHeight={height}>
-  {#snippet bundleMark(bundle: BundlePicture, tube: Tube)}
+  {#snippet bundleMark(bundle: BundleView, tube: Tube)}
     <BundleMark
       {bundle}
       {tube}
       {textMin}
       faint={selected !== null && bundle.state === 'up' && isCut !== null}
-      slim={picture.bundles.length > 6}
+      slim={networkView.bundles.length > 6}
     />
   {/snippet}
-  {#snippet nodeMark(node: NodePicture)}
+  {#snippet nodeMark(node: NodeView)}
     {@const group = groups[node.group]}
     {#if group}
       <NodeMark
         {node}
-        look={group.look}
+        appearance={group.style}
         grouped={group.name !== NO_GROUP}
         radius={layout.radius}
         name={names[node.id]}
@@ -171,10 +171,12 @@
           <RegionMark {group} {region} side={sideOfGroup[index] ?? null} target={drag.now?.over === index} />
         {/if}
       {/each}
-      {#each picture.bundles as bundle (`${bundle.a} ${bundle.b}`)}
+      {#each networkView.bundles as bundle (`${bundle.a} ${bundle.b}`)}
         {@const tube = routes.tube(bundle.a, bundle.b)}
         {#if interactive && onlink}
-          <BundleButton {bundle} {picture} {tube} {onlink}>{@render bundleMark(bundle, tube)}</BundleButton>
+          <BundleButton {bundle} {networkView} {tube} {onlink}
+            >{@render bundleMark(bundle, tube)}</BundleButton
+          >
         {:else}
           {@render bundleMark(bundle, tube)}
         {/if}
@@ -182,7 +184,7 @@
       {#if selected !== null && isCut !== null}
         <SelectedLinks
           node={selected}
-          others={picture.nodes.filter(({ id }) => id !== selected).map(({ id }) => id)}
+          others={networkView.nodes.filter(({ id }) => id !== selected).map(({ id }) => id)}
           {routes}
           {isCut}
         />
@@ -204,7 +206,7 @@
             data-node={node.id}
             role="button"
             tabindex={tabStop === node.id ? 0 : -1}
-            aria-label={describeNode(node, picture, names[node.id])}
+            aria-label={describeNode(node, networkView, names[node.id])}
             aria-pressed={selected === node.id}
             transform={`translate(${spot.x} ${spot.y})`}
             onfocus={() => (roving = node.id)}
@@ -225,7 +227,7 @@
       {/each}
     </svg>
   </div>
-  <TextTwin {picture} {sides} {names} />
+  <TextTwin {networkView} {sides} {names} />
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clusterWords as words } from './words.ts';
-  import type { MessageLook } from './message-look.ts';
+  import type { MessageStyle } from './message-style.ts';
 
   /** The meaning of the moving signs. The same forms that `paint` draws, for reading. */
   type Props = {
@@ -9,7 +9,7 @@
   };
   let { small = false }: Props = $props();
 
-  const SIGNS: readonly (readonly [look: Exclude<MessageLook, 'reset'> | 'lost', d: string, ink: string])[] =
+  const SIGNS: readonly (readonly [look: Exclude<MessageStyle, 'reset'> | 'lost', d: string, ink: string])[] =
     [
       ['beat', 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0 -5 0', 'ink-faint'],
       ['vote', 'M0 -10L9.2 6.4H-9.2Z', 'accent'],
@@ -21,12 +21,12 @@
 </script>
 
 <ul class={{ small }} aria-label={words.legend}>
-  {#each SIGNS as [look, d, ink] (look)}
+  {#each SIGNS as [style, d, ink] (style)}
     <li>
-      <svg viewBox="-12 -12 24 24" class={[ink, { line: look === 'lost' }]} aria-hidden="true"
+      <svg viewBox="-12 -12 24 24" class={[ink, { line: style === 'lost' }]} aria-hidden="true"
         ><path {d} /></svg
       >
-      {look === 'lost' ? words.lost : words.looks[look]}
+      {style === 'lost' ? words.lost : words.styles[style]}
     </li>
   {/each}
 </ul>

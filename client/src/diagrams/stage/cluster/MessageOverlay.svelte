@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Layout } from './layout.ts';
-  import { paint, readInks } from './paint.ts';
+  import { paint, readPalette } from './paint.ts';
   import type { Routes } from './routes.ts';
   import type { InFlight } from './in-flight.ts';
 
@@ -25,9 +25,9 @@
     context.lineJoin = 'round';
     const size = Math.max(3.5, Math.min(9, layout.radius * 0.24));
     const reduced = matchMedia('(prefers-reduced-motion: reduce)');
-    let inks = readInks(canvas);
+    let palette = readPalette(canvas);
     const themes = new MutationObserver(() => {
-      if (canvas) inks = readInks(canvas);
+      if (canvas) palette = readPalette(canvas);
     });
     themes.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
     let painted = false;
@@ -41,7 +41,7 @@
         ghosts,
         inFlight.now,
         (ghost) => routes.between(ghost.from, ghost.to),
-        inks,
+        palette,
         size,
         reduced.matches,
       );

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { clusterWords as words } from './words.ts';
-  import { shapePath, type GroupLook } from '../../../ui/groups.ts';
+  import { shapePath, type GroupStyle } from '../../../ui/groups.ts';
   import Glyph from './Glyph.svelte';
   import type { ShownValue } from './node-values.ts';
-  import type { NodePicture } from './picture.ts';
+  import type { NodeView } from './network-view.ts';
   import { signOf } from './roles.ts';
 
   /** One node: its group's shape and hue, its id, and signs for what it is and what befell it. */
   type Props = {
-    readonly node: NodePicture;
-    readonly look: GroupLook;
+    readonly node: NodeView;
+    readonly appearance: GroupStyle;
     readonly grouped: boolean;
     readonly radius: number;
     readonly name: string | undefined;
@@ -22,7 +22,8 @@
     /** A stripe for each key that the node holds, in its value's colour. */
     readonly held: ReadonlyMap<string, readonly ShownValue[] | null> | undefined;
   };
-  let { node, look, grouped, radius, name, textMin, selected, labelled, worded, held }: Props = $props();
+  let { node, appearance, grouped, radius, name, textMin, selected, labelled, worded, held }: Props =
+    $props();
 
   const sign = $derived(node.state === 'up' ? signOf(node.role) : null);
   const leads = $derived(sign === 'crown');
@@ -67,11 +68,11 @@
 
 <g
   class={['mark', node.state, node.known, { leads, stands, small: radius < 18 }]}
-  data-group={grouped ? look.hue : undefined}
+  data-group={grouped ? appearance.hue : undefined}
 >
-  {#if selected}<path class="chosen" d={shapePath(look.shape, radius + 9)} />{/if}
+  {#if selected}<path class="chosen" d={shapePath(appearance.shape, radius + 9)} />{/if}
   {#if node.isolated}<circle class="lonely" r={radius * 1.32} />{/if}
-  <path class="body" d={shapePath(look.shape, radius)} stroke-width={Math.max(2.5, radius * 0.16)} />
+  <path class="body" d={shapePath(appearance.shape, radius)} stroke-width={Math.max(2.5, radius * 0.16)} />
   {#if node.state === 'crashed'}
     <g class="gone"><Glyph name="cross" x={0} y={0} size={radius * 0.8} /></g>
   {/if}

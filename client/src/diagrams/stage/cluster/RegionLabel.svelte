@@ -2,12 +2,12 @@
   import type { SideReport } from '../../../../../shared/analysis/situation.ts';
   import { clusterWords as words } from './words.ts';
   import { shapePath } from '../../../ui/groups.ts';
-  import { NO_GROUP, type GroupPicture } from './groups.ts';
+  import { NO_GROUP, type GroupView } from './groups.ts';
   import type { Region } from './layout.ts';
 
   /** A group's name, and what its side can do in a word. Drawn above the bundles, which may pass behind it. */
   type Props = {
-    readonly group: GroupPicture;
+    readonly group: GroupView;
     readonly region: Region;
     readonly side: SideReport | null;
     readonly textMin: number;
@@ -25,7 +25,7 @@
   const shown = $derived.by(() => {
     const room = 2 * (region.radius + (region.axis === 'x' ? region.half : 0)) + textMin * 2.5;
     const fits = (a: string, b: string): boolean => badge + nameWidth(a) + stateWidth(b) <= room;
-    const letter = group.look.letter;
+    const letter = group.style.letter;
     if (fits(name, state)) return { name, state };
     if (fits(letter, state)) return { name: letter, state };
     return { name: fits(name, '') ? name : letter, state: '' };
@@ -34,9 +34,9 @@
   const start = $derived(Math.max(4, Math.min(region.label.x - whole / 2, width - whole - 4)));
 </script>
 
-<g class={['label', side?.state]} data-group={group.name === NO_GROUP ? undefined : group.look.hue}>
+<g class={['label', side?.state]} data-group={group.name === NO_GROUP ? undefined : group.style.hue}>
   <path
-    d={shapePath(group.look.shape, textMin * 0.5)}
+    d={shapePath(group.style.shape, textMin * 0.5)}
     transform={`translate(${start + textMin * 0.6} ${region.label.y})`}
   />
   <text x={start + badge} y={region.label.y} dy="0.35em" font-size={textMin}>

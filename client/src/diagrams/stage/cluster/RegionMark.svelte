@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { SideReport } from '../../../../../shared/analysis/situation.ts';
-  import { NO_GROUP, type GroupPicture } from './groups.ts';
+  import { NO_GROUP, type GroupView } from './groups.ts';
   import type { Region } from './layout.ts';
 
   /** A group's region. The line around it says what its side can do: whole, dashed or dotted. */
   type Props = {
-    readonly group: GroupPicture;
+    readonly group: GroupView;
     readonly region: Region;
     readonly side: SideReport | null;
     /** A node that is being dragged would land here. */
@@ -19,7 +19,7 @@
 
 <rect
   class={[side?.state, { target }]}
-  data-group={group.name === NO_GROUP ? undefined : group.look.hue}
+  data-group={group.name === NO_GROUP ? undefined : group.style.hue}
   x={region.centre.x - wide}
   y={region.centre.y - high}
   width={2 * wide}

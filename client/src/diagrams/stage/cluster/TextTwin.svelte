@@ -4,16 +4,16 @@
   import { clusterWords as words } from './words.ts';
   import { describeBundle, describeState } from './describe.ts';
   import KeyServices from './KeyServices.svelte';
-  import type { Picture } from './picture.ts';
+  import type { NetworkView } from './network-view.ts';
 
   /** The whole picture as a list, for people who hear it. */
   type Props = {
-    readonly picture: Picture;
+    readonly networkView: NetworkView;
     readonly sides: readonly SideReport[];
     readonly names: Readonly<Record<NodeId, string>>;
   };
-  let { picture, sides, names }: Props = $props();
-  const nodes = $derived(new Map(picture.nodes.map((node) => [node.id, node])));
+  let { networkView, sides, names }: Props = $props();
+  const nodes = $derived(new Map(networkView.nodes.map((node) => [node.id, node])));
 </script>
 
 <section class="unseen" aria-label={words.asText}>
@@ -22,7 +22,7 @@
     <KeyServices keys={side.keys} most={Infinity} />
   {/each}
   <ul>
-    {#each picture.groups as group (group.name)}
+    {#each networkView.groups as group (group.name)}
       <li>
         {words.groupWithCount(group.name, group.nodes.length)}
         <ul>
@@ -33,8 +33,8 @@
         </ul>
       </li>
     {/each}
-    {#each picture.bundles as bundle (`${bundle.a} ${bundle.b}`)}
-      <li>{describeBundle(bundle, picture)}</li>
+    {#each networkView.bundles as bundle (`${bundle.a} ${bundle.b}`)}
+      <li>{describeBundle(bundle, networkView)}</li>
     {/each}
   </ul>
 </section>

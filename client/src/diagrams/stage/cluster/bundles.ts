@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { World } from '../../../../../shared/engine/api.ts';
 import type { Header } from '../../../../../shared/engine/header.ts';
-import type { GroupPicture } from './groups.ts';
+import type { GroupView } from './groups.ts';
 
 /** All links between two groups, drawn as one. */
-export type BundlePicture = {
+export type BundleView = {
   /** Indices of the two groups in the picture; `a < b`. */
   readonly a: number;
   readonly b: number;
@@ -25,10 +25,10 @@ export type BundlePicture = {
 export function bundlesOf(
   world: World,
   untouched: Header['network'],
-  groups: readonly GroupPicture[],
+  groups: readonly GroupView[],
   isolated: ReadonlySet<NodeId>,
-): BundlePicture[] {
-  const bundles: BundlePicture[] = [];
+): BundleView[] {
+  const bundles: BundleView[] = [];
   groups.forEach((first, a) => {
     groups.slice(a + 1).forEach((second, offset) => {
       if (first.nodes.length === 0 || second.nodes.length === 0) return;
@@ -40,10 +40,10 @@ export function bundlesOf(
 
 /** The same bundles with the messages that wait now. Those of which as many wait as before are the same objects. */
 export function withWaiting(
-  bundles: readonly BundlePicture[],
+  bundles: readonly BundleView[],
   world: World,
   groupAt: ReadonlyMap<NodeId, number>,
-): readonly BundlePicture[] {
+): readonly BundleView[] {
   const counts = new Map<string, number>();
   for (const { from, to, count } of world.waiting?.() ?? []) {
     const [a = 0, b = 0] = [groupAt.get(from) ?? 0, groupAt.get(to) ?? 0].sort((x, y) => x - y);
@@ -72,10 +72,10 @@ export function isIsolated(world: World, node: NodeId): boolean {
 function linksBetween(
   world: World,
   untouched: Header['network'],
-  first: GroupPicture,
-  second: GroupPicture,
+  first: GroupView,
+  second: GroupView,
   isolated: ReadonlySet<NodeId>,
-): Omit<BundlePicture, 'a' | 'b'> {
+): Omit<BundleView, 'a' | 'b'> {
   // An isolated node says so itself; the links of the others still tell whether the groups are apart.
   const from = withoutIsolated(first.nodes, isolated);
   const to = withoutIsolated(second.nodes, isolated);
@@ -98,7 +98,7 @@ function linksBetween(
   return { links: 2 * each, open, state: stateOf(openAb, openBa, each), slowBy, waiting: 0, loss };
 }
 
-function stateOf(openAb: number, openBa: number, each: number): BundlePicture['state'] {
+function stateOf(openAb: number, openBa: number, each: number): BundleView['state'] {
   if (openAb === each && openBa === each) return 'up';
   if (openAb === 0 && openBa === 0) return 'cut';
   if (openAb === each && openBa === 0) return 'one-way-ab';

@@ -1,17 +1,17 @@
 import { clusterWords as words } from './words.ts';
-import type { BundlePicture } from './bundles.ts';
-import type { NodePicture, Picture } from './picture.ts';
+import type { BundleView } from './bundles.ts';
+import type { NodeView, NetworkView } from './network-view.ts';
 
 /** A node in one line, for ears and for the text beside the picture: `n3, Group A, leader, term 4`. */
-export function describeNode(node: NodePicture, picture: Picture, name: string | undefined): string {
-  const group = picture.groups[node.group];
+export function describeNode(node: NodeView, networkView: NetworkView, name: string | undefined): string {
+  const group = networkView.groups[node.group];
   return [node.id, name, group === undefined ? undefined : words.group(group.name), ...describeState(node)]
     .filter((part) => part !== undefined)
     .join(', ');
 }
 
 /** A node's role and state, without its name: `leader`, `term 4`. */
-export function describeState(node: NodePicture): string[] {
+export function describeState(node: NodeView): string[] {
   const parts: string[] = [];
   if (node.state === 'crashed') parts.push(words.crashed);
   else {
@@ -29,8 +29,8 @@ export function describeState(node: NodePicture): string[] {
 }
 
 /** A bundle in one line: `Links between A and B: cut`. */
-export function describeBundle(bundle: BundlePicture, picture: Picture): string {
-  const [a, b] = namesOf(bundle, picture);
+export function describeBundle(bundle: BundleView, networkView: NetworkView): string {
+  const [a, b] = namesOf(bundle, networkView);
   const parts = [describeLinks(bundle, a, b)];
   if (bundle.slowBy > 0) parts.push(words.slowBy(bundle.slowBy));
   if (bundle.loss > 0) parts.push(words.lossy(bundle.loss));
@@ -38,15 +38,15 @@ export function describeBundle(bundle: BundlePicture, picture: Picture): string 
   return `${words.links(a, b)}: ${parts.join(', ')}`;
 }
 
-function namesOf(bundle: BundlePicture, picture: Picture): [string, string] {
-  return [nameAt(picture, bundle.a), nameAt(picture, bundle.b)];
+function namesOf(bundle: BundleView, networkView: NetworkView): [string, string] {
+  return [nameAt(networkView, bundle.a), nameAt(networkView, bundle.b)];
 }
 
-function nameAt(picture: Picture, index: number): string {
-  return words.group(picture.groups[index]?.name ?? '');
+function nameAt(networkView: NetworkView, index: number): string {
+  return words.group(networkView.groups[index]?.name ?? '');
 }
 
-function describeLinks(bundle: BundlePicture, a: string, b: string): string {
+function describeLinks(bundle: BundleView, a: string, b: string): string {
   switch (bundle.state) {
     case 'up':
     case 'cut':

@@ -1,12 +1,12 @@
 import { keysOf, lookUp, type Table } from '../../../../../shared/base/table.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { SideReport } from '../../../../../shared/analysis/situation.ts';
-import { groupLook, type GroupLook } from '../../../ui/groups.ts';
+import { groupStyle, type GroupStyle } from '../../../ui/groups.ts';
 
 /** A group as it is drawn. */
-export type GroupPicture = {
+export type GroupView = {
   readonly name: string;
-  readonly look: GroupLook;
+  readonly style: GroupStyle;
   /** Never empty: a group without members has nothing to show. */
   readonly nodes: readonly NodeId[];
 };
@@ -15,31 +15,28 @@ export type GroupPicture = {
 export const NO_GROUP = '';
 
 /** The look of nodes in no group: no hue of their own, a plain circle. */
-const NO_LOOK: GroupLook = { ...groupLook('a'), letter: '–' };
+const NO_STYLE: GroupStyle = { ...groupStyle('a'), letter: '–' };
 
 /**
  * Every node in exactly one group, as a picture needs it: groups are sets and may overlap, then a node is
  * drawn in the first by name; nodes in none are drawn together at the end.
  */
-export function groupsOf(
-  groups: Readonly<Table<readonly NodeId[]>>,
-  nodes: readonly NodeId[],
-): GroupPicture[] {
+export function groupsOf(groups: Readonly<Table<readonly NodeId[]>>, nodes: readonly NodeId[]): GroupView[] {
   const placed = new Set<NodeId>();
-  const pictures: GroupPicture[] = [];
+  const pictures: GroupView[] = [];
   for (const name of keysOf(groups)) {
     const members = new Set(lookUp(groups, name) ?? []);
     const own = nodes.filter((node) => members.has(node) && !placed.has(node));
     for (const node of own) placed.add(node);
-    if (own.length > 0) pictures.push({ name, look: groupLook(name), nodes: own });
+    if (own.length > 0) pictures.push({ name, style: groupStyle(name), nodes: own });
   }
   const left = nodes.filter((node) => !placed.has(node));
-  if (left.length > 0) pictures.push({ name: NO_GROUP, look: NO_LOOK, nodes: left });
+  if (left.length > 0) pictures.push({ name: NO_GROUP, style: NO_STYLE, nodes: left });
   return pictures;
 }
 
 /** The side that most of a group's nodes are on; null where none of them runs. */
-export function sideOf(group: GroupPicture, sides: readonly SideReport[]): SideReport | null {
+export function sideOf(group: GroupView, sides: readonly SideReport[]): SideReport | null {
   let best: { side: SideReport; count: number } | null = null;
   for (const side of sides) {
     const count = group.nodes.filter((node) => side.nodes.includes(node)).length;

@@ -1,14 +1,14 @@
 import type { Flight, LossCause, TimelineEvent } from '../../../../../shared/sim/timeline.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { World } from '../../../../../shared/engine/api.ts';
-import { lookOf, type MessageLook } from './message-look.ts';
+import { styleOf, type MessageStyle } from './message-style.ts';
 
 /** A message as it is drawn on its way. Times are display milliseconds: they stop while the run stands. */
 export type Ghost = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly number: number;
-  readonly look: MessageLook;
+  readonly style: MessageStyle;
   readonly start: number;
   readonly duration: number;
   /** Why it does not arrive, or not yet, and after what share of its way that shows; null while it may arrive. */
@@ -96,12 +96,12 @@ export class InFlight {
   }
 
   #add(flight: Flight): void {
-    const look = lookOf(flight.body);
-    const room = look === 'beat' ? GHOSTS_MAX * BEATS_SHARE : GHOSTS_MAX;
+    const style = styleOf(flight.body);
+    const room = style === 'beat' ? GHOSTS_MAX * BEATS_SHARE : GHOSTS_MAX;
     if (this.#ghosts.length >= room) return;
     const { from, to, number, sentAt, at } = flight;
     const duration = Math.max((at - sentAt) / this.#pace, FLIGHT_MS_MIN);
-    const ghost: Ghost = { from, to, number, look, start: this.#displayOf(sentAt), duration, lost: null };
+    const ghost: Ghost = { from, to, number, style, start: this.#displayOf(sentAt), duration, lost: null };
     this.#ghosts.push(ghost);
     this.#byFlight.set(keyOf(flight), ghost);
   }

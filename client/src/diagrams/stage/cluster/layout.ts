@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { GroupPicture } from './groups.ts';
+import type { GroupView } from './groups.ts';
 import { pack, type Packing, type Size, type Spot, type Stadium } from './ring.ts';
 
 /** Where everything in a picture stands. Depends on groups and size alone, so every screen agrees. */
@@ -40,7 +40,7 @@ const SHEET_TEXT = 30;
  * The layout of a picture of any size. All are laid out on one sheet, which is then scaled: people find a node on the
  * wall where the instructor sees it on the console, and it stays there when a window or a line of text changes.
  */
-export function layOutPicture(groups: readonly GroupPicture[], { width, height }: Size): Layout {
+export function layOutPicture(groups: readonly GroupView[], { width, height }: Size): Layout {
   const sheet = layOut(groups, SHEET, spacingFor(SHEET, SHEET_TEXT));
   const scale = Math.min(width / SHEET.width, height / SHEET.height);
   const place = ({ x, y }: Spot): Spot => ({
@@ -63,7 +63,7 @@ export function layOutPicture(groups: readonly GroupPicture[], { width, height }
 }
 
 /** Lays groups out side by side and in rows, whichever way makes the nodes largest, and nodes in rings. */
-export function layOut(groups: readonly GroupPicture[], size: Size, spacing: Spacing): Layout {
+export function layOut(groups: readonly GroupView[], size: Size, spacing: Spacing): Layout {
   let best: { cells: Cell[]; rows: number; radius: number; worth: number } | null = null;
   for (let rows = 1; rows <= Math.min(3, groups.length); rows++) {
     const shape = rowsOf(groups, rows);
@@ -121,8 +121,8 @@ export function depthIn({ centre, half, radius, axis }: Stadium, spot: Spot): nu
 }
 
 /** Groups in rows of nearly equal length, the longer ones first. */
-function rowsOf(groups: readonly GroupPicture[], rows: number): GroupPicture[][] {
-  const shape: GroupPicture[][] = [];
+function rowsOf(groups: readonly GroupView[], rows: number): GroupView[][] {
+  const shape: GroupView[][] = [];
   let start = 0;
   for (let row = 0; row < rows; row++) {
     const count = Math.ceil((groups.length - start) / (rows - row));
@@ -132,7 +132,7 @@ function rowsOf(groups: readonly GroupPicture[], rows: number): GroupPicture[][]
   return shape;
 }
 
-function cellsOf(shape: readonly GroupPicture[][], size: Size, spacing: Spacing): Cell[] {
+function cellsOf(shape: readonly GroupView[][], size: Size, spacing: Spacing): Cell[] {
   const [between, line] = [rowGap(shape.length, size, spacing), lineOf(shape.length, size, spacing)];
   // Bundles that pass the middle of a single row need room below it; of several rows, the gap between them.
   const bow = shape.length === 1 && (shape[0]?.length ?? 0) > 2 ? between * 0.6 : 0;
@@ -166,7 +166,7 @@ function lineOf(rows: number, { height }: Size, { line }: Spacing): number {
 }
 
 /** The share of bundles whose straight way leads through another group. */
-function hiddenShare(shape: readonly GroupPicture[][], groups: number): number {
+function hiddenShare(shape: readonly GroupView[][], groups: number): number {
   if (groups < 2) return 0;
   const pairs = (count: number): number => (count * (count - 1)) / 2;
   const inRows = shape.reduce((sum, row) => sum + pairs(row.length) - Math.max(0, row.length - 1), 0);
@@ -175,7 +175,7 @@ function hiddenShare(shape: readonly GroupPicture[][], groups: number): number {
 }
 
 /** Larger groups get more room, but a small one keeps enough to be seen. */
-function weightOf(group: GroupPicture): number {
+function weightOf(group: GroupView): number {
   return Math.sqrt(group.nodes.length) + 1;
 }
 
@@ -184,7 +184,7 @@ function divide(whole: number, weights: readonly number[]): number[] {
   return weights.map((weight) => (whole * weight) / sum);
 }
 
-function packAll(groups: readonly GroupPicture[], cells: readonly Cell[], radiusMax: number): Packing[] {
+function packAll(groups: readonly GroupView[], cells: readonly Cell[], radiusMax: number): Packing[] {
   return cells.map((cell, index) => {
     const centre = { x: cell.x + cell.width / 2, y: cell.y + cell.height / 2 };
     return pack(groups[index]?.nodes.length ?? 0, centre, cell, radiusMax);

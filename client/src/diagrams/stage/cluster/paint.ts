@@ -1,14 +1,14 @@
 import type { LossCause } from '../../../../../shared/sim/timeline.ts';
-import type { MessageLook } from './message-look.ts';
+import type { MessageStyle } from './message-style.ts';
 import type { Route } from './route.ts';
 import type { Spot } from './ring.ts';
 import { CROSS_MS, type Ghost } from './in-flight.ts';
 
 /** The colours that messages are painted in, read from the theme. */
-export type Inks = Readonly<Record<MessageLook | 'lost' | 'edge', string>>;
+export type Palette = Readonly<Record<MessageStyle | 'lost' | 'edge', string>>;
 
 /** Which token each kind of message takes its colour from. */
-const TOKENS: Readonly<Record<keyof Inks, string>> = {
+const TOKENS: Readonly<Record<keyof Palette, string>> = {
   beat: '--ink-faint',
   vote: '--accent',
   data: '--ink',
@@ -19,12 +19,12 @@ const TOKENS: Readonly<Record<keyof Inks, string>> = {
   edge: '--surface',
 };
 
-export function readInks(element: Element): Inks {
+export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
-  const inks: Record<string, string> = {};
+  const palette: Record<string, string> = {};
   for (const [name, token] of Object.entries(TOKENS))
-    inks[name] = style.getPropertyValue(token).trim() || '#000';
-  return inks as Inks;
+    palette[name] = style.getPropertyValue(token).trim() || '#000';
+  return palette as Palette;
 }
 
 /**
@@ -36,7 +36,7 @@ export function paint(
   ghosts: readonly Ghost[],
   now: number,
   routeOf: (ghost: Ghost) => Route | null,
-  inks: Inks,
+  palette: Palette,
   size: number,
   still: boolean,
 ): void {
@@ -47,13 +47,13 @@ export function paint(
     if (t < 0) continue;
     const end = ghost.lost?.where ?? 1;
     if (t < end) {
-      drawMessage(context, ghost.look, route(still ? Math.min(0.5, end) : t), inks, size);
+      drawMessage(context, ghost.style, route(still ? Math.min(0.5, end) : t), palette, size);
     } else if (ghost.lost !== null) {
       const age = (now - ghost.start - ghost.duration * end) / CROSS_MS;
       if (age > 1) continue;
       if (ghost.lost.cause === 'waits')
-        drawMessage(context, ghost.look, route(end), inks, size * (1 - age / 2));
-      else drawCross(context, ghost.lost.cause, route(end), inks, size, age);
+        drawMessage(context, ghost.style, route(end), palette, size * (1 - age / 2));
+      else drawCross(context, ghost.lost.cause, route(end), palette, size, age);
     }
   }
 }
@@ -61,16 +61,16 @@ export function paint(
 /** A message's sign, also used by the legend. */
 function drawMessage(
   context: CanvasRenderingContext2D,
-  look: MessageLook,
+  style: MessageStyle,
   { x, y }: Spot,
-  inks: Inks,
+  palette: Palette,
   size: number,
 ): void {
-  context.fillStyle = inks[look];
-  context.strokeStyle = inks.edge;
+  context.fillStyle = palette[style];
+  context.strokeStyle = palette.edge;
   context.lineWidth = 1.5;
   context.beginPath();
-  switch (look) {
+  switch (style) {
     case 'beat':
       context.arc(x, y, size * 0.55, 0, 7);
       context.fill();
@@ -100,13 +100,13 @@ function drawCross(
   context: CanvasRenderingContext2D,
   cause: LossCause,
   { x, y }: Spot,
-  inks: Inks,
+  palette: Palette,
   size: number,
   age: number,
 ): void {
   const arm = size * (1.1 + age * 0.4);
   context.globalAlpha = 1 - age * age;
-  context.strokeStyle = inks.lost;
+  context.strokeStyle = palette.lost;
   context.lineWidth = Math.max(2, size * 0.4);
   context.setLineDash(cause === 'loss' ? [size * 0.5, size * 0.4] : []);
   context.beginPath();

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { GroupPicture } from './groups.ts';
+import type { GroupView } from './groups.ts';
 import type { Layout } from './layout.ts';
 import { reversed, routeThrough, routeWithin, tubeOf, type Route, type Tube } from './route.ts';
 
@@ -10,7 +10,7 @@ export class Routes {
   readonly #tubes = new Map<string, Tube>();
   readonly #routes = new Map<string, Route | null>();
 
-  constructor(layout: Layout, groups: readonly GroupPicture[]) {
+  constructor(layout: Layout, groups: readonly GroupView[]) {
     this.#layout = layout;
     groups.forEach((group, index) => group.nodes.forEach((node) => this.#groupOf.set(node, index)));
   }

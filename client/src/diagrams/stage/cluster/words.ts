@@ -76,7 +76,7 @@ export const clusterWords = {
   moreKeys: (count: number): string => `and ${count} more`,
 
   legend: 'Messages',
-  looks: {
+  styles: {
     beat: 'heartbeat',
     vote: 'vote',
     data: 'data',

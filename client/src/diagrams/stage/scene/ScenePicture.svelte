@@ -1,7 +1,7 @@
 <script lang="ts">
   import { hasRequests, miniature } from '../../../../../shared/scene/condense.ts';
   import type { Scene } from '../../../../../shared/scene/model.ts';
-  import { groupLook } from '../../../ui/groups.ts';
+  import { groupStyle } from '../../../ui/groups.ts';
   import { describeScene } from './describe.ts';
   import { fitText, largestFont } from './fit.ts';
   import LinkGap from './LinkGap.svelte';
@@ -99,7 +99,7 @@
         {@const start = starts[i] ?? 1}
         {@const span = `${start} / ${endOf(i)}`}
         {@const link = shown.links.find(({ from, to }) => from === i && to === i + 1)}
-        <div class="group" data-group={group.name === null ? undefined : groupLook(group.name).hue}>
+        <div class="group" data-group={group.name === null ? undefined : groupStyle(group.name).hue}>
           <div class="ground" style:grid-column={span}></div>
           <div class="title" style:grid-column={span}>{group.label}</div>
           {#each group.nodes as node, j (node.ids[0])}

@@ -3,14 +3,14 @@
   import type { SetupDraft } from '../../../features/cluster-setup/draft.svelte.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { seatingPreviewOf, startOf } from './next-act.ts';
   import { actWords as words } from './words.ts';
 
   /** The same people, with what they are to play next. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const { classroom } = $derived(desk);
+  const { classroom } = $derived(clusterConsole);
   const { cues, summary } = $derived(classroom);
 
   async function startAct({ forms, overflow }: SetupDraft): Promise<string | null> {
@@ -29,10 +29,10 @@
   bind:open={() => classroom.overlay === 'act', (open: boolean) => (classroom.overlay = open ? 'act' : null)}
 >
   <p>{words.text}</p>
-  {#if summary !== null && desk.watch.simulation !== null}
+  {#if summary !== null && clusterConsole.live.simulation !== null}
     <ClusterForm
       pairs
-      start={startOf(summary, desk.watch.simulation)}
+      start={startOf(summary, clusterConsole.live.simulation)}
       submit={[words.start, words.starting]}
       onsubmit={startAct}
     >

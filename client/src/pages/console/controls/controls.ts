@@ -1,5 +1,5 @@
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
-import type { Desk } from '../state/desk.svelte.ts';
+import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { cutPairs, pairState } from '../groups/groups.ts';
 
 /** Paces that make a difference to people who watch, virtual milliseconds per 1000 real ones. */
@@ -33,7 +33,7 @@ export type Controls = {
 };
 
 /** `look`: the desk of the cluster in view. `chooseGroups`: leads to the choice of groups, wherever this screen has it. */
-export function controlsOf(look: () => Desk, chooseGroups: () => void): Controls {
+export function controlsOf(look: () => ClusterConsole, chooseGroups: () => void): Controls {
   const give = (...commands: readonly InstructorCommand[]): void =>
     void look().commands.give(CONTROL, ...commands);
   /** The pace under way to the server: a second press goes on from there, not from what still is. */
@@ -57,12 +57,12 @@ export function controlsOf(look: () => Desk, chooseGroups: () => void): Controls
     slower: () => void setPace(slower(pace())),
     faster: () => void setPace(faster(pace())),
     cut: () => {
-      const desk = look();
-      const groups = desk.groups.filter(({ nodes }) => nodes.length > 0);
+      const clusterConsole = look();
+      const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0);
       const [a, b] = groups;
-      const world = desk.watch.simulation?.world;
+      const world = clusterConsole.live.simulation?.world;
       if (a === undefined || b === undefined || world === undefined) return chooseGroups();
-      if (groups.length > 2) desk.classroom.overlay = 'cut';
+      if (groups.length > 2) clusterConsole.classroom.overlay = 'cut';
       // Cut apart already: another cut is made by choosing its nodes.
       else if (pairState(world, a, b) === 'cut') chooseGroups();
       else give(...cutPairs([[a.name, b.name]], false));
@@ -70,18 +70,18 @@ export function controlsOf(look: () => Desk, chooseGroups: () => void): Controls
     heal: () => void healAll(look()),
     undo: () => void undoLast(look()),
     join: () => toggle('join'),
-    names: () => void look().commands.people(CONTROL, { kind: 'names', shown: !look().watch.namesShown }),
+    names: () => void look().commands.people(CONTROL, { kind: 'names', shown: !look().live.namesShown }),
     lock: () => give({ kind: 'lock', locked: !(look().class?.locked ?? false) }),
     help: () => toggle('keys'),
   };
 }
 
-async function healAll({ commands, faults, healed, watch }: Desk): Promise<void> {
-  const seq = watch.simulation?.seq ?? 0;
+async function healAll({ commands, faults, healed, live }: ClusterConsole): Promise<void> {
+  const seq = live.simulation?.seq ?? 0;
   if (await commands.give(CONTROL, { kind: 'heal', between: null })) healed.note(faults, seq);
 }
 
-async function undoLast({ undoing, commands, healed }: Desk): Promise<void> {
+async function undoLast({ undoing, commands, healed }: ClusterConsole): Promise<void> {
   if (undoing === null) return;
   if ((await commands.give(CONTROL, ...undoing.commands)) && undoing.isHealing) healed.forget();
 }

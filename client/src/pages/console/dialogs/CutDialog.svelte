@@ -1,27 +1,31 @@
 <script lang="ts">
   import Scissors from '@lucide/svelte/icons/scissors';
   import { consoleWords } from '../words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, pairs } from '../groups/groups.ts';
   import Refused from '../shell/Refused.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Where there are more than two groups: which one is cut off. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.cutting;
-  const names = $derived(desk.groups.filter(({ nodes }) => nodes.length > 0).map(({ name }) => name));
+  const names = $derived(
+    clusterConsole.groups.filter(({ nodes }) => nodes.length > 0).map(({ name }) => name),
+  );
 
   async function cut(between: readonly (readonly [string, string])[]): Promise<void> {
-    if (await desk.commands.give('cut-off', ...cutPairs(between, false))) desk.classroom.overlay = null;
+    if (await clusterConsole.commands.give('cut-off', ...cutPairs(between, false)))
+      clusterConsole.classroom.overlay = null;
   }
 </script>
 
 <Dialog
   title={words.title}
   bind:open={
-    () => desk.classroom.overlay === 'cut', (open: boolean) => (desk.classroom.overlay = open ? 'cut' : null)
+    () => clusterConsole.classroom.overlay === 'cut',
+    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'cut' : null)
   }
 >
   <p>{words.text}</p>
@@ -35,7 +39,7 @@
     {/each}
     <Button tone="danger" onclick={() => cut(pairs(names))}>{words.apart}</Button>
   </div>
-  <Refused commands={desk.commands} control="cut-off" />
+  <Refused commands={clusterConsole.commands} control="cut-off" />
 </Dialog>
 
 <style>

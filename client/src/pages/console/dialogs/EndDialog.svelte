@@ -1,30 +1,31 @@
 <script lang="ts">
   import { consoleWords } from '../words.ts';
   import Refused from '../shell/Refused.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** The one thing that cannot be undone is the one thing that asks first. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.end;
 
   async function end(): Promise<void> {
-    if (await desk.commands.end('end')) desk.classroom.overlay = null;
+    if (await clusterConsole.commands.end('end')) clusterConsole.classroom.overlay = null;
   }
 </script>
 
 <Dialog
   title={words.title}
   bind:open={
-    () => desk.classroom.overlay === 'end', (open: boolean) => (desk.classroom.overlay = open ? 'end' : null)
+    () => clusterConsole.classroom.overlay === 'end',
+    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'end' : null)
   }
 >
   <p>{words.text}</p>
-  <Refused commands={desk.commands} control="end" />
+  <Refused commands={clusterConsole.commands} control="end" />
   <div class="row">
-    <Button onclick={() => (desk.classroom.overlay = null)}>{words.cancel}</Button>
+    <Button onclick={() => (clusterConsole.classroom.overlay = null)}>{words.cancel}</Button>
     <Button tone="danger" onclick={end}>{words.confirm}</Button>
   </div>
 </Dialog>

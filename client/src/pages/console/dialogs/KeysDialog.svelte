@@ -1,12 +1,12 @@
 <script lang="ts">
   import { consoleWords } from '../words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** The list of single keys, and the switch for who cannot use them. */
-  type Props = { readonly desk: Desk; readonly shortcuts: Shortcuts };
-  let { desk, shortcuts }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly shortcuts: Shortcuts };
+  let { clusterConsole, shortcuts }: Props = $props();
 
   const words = consoleWords.keys;
 </script>
@@ -14,8 +14,8 @@
 <Dialog
   title={words.title}
   bind:open={
-    () => desk.classroom.overlay === 'keys',
-    (open: boolean) => (desk.classroom.overlay = open ? 'keys' : null)
+    () => clusterConsole.classroom.overlay === 'keys',
+    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'keys' : null)
   }
 >
   <dl>

@@ -4,7 +4,7 @@
   import Refused from '../shell/Refused.svelte';
   import { classPath, pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import CopyText from '../../../ui/CopyText.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -12,33 +12,35 @@
 
   /** Links to take away, the instructor's key, and what is set once a lesson. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     /** The key was changed to this one. */
     readonly onrotated: (secret: string) => void;
   };
-  let { desk, onrotated }: Props = $props();
+  let { clusterConsole, onrotated }: Props = $props();
 
   const words = consoleWords.links;
-  const screenUrl = $derived(desk.origin + pathOf({ name: 'screen', code: desk.classroom.code }));
+  const screenUrl = $derived(
+    clusterConsole.origin + pathOf({ name: 'screen', code: clusterConsole.classroom.code }),
+  );
 
   async function rotate(): Promise<void> {
-    const secret = await desk.commands.rotate('rotate');
+    const secret = await clusterConsole.commands.rotate('rotate');
     if (secret === null) return;
     onrotated(secret);
-    desk.classroom.overlay = null;
+    clusterConsole.classroom.overlay = null;
   }
 </script>
 
 <Dialog
   title={words.title}
   bind:open={
-    () => desk.classroom.overlay === 'links',
-    (open: boolean) => (desk.classroom.overlay = open ? 'links' : null)
+    () => clusterConsole.classroom.overlay === 'links',
+    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'links' : null)
   }
 >
   <section>
     <h3>{words.join}</h3>
-    {#each desk.watch.joinUrls as url (url)}<CopyText text={url} label={words.join} />{/each}
+    {#each clusterConsole.live.joinUrls as url (url)}<CopyText text={url} label={words.join} />{/each}
   </section>
   <section>
     <h3>{words.screen}</h3>
@@ -48,10 +50,10 @@
     <h3>{words.privateTitle}</h3>
     <p>{words.shown} {words.rotateText}</p>
     <Button tone="danger" onclick={rotate}>{words.rotate}</Button>
-    <Refused commands={desk.commands} control="rotate" />
+    <Refused commands={clusterConsole.commands} control="rotate" />
   </section>
   {#if !isSolo}<section>
-      <Button href={classPath(classroomOf(desk.recording))} target="_blank">{words.manage}</Button>
+      <Button href={classPath(classroomOf(clusterConsole.recording))} target="_blank">{words.manage}</Button>
     </section>{/if}
   <section><ThemeSwitch /></section>
 </Dialog>

@@ -2,33 +2,37 @@
   import Undo2 from '@lucide/svelte/icons/undo-2';
   import { faultText } from '../../../text/faults.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { undoAll, type ActiveFault } from '../../../moments/faults.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Everything that is wrong with the cluster now, newest first, each with its own way back. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const newestFirst = $derived(desk.faults.toReversed());
+  const newestFirst = $derived(clusterConsole.faults.toReversed());
 
   function undo(fault: ActiveFault): void {
-    void desk.commands.give(`undo ${fault.key}`, fault.undo);
+    void clusterConsole.commands.give(`undo ${fault.key}`, fault.undo);
   }
 </script>
 
 <section aria-labelledby="standing-title">
   <header>
     <h3 id="standing-title">
-      {faultWords.activeFaults}{desk.faults.length > 0 ? ` · ${desk.faults.length}` : ''}
+      {faultWords.activeFaults}{clusterConsole.faults.length > 0 ? ` · ${clusterConsole.faults.length}` : ''}
     </h3>
-    {#if desk.faults.length > 1}
-      <Button size="s" tone="quiet" onclick={() => desk.commands.give('undo-every', ...undoAll(desk.faults))}>
+    {#if clusterConsole.faults.length > 1}
+      <Button
+        size="s"
+        tone="quiet"
+        onclick={() => clusterConsole.commands.give('undo-every', ...undoAll(clusterConsole.faults))}
+      >
         {faultWords.undoEvery}
       </Button>
     {/if}
   </header>
-  <Refused commands={desk.commands} control="undo-every" />
+  <Refused commands={clusterConsole.commands} control="undo-every" />
   {#if newestFirst.length === 0}
     <p class="none">{faultWords.none}</p>
   {:else}
@@ -44,7 +48,7 @@
             {#snippet icon()}<Undo2 size={16} />{/snippet}
             {faultWords.undo}
           </Button>
-          <Refused commands={desk.commands} control="undo {fault.key}" />
+          <Refused commands={clusterConsole.commands} control="undo {fault.key}" />
         </li>
       {/each}
     </ul>

@@ -1,20 +1,20 @@
 <script lang="ts">
   import { CauseName, CAUSES_BETWEEN, commandsOfCause } from '../../../../../shared/simulate/causes.ts';
   import { causeWords as words } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Failures of real networks, at a group or between two of them. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   let chosen = $state({ from: '', to: '' });
-  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
+  const groups = $derived(clusterConsole.groups.filter((group) => group.nodes.length > 0));
   const from = $derived(groups.find(({ name }) => name === chosen.from) ?? groups[0]);
   const others = $derived(groups.filter((group) => group !== from));
   const to = $derived(others.find(({ name }) => name === chosen.to) ?? others[0]);
   const running = $derived(
-    desk.roster
+    clusterConsole.roster
       .filter(({ node, machine }) => machine !== 'down' && from?.nodes.includes(node))
       .map(({ node }) => node),
   );
@@ -34,9 +34,9 @@
       from: { group: from.name },
       to: { group: (to ?? from).name },
       running,
-      everybody: desk.nodes,
+      everybody: clusterConsole.nodes,
     };
-    void desk.commands.give('cause', ...commandsOfCause(cause, place));
+    void clusterConsole.commands.give('cause', ...commandsOfCause(cause, place));
   }
 </script>
 
@@ -73,7 +73,7 @@
       onpress={strike}
     />
   </section>
-  <Refused commands={desk.commands} control="cause" />
+  <Refused commands={clusterConsole.commands} control="cause" />
 </div>
 
 <style>

@@ -3,7 +3,7 @@
   import Scissors from '@lucide/svelte/icons/scissors';
   import type { Flap } from '../../../../../shared/sim/command.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, healPairs, pairs, pairState } from '../groups/groups.ts';
   import Button from '../../../ui/Button.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
@@ -12,7 +12,10 @@
   import Refused from '../shell/Refused.svelte';
 
   /** Cuts between groups: from each other, one against all others, or in one direction only. */
-  let { desk, first = $bindable() }: { readonly desk: Desk; first?: HTMLInputElement | undefined } = $props();
+  let {
+    clusterConsole,
+    first = $bindable(),
+  }: { readonly clusterConsole: ClusterConsole; first?: HTMLInputElement | undefined } = $props();
 
   const words = faultWords.cut;
   type Mode = 'between' | 'split';
@@ -22,8 +25,10 @@
   let traffic: (typeof TRAFFIC)[number] = $state('all');
   let flap: Flap | undefined = $state.raw(undefined);
 
-  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
-  const chosen = $derived(desk.chosen.filter((name) => groups.some((group) => group.name === name)));
+  const groups = $derived(clusterConsole.groups.filter((group) => group.nodes.length > 0));
+  const chosen = $derived(
+    clusterConsole.chosen.filter((name) => groups.some((group) => group.name === name)),
+  );
   const between = $derived.by((): [string, string][] => {
     if (mode === 'between') return pairs(chosen);
     const others = groups.map((group) => group.name).filter((name) => !chosen.includes(name));
@@ -39,8 +44,8 @@
   });
   /** True when any link of the choice is cut, so that there is something to heal. */
   const isCut = $derived.by(() => {
-    void desk.faults;
-    const world = desk.watch.simulation?.world;
+    void clusterConsole.faults;
+    const world = clusterConsole.live.simulation?.world;
     return between.some(([a, b]) => {
       const from = groups.find((group) => group.name === a);
       const to = groups.find((group) => group.name === b);
@@ -60,11 +65,12 @@
   }
 
   async function cut(): Promise<void> {
-    if (await desk.commands.give('cut', ...cutPairs(between, oneWay, how))) desk.chosen = [];
+    if (await clusterConsole.commands.give('cut', ...cutPairs(between, oneWay, how)))
+      clusterConsole.chosen = [];
   }
 
   async function heal(): Promise<void> {
-    if (await desk.commands.give('cut', ...healPairs(between))) desk.chosen = [];
+    if (await clusterConsole.commands.give('cut', ...healPairs(between))) clusterConsole.chosen = [];
   }
 </script>
 
@@ -76,7 +82,7 @@
       legend={words.choose}
       {groups}
       {chosen}
-      onchange={(names: readonly string[]) => (desk.chosen = names)}
+      onchange={(names: readonly string[]) => (clusterConsole.chosen = names)}
       bind:first
     />
     {#if groups.length > 2}
@@ -104,7 +110,11 @@
     {#if oneWay && chosen.length === 2}
       <p class="direction">
         {words.direction} <strong>{what}</strong>
-        <Button size="s" onclick={() => (desk.chosen = chosen.toReversed())} aria-label={words.swap}>
+        <Button
+          size="s"
+          onclick={() => (clusterConsole.chosen = chosen.toReversed())}
+          aria-label={words.swap}
+        >
           {#snippet icon()}<ArrowLeftRight size={16} />{/snippet}
         </Button>
       </p>
@@ -116,7 +126,7 @@
       </Button>
       {#if isCut}<Button size="s" onclick={heal}>{words.doHeal(what)}</Button>{/if}
     </div>
-    <Refused commands={desk.commands} control="cut" />
+    <Refused commands={clusterConsole.commands} control="cut" />
   {/if}
   {#if traffic !== 'all'}<p class="models">{words.trafficModels[traffic]}</p>{/if}
   <p class="models">{oneWay ? words.oneWayModels : mode === 'split' ? words.splitModels : words.models}</p>

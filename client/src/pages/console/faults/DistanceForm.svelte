@@ -1,18 +1,18 @@
 <script lang="ts">
   import { commandsOfDistances, DistanceName } from '../../../../../shared/simulate/distances.ts';
   import { distanceWords as words } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Puts the groups as far from each other as racks, zones or continents are. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const presets = DistanceName.options.map((id) => ({ id, ...words.distances[id] }));
 
   function set(name: DistanceName): void {
-    const groups = desk.groups.filter(({ nodes }) => nodes.length > 0).map((group) => group.name);
-    void desk.commands.give('distances', ...commandsOfDistances(name, groups));
+    const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0).map((group) => group.name);
+    void clusterConsole.commands.give('distances', ...commandsOfDistances(name, groups));
   }
 </script>
 
@@ -20,7 +20,7 @@
   <h3 id="distances-title">{words.title}</h3>
   <p>{words.intro}</p>
   <Presets {presets} onpress={set} />
-  <Refused commands={desk.commands} control="distances" />
+  <Refused commands={clusterConsole.commands} control="distances" />
 </section>
 
 <style>

@@ -4,7 +4,7 @@
   import { hasMembership } from '../../../../../shared/systems/system.ts';
   import { nodeFaultWords } from '../node/words.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Segmented from '../../../ui/Segmented.svelte';
   import CauseForm from './CauseForm.svelte';
@@ -20,25 +20,25 @@
 
   /** The faults that stand, and the forms for making new ones. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     /** The first box of the choice of groups, for the key that leads there. */
     first?: HTMLInputElement | undefined;
   };
-  let { desk, first = $bindable() }: Props = $props();
+  let { clusterConsole, first = $bindable() }: Props = $props();
 
   const words = faultWords;
   let kind: 'cut' | 'shape' | 'cause' | 'quality' | 'node' | 'members' = $state('cut');
-  const hasMembers = $derived(desk.system !== null && hasMembership(desk.system));
+  const hasMembers = $derived(clusterConsole.system !== null && hasMembership(clusterConsole.system));
   let lone: string | null = $state(null);
-  const node = $derived(lone ?? desk.selected ?? desk.nodes[0] ?? null);
+  const node = $derived(lone ?? clusterConsole.selected ?? clusterConsole.nodes[0] ?? null);
 
   function isolate(name: string): void {
-    void desk.commands.give('isolate', { kind: 'isolate', node: name });
+    void clusterConsole.commands.give('isolate', { kind: 'isolate', node: name });
   }
 </script>
 
 <div class="faults">
-  <ActiveFaultList {desk} />
+  <ActiveFaultList {clusterConsole} />
   <hr />
   <Segmented
     label={words.kinds}
@@ -55,7 +55,7 @@
     bind:value={kind}
   />
   {#if kind === 'cut'}
-    <CutForm {desk} bind:first />
+    <CutForm {clusterConsole} bind:first />
     <hr />
     <section>
       <h3>{words.isolate.title}</h3>
@@ -63,8 +63,8 @@
         <NodePicker
           label={words.isolate.node}
           hideLabel
-          nodes={desk.nodes}
-          names={desk.names}
+          nodes={clusterConsole.nodes}
+          names={clusterConsole.names}
           value={node}
           onchange={(name: string) => (lone = name)}
         />
@@ -72,34 +72,36 @@
           {words.isolate.button}
         </Button>
       </div>
-      {#if desk.system?.hasLeader}
-        <Button size="s" disabled={desk.leader === null} onclick={() => isolate(LEADER)}>
+      {#if clusterConsole.system?.hasLeader}
+        <Button size="s" disabled={clusterConsole.leader === null} onclick={() => isolate(LEADER)}>
           {#snippet icon()}<Crown size={16} />{/snippet}
-          {desk.leader === null ? words.isolate.noLeader : `${words.isolate.leader} (${desk.leader})`}
+          {clusterConsole.leader === null
+            ? words.isolate.noLeader
+            : `${words.isolate.leader} (${clusterConsole.leader})`}
         </Button>
       {/if}
-      <Refused commands={desk.commands} control="isolate" />
+      <Refused commands={clusterConsole.commands} control="isolate" />
       <p class="models">{nodeFaultWords.models.isolate}</p>
     </section>
   {:else if kind === 'shape'}
-    <ShapeForm {desk} />
+    <ShapeForm {clusterConsole} />
   {:else if kind === 'cause'}
-    <CauseForm {desk} />
+    <CauseForm {clusterConsole} />
   {:else if kind === 'quality'}
-    <QualityForm {desk} />
+    <QualityForm {clusterConsole} />
     <hr />
-    <DistanceForm {desk} />
+    <DistanceForm {clusterConsole} />
   {:else if kind === 'members'}
-    <MembersForm {desk} />
+    <MembersForm {clusterConsole} />
   {:else}
     <NodePicker
       label={words.isolate.node}
-      nodes={desk.nodes}
-      names={desk.names}
+      nodes={clusterConsole.nodes}
+      names={clusterConsole.names}
       value={node}
       onchange={(name: string) => (lone = name)}
     />
-    {#if node !== null}<NodeActions {desk} {node} />{/if}
+    {#if node !== null}<NodeActions {clusterConsole} {node} />{/if}
   {/if}
 </div>
 

@@ -3,7 +3,7 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { latestVoters } from '../../../../../shared/systems/system.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -12,8 +12,8 @@
    * Members of the cluster, and its leader where one can be chosen: an administrator's command, and the node
    * that gets it.
    */
-  type Props = { readonly desk: Desk };
-  let { desk }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole };
+  let { clusterConsole }: Props = $props();
 
   const words = faultWords.members;
   const control = 'members';
@@ -23,19 +23,26 @@
 
   /** Those who vote now, as those who run have it. */
   const voters = $derived.by((): readonly NodeId[] => {
-    const { simulation, situation } = desk.watch;
+    const { simulation, situation } = clusterConsole.live;
     // The fold goes on in place; how the class stands is told anew whenever it did.
     if (simulation === null || situation === null) return [];
-    const running = desk.nodes.filter((node) => simulation.world.node(node).up);
+    const running = clusterConsole.nodes.filter((node) => simulation.world.node(node).up);
     const views = running.map((node) => ({ node, view: simulation.world.view(node) }));
     return latestVoters(views, membersOf(simulation.header));
   });
   const node = $derived(
-    chosen ?? desk.nodes.find((other) => !voters.includes(other)) ?? desk.nodes[0] ?? null,
+    chosen ??
+      clusterConsole.nodes.find((other) => !voters.includes(other)) ??
+      clusterConsole.nodes[0] ??
+      null,
   );
-  const via = $derived(chosenVia ?? voters.find((other) => other !== node) ?? desk.nodes[0] ?? null);
+  const via = $derived(
+    chosenVia ?? voters.find((other) => other !== node) ?? clusterConsole.nodes[0] ?? null,
+  );
   const options = $derived(
-    (desk.system?.options ?? []).filter(({ kinds }) => kinds.includes('join') || kinds.includes('leave')),
+    (clusterConsole.system?.options ?? []).filter(
+      ({ kinds }) => kinds.includes('join') || kinds.includes('leave'),
+    ),
   );
 
   function requestChange(kind: 'join' | 'leave' | 'lead'): void {
@@ -51,7 +58,7 @@
       key: node,
       ...(given.length === 0 ? {} : { options: Object.fromEntries(given) }),
     };
-    void desk.commands.give(control, { kind: 'operate', node: via, operation });
+    void clusterConsole.commands.give(control, { kind: 'operate', node: via, operation });
   }
 </script>
 
@@ -60,15 +67,15 @@
   <p>{words.now(voters)}</p>
   <NodePicker
     label={words.node}
-    nodes={desk.nodes}
-    names={desk.names}
+    nodes={clusterConsole.nodes}
+    names={clusterConsole.names}
     value={node}
     onchange={(name: NodeId) => (chosen = name)}
   />
   <NodePicker
     label={words.via}
-    nodes={desk.nodes}
-    names={desk.names}
+    nodes={clusterConsole.nodes}
+    names={clusterConsole.names}
     value={via}
     onchange={(name: NodeId) => (chosenVia = name)}
   />
@@ -94,13 +101,13 @@
     <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('leave')}>
       {words.leave(node ?? '')}
     </Button>
-    {#if desk.system?.kinds.includes('lead')}
+    {#if clusterConsole.system?.kinds.includes('lead')}
       <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('lead')}>
         {words.lead(node ?? '')}
       </Button>
     {/if}
   </div>
-  <Refused commands={desk.commands} {control} />
+  <Refused commands={clusterConsole.commands} {control} />
 </section>
 
 <style>

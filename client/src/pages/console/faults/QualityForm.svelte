@@ -2,12 +2,12 @@
   import type { Side } from '../../../../../shared/sim/command.ts';
   import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Delay, jitter, loss and duplication between two groups or two nodes. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = faultWords.quality;
   /** `g:` and `n:` tell the group A from a node A. */
@@ -35,7 +35,7 @@
       max: 100,
     },
   ];
-  const groups = $derived(desk.groups.filter((group) => group.nodes.length > 0));
+  const groups = $derived(clusterConsole.groups.filter((group) => group.nodes.length > 0));
   const first = $derived(from !== '' ? from : groups[0] === undefined ? '' : `g:${groups[0].name}`);
   const second = $derived(to !== '' ? to : groups[1] === undefined ? '' : `g:${groups[1].name}`);
 
@@ -60,7 +60,7 @@
       ...(loss === null ? {} : { loss: Math.round(loss * 10_000) }),
       ...(duplication === null ? {} : { duplication: Math.round(duplication * 10_000) }),
     };
-    await desk.commands.give('link', command);
+    await clusterConsole.commands.give('link', command);
   }
 </script>
 
@@ -69,7 +69,7 @@
     {#each groups as group (group.name)}<option value="g:{group.name}">{group.name}</option>{/each}
   </optgroup>
   <optgroup label={words.nodes}>
-    {#each desk.nodes as node (node)}<option value="n:{node}">{node}</option>{/each}
+    {#each clusterConsole.nodes as node (node)}<option value="n:{node}">{node}</option>{/each}
   </optgroup>
 {/snippet}
 
@@ -109,7 +109,7 @@
   <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
   <Button type="submit" size="s">{words.set}</Button>
   {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
-  <Refused commands={desk.commands} control="link" />
+  <Refused commands={clusterConsole.commands} control="link" />
   <p class="models">{words.models}</p>
 </form>
 

@@ -3,21 +3,21 @@
   import { ShapeName } from '../../../../../shared/sim/shapes.ts';
   import { shapeWords } from '../../../text/faults.ts';
   import { faultWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import FlapField from './FlapField.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Cuts the whole cluster into a shape by one press. Nodes count in their order, from the one that is chosen. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = faultWords.shape;
   const id = $props.id();
   let sides = $state(3);
   let chosen: string | null = $state(null);
   let flap: Flap | undefined = $state.raw(undefined);
-  const first = $derived(chosen ?? desk.nodes[0] ?? null);
+  const first = $derived(chosen ?? clusterConsole.nodes[0] ?? null);
 
   const presets = ShapeName.options.map((shape) => ({
     id: shape,
@@ -26,9 +26,9 @@
   }));
 
   function cut(shape: ShapeName): void {
-    const start = Math.max(0, desk.nodes.indexOf(first ?? ''));
-    const nodes = [...desk.nodes.slice(start), ...desk.nodes.slice(0, start)];
-    void desk.commands.give('shape', {
+    const start = Math.max(0, clusterConsole.nodes.indexOf(first ?? ''));
+    const nodes = [...clusterConsole.nodes.slice(start), ...clusterConsole.nodes.slice(0, start)];
+    void clusterConsole.commands.give('shape', {
       kind: 'shape',
       shape,
       ...(shape === 'sides' ? { sides } : {}),
@@ -41,8 +41,8 @@
 <div class="form">
   <NodePicker
     label={words.first}
-    nodes={desk.nodes}
-    names={desk.names}
+    nodes={clusterConsole.nodes}
+    names={clusterConsole.names}
     value={first}
     onchange={(node: string) => (chosen = node)}
   />
@@ -52,7 +52,7 @@
   </label>
   <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
   <Presets {presets} onpress={cut} />
-  <Refused commands={desk.commands} control="shape" />
+  <Refused commands={clusterConsole.commands} control="shape" />
 </div>
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Group } from './groups.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
-  import { groupLook } from '../../../ui/groups.ts';
+  import { groupStyle } from '../../../ui/groups.ts';
   import { groupWords } from './words.ts';
 
   /** Groups to choose from, several at once: check boxes that look like what they stand for. */
@@ -30,7 +30,7 @@
   <legend>{legend}</legend>
   <div class="chips">
     {#each groups as group, index (group.name)}
-      <label data-group={groupLook(group.name).hue}>
+      <label data-group={groupStyle(group.name).hue}>
         <input
           bind:this={boxes[index]}
           type="checkbox"

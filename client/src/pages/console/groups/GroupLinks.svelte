@@ -1,20 +1,20 @@
 <script lang="ts">
   import { groupWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, healPairs, pairs, pairState, type PairState } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** The links between each two groups, as a list: what clicking a bundle in the picture does. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   type Pair = { readonly a: string; readonly b: string; readonly state: PairState };
   const links = $derived.by((): Pair[] => {
-    void desk.faults;
-    const world = desk.watch.simulation?.world;
+    void clusterConsole.faults;
+    const world = clusterConsole.live.simulation?.world;
     if (world === undefined) return [];
-    const groups = desk.groups.filter((group) => group.nodes.length > 0);
+    const groups = clusterConsole.groups.filter((group) => group.nodes.length > 0);
     return pairs(groups).map(([a, b]) => ({ a: a.name, b: b.name, state: pairState(world, a, b) }));
   });
 </script>
@@ -33,7 +33,7 @@
             <Button
               size="s"
               aria-label={groupWords.cutNamed(a, b)}
-              onclick={() => desk.commands.give('links', ...cutPairs([[a, b]], false))}
+              onclick={() => clusterConsole.commands.give('links', ...cutPairs([[a, b]], false))}
               >{groupWords.cut}</Button
             >
           {/if}
@@ -41,13 +41,14 @@
             <Button
               size="s"
               aria-label={groupWords.healNamed(a, b)}
-              onclick={() => desk.commands.give('links', ...healPairs([[a, b]]))}>{groupWords.heal}</Button
+              onclick={() => clusterConsole.commands.give('links', ...healPairs([[a, b]]))}
+              >{groupWords.heal}</Button
             >
           {/if}
         </li>
       {/each}
     </ul>
-    <Refused commands={desk.commands} control="links" />
+    <Refused commands={clusterConsole.commands} control="links" />
   </section>
 {/if}
 

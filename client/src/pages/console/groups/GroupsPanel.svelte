@@ -1,6 +1,6 @@
 <script lang="ts">
   import { groupWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { ARRANGEMENTS, arrange, freeName } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
   import GroupShape from '../../../ui/GroupShape.svelte';
@@ -9,20 +9,22 @@
   import Refused from '../shell/Refused.svelte';
 
   /** Groups of nodes: ready-made arrangements, new groups, and the links between them. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   let name = $state('');
   let problem: string | null = $state(null);
-  const suggested = $derived(freeName(desk.groups) ?? groupWords.numberedName(desk.groups.length + 1));
+  const suggested = $derived(
+    freeName(clusterConsole.groups) ?? groupWords.numberedName(clusterConsole.groups.length + 1),
+  );
 
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const wanted = name.trim() === '' ? suggested : name.trim();
-    const taken = desk.shownGroups.some((group) => group.name === wanted);
+    const taken = clusterConsole.shownGroups.some((group) => group.name === wanted);
     problem = taken ? groupWords.taken(wanted) : null;
     if (taken) return;
-    desk.showGroup(wanted);
-    if (await desk.commands.give('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
+    clusterConsole.showGroup(wanted);
+    if (await clusterConsole.commands.give('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
   }
 </script>
 
@@ -33,18 +35,22 @@
       {#each ARRANGEMENTS as arrangement (arrangement)}
         <Button
           size="s"
-          onclick={() => desk.commands.give('arrange', ...arrange(arrangement, desk.nodes, desk.groups))}
+          onclick={() =>
+            clusterConsole.commands.give(
+              'arrange',
+              ...arrange(arrangement, clusterConsole.nodes, clusterConsole.groups),
+            )}
         >
           {groupWords.arrangements[arrangement]}
         </Button>
       {/each}
     </div>
-    <Refused commands={desk.commands} control="arrange" />
+    <Refused commands={clusterConsole.commands} control="arrange" />
   </section>
   <section>
     <h3>{groupWords.title}</h3>
     <ul>
-      {#each desk.shownGroups as group (group.name)}
+      {#each clusterConsole.shownGroups as group (group.name)}
         <li>
           <GroupShape group={group.name} size={24} />
           <strong>{group.name}</strong>
@@ -52,18 +58,18 @@
             <NodePicker
               label={groupWords.putInto(group.name)}
               hideLabel
-              nodes={desk.nodes}
-              names={desk.names}
+              nodes={clusterConsole.nodes}
+              names={clusterConsole.names}
               value={null}
               empty={groupWords.empty}
               onchange={(node: string) =>
-                desk.commands.give('group', { kind: 'move', node, group: group.name })}
+                clusterConsole.commands.give('group', { kind: 'move', node, group: group.name })}
             />
             <Button
               size="s"
               tone="quiet"
               aria-label={groupWords.hideNamed(group.name)}
-              onclick={() => desk.hideGroup(group.name)}
+              onclick={() => clusterConsole.hideGroup(group.name)}
             >
               {groupWords.hide}
             </Button>
@@ -82,10 +88,10 @@
       <Button size="s" type="submit">{groupWords.createButton}</Button>
     </form>
     {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
-    <Refused commands={desk.commands} control="group" />
+    <Refused commands={clusterConsole.commands} control="group" />
     <p class="note">{groupWords.hint}</p>
   </section>
-  <GroupLinks {desk} />
+  <GroupLinks {clusterConsole} />
 </div>
 
 <style>

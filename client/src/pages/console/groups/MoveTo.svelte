@@ -1,18 +1,20 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { groupWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { groupOf } from './groups.ts';
   import Button from '../../../ui/Button.svelte';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Moves a node to another group: what dragging does, for hands that do not drag. */
-  type Props = { readonly desk: Desk; readonly node: NodeId };
-  let { desk, node }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId };
+  let { clusterConsole, node }: Props = $props();
 
   const control = $derived(`move ${node}`);
-  const others = $derived(desk.shownGroups.filter((group) => group.name !== groupOf(desk.groups, node)));
+  const others = $derived(
+    clusterConsole.shownGroups.filter((group) => group.name !== groupOf(clusterConsole.groups, node)),
+  );
 </script>
 
 {#if others.length > 0}
@@ -22,14 +24,14 @@
       {#each others as group (group.name)}
         <Button
           size="s"
-          onclick={() => desk.commands.give(control, { kind: 'move', node, group: group.name })}
+          onclick={() => clusterConsole.commands.give(control, { kind: 'move', node, group: group.name })}
         >
           {#snippet icon()}<GroupShape group={group.name} size={18} />{/snippet}
           {group.name}
         </Button>
       {/each}
     </div>
-    <Refused commands={desk.commands} {control} />
+    <Refused commands={clusterConsole.commands} {control} />
   </div>
 {/if}
 

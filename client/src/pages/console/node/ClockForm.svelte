@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { nodeFaultWords as words } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** A node's clock: set wrong, running too fast or too slow, or moved once. */
-  type Props = { readonly desk: Desk; readonly node: NodeId; readonly control: string };
-  let { desk, node, control }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId; readonly control: string };
+  let { clusterConsole, node, control }: Props = $props();
 
   let offset: number | null = $state(null);
   /** Milliseconds gained in a second. */
@@ -16,7 +16,7 @@
   function setClock(event: SubmitEvent): void {
     event.preventDefault();
     if (offset === null && drift === null) return;
-    void desk.commands.give(control, {
+    void clusterConsole.commands.give(control, {
       kind: 'skew',
       node,
       offset: Math.round(offset ?? 0),
@@ -26,7 +26,8 @@
 
   function jumpClock(event: SubmitEvent): void {
     event.preventDefault();
-    if (jump !== null) void desk.commands.give(control, { kind: 'jump', node, by: Math.round(jump) });
+    if (jump !== null)
+      void clusterConsole.commands.give(control, { kind: 'jump', node, by: Math.round(jump) });
   }
 </script>
 

@@ -2,7 +2,7 @@
   import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
   import { rosterWords } from '../people/words.ts';
   import { nodeWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import GroupBadge from '../../../ui/GroupBadge.svelte';
   import OperationList from '../operations/OperationList.svelte';
   import MoveTo from '../groups/MoveTo.svelte';
@@ -12,20 +12,20 @@
   import OperateForm from './OperateForm.svelte';
 
   /** One node as it truly is, and what can be done at it: only the instructor sees this. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const found = $derived(desk.inspection);
-  const row = $derived(desk.roster.find((candidate) => candidate.node === desk.selected));
+  const found = $derived(clusterConsole.inspection);
+  const row = $derived(clusterConsole.roster.find((candidate) => candidate.node === clusterConsole.selected));
 </script>
 
 <div class="inspector">
   <NodePicker
     label={nodeWords.choose}
-    nodes={desk.nodes}
-    names={desk.names}
-    value={desk.selected}
+    nodes={clusterConsole.nodes}
+    names={clusterConsole.names}
+    value={clusterConsole.selected}
     empty="…"
-    onchange={(node: string) => desk.select(node)}
+    onchange={(node: string) => clusterConsole.select(node)}
   />
   {#if found === null}
     <p class="note">{nodeWords.none}</p>
@@ -41,16 +41,16 @@
     {#key found.node}
       <section aria-labelledby="operate-title">
         <h3 id="operate-title">{nodeWords.operate}</h3>
-        <OperateForm {desk} node={found.node} />
+        <OperateForm {clusterConsole} node={found.node} />
         {#if found.operations.length > 0}
           <OperationList operations={found.operations} hideNode />
         {/if}
       </section>
-      <NodeTruth {found} others={desk.nodes.length - 1} agrees={row?.agrees ?? null} />
+      <NodeTruth {found} others={clusterConsole.nodes.length - 1} agrees={row?.agrees ?? null} />
       <section aria-labelledby="node-faults-title">
         <h3 id="node-faults-title">{nodeWords.faults}</h3>
-        <NodeActions {desk} node={found.node} />
-        <MoveTo {desk} node={found.node} />
+        <NodeActions {clusterConsole} node={found.node} />
+        <MoveTo {clusterConsole} node={found.node} />
       </section>
     {/key}
   {/if}

@@ -2,16 +2,16 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
   import { nodeFaultWords as words } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClockForm from './ClockForm.svelte';
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** Faults of one machine: crash, pause, isolation, and its clock. */
-  type Props = { readonly desk: Desk; readonly node: NodeId };
-  let { desk, node }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId };
+  let { clusterConsole, node }: Props = $props();
 
-  const machine = $derived(desk.roster.find((row) => row.node === node)?.machine ?? 'up');
+  const machine = $derived(clusterConsole.roster.find((row) => row.node === node)?.machine ?? 'up');
   const control = $derived(`node ${node}`);
 
   const commands = $derived({
@@ -35,10 +35,10 @@
 </script>
 
 <div class="actions">
-  <Presets {presets} onpress={(action) => void desk.commands.give(control, commands[action])} />
-  <Refused commands={desk.commands} {control} />
+  <Presets {presets} onpress={(action) => void clusterConsole.commands.give(control, commands[action])} />
+  <Refused commands={clusterConsole.commands} {control} />
   {#if machine !== 'down'}
-    <ClockForm {desk} {node} {control} />
+    <ClockForm {clusterConsole} {node} {control} />
   {/if}
 </div>
 

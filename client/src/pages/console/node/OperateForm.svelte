@@ -4,7 +4,7 @@
   import { systemFor } from '../../../../../shared/systems/system.ts';
   import { keysOfWorkload, kindsOf, offerOf } from '../../../../../shared/workloads/workload.ts';
   import { nodeWords } from './words.ts';
-  import type { Desk, OperateForm } from '../state/desk.svelte.ts';
+  import type { ClusterConsole, OperateForm } from '../state/cluster-console.svelte.ts';
   import { has, offersOn, optionsFor, requestFrom } from '../../../features/request-form/request-draft.ts';
   import Button from '../../../ui/Button.svelte';
   import OptionField from '../../../features/request-form/OptionField.svelte';
@@ -14,13 +14,13 @@
    * Runs an operation at a node as its student would, so that one person alone can try everything: what the
    * workload offers, and what the store of the key can do besides.
    */
-  type Props = { readonly desk: Desk; readonly node: NodeId };
-  let { desk, node }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId };
+  let { clusterConsole, node }: Props = $props();
 
   const id = $props.id();
   const control = $derived(`operate ${node}`);
-  const form = $derived(desk.operateForm);
-  const workload = $derived(desk.workload);
+  const form = $derived(clusterConsole.operateForm);
+  const workload = $derived(clusterConsole.workload);
   const keys = $derived(workload === null ? [] : keysOfWorkload(workload));
   const offered = $derived(workload === null ? [] : kindsOf(workload));
   const kind = $derived(form.kind ?? offered[0] ?? 'read');
@@ -28,7 +28,7 @@
     if (form.key !== '') return form.key;
     return (workload === null ? undefined : offerOf(workload, kind)?.keys[0]) ?? keys[0] ?? '';
   });
-  const system = $derived(desk.system === null ? null : systemFor(desk.system, key));
+  const system = $derived(clusterConsole.system === null ? null : systemFor(clusterConsole.system, key));
   const kinds = $derived(
     [...new Set([...offered, ...(system?.kinds ?? [])])].filter((one) => !isAboutNode(one)),
   );
@@ -42,7 +42,7 @@
   const options = $derived((system?.options ?? []).filter((option) => option.kinds.includes(kind)));
 
   function change(changes: Partial<OperateForm>): void {
-    desk.operateForm = { ...form, ...changes };
+    clusterConsole.operateForm = { ...form, ...changes };
   }
 
   function run(event: SubmitEvent): void {
@@ -50,7 +50,7 @@
     const { expected } = form;
     const draft = { kind, key, value, expected, to };
     const operation = requestFrom(draft, values, optionsFor(kind, options, form.options));
-    void desk.commands.give(control, { kind: 'operate', node, operation });
+    void clusterConsole.commands.give(control, { kind: 'operate', node, operation });
   }
 </script>
 
@@ -129,7 +129,7 @@
   <datalist id="{id}-values"
     >{#each values as each (each)}<option value={each}></option>{/each}</datalist
   >
-  <Refused commands={desk.commands} {control} />
+  <Refused commands={clusterConsole.commands} {control} />
 </form>
 
 <style>

@@ -1,15 +1,17 @@
 <script lang="ts">
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import Button from '../../../ui/Button.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
   import { isMissed, rosterWords } from './words.ts';
 
   /** Many have really lost their connection: a class that goes on without them loses them. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const { here, away } = $derived(desk.attendance);
-  const goesOn = $derived(desk.class !== null && !desk.class.held && !desk.class.ended);
+  const { here, away } = $derived(clusterConsole.attendance);
+  const goesOn = $derived(
+    clusterConsole.class !== null && !clusterConsole.class.held && !clusterConsole.class.ended,
+  );
 </script>
 
 {#if goesOn && isMissed(here, away)}
@@ -19,11 +21,11 @@
     <Button
       size="s"
       tone="primary"
-      onclick={() => desk.commands.give('missed', { kind: 'hold', held: true })}
+      onclick={() => clusterConsole.commands.give('missed', { kind: 'hold', held: true })}
     >
       {rosterWords.holdForThem}
     </Button>
-    <Refused commands={desk.commands} control="missed" />
+    <Refused commands={clusterConsole.commands} control="missed" />
   </div>
 {/if}
 

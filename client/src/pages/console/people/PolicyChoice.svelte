@@ -1,26 +1,26 @@
 <script lang="ts">
   import type { LossPolicy } from '../../../../../shared/engine/command.ts';
   import { consoleWords } from '../words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
 
   /** The effect of a really lost browser on its node. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.policy;
-  const policy = $derived(desk.class?.onLoss ?? 'keep');
+  const policy = $derived(clusterConsole.class?.onLoss ?? 'keep');
   const options = (['keep', 'pause', 'crash'] as const).map((value) => ({ value, label: words[value][0] }));
 
   function choose(onLoss: LossPolicy): void {
-    if (onLoss !== policy) void desk.commands.give('policy', { kind: 'policy', onLoss });
+    if (onLoss !== policy) void clusterConsole.commands.give('policy', { kind: 'policy', onLoss });
   }
 </script>
 
 <div class="policy">
   <Segmented label={words.title} compact {options} bind:value={() => policy, choose} />
   <p>{words[policy][1]}</p>
-  <Refused commands={desk.commands} control="policy" />
+  <Refused commands={clusterConsole.commands} control="policy" />
 </div>
 
 <style>

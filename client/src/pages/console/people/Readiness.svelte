@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { isReady, readinessOf } from './readiness.ts';
   import { rosterWords } from './words.ts';
 
   /** All nodes at a glance, before a class begins: whose browser takes part, and how well. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = rosterWords.readiness;
-  const tiles = $derived(desk.roster.map((row) => ({ ...row, is: readinessOf(row) })));
+  const tiles = $derived(clusterConsole.roster.map((row) => ({ ...row, is: readinessOf(row) })));
   const seated = $derived(tiles.filter(({ is }) => is !== 'free'));
   const ready = $derived(seated.filter(({ is }) => isReady(is)).length);
 </script>
@@ -23,7 +23,7 @@
             class={is}
             title={`${name ?? node}: ${words.states[is]}`}
             aria-label={`${node}: ${words.states[is]}`}
-            onclick={() => desk.select(node)}>{words.signs[is]}</button
+            onclick={() => clusterConsole.select(node)}>{words.signs[is]}</button
           >
         </li>
       {/each}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { rosterWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { consoleWords } from '../words.ts';
   import BotsChoice from './BotsChoice.svelte';
   import PolicyChoice from './PolicyChoice.svelte';
@@ -10,7 +10,7 @@
   import RosterRow from './RosterRow.svelte';
 
   /** Every seat: who has it, whether their browser is here, and what the node did last. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   /** More than this many seats, and somebody has to be looked for. */
   const MANY = 14;
@@ -21,14 +21,14 @@
   let clock = $state(Date.now());
   const rows = $derived.by(() => {
     const text = sought.trim().toLowerCase();
-    if (text === '') return desk.roster;
-    return desk.roster.filter(
+    if (text === '') return clusterConsole.roster;
+    return clusterConsole.roster.filter(
       ({ node, name }) => node.toLowerCase().includes(text) || (name ?? '').toLowerCase().includes(text),
     );
   });
 
   $effect(() => {
-    if (desk.attendance.away === 0) return;
+    if (clusterConsole.attendance.away === 0) return;
     clock = Date.now();
     const timer = setInterval(() => (clock = Date.now()), 1000);
     return () => clearInterval(timer);
@@ -36,8 +36,8 @@
 </script>
 
 <div class="roster">
-  <Readiness {desk} />
-  {#if desk.nodes.length > MANY}
+  <Readiness {clusterConsole} />
+  {#if clusterConsole.nodes.length > MANY}
     <input
       type="search"
       aria-label={rosterWords.filter}
@@ -48,7 +48,7 @@
   <ul>
     {#each rows as row (row.node)}
       <RosterRow
-        {desk}
+        {clusterConsole}
         {row}
         {clock}
         open={open === row.node}
@@ -58,18 +58,21 @@
       <li class="none">{rosterWords.noMatch}</li>
     {/each}
   </ul>
-  {#if desk.class?.locked}<p class="locked">{consoleWords.lock.locked} {consoleWords.lock.text}</p>{/if}
-  {#if desk.watch.readiness.blocked > 0}
+  {#if clusterConsole.class?.locked}<p class="locked">
+      {consoleWords.lock.locked}
+      {consoleWords.lock.text}
+    </p>{/if}
+  {#if clusterConsole.live.readiness.blocked > 0}
     <p class="blocked">
-      {rosterWords.blockedCount(desk.watch.readiness.blocked)}
-      <Button size="s" onclick={() => desk.commands.people('admit', { kind: 'admit' })}
+      {rosterWords.blockedCount(clusterConsole.live.readiness.blocked)}
+      <Button size="s" onclick={() => clusterConsole.commands.people('admit', { kind: 'admit' })}
         >{rosterWords.admit}</Button
       >
     </p>
-    <Refused commands={desk.commands} control="admit" />
+    <Refused commands={clusterConsole.commands} control="admit" />
   {/if}
-  <BotsChoice {desk} />
-  <PolicyChoice {desk} />
+  <BotsChoice {clusterConsole} />
+  <PolicyChoice {clusterConsole} />
 </div>
 
 <style>

@@ -2,7 +2,7 @@
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import { absence, rosterWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import Outcome from '../operations/Outcome.svelte';
@@ -11,16 +11,16 @@
 
   /** One seat as a line: a dot with a word, the node, the person, the group and the last operation. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     readonly row: RosterRow;
     /** Real time now, as `Date.now()` gives it. */
     readonly clock: number;
     readonly open: boolean;
     readonly ontoggle: () => void;
   };
-  let { desk, row, clock, open, ontoggle }: Props = $props();
+  let { clusterConsole, row, clock, open, ontoggle }: Props = $props();
 
-  const isShared = $derived(desk.sharers.has(row.node));
+  const isShared = $derived(clusterConsole.sharers.has(row.node));
   const who = $derived(row.name ?? row.node);
   const hasStatus = $derived(
     row.presence === 'away' || row.machine !== 'up' || row.agrees === false || row.lastOutcome !== null,
@@ -35,14 +35,14 @@
   );
 </script>
 
-<li class:selected={desk.selected === row.node}>
+<li class:selected={clusterConsole.selected === row.node}>
   <div class="line">
     <button
       type="button"
       class="main"
       class:tall={hasStatus}
       class:lost={row.presence === 'away'}
-      onclick={() => desk.select(row.node)}
+      onclick={() => clusterConsole.select(row.node)}
     >
       <span class="seat">
         <GroupShape group={row.group} size={20} />
@@ -74,8 +74,8 @@
       <Ellipsis size={18} aria-hidden="true" />
     </button>
   </div>
-  {#if open}<SeatActions {desk} {row} onclose={ontoggle} />{/if}
-  <Refused commands={desk.commands} control="seat {row.node}" />
+  {#if open}<SeatActions {clusterConsole} {row} onclose={ontoggle} />{/if}
+  <Refused commands={clusterConsole.commands} control="seat {row.node}" />
 </li>
 
 <style>

@@ -1,19 +1,23 @@
 <script lang="ts">
   import { rosterWords } from './words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import Button from '../../../ui/Button.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import MoveTo from '../groups/MoveTo.svelte';
 
   /** Actions on the person at a seat. Nothing here asks "are you sure": it tells how to go back. */
-  type Props = { readonly desk: Desk; readonly row: RosterRow; readonly onclose: () => void };
-  let { desk, row, onclose }: Props = $props();
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    readonly row: RosterRow;
+    readonly onclose: () => void;
+  };
+  let { clusterConsole, row, onclose }: Props = $props();
 
   const control = $derived(`seat ${row.node}`);
   const isPerson = $derived(row.presence !== 'bot');
   /** Everybody at a node that is shared; each of them can be meant. */
-  const sharers = $derived(desk.sharers.get(row.node) ?? []);
+  const sharers = $derived(clusterConsole.sharers.get(row.node) ?? []);
   let chosen: string | null = $state(null);
   const sharer = $derived(sharers.find(({ person }) => person === chosen) ?? sharers[0] ?? null);
   const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
@@ -30,14 +34,15 @@
   async function rename(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const [before, person] = [ownName, who];
-    if (!(await desk.commands.people(control, { kind: 'rename', ...person, name }))) return;
+    if (!(await clusterConsole.commands.people(control, { kind: 'rename', ...person, name }))) return;
     renaming = false;
     const back =
       before === null
         ? null
         : {
             label: rosterWords.renameBack,
-            run: () => void desk.commands.people(control, { kind: 'rename', ...person, name: before }),
+            run: () =>
+              void clusterConsole.commands.people(control, { kind: 'rename', ...person, name: before }),
           };
     toasts.show(rosterWords.renamed(name), 'plain', back);
     onclose();
@@ -45,7 +50,7 @@
 
   async function send(kind: 'remove' | 'block'): Promise<void> {
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
-    if (!(await desk.commands.people(control, { kind, ...who }))) return;
+    if (!(await clusterConsole.commands.people(control, { kind, ...who }))) return;
     const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
     toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called));
     onclose();
@@ -73,7 +78,7 @@
       </label>
     {/if}
     <div class="row">
-      <Button size="s" onclick={() => desk.select(row.node)}>{rosterWords.inspect}</Button>
+      <Button size="s" onclick={() => clusterConsole.select(row.node)}>{rosterWords.inspect}</Button>
       {#if isPerson}
         <Button size="s" onclick={startRenaming}>{rosterWords.rename}</Button>
         <Button size="s" title={removeText} onclick={() => send('remove')}>{rosterWords.remove}</Button>
@@ -85,7 +90,7 @@
     {#if isPerson}
       <p>{rosterWords.remove}: {removeText} {rosterWords.block}: {rosterWords.blockText}</p>
     {/if}
-    <MoveTo {desk} node={row.node} />
+    <MoveTo {clusterConsole} node={row.node} />
   {/if}
 </div>
 

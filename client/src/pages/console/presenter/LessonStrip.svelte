@@ -23,7 +23,7 @@
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t.presenter}</Button>
   <p title={status}><b>{t.sections[slide.section]}:</b> <bdi>{status}</bdi></p>
   <div>
-    <StepButtons {classroom} {slide} {notes} look="compact">
+    <StepButtons {classroom} {slide} {notes} variant="compact">
       <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
         {t.menu.lessonMenu}
       </Button>

@@ -28,7 +28,7 @@
 <div class="mirror">
   <main><WallView {classroom} {slide} {joinUrl} /></main>
   <footer>
-    <StepButtons {classroom} {slide} {notes} look="quiet">
+    <StepButtons {classroom} {slide} {notes} variant="quiet">
       <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
         {t.menu.open}
       </Button>

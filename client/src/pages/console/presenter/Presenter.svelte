@@ -67,7 +67,7 @@
     </section>
   </main>
   <footer>
-    <StepButtons {classroom} {slide} {notes} look="bar">
+    <StepButtons {classroom} {slide} {notes} variant="bar">
       <span class="wide">
         {#if notes.next.does === 'end'}
           <Button onclick={() => void classroom.lessonControls.leave('free-play')}>{t.menu.freePlay}</Button>

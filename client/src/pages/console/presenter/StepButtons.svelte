@@ -10,23 +10,23 @@
   /** Back and Next, with whatever the teacher must read before pressing again. */
   type Props = LessonProps & {
     /** `bar`: the foot of the presenter view. `quiet`: on a screen that the class sees. */
-    readonly look: 'bar' | 'compact' | 'quiet';
+    readonly variant: 'bar' | 'compact' | 'quiet';
     /** Further buttons, after Back. */
     readonly children?: Snippet;
   };
-  let { classroom, slide, notes, look, children }: Props = $props();
+  let { classroom, slide, notes, variant, children }: Props = $props();
 
   const { lessonControls: controls, cues } = $derived(classroom);
-  const size = $derived(look === 'bar' ? 'm' : 's');
-  const tone = $derived(look === 'quiet' ? 'quiet' : 'plain');
+  const size = $derived(variant === 'bar' ? 'm' : 's');
+  const tone = $derived(variant === 'quiet' ? 'quiet' : 'plain');
   const action = $derived(controls.nextAction);
-  const isMain = $derived(look !== 'quiet' && action !== 'wait' && action !== 'skip-cards');
+  const isMain = $derived(variant !== 'quiet' && action !== 'wait' && action !== 'skip-cards');
   const message = $derived.by(() => {
     const { content } = slide;
     if (controls.isConfirmingClose && content.kind === 'question')
       return cues.refusal('slide') ?? t.sparseVote(content.question.answered, content.question.students);
     // The other views show a poll's refusals in its own bar.
-    return cues.refusal('slide') ?? (look === 'quiet' ? cues.refusal('question') : null);
+    return cues.refusal('slide') ?? (variant === 'quiet' ? cues.refusal('question') : null);
   });
 
   function next(): void {
@@ -36,7 +36,7 @@
 </script>
 
 <!-- `aria-disabled`, not `disabled`: a disabled button would lose the keyboard focus after every press. -->
-<div class={['steps', look]} role="group" aria-label={t.steps}>
+<div class={['steps', variant]} role="group" aria-label={t.steps}>
   <span class={['back', { idle: !controls.hasPrevious }]}>
     <Button
       {size}
@@ -61,7 +61,7 @@
   {/if}
   <span class={['next', { idle: action === 'wait' }]}>
     <Button
-      size={look === 'bar' ? 'l' : 's'}
+      size={variant === 'bar' ? 'l' : 's'}
       tone={isMain ? 'primary' : tone}
       aria-disabled={!controls.canGoNext}
       onclick={next}

@@ -31,10 +31,12 @@
   const reconnect = (): void => connected.reconnect();
   const { status } = $derived(connection);
   const { ending, cues } = $derived(connected.classroom);
-  const desk = $derived(connected.desk);
+  const clusterConsole = $derived(connected.clusterConsole);
   /** A slide needs no cluster, so it stays on screen while the next act's recording loads. */
   const isSlideView = $derived(connected.classroom.shownView !== 'controls');
-  const isReady = $derived(desk !== null && (isSlideView || desk.watch.simulation !== null));
+  const isReady = $derived(
+    clusterConsole !== null && (isSlideView || clusterConsole.live.simulation !== null),
+  );
 
   $effect(() => {
     if (status.kind === 'online') key.accept(secret, location);
@@ -61,7 +63,12 @@
     {#if status.reason === 'not-allowed'}
       <AccessError why="wrong-key" {code} {onkey} />
     {:else if status.reason === 'no-room' || status.reason === 'ended' || status.reason === 'reload'}
-      <AccessError why={status.reason} {code} closed={status.closed} replay={desk?.recording ?? null} />
+      <AccessError
+        why={status.reason}
+        {code}
+        closed={status.closed}
+        replay={clusterConsole?.recording ?? null}
+      />
     {/if}
   {:else if !isReady && status.kind !== 'gone'}
     <p class="opening">
@@ -70,7 +77,7 @@
   {:else}
     {#if status.kind === 'gone'}<Gone
         reason={status.reason}
-        recording={desk?.recording ?? null}
+        recording={clusterConsole?.recording ?? null}
         {reconnect}
       />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
         {cues}
@@ -78,7 +85,7 @@
         {secret}
         isShown={ending.podium !== null}
       />{/if}
-    {#if desk !== null && isReady}<Views {desk} {key} {secret} {onrotated} />{/if}
+    {#if clusterConsole !== null && isReady}<Views {clusterConsole} {key} {secret} {onrotated} />{/if}
   {/if}
 </div>
 

@@ -5,37 +5,38 @@
   import { judgeWords as words } from '../../../features/analysis/words.ts';
   import { momentsOf } from '../../../moments/key-moments.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Files from '../../../features/report/Files.svelte';
   import Button from '../../../ui/Button.svelte';
   import Refused from './Refused.svelte';
   import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
 
   /** The judge while a class goes on: told what is new every few seconds, as long as somebody looks. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   /** Real milliseconds. */
   const JUDGE_EVERY = 2000;
-  const { analysis, since, backfill } = $derived(desk.judge);
-  const entries = $derived(backfill.entriesWith(desk.watch.entries));
+  const { analysis, since, backfill } = $derived(clusterConsole.judge);
+  const entries = $derived(backfill.entriesWith(clusterConsole.live.entries));
 
   function judge(inFull: boolean): void {
-    if (desk.watch.simulation !== null) desk.judge.judge(desk.watch.simulation, inFull);
+    if (clusterConsole.live.simulation !== null)
+      clusterConsole.judge.judge(clusterConsole.live.simulation, inFull);
   }
 
   function promise(targets: ServiceTargets): void {
-    void desk.commands.give('promise', { kind: 'promise', ...promiseOf(targets) });
+    void clusterConsole.commands.give('promise', { kind: 'promise', ...promiseOf(targets) });
   }
 
   $effect(() => {
-    if (since !== null) untrack(() => desk.backfill());
+    if (since !== null) untrack(() => clusterConsole.backfill());
   });
   onMount(() => {
     judge(false);
     const timer = setInterval(() => judge(false), JUDGE_EVERY);
     return () => {
       clearInterval(timer);
-      desk.judge.stop();
+      clusterConsole.judge.stop();
     };
   });
 </script>
@@ -43,7 +44,13 @@
 {#if analysis === null}
   <p>{words.waiting}</p>
 {:else}
-  <JudgePanel {analysis} at={desk.watch.now} end={desk.watch.now} onseek={null} onpromise={promise}>
+  <JudgePanel
+    {analysis}
+    at={clusterConsole.live.now}
+    end={clusterConsole.live.now}
+    onseek={null}
+    onpromise={promise}
+  >
     {#snippet first()}
       <p class="models">
         <Button onclick={() => judge(true)}>{words.askAll}</Button>
@@ -53,23 +60,23 @@
         <p class="models">
           {#if backfill.share === null}
             <span>{words.seenSince(since)}</span>
-            <Button onclick={() => desk.backfill()}>{words.backfill}</Button>
+            <Button onclick={() => clusterConsole.backfill()}>{words.backfill}</Button>
           {:else}
             <span>{words.recollecting(Math.floor(backfill.share * 100))}</span>
           {/if}
         </p>
       {/if}
-      <Refused commands={desk.commands} control="promise" />
+      <Refused commands={clusterConsole.commands} control="promise" />
     {/snippet}
-    {#if analysis.analysed !== null && desk.watch.simulation !== null}
-      {@const { header } = desk.watch.simulation}
+    {#if analysis.analysed !== null && clusterConsole.live.simulation !== null}
+      {@const { header } = clusterConsole.live.simulation}
       <h3>{words.files}</h3>
       <Files
-        script={{ header, entries, until: desk.watch.now }}
+        script={{ header, entries, until: clusterConsole.live.now }}
         analysed={analysis.analysed}
         moments={momentsOf(entries)}
-        names={desk.names}
-        question={desk.classroom.question}
+        names={clusterConsole.names}
+        question={clusterConsole.classroom.question}
         record={() => fetchRecording(header.id)}
       />
     {/if}

@@ -11,93 +11,100 @@
   import { consoleWords } from '../words.ts';
   import { rosterWords } from '../people/words.ts';
   import { pathOf } from '../../../ui/router.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** Where this class is: its code and address, who is here, and the ways to its other screens. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.header;
-  const summary = $derived(desk.classroom.summary);
+  const summary = $derived(clusterConsole.classroom.summary);
   /** One cluster may have stopped while others go on, and the next act leads out of it. */
-  const isOver = $derived(summary?.ended ?? desk.class?.ended ?? false);
-  const address = $derived(desk.joinUrl?.replace(/^https?:\/\//, '') ?? '');
+  const isOver = $derived(summary?.ended ?? clusterConsole.class?.ended ?? false);
+  const address = $derived(clusterConsole.joinUrl?.replace(/^https?:\/\//, '') ?? '');
 </script>
 
 <header>
   {#if !isSolo}<div class="room">
       <h1>
         <span class="unseen">{consoleWords.title}: {words.room}</span>
-        <span class="code mono">{formatRoomCode(desk.classroom.code)}</span>
+        <span class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</span>
       </h1>
       <p class="address">{words.join} <strong>{address}</strong></p>
     </div>{/if}
   <div class="facts">
     <p>
-      {#if desk.classroom.isMany && summary !== null}
+      {#if clusterConsole.classroom.isMany && summary !== null}
         <strong class="tabular" title={words.inClustersText}
           >{words.inClusters(summary.students, summary.clusters.length)}</strong
         >
       {:else}
         <strong class="tabular" title={words.peopleText}>
-          {rosterWords.counter(desk.attendance.here, desk.attendance.seats)}
+          {rosterWords.counter(clusterConsole.attendance.here, clusterConsole.attendance.seats)}
         </strong>
       {/if}
       <span class="recording">
-        <span class="dot" class:ended={desk.class?.ended} aria-hidden="true"></span>
-        {desk.class?.ended ? words.ended : words.recording}
+        <span class="dot" class:ended={clusterConsole.class?.ended} aria-hidden="true"></span>
+        {clusterConsole.class?.ended ? words.ended : words.recording}
       </span>
       <span class="clock tabular" title={words.clock}
-        >{desk.class?.held ? exactTime(desk.watch.now) : clockTime(desk.watch.now)}</span
+        >{clusterConsole.class?.held
+          ? exactTime(clusterConsole.live.now)
+          : clockTime(clusterConsole.live.now)}</span
       >
     </p>
-    <p class="system" title={words.usually(desk.system?.label ?? '')}>
-      {desk.system?.title ?? ''} · {desk.workload?.title ?? ''}
-      {#if desk.classroom.owner !== null}
-        <span title={words.serverText}>{words.server(desk.classroom.owner.name)}</span>
+    <p class="system" title={words.usually(clusterConsole.system?.label ?? '')}>
+      {clusterConsole.system?.title ?? ''} · {clusterConsole.workload?.title ?? ''}
+      {#if clusterConsole.classroom.owner !== null}
+        <span title={words.serverText}>{words.server(clusterConsole.classroom.owner.name)}</span>
       {/if}
     </p>
   </div>
   <nav aria-label={words.screens}>
     <Button
       tone="primary"
-      href={pathOf({ name: 'screen', code: desk.classroom.code })}
+      href={pathOf({ name: 'screen', code: clusterConsole.classroom.code })}
       target="_blank"
-      onclick={() => desk.classroom.checklist.tick('wall')}
+      onclick={() => clusterConsole.classroom.checklist.tick('wall')}
     >
       {#snippet icon()}<MonitorUp size={20} aria-hidden="true" />{/snippet}
       {words.wall}
     </Button>
-    <Button disabled={isOver} onclick={() => (desk.classroom.overlay = 'act')}>
+    <Button disabled={isOver} onclick={() => (clusterConsole.classroom.overlay = 'act')}>
       {#snippet icon()}<SkipForward size={18} aria-hidden="true" />{/snippet}
       {words.nextAct}
     </Button>
-    {#if desk.classroom.lesson === null}
-      <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'lessons')}
+    {#if clusterConsole.classroom.lesson === null}
+      <Button size="s" disabled={isOver} onclick={() => (clusterConsole.classroom.overlay = 'lessons')}
         >{words.lessons}</Button
       >
-      <MakeLesson size="s" load={() => fetchRecording(desk.recording)} />
+      <MakeLesson size="s" load={() => fetchRecording(clusterConsole.recording)} />
     {/if}
-    <Button size="s" disabled={isOver} onclick={() => (desk.classroom.overlay = 'ask')}>{words.ask}</Button>
+    <Button size="s" disabled={isOver} onclick={() => (clusterConsole.classroom.overlay = 'ask')}
+      >{words.ask}</Button
+    >
     <Button
       size="s"
-      href={pathOf({ name: 'replay', id: desk.recording })}
+      href={pathOf({ name: 'replay', id: clusterConsole.recording })}
       target="_blank"
-      onclick={() => desk.classroom.checklist.tick('replay')}
+      onclick={() => clusterConsole.classroom.checklist.tick('replay')}
     >
       {#snippet icon()}<History size={18} aria-hidden="true" />{/snippet}
       {words.replay}
     </Button>
-    {#if !isSolo}<Button size="s" tone="quiet" onclick={() => (desk.classroom.overlay = 'links')}>
+    {#if !isSolo}<Button size="s" tone="quiet" onclick={() => (clusterConsole.classroom.overlay = 'links')}>
         {#snippet icon()}<KeyRound size={18} aria-hidden="true" />{/snippet}
         {words.links}
       </Button>{/if}
-    {#if desk.classroom.owner?.killable === true}
-      <Button size="s" tone="quiet" disabled={isOver} onclick={() => (desk.classroom.overlay = 'kill')}
-        >{consoleWords.kill.open}</Button
+    {#if clusterConsole.classroom.owner?.killable === true}
+      <Button
+        size="s"
+        tone="quiet"
+        disabled={isOver}
+        onclick={() => (clusterConsole.classroom.overlay = 'kill')}>{consoleWords.kill.open}</Button
       >
     {/if}
-    <Button size="s" tone="quiet" disabled={isOver} onclick={() => (desk.classroom.overlay = 'end')}
+    <Button size="s" tone="quiet" disabled={isOver} onclick={() => (clusterConsole.classroom.overlay = 'end')}
       >{words.end}</Button
     >
   </nav>

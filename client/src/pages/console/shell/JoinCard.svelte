@@ -2,19 +2,19 @@
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { consoleWords } from '../words.ts';
   import QrCode from '../../../ui/QrCode.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from './Refused.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** How students come in, large enough to be held up to a camera. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.joinCard;
-  const url = $derived(desk.joinUrl);
+  const url = $derived(clusterConsole.joinUrl);
   const isOnlyHere = $derived(url !== null && /\/\/(localhost|127\.|\[::1\])/.test(url));
   /** The server has every screen show it, this one too. */
   async function choose(list: HTMLSelectElement): Promise<void> {
-    const isChosen = await desk.commands.people('address', { kind: 'address', url: list.value });
+    const isChosen = await clusterConsole.commands.people('address', { kind: 'address', url: list.value });
     if (!isChosen) list.value = url ?? '';
   }
   const address = $derived(url?.replace(/^https?:\/\//, '') ?? '');
@@ -23,8 +23,8 @@
 <Dialog
   title={words.title}
   bind:open={
-    () => desk.classroom.overlay === 'join',
-    (open: boolean) => (desk.classroom.overlay = open ? 'join' : null)
+    () => clusterConsole.classroom.overlay === 'join',
+    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'join' : null)
   }
 >
   {#if url === null}
@@ -32,17 +32,17 @@
   {:else}
     <div class="qr"><QrCode text={url} label={words.qr(url)} /></div>
     <p class="address">{address}</p>
-    <p class="code mono">{formatRoomCode(desk.classroom.code)}</p>
+    <p class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
     {#if isOnlyHere}<p class="only">{words.onlyHere}</p>{/if}
-    {#if desk.watch.joinUrls.length > 1}
+    {#if clusterConsole.live.joinUrls.length > 1}
       <label>
         {words.address}
         <select value={url} onchange={(event) => void choose(event.currentTarget)}>
-          {#each desk.watch.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
+          {#each clusterConsole.live.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
         </select>
         <span>{words.addressHelp}</span>
       </label>
-      <Refused commands={desk.commands} control="address" />
+      <Refused commands={clusterConsole.commands} control="address" />
     {/if}
   {/if}
 </Dialog>

@@ -2,11 +2,11 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
-  import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
+  import type { NetworkView } from '../../../diagrams/stage/cluster/network-view.ts';
   import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
   import { exactTime } from '../../../text/format.ts';
   import { everyFrame } from '../../../ui/frames.ts';
-  import type { Watch } from '../../../live/watch.svelte.ts';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { Diagram } from '../../../diagrams/spacetime/diagram-state.svelte.ts';
   import View from '../../../diagrams/spacetime/Diagram.svelte';
@@ -15,23 +15,23 @@
   /** The diagram of a class that goes on: it follows the class until somebody looks back, and as soon as asked again. */
   type Props = {
     readonly simulation: Simulation;
-    readonly watch: Watch;
+    readonly live: LiveCluster;
     readonly past: LivePast;
-    readonly picture: Picture;
+    readonly networkView: NetworkView;
   };
-  let { simulation, watch, past, picture }: Props = $props();
+  let { simulation, live, past, networkView }: Props = $props();
 
   /** The time in view at first, real milliseconds at the pace of the class. */
   const SPAN_MS = 5000;
-  const pace = untrack(() => (watch.simulation?.class.pacePerMille ?? 1000) / 1000);
+  const pace = untrack(() => (live.simulation?.class.pacePerMille ?? 1000) / 1000);
   const diagram = untrack(() => new Diagram(simulation, past, SPAN_MS * pace));
   const calm = new MediaQuery('prefers-reduced-motion: reduce');
-  let at = $state(untrack(() => watch.shown));
+  let at = $state(untrack(() => live.shown));
 
   $effect(() =>
     everyFrame(() => {
-      if (watch.shown === at && !diagram.following) return;
-      at = watch.shown;
+      if (live.shown === at && !diagram.following) return;
+      at = live.shown;
       if (!diagram.following) return;
       if (calm.current) diagram.turnTo(at);
       else diagram.show(at);
@@ -45,7 +45,7 @@
 </script>
 
 <div class="live">
-  <View {diagram} groups={picture.groups} {at} onseek={lookAt} onseeksoon={lookAt} explained={false} />
+  <View {diagram} groups={networkView.groups} {at} onseek={lookAt} onseeksoon={lookAt} explained={false} />
   <p class={['state', { back: !diagram.following }]}>
     {#if diagram.following}
       {words.live}

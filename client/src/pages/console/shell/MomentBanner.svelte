@@ -1,20 +1,20 @@
 <script lang="ts">
   import { clockTime } from '../../../text/format.ts';
   import { momentWords as words } from '../../../text/moments.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** Says on the console that everybody, or after the class the wall alone, looks at a moment of the past, and leads back. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const isOver = $derived(desk.class?.ended ?? false);
+  const isOver = $derived(clusterConsole.class?.ended ?? false);
 </script>
 
-{#if desk.watch.pastView !== null}
-  {@const at = clockTime(desk.watch.pastView.at)}
+{#if clusterConsole.live.pastView !== null}
+  {@const at = clockTime(clusterConsole.live.pastView.at)}
   <div role="status">
     <p>{isOver ? words.wallShows(at) : words.everybodySees(at)}</p>
-    <Button size="s" tone="primary" onclick={() => void desk.commands.show('moment', null)}
+    <Button size="s" tone="primary" onclick={() => void clusterConsole.commands.show('moment', null)}
       >{isOver ? words.backToEnd : words.back}</Button
     >
   </div>

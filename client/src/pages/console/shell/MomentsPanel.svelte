@@ -2,33 +2,33 @@
   import { untrack } from 'svelte';
   import { clockTime } from '../../../text/format.ts';
   import { momentWords as words } from '../../../text/moments.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import MomentItem from '../../../features/analysis/MomentItem.svelte';
   import Refused from './Refused.svelte';
 
   /** The moments of this class, newest first. Everybody can be shown each of them, and the present again. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const control = 'moment';
-  const newestFirst = $derived([...desk.moments.list].reverse());
-  const shownAt = $derived(desk.watch.pastView?.at ?? null);
-  const isOver = $derived(desk.class?.ended ?? false);
+  const newestFirst = $derived([...clusterConsole.moments.list].reverse());
+  const shownAt = $derived(clusterConsole.live.pastView?.at ?? null);
+  const isOver = $derived(clusterConsole.class?.ended ?? false);
 
   $effect(() => {
-    if (desk.judge.since !== null) untrack(() => desk.backfill());
+    if (clusterConsole.judge.since !== null) untrack(() => clusterConsole.backfill());
   });
 
   async function show(at: number): Promise<void> {
-    const isStill = isOver || (desk.class?.held ?? false);
-    if (!isStill && !(await desk.commands.give(control, { kind: 'hold', held: true }))) return;
-    await desk.commands.show(control, at);
+    const isStill = isOver || (clusterConsole.class?.held ?? false);
+    if (!isStill && !(await clusterConsole.commands.give(control, { kind: 'hold', held: true }))) return;
+    await clusterConsole.commands.show(control, at);
   }
 </script>
 
 <section aria-label={words.title}>
   <p class="note">{isOver ? words.over : words.text}</p>
-  <Refused commands={desk.commands} {control} />
+  <Refused commands={clusterConsole.commands} {control} />
   {#if newestFirst.length === 0}<p>{words.none}</p>{/if}
   <ol>
     {#each newestFirst as moment, index (newestFirst.length - index)}
@@ -42,14 +42,14 @@
               size="s"
               tone="primary"
               aria-label={isOver ? words.backToEnd : words.back}
-              onclick={() => void desk.commands.show(control, null)}
+              onclick={() => void clusterConsole.commands.show(control, null)}
             >
               {words.backShort}
             </Button>
           {:else}
             <Button
               size="s"
-              disabled={desk.commands.isPending(control)}
+              disabled={clusterConsole.commands.isPending(control)}
               aria-label={isOver ? words.showWallNamed(at, moment.text) : words.showNamed(at, moment.text)}
               onclick={() => void show(at)}
             >

@@ -1,46 +1,46 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import Cluster from '../../../diagrams/stage/cluster/Cluster.svelte';
-  import type { BundlePicture } from '../../../diagrams/stage/cluster/bundles.ts';
+  import type { BundleView } from '../../../diagrams/stage/cluster/bundles.ts';
   import { consoleWords } from '../words.ts';
   import Refused from './Refused.svelte';
   import Button from '../../../ui/Button.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
   /** The picture, and what dragging and clicking in it does to the class. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const control = 'picture';
-  const isOver = $derived(desk.class?.ended ?? false);
+  const isOver = $derived(clusterConsole.class?.ended ?? false);
 
-  const picture = $derived(desk.picture);
+  const networkView = $derived(clusterConsole.networkView);
 
-  function link(from: string, to: string, oneWay: boolean, state: BundlePicture['state']): void {
-    const links = { from: desk.sideOf(from), to: desk.sideOf(to), oneWay };
-    if (state === 'up') void desk.commands.give(control, { kind: 'cut', ...links });
-    else void desk.commands.give(control, { kind: 'heal', between: { ...links, oneWay: false } });
+  function link(from: string, to: string, oneWay: boolean, state: BundleView['state']): void {
+    const links = { from: clusterConsole.sideOf(from), to: clusterConsole.sideOf(to), oneWay };
+    if (state === 'up') void clusterConsole.commands.give(control, { kind: 'cut', ...links });
+    else void clusterConsole.commands.give(control, { kind: 'heal', between: { ...links, oneWay: false } });
   }
 
   function move(node: NodeId, group: string): void {
-    if (group !== '') void desk.commands.give(control, { kind: 'move', node, group });
+    if (group !== '') void clusterConsole.commands.give(control, { kind: 'move', node, group });
   }
 </script>
 
 <section class="frame" aria-label={consoleWords.picture}>
-  {#if picture === null}
+  {#if networkView === null}
     <p>{consoleWords.notReady}</p>
   {:else}
     <!-- Should the drawing fail, everything else must go on: the class is running. -->
     <svelte:boundary onerror={(error: unknown) => console.error(error)}>
       <Cluster
-        {picture}
-        inFlight={desk.watch.inFlight}
-        names={desk.names}
-        sides={desk.watch.situation?.sides ?? []}
-        selected={desk.selected}
+        {networkView}
+        inFlight={clusterConsole.live.inFlight}
+        names={clusterConsole.names}
+        sides={clusterConsole.live.situation?.sides ?? []}
+        selected={clusterConsole.selected}
         interactive={!isOver}
-        isCut={(from: NodeId, to: NodeId) => desk.watch.simulation?.world.isCut(from, to) ?? false}
-        onselect={(node: NodeId | null) => desk.select(node)}
+        isCut={(from: NodeId, to: NodeId) => clusterConsole.live.simulation?.world.isCut(from, to) ?? false}
+        onselect={(node: NodeId | null) => clusterConsole.select(node)}
         onmove={move}
         onlink={link}
       />
@@ -52,7 +52,7 @@
       {/snippet}
     </svelte:boundary>
   {/if}
-  <Refused commands={desk.commands} {control} />
+  <Refused commands={clusterConsole.commands} {control} />
 </section>
 
 <style>

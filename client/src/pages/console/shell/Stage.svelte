@@ -4,36 +4,46 @@
   import Results from '../../../features/results/Results.svelte';
   import { actWords } from '../acts/words.ts';
   import LiveDiagram from './LiveDiagram.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import PictureFrame from './PictureFrame.svelte';
   import Tabs from './Tabs.svelte';
 
   /** The middle of the console: the cluster as it stands, or what happened lately as a space-time diagram. */
-  let { desk }: { readonly desk: Desk } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const past = $derived(desk.classroom.summary?.past ?? []);
+  const past = $derived(clusterConsole.classroom.summary?.past ?? []);
   const tabs = $derived([
     { value: 'cluster' as const, label: words.cluster },
     { value: 'diagram' as const, label: words.title },
     ...(past.length === 0 ? [] : [{ value: 'results' as const, label: actWords.results }]),
   ]);
-  const simulation = $derived(desk.watch.simulation);
+  const simulation = $derived(clusterConsole.live.simulation);
 </script>
 
 <div class="stage">
-  <Tabs label={words.views} panel="stage" {tabs} bind:value={desk.classroom.panels.stage} />
-  <div class="panel" id="stage" role="tabpanel" aria-labelledby="stage-{desk.classroom.panels.stage}">
-    {#if desk.classroom.panels.stage === 'cluster'}
-      <PictureFrame {desk} />
-    {:else if desk.classroom.panels.stage === 'results'}
+  <Tabs label={words.views} panel="stage" {tabs} bind:value={clusterConsole.classroom.panels.stage} />
+  <div
+    class="panel"
+    id="stage"
+    role="tabpanel"
+    aria-labelledby="stage-{clusterConsole.classroom.panels.stage}"
+  >
+    {#if clusterConsole.classroom.panels.stage === 'cluster'}
+      <PictureFrame {clusterConsole} />
+    {:else if clusterConsole.classroom.panels.stage === 'results'}
       <div class="results"><Results acts={past} /></div>
-    {:else if simulation === null || desk.picture === null}
+    {:else if simulation === null || clusterConsole.networkView === null}
       <p>{consoleWords.notReady}</p>
     {:else}
       {#key simulation}
         <!-- Should the drawing fail, everything else must go on: the class is running. -->
         <svelte:boundary onerror={(error: unknown) => console.error(error)}>
-          <LiveDiagram {simulation} watch={desk.watch} past={desk.past} picture={desk.picture} />
+          <LiveDiagram
+            {simulation}
+            live={clusterConsole.live}
+            past={clusterConsole.past}
+            networkView={clusterConsole.networkView}
+          />
           {#snippet failed()}<p>{consoleWords.pictureFailed}</p>{/snippet}
         </svelte:boundary>
       {/key}

@@ -3,13 +3,13 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
-  import Cockpit from './Cockpit.svelte';
+  import FullConsole from './FullConsole.svelte';
   import EndDialog from '../dialogs/EndDialog.svelte';
   import JoinCard from './JoinCard.svelte';
   import Recovery from './Recovery.svelte';
-  import Troubles from './Troubles.svelte';
+  import HealthAlerts from './HealthAlerts.svelte';
   import { attend } from '../state/attend.svelte.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import AskDialog from '../poll/AskDialog.svelte';
   import DiscardDialog from '../presenter/DiscardDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
@@ -21,16 +21,18 @@
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     readonly key: InstructorKey;
     readonly secret: string;
     readonly onrotated: (secret: string) => void;
   };
-  let { desk, key, secret, onrotated }: Props = $props();
+  let { clusterConsole, key, secret, onrotated }: Props = $props();
 
-  const { classroom } = $derived(desk);
+  const { classroom } = $derived(clusterConsole);
   const { lesson, shownView } = $derived(classroom);
-  const joinUrl = $derived(desk.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }));
+  const joinUrl = $derived(
+    clusterConsole.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }),
+  );
   let savedSecret = $state<string | null>(null);
   const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isSaved(secret));
 
@@ -44,22 +46,22 @@
     if (lesson !== null) pressSlideKey(event, classroom.lessonControls, shownView === 'controls');
   }
 
-  $effect(() => attend(desk));
+  $effect(() => attend(clusterConsole));
 </script>
 
 <svelte:window {onkeydown} />
 
 {#snippet privateLink()}
-  {#if !isLinkSaved}<Recovery link={key.linkTo(secret, desk.origin)} onkept={markLinkSaved} />{/if}
+  {#if !isLinkSaved}<Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />{/if}
 {/snippet}
 
 {#if lesson === null || shownView === 'controls'}
-  <Cockpit {desk} {privateLink} {onrotated} />
+  <FullConsole {clusterConsole} {privateLink} {onrotated} />
 {:else if shownView === 'mirror'}
   <Mirror {classroom} {...lesson} {joinUrl} />
 {:else}
   <Presenter {classroom} {...lesson} {joinUrl} {isLinkSaved}>
-    {#snippet alerts()}<Troubles {desk} />{/snippet}
+    {#snippet alerts()}<HealthAlerts {clusterConsole} />{/snippet}
   </Presenter>
 {/if}
 
@@ -68,8 +70,8 @@
 <LessonDialog {classroom} {secret} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
-{#if !isSolo}<JoinCard {desk} />{/if}
-<EndDialog {desk} />
+{#if !isSolo}<JoinCard {clusterConsole} />{/if}
+<EndDialog {clusterConsole} />
 <Dialog
   title={consoleWords.links.privateTitle}
   bind:open={

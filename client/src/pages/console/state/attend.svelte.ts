@@ -1,16 +1,16 @@
 import { untrack } from 'svelte';
 import { announce } from '../../../ui/announce.svelte.ts';
 import { Announcer } from './announcer.ts';
-import type { Desk } from './desk.svelte.ts';
+import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from '../words.ts';
 
 /**
  * Attends to the cluster in view without being asked: judges, remembers moments, says aloud what is new, and ticks off
  * the checklist; after the class sums up. To be called in an effect, with which all of it ends.
  */
-export function attend(desk: Desk): void {
+export function attend(clusterConsole: ClusterConsole): void {
   const announcer = new Announcer();
-  const { classroom } = desk;
+  const { classroom } = clusterConsole;
   const isSummedUp = $derived(
     classroom.summary !== null &&
       classroom.summary.ended &&
@@ -18,32 +18,32 @@ export function attend(desk: Desk): void {
   );
 
   $effect(() => {
-    const { situation, simulation } = desk.watch;
+    const { situation, simulation } = clusterConsole.live;
     if (situation === null || simulation === null) return;
     untrack(() => {
-      desk.judge.look(simulation, situation, desk.watch.catchingUp);
-      desk.moments.look(simulation, desk.watch.entries);
+      clusterConsole.judge.observe(simulation, situation, clusterConsole.live.catchingUp);
+      clusterConsole.moments.observe(simulation, clusterConsole.live.entries);
     });
   });
   $effect(() => {
-    const { since, backfill } = desk.judge;
+    const { since, backfill } = clusterConsole.judge;
     const { recalled } = backfill;
     if (since === null || recalled === null) return;
     const until = Math.min(since, recalled.until);
-    untrack(() => desk.moments.backfill(recalled.moments, until));
+    untrack(() => clusterConsole.moments.backfill(recalled.moments, until));
   });
   $effect(() => {
-    const { situation, now } = desk.watch;
-    const { faults, leader } = desk;
-    const paused = desk.class?.held ?? false;
+    const { situation, now } = clusterConsole.live;
+    const { faults, leader } = clusterConsole;
+    const paused = clusterConsole.class?.held ?? false;
     if (situation === null) return;
     const announcements = announcer.read({ faults, situation, leader, paused }, now);
     if (announcements.length > 0) announce(announcements.map(announcementText).join(' '));
   });
   $effect(() => {
-    const { here } = desk.attendance;
-    const groups = desk.groups.filter((group) => group.nodes.length > 0).length;
-    const hasCut = desk.faults.some(({ what }) => what.kind === 'cut' || what.kind === 'isolate');
+    const { here } = clusterConsole.attendance;
+    const groups = clusterConsole.groups.filter((group) => group.nodes.length > 0).length;
+    const hasCut = clusterConsole.faults.some(({ what }) => what.kind === 'cut' || what.kind === 'isolate');
     const act = classroom.summary?.act ?? 1;
     untrack(() => classroom.checklist.watch({ students: here, groups, hasCut, act }));
   });

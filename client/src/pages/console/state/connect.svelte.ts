@@ -3,13 +3,13 @@ import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import { WATCHER_EVENTS } from '../../../../../shared/wire/classroom.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
 import { ConsoleClassroom } from './console-classroom.svelte.ts';
-import { Desk } from './desk.svelte.ts';
+import { ClusterConsole } from './cluster-console.svelte.ts';
 
 /** Connects as the instructor. `secret` is asked at each attempt, because it can be changed meanwhile. */
 export function connectConsole(code: string, secret: () => string): ConnectedConsole {
   let connected: ConnectedConsole | null = null;
   const connection = openConnection(code, WATCHER_EVENTS, () => {
-    const cluster = connected?.desk?.recording;
+    const cluster = connected?.clusterConsole?.recording;
     return {
       wire: WIRE_VERSION,
       role: 'instructor',
@@ -26,7 +26,7 @@ export function connectConsole(code: string, secret: () => string): ConnectedCon
 export class ConnectedConsole {
   readonly classroom: ConsoleClassroom;
   /** The cluster that it looks at; null until the first recording has come. */
-  desk: Desk | null = $state.raw(null);
+  clusterConsole: ClusterConsole | null = $state.raw(null);
   readonly #connection: Connection;
   readonly #stops: readonly (() => void)[];
 
@@ -46,7 +46,7 @@ export class ConnectedConsole {
 
   close(): void {
     for (const stop of this.#stops) stop();
-    this.desk?.stop();
+    this.clusterConsole?.stop();
     this.classroom.connection.stop();
     this.#connection.close();
   }
@@ -54,12 +54,12 @@ export class ConnectedConsole {
   /** The same recording comes again after a reconnection; another one when the console looks elsewhere, or an act begins. */
   #take(payload: ServerPayload<'recording'>): void {
     const { id } = payload.header;
-    let { desk } = this;
-    if (desk?.recording !== id) {
-      desk?.stop();
-      desk = new Desk(this.classroom, this.#connection, id);
-      this.desk = desk;
+    let { clusterConsole } = this;
+    if (clusterConsole?.recording !== id) {
+      clusterConsole?.stop();
+      clusterConsole = new ClusterConsole(this.classroom, this.#connection, id);
+      this.clusterConsole = clusterConsole;
     }
-    desk.watch.takeRecording(payload);
+    clusterConsole.live.takeRecording(payload);
   }
 }

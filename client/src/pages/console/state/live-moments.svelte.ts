@@ -32,10 +32,10 @@ export class LiveMoments {
   }
 
   /** Looks at the class as it stands; `entries`: in order, all since some time. */
-  look(simulation: Simulation, entries: readonly Entry[]): void {
+  observe(simulation: Simulation, entries: readonly Entry[]): void {
     const fresh = entries.filter(({ seq }) => seq > this.#seq);
     this.#seq = fresh.at(-1)?.seq ?? this.#seq;
-    this.#found.push(...momentsOf(fresh), ...this.#turns.look(simulation));
+    this.#found.push(...momentsOf(fresh), ...this.#turns.observe(simulation));
     const { leaders, operations } = simulation.world;
     const refusal = momentOfRefusal(operations);
     const known = `${this.#found.length} ${leaders.length} ${refusal.length}`;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Script } from '../../../../../shared/simulate/script.ts';
   import type { Settings } from '../../../net/http.ts';
-  import Knobs from '../../../features/cluster-setup/Knobs.svelte';
+  import SettingFields from '../../../features/cluster-setup/SettingFields.svelte';
   import { setupWords } from '../../../features/cluster-setup/words.ts';
   import Preserved from '../fields/Preserved.svelte';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
@@ -26,7 +26,7 @@
   <details bind:open>
     <summary>{setupWords.settings(found.title)}</summary>
     {#if open}
-      <Knobs
+      <SettingFields
         knobs={offered}
         values={knobs as Settings}
         onchange={(name, value) => onchange({ ...knobs, [name]: value })}

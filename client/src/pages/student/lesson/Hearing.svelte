@@ -1,15 +1,15 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
-  import type { NodePicture } from '../node-picture.ts';
+  import type { OwnNodeView } from '../own-node-view.ts';
   import { isHeard } from '../role-summary.ts';
   import { lessonWords as t } from './words.ts';
 
   /** Whom this node hears from. A peer that it has no reason to talk to is neither heard nor silent. */
-  let { picture }: { readonly picture: NodePicture } = $props();
+  let { nodeView }: { readonly nodeView: OwnNodeView } = $props();
 
-  const heard = $derived(picture.peers.filter((peer) => isHeard(peer, picture.now)));
-  const silent = $derived(picture.peers.filter((peer) => peer.silent));
+  const heard = $derived(nodeView.peers.filter((peer) => isHeard(peer, nodeView.now)));
+  const silent = $derived(nodeView.peers.filter((peer) => peer.silent));
 </script>
 
 <section class="card">

@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dock from '../Dock.svelte';
   import Notices from '../Notices.svelte';
-  import type { NodePicture } from '../node-picture.ts';
+  import type { OwnNodeView } from '../own-node-view.ts';
   import QuestionCard from '../question/QuestionCard.svelte';
   import ResultCard from '../question/ResultCard.svelte';
   import { verdictOf } from '../question/result.ts';
@@ -19,13 +19,13 @@
   /** A lesson on a phone, one thing at a time. */
   type Props = {
     readonly student: StudentState;
-    readonly picture: NodePicture;
+    readonly nodeView: OwnNodeView;
     readonly activity: Activity;
     readonly focus: Focus;
     readonly onnode: () => void;
     readonly onpredictions: () => void;
   };
-  let { student, picture, activity, focus, onnode, onpredictions }: Props = $props();
+  let { student, nodeView, activity, focus, onnode, onpredictions }: Props = $props();
 
   const { seat, lesson, voting } = $derived(student);
   const tone = $derived(focus.kind === 'result' ? verdictOf(focus.result) : focus.kind);
@@ -40,18 +40,18 @@
 {/snippet}
 
 {#snippet node()}
-  <Notices {seat} {picture} code={student.code} ended={false} lookingAt={null} showsPace={false} />
+  <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
   <!-- A translated text no longer changes with the node. -->
   <div class="node" translate="no">
     <!-- Also under the next card, which may follow at once. The request form shows outcomes itself. -->
     {#if focus.kind !== 'goal' && lesson.progress === null && lesson.latestRequest !== null}
       <RequestOutcome request={lesson.latestRequest} />
     {/if}
-    {#if activity.keys.length > 0 && picture.view.role !== 'client'}<OwnCopy
-        {picture}
+    {#if activity.keys.length > 0 && nodeView.view.role !== 'client'}<OwnCopy
+        {nodeView}
         keys={activity.keys}
       />{/if}
-    {#if picture.up && !picture.paused && picture.peers.length > 0}<Hearing {picture} />{/if}
+    {#if nodeView.up && !nodeView.paused && nodeView.peers.length > 0}<Hearing {nodeView} />{/if}
   </div>
 {/snippet}
 
@@ -77,8 +77,8 @@
       <p class="caption">{t.lobby}</p>
       <section class="card" aria-labelledby="seat-title">
         <h3 id="seat-title" class="eyebrow">{t.youAre}</h3>
-        <p class="seat" dir="auto">{activity.role ?? t.node(picture.id)}</p>
-        <p class="caption">{t.nodeText(picture.id, picture.peers.length + 1)}</p>
+        <p class="seat" dir="auto">{activity.role ?? t.node(nodeView.id)}</p>
+        <p class="caption">{t.nodeText(nodeView.id, nodeView.peers.length + 1)}</p>
       </section>
     {:else}
       {@render heading(activity.lesson.title, t.lookUp)}
@@ -89,7 +89,7 @@
     {#if focus.kind === 'turn'}
       <CardButton card={focus.card} {lesson} />
     {:else if focus.kind === 'goal'}
-      <div translate="no"><Dock {seat} {picture} enabled={student.canOperate} /></div>
+      <div translate="no"><Dock {seat} {nodeView} enabled={student.canOperate} /></div>
     {:else if offersFreePlay}
       <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
     {/if}

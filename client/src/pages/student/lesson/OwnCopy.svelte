@@ -2,14 +2,14 @@
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { Activity } from '../../../../../shared/teaching/slide.ts';
   import { keyValuesOf } from '../key-values.ts';
-  import type { NodePicture } from '../node-picture.ts';
+  import type { OwnNodeView } from '../own-node-view.ts';
   import { lessonWords as t } from './words.ts';
 
   /** This node's own copy of the keys that the lesson is about. */
-  type Props = { readonly picture: NodePicture; readonly keys: Activity['keys'] };
-  let { picture, keys }: Props = $props();
+  type Props = { readonly nodeView: OwnNodeView; readonly keys: Activity['keys'] };
+  let { nodeView, keys }: Props = $props();
 
-  const keyValues = $derived(keyValuesOf(picture).filter(({ fromRead }) => !fromRead));
+  const keyValues = $derived(keyValuesOf(nodeView).filter(({ fromRead }) => !fromRead));
 </script>
 
 <section class="card" aria-labelledby="copy-title">

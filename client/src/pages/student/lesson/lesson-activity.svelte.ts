@@ -32,10 +32,10 @@ export class LessonActivity {
   #act: number | null = null;
   readonly #sync: SyncState;
   readonly #connection: Connection;
-  readonly #seat: Pick<Seat, 'picture'>;
+  readonly #seat: Pick<Seat, 'nodeView'>;
   readonly #stops: readonly (() => void)[];
 
-  constructor(connection: Connection, seat: Pick<Seat, 'picture'>) {
+  constructor(connection: Connection, seat: Pick<Seat, 'nodeView'>) {
     this.#connection = connection;
     this.#seat = seat;
     this.#sync = new SyncState(connection, 'activity');
@@ -63,7 +63,7 @@ export class LessonActivity {
   }
 
   get latestRequest(): LatestRequest | null {
-    const record = this.#seat.picture?.operations[0];
+    const record = this.#seat.nodeView?.operations[0];
     const tap = this.#tap;
     if (tap !== null && tap.state !== 'retrying' && record?.id === tap.previous) {
       return { label: tap.card.button, isMine: true, record: null };
@@ -77,7 +77,7 @@ export class LessonActivity {
   playCard(): void {
     const { card } = this;
     if (card === null || this.progress !== null) return;
-    this.#tap = { card, previous: this.#seat.picture?.operations[0]?.id, state: 'sending' };
+    this.#tap = { card, previous: this.#seat.nodeView?.operations[0]?.id, state: 'sending' };
     void this.#send(this.#tap);
   }
 

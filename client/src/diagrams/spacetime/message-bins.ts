@@ -1,16 +1,16 @@
-import { MESSAGE_LOOKS, type MessageLook } from '../stage/cluster/message-look.ts';
+import { MESSAGE_STYLES, type MessageStyle } from '../stage/cluster/message-style.ts';
 import type { Message } from './chunk.ts';
 import type { Rows } from './rows.ts';
 
 /** Messages are counted by their purpose where they arrived, or as lost. */
-type HeapKind = MessageLook | 'lost';
-export const HEAP_KINDS: readonly HeapKind[] = ['lost', ...MESSAGE_LOOKS];
+type BinKind = MessageStyle | 'lost';
+export const BIN_KINDS: readonly BinKind[] = ['lost', ...MESSAGE_STYLES];
 
 /**
  * Messages too many to be told apart, counted: each once, where it arrived or, when it was lost, where it came from,
  * at the time of its end. `slots` of equal length follow each other from `from` on.
  */
-export type Heaps = {
+export type MessageBins = {
   readonly from: number;
   readonly slotMs: number;
   readonly slots: number;
@@ -22,36 +22,36 @@ export type Heaps = {
 };
 
 /** One heap: a line in one slot. */
-export type Heap = {
+export type MessageBin = {
   readonly row: number;
   readonly from: number;
   readonly until: number;
-  readonly counts: readonly { readonly kind: HeapKind; readonly count: number }[];
+  readonly counts: readonly { readonly kind: BinKind; readonly count: number }[];
   readonly total: number;
 };
 
 /** Counts the messages that ended after `from` and not after the end of the last slot, between two lines that are shown. */
-export function heap(
+export function binMessages(
   messages: readonly Message[],
   rows: Rows,
   from: number,
   slotMs: number,
   slots: number,
-): Heaps {
+): MessageBins {
   const lines = rows.list.length;
-  const counts = new Uint32Array(slots * lines * HEAP_KINDS.length);
+  const counts = new Uint32Array(slots * lines * BIN_KINDS.length);
   const heights = new Uint32Array(slots * lines);
-  const places = new Map(HEAP_KINDS.map((kind, index) => [kind, index]));
+  const places = new Map(BIN_KINDS.map((kind, index) => [kind, index]));
   let total = 0;
   for (const message of messages) {
-    const { delivery, look, at } = message;
+    const { delivery, style, at } = message;
     const [start, end] = [rows.of[message.from] ?? -1, rows.of[message.to] ?? -1];
     if (delivery === 'under way' || start === -1 || end === -1 || start === end) continue;
     const slot = Math.ceil((at - from) / slotMs) - 1;
     if (slot < 0 || slot >= slots) continue;
-    const kind = places.get(delivery === 'delivered' ? look : 'lost') ?? 0;
+    const kind = places.get(delivery === 'delivered' ? style : 'lost') ?? 0;
     const place = slot * lines + (delivery === 'delivered' ? end : start);
-    const index = place * HEAP_KINDS.length + kind;
+    const index = place * BIN_KINDS.length + kind;
     counts[index] = (counts[index] ?? 0) + 1;
     heights[place] = (heights[place] ?? 0) + 1;
     total++;
@@ -67,16 +67,16 @@ export function heap(
 }
 
 /** The heap of a line at a time; null where there is none. */
-export function heapAt(
-  { from, slotMs, slots, counts }: Heaps,
+export function binAt(
+  { from, slotMs, slots, counts }: MessageBins,
   rows: Rows,
   row: number,
   at: number,
-): Heap | null {
+): MessageBin | null {
   const slot = Math.ceil((at - from) / slotMs) - 1;
   if (slot < 0 || slot >= slots || row < 0) return null;
-  const start = (slot * rows.list.length + row) * HEAP_KINDS.length;
-  const found = HEAP_KINDS.map((kind, index) => ({ kind, count: counts[start + index] ?? 0 })).filter(
+  const start = (slot * rows.list.length + row) * BIN_KINDS.length;
+  const found = BIN_KINDS.map((kind, index) => ({ kind, count: counts[start + index] ?? 0 })).filter(
     ({ count }) => count > 0,
   );
   const total = found.reduce((sum, { count }) => sum + count, 0);

@@ -15,21 +15,25 @@
   import { paceText } from '../../../text/format.ts';
   import { isSolo } from '../../../ui/site.ts';
   import { consoleWords } from '../words.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { canSlow, canSpeed, type Controls } from './controls.ts';
   import type { Shortcuts } from './shortcuts.svelte.ts';
   import Refused from '../shell/Refused.svelte';
   import KeyButton from './KeyButton.svelte';
 
   /** Controls that must be at hand at every moment of a lesson, each with its key beside it. */
-  type Props = { readonly desk: Desk; readonly controls: Controls; readonly shortcuts: Shortcuts };
-  let { desk, controls, shortcuts }: Props = $props();
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    readonly controls: Controls;
+    readonly shortcuts: Shortcuts;
+  };
+  let { clusterConsole, controls, shortcuts }: Props = $props();
 
-  const words = consoleWords.essentials;
-  const paused = $derived(desk.class?.held ?? false);
-  const locked = $derived(desk.class?.locked ?? false);
-  const pace = $derived(desk.class?.pacePerMille ?? 1000);
-  const isOver = $derived(desk.class?.ended ?? false);
+  const words = consoleWords.quickControls;
+  const paused = $derived(clusterConsole.class?.held ?? false);
+  const locked = $derived(clusterConsole.class?.locked ?? false);
+  const pace = $derived(clusterConsole.class?.pacePerMille ?? 1000);
+  const isOver = $derived(clusterConsole.class?.ended ?? false);
 </script>
 
 <div class="essentials">
@@ -44,7 +48,7 @@
       {shortcuts}
       key="."
       disabled={!paused || isOver}
-      title={desk.classroom.isMany ? words.stepOne : words.stepText}
+      title={clusterConsole.classroom.isMany ? words.stepOne : words.stepText}
       onclick={controls.step}
     >
       {#snippet icon()}<StepForward size={20} />{/snippet}
@@ -84,8 +88,10 @@
     <KeyButton
       {shortcuts}
       key="u"
-      disabled={isOver || desk.undoing === null}
-      title={desk.undoing === null ? words.nothingToUndo : words.undoNamed(desk.undoing.what)}
+      disabled={isOver || clusterConsole.undoing === null}
+      title={clusterConsole.undoing === null
+        ? words.nothingToUndo
+        : words.undoNamed(clusterConsole.undoing.what)}
       onclick={controls.undo}
     >
       {#snippet icon()}<Undo2 size={20} />{/snippet}
@@ -98,7 +104,7 @@
     <KeyButton
       {shortcuts}
       key="n"
-      pressed={desk.watch.namesShown}
+      pressed={clusterConsole.live.namesShown}
       title={words.namesText}
       disabled={isOver}
       onclick={controls.names}
@@ -123,7 +129,7 @@
       </KeyButton>
     </div>
   </div>
-  <Refused commands={desk.commands} control="essentials" />
+  <Refused commands={clusterConsole.commands} control="essentials" />
 </div>
 
 <style>

@@ -1,8 +1,8 @@
 import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
-import { strengthOf, type Thing } from './emphasis.ts';
-import type { Inks, Manner } from './inks.ts';
+import { strengthOf, type DiagramItem } from './emphasis.ts';
+import type { Palette, PaintOptions } from './palette.ts';
 import { AXIS } from './lanes.ts';
-import { HOLLOW, lookOfSign, SIGN_PATHS, type SignLook } from './looks.ts';
+import { HOLLOW, styleOfSign, SIGN_PATHS, type SignStyle } from './sign-styles.ts';
 import { addRoundedRect } from './rounded-rect.ts';
 import type { DrawnBar, Scene } from './scene.ts';
 
@@ -14,31 +14,35 @@ const FAINT = 0.25;
  * Paints operations: a full bar for what certainly happened, one with a cross for what certainly did not, an
  * open dashed one for what nobody knows, and one without an end while there is no answer.
  */
-export function paintBars(context: CanvasRenderingContext2D, scene: Scene, manner: Manner): void {
+export function paintBars(context: CanvasRenderingContext2D, scene: Scene, paintOptions: PaintOptions): void {
   for (const drawn of scene.bars) {
-    context.globalAlpha = isFaint(drawn.bar, manner) ? FAINT : 1;
-    paintBar(context, drawn, scene.barHeight, manner);
+    context.globalAlpha = isFaint(drawn.bar, paintOptions) ? FAINT : 1;
+    paintBar(context, drawn, scene.barHeight, paintOptions);
   }
-  if (scene.rows.step >= LABEL_STEP_MIN) labelBars(context, scene, manner);
+  if (scene.rows.step >= LABEL_STEP_MIN) labelBars(context, scene, paintOptions);
   context.globalAlpha = 1;
 }
 
-export function paintSigns(context: CanvasRenderingContext2D, scene: Scene, manner: Manner): void {
-  const paths = new Map<SignLook, Path2D>();
+export function paintSigns(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  paintOptions: PaintOptions,
+): void {
+  const paths = new Map<SignStyle, Path2D>();
   for (const drawn of scene.signs) {
     const { sign, x, y } = drawn;
-    context.globalAlpha = isFaint(sign, manner) ? FAINT : 1;
+    context.globalAlpha = isFaint(sign, paintOptions) ? FAINT : 1;
     if (sign.node === null) continue;
-    const look = lookOfSign(sign);
-    const path = paths.get(look) ?? new Path2D(SIGN_PATHS[look]);
-    paths.set(look, path);
+    const style = styleOfSign(sign);
+    const path = paths.get(style) ?? new Path2D(SIGN_PATHS[style]);
+    paths.set(style, path);
     context.save();
     context.translate(x, y);
-    if (sign === manner.chosen) ring(context, manner.inks);
-    context.fillStyle = context.strokeStyle = manner.inks.sign[look];
-    context.lineWidth = HOLLOW.has(look) ? 2.2 : 1.5;
-    if (!HOLLOW.has(look)) {
-      context.strokeStyle = manner.inks.surface;
+    if (sign === paintOptions.chosen) ring(context, paintOptions.palette);
+    context.fillStyle = context.strokeStyle = paintOptions.palette.sign[style];
+    context.lineWidth = HOLLOW.has(style) ? 2.2 : 1.5;
+    if (!HOLLOW.has(style)) {
+      context.strokeStyle = paintOptions.palette.surface;
       context.stroke(path);
       context.fill(path);
     } else context.stroke(path);
@@ -48,13 +52,17 @@ export function paintSigns(context: CanvasRenderingContext2D, scene: Scene, mann
 }
 
 /** The deeds of people to the whole cluster: lines across all nodes. */
-export function paintInstants(context: CanvasRenderingContext2D, scene: Scene, manner: Manner): void {
-  const { inks, chosen, height } = manner;
+export function paintInstants(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  paintOptions: PaintOptions,
+): void {
+  const { palette, chosen, height } = paintOptions;
   for (const { sign, x } of scene.signs) {
     if (sign.node !== null) continue;
     const kind = 'kind' in sign.what ? sign.what.kind : '';
     const isHealing = kind === 'heal' || kind === 'undo';
-    context.strokeStyle = isHealing ? inks.outcome.ok : inks.outcome.fail;
+    context.strokeStyle = isHealing ? palette.outcome.ok : palette.outcome.fail;
     context.lineWidth = sign === chosen ? 3.5 : 1.75;
     context.setLineDash(isHealing ? [] : [6, 4]);
     context.beginPath();
@@ -65,20 +73,20 @@ export function paintInstants(context: CanvasRenderingContext2D, scene: Scene, m
   context.setLineDash([]);
 }
 
-function isFaint(thing: Thing, { emphasis, chosen }: Manner): boolean {
-  return thing !== chosen && strengthOf(thing, emphasis) === 'faint';
+function isFaint(item: DiagramItem, { emphasis, chosen }: PaintOptions): boolean {
+  return item !== chosen && strengthOf(item, emphasis) === 'faint';
 }
 
 function paintBar(
   context: CanvasRenderingContext2D,
   { bar, x, y, width }: DrawnBar,
   height: number,
-  { inks, chosen }: Manner,
+  { palette, chosen }: PaintOptions,
 ): void {
   const outcome = OUTCOME_MARKS[outcomeOf(bar.operation).kind];
-  const ink = inks.outcome[outcome];
-  context.fillStyle = outcome === 'ok' ? ink : inks.tint[outcome];
-  context.strokeStyle = bar === chosen ? inks.ink : ink;
+  const ink = palette.outcome[outcome];
+  context.fillStyle = outcome === 'ok' ? ink : palette.tint[outcome];
+  context.strokeStyle = bar === chosen ? palette.ink : ink;
   context.lineWidth = bar === chosen ? 3 : 1.5;
   context.setLineDash(outcome === 'info' || outcome === 'open' ? [4, 3] : []);
   context.beginPath();
@@ -98,7 +106,7 @@ function paintBar(
     context.lineWidth = 2;
     context.stroke();
   } else if (outcome === 'info' && width > height) {
-    context.font = `800 ${Math.round(height)}px ${inks.font}`;
+    context.font = `800 ${Math.round(height)}px ${palette.font}`;
     context.fillStyle = ink;
     context.textAlign = 'right';
     context.fillText('?', x + width - 3, y + height / 2 + 0.5);
@@ -110,10 +118,10 @@ function paintBar(
 function labelBars(
   context: CanvasRenderingContext2D,
   { bars, barHeight, width }: Scene,
-  manner: Manner,
+  paintOptions: PaintOptions,
 ): void {
-  const { inks, labelOf } = manner;
-  context.font = `600 ${Math.max(10, Math.min(12, barHeight))}px ${inks.font}`;
+  const { palette, labelOf } = paintOptions;
+  context.font = `600 ${Math.max(10, Math.min(12, barHeight))}px ${palette.font}`;
   const next = new Map<number, number>();
   for (let i = bars.length - 1; i >= 0; i--) {
     const drawn = bars[i];
@@ -127,20 +135,20 @@ function labelBars(
     const isInside = right - left > long + 3 * barHeight;
     if (!isInside && before - right < long + 8) continue;
     const isOnFull = isInside && outcomeOf(bar.operation).kind === 'ok';
-    context.globalAlpha = isFaint(bar, manner) ? FAINT : 1;
+    context.globalAlpha = isFaint(bar, paintOptions) ? FAINT : 1;
     if (!isInside) {
       // Arrows cross the text: a margin of paper keeps it legible.
-      context.strokeStyle = inks.surface;
+      context.strokeStyle = palette.surface;
       context.lineWidth = 3;
       context.strokeText(text, right + 5, y + barHeight / 2 + 0.5);
     }
-    context.fillStyle = isOnFull ? inks.surface : isInside ? inks.ink : inks.soft;
+    context.fillStyle = isOnFull ? palette.surface : isInside ? palette.ink : palette.soft;
     context.fillText(text, (isInside ? left : right) + 5, y + barHeight / 2 + 0.5);
   }
 }
 
-function ring(context: CanvasRenderingContext2D, inks: Inks): void {
-  context.strokeStyle = inks.ink;
+function ring(context: CanvasRenderingContext2D, palette: Palette): void {
+  context.strokeStyle = palette.ink;
   context.lineWidth = 2;
   context.beginPath();
   context.arc(0, 0, 10, 0, 7);

@@ -7,7 +7,7 @@
   import SituationStrip from './SituationStrip.svelte';
   import { controlsOf } from '../controls/controls.ts';
   import { consoleKeys } from '../controls/keys.ts';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClusterStrip from '../acts/ClusterStrip.svelte';
   import Absent from '../people/Absent.svelte';
   import Crowd from '../acts/Crowd.svelte';
@@ -18,34 +18,34 @@
   import CutDialog from '../dialogs/CutDialog.svelte';
   import Checklist from './Checklist.svelte';
   import KillDialog from '../dialogs/KillDialog.svelte';
-  import Essentials from '../controls/Essentials.svelte';
+  import QuickControls from '../controls/QuickControls.svelte';
   import Header from './Header.svelte';
   import KeysDialog from '../dialogs/KeysDialog.svelte';
   import LinksDialog from '../dialogs/LinksDialog.svelte';
   import Stage from './Stage.svelte';
-  import Troubles from './Troubles.svelte';
-  import Workbench from './Workbench.svelte';
+  import HealthAlerts from './HealthAlerts.svelte';
+  import PanelLayout from './PanelLayout.svelte';
 
   /** The whole console: what is always in sight, the picture, and the panels around it. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     /** Asks the teacher to save the private link, until they have. */
     readonly privateLink: Snippet;
     readonly onrotated: (secret: string) => void;
   };
-  let { desk, privateLink, onrotated }: Props = $props();
+  let { clusterConsole, privateLink, onrotated }: Props = $props();
 
   const narrow = new MediaQuery('max-width: 64rem');
   let firstGroup: HTMLInputElement | undefined = $state();
-  const { lesson, poll } = $derived(desk.classroom);
+  const { lesson, poll } = $derived(clusterConsole.classroom);
   const controls = controlsOf(
-    () => desk,
+    () => clusterConsole,
     () => void chooseGroups(),
   );
   const shortcuts = consoleKeys(controls);
 
   async function chooseGroups(): Promise<void> {
-    desk.classroom.panels.show('faults');
+    clusterConsole.classroom.panels.show('faults');
     await tick();
     firstGroup?.scrollIntoView({ block: 'nearest' });
     firstGroup?.focus();
@@ -59,42 +59,47 @@
 
 <div class="cockpit" class:narrow={narrow.current}>
   <div class="top">
-    <Header {desk} />
-    <Troubles {desk} />
-    {#if lesson !== null}<LessonStrip classroom={desk.classroom} {...lesson} />{/if}
-    <Decisions classroom={desk.classroom} canSkip />
+    <Header {clusterConsole} />
+    <HealthAlerts {clusterConsole} />
+    {#if lesson !== null}<LessonStrip classroom={clusterConsole.classroom} {...lesson} />{/if}
+    <Decisions classroom={clusterConsole.classroom} canSkip />
     {@render privateLink()}
-    <Absent {desk} />
-    <Crowd classroom={desk.classroom} />
-    {#if poll !== null}<QuestionBar classroom={desk.classroom} question={poll} />{/if}
-    <MomentBanner {desk} />
+    <Absent {clusterConsole} />
+    <Crowd classroom={clusterConsole.classroom} />
+    {#if poll !== null}<QuestionBar classroom={clusterConsole.classroom} question={poll} />{/if}
+    <MomentBanner {clusterConsole} />
     <!-- The list is for a first lesson, and several clusters need the room. -->
-    {#if lesson === null && !desk.classroom.isMany && !isSolo}<Checklist
-        checklist={desk.classroom.checklist}
+    {#if lesson === null && !clusterConsole.classroom.isMany && !isSolo}<Checklist
+        checklist={clusterConsole.classroom.checklist}
       />{/if}
   </div>
-  <section class="essentials" aria-label={consoleWords.essentials.title}>
-    <Essentials {desk} {controls} {shortcuts} />
+  <section class="essentials" aria-label={consoleWords.quickControls.title}>
+    <QuickControls {clusterConsole} {controls} {shortcuts} />
   </section>
-  <main class={{ several: desk.classroom.isMany }}>
-    {#if desk.classroom.isMany}<ClusterStrip classroom={desk.classroom} inView={desk.recording} />{/if}
+  <main class={{ several: clusterConsole.classroom.isMany }}>
+    {#if clusterConsole.classroom.isMany}<ClusterStrip
+        classroom={clusterConsole.classroom}
+        inView={clusterConsole.recording}
+      />{/if}
     <div class="situation">
-      {#if desk.watch.situation !== null}<SituationStrip situation={desk.watch.situation} />{/if}
+      {#if clusterConsole.live.situation !== null}<SituationStrip
+          situation={clusterConsole.live.situation}
+        />{/if}
     </div>
     <!-- What is half filled in or laid out in a panel is about one cluster. -->
-    {#key desk}
-      <Workbench {desk} narrow={narrow.current} bind:firstGroup>
-        {#snippet picture()}<Stage {desk} />{/snippet}
-      </Workbench>
+    {#key clusterConsole}
+      <PanelLayout {clusterConsole} narrow={narrow.current} bind:firstGroup>
+        {#snippet picture()}<Stage {clusterConsole} />{/snippet}
+      </PanelLayout>
     {/key}
   </main>
 </div>
 
-<CutDialog {desk} />
-<LinksDialog {desk} {onrotated} />
-<KeysDialog {desk} {shortcuts} />
-<NextAct {desk} />
-<KillDialog {desk} />
+<CutDialog {clusterConsole} />
+<LinksDialog {clusterConsole} {onrotated} />
+<KeysDialog {clusterConsole} {shortcuts} />
+<NextAct {clusterConsole} />
+<KillDialog {clusterConsole} />
 
 <style>
   .cockpit {

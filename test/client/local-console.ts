@@ -1,17 +1,17 @@
 import { flushSync } from 'svelte';
 import type { Connection } from '../../client/src/net/connection.ts';
 import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
-import { Desk } from '../../client/src/pages/console/state/desk.svelte.ts';
+import { ClusterConsole } from '../../client/src/pages/console/state/cluster-console.svelte.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { InstructorCommand, Person, PeopleAction } from '../../shared/wire/watch.ts';
 import { HEADER, Run } from './console-support.ts';
 
 /** A console whose server is a run in this process: what is asked is recorded and takes effect at once. */
-export class LocalDesk {
+export class LocalConsole {
   readonly run = new Run().advance(3000);
   readonly commands: InstructorCommand[] = [];
   readonly actions: PeopleAction[] = [];
-  readonly state: Desk;
+  readonly state: ClusterConsole;
 
   constructor() {
     const ask = (event: string, payload: object): Promise<unknown> =>
@@ -24,22 +24,22 @@ export class LocalDesk {
       reconnect: () => undefined,
       close: () => undefined,
     };
-    this.state = new Desk(new ConsoleClassroom('K7M2QD', connection), connection, HEADER.id);
-    this.state.watch.simulation = this.run.simulation;
+    this.state = new ClusterConsole(new ConsoleClassroom('K7M2QD', connection), connection, HEADER.id);
+    this.state.live.simulation = this.run.simulation;
     this.show();
   }
 
   /** Lets the screen see the run as it is now. */
   show(): void {
-    const { watch } = this.state;
-    watch.entries = [...this.run.entries];
-    watch.now = this.run.simulation.now;
-    watch.situation = assess(this.run.simulation);
+    const { live } = this.state;
+    live.entries = [...this.run.entries];
+    live.now = this.run.simulation.now;
+    live.situation = assess(this.run.simulation);
     flushSync();
   }
 
   seat(...people: readonly Person[]): void {
-    this.state.watch.people = people;
+    this.state.live.people = people;
     this.show();
   }
 

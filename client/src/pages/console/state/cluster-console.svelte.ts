@@ -2,7 +2,7 @@ import type { Side } from '../../../../../shared/sim/command.ts';
 import type { System } from '../../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../../shared/workloads/workload.ts';
 import type { NodeId, OperationRecord, Options } from '../../../../../shared/sim/operation.ts';
-import type { Picture } from '../../../diagrams/stage/cluster/picture.ts';
+import type { NetworkView } from '../../../diagrams/stage/cluster/network-view.ts';
 import { LiveJudge } from '../../../features/analysis/live-judge.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { LivePast } from '../../../diagrams/spacetime/live-past.ts';
@@ -19,7 +19,7 @@ import { steady } from './steady.ts';
 import { Healed, type Undoing } from './undoing.svelte.ts';
 import type { Draft } from '../../../features/request-form/request-draft.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
-import { Watch } from '../../../live/watch.svelte.ts';
+import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
 /** An operation as it is filled in; empty texts stand for the workload's first key, value and other key. */
 export type OperateForm = Omit<Draft, 'kind'> & {
@@ -35,11 +35,11 @@ const LISTED_MAX = 60;
  * another desk, so that nothing of two runs is ever mixed. Everything that follows from the fold is derived, and changes
  * only when it differs.
  */
-export class Desk {
+export class ClusterConsole {
   readonly classroom: ConsoleClassroom;
   /** The recording of the cluster. */
   readonly recording: string;
-  readonly watch: Watch;
+  readonly live: LiveCluster;
   readonly commands: Commands;
   readonly history = new History();
   readonly judge = new LiveJudge();
@@ -69,36 +69,36 @@ export class Desk {
   /** Groups without members that were put away. */
   #hidden: readonly string[] = $state.raw([]);
   readonly #rosterSnapshot: RosterSnapshot = $derived.by(() => ({
-    people: this.watch.people,
-    readiness: this.watch.readiness,
+    people: this.live.people,
+    readiness: this.live.readiness,
     at: Date.now(),
   }));
   readonly #readFaults = steady(() => {
-    const { simulation, entries } = this.watch;
+    const { simulation, entries } = this.live;
     return simulation === null ? [] : this.#faultList.read(simulation, entries);
   });
   readonly #readGroups = steady(() =>
-    this.watch.simulation === null ? [] : groupsOf(this.watch.simulation.world),
+    this.live.simulation === null ? [] : groupsOf(this.live.simulation.world),
   );
   readonly #readOperations = steady(() =>
-    this.watch.simulation === null ? [] : latest(this.watch.simulation, LISTED_MAX),
+    this.live.simulation === null ? [] : latest(this.live.simulation, LISTED_MAX),
   );
   readonly #inspect = steady(() => {
-    const { simulation } = this.watch;
+    const { simulation } = this.live;
     return simulation === null || this.selected === null ? null : inspect(simulation, this.selected);
   });
   readonly #readTallies = steady(() => {
-    const { simulation, situation } = this.watch;
+    const { simulation, situation } = this.live;
     return simulation === null || situation === null
       ? []
       : this.#sideTallies.read(simulation, situation.sides);
   });
-  readonly #readClass = steady(() => this.watch.simulation?.class ?? null);
+  readonly #readClass = steady(() => this.live.simulation?.class ?? null);
 
-  #lastPicture: Picture | null = null;
+  #lastNetworkView: NetworkView | null = null;
   /** While the recording comes anew the last picture stays: a blank one would say that the cluster is gone. */
-  readonly picture: Picture | null = $derived.by(
-    () => (this.#lastPicture = this.watch.picture ?? this.#lastPicture),
+  readonly networkView: NetworkView | null = $derived.by(
+    () => (this.#lastNetworkView = this.live.networkView ?? this.#lastNetworkView),
   );
   readonly faults: readonly ActiveFault[] = $derived.by(() => this.#follow(this.#readFaults));
   /** What the button Undo takes back; null when there is nothing. */
@@ -108,20 +108,20 @@ export class Desk {
   readonly class = $derived.by(() => this.#follow(this.#readClass));
   readonly roster: readonly RosterRow[] = $derived.by(() =>
     this.#follow(() => {
-      if (this.watch.simulation === null) return [];
-      this.history.read(this.watch.simulation);
-      return this.#roster.read(this.watch.simulation, this.#rosterSnapshot, this.history);
+      if (this.live.simulation === null) return [];
+      this.history.read(this.live.simulation);
+      return this.#roster.read(this.live.simulation, this.#rosterSnapshot, this.history);
     }),
   );
   readonly attendance = $derived(countHere(this.roster));
   readonly leader: NodeId | null = $derived.by(() =>
-    this.#follow(() => this.watch.simulation?.world.leader ?? null),
+    this.#follow(() => this.live.simulation?.world.leader ?? null),
   );
-  readonly system: System | null = $derived.by(() => this.watch.simulation?.plan.system ?? null);
-  readonly workload: Workload | null = $derived.by(() => this.watch.simulation?.plan.workload ?? null);
-  readonly nodes: readonly NodeId[] = $derived.by(() => this.watch.simulation?.header.nodes ?? []);
+  readonly system: System | null = $derived.by(() => this.live.simulation?.plan.system ?? null);
+  readonly workload: Workload | null = $derived.by(() => this.live.simulation?.plan.workload ?? null);
+  readonly nodes: readonly NodeId[] = $derived.by(() => this.live.simulation?.header.nodes ?? []);
   /** Where students join: the address that the wall shows as well. */
-  readonly joinUrl: string | null = $derived.by(() => this.watch.joinUrls[0] ?? null);
+  readonly joinUrl: string | null = $derived.by(() => this.live.joinUrls[0] ?? null);
 
   readonly inspection: Inspection | null = $derived.by(() => this.#follow(this.#inspect));
   readonly tallies: readonly SideTally[] = $derived.by(() => this.#follow(this.#readTallies));
@@ -139,15 +139,15 @@ export class Desk {
   constructor(classroom: ConsoleClassroom, connection: Connection, recording: string) {
     this.classroom = classroom;
     this.recording = recording;
-    this.watch = new Watch({ resync: () => connection.reconnect(), listener: this.past });
+    this.live = new LiveCluster({ resync: () => connection.reconnect(), listener: this.past });
     this.commands = new Commands(connection, {
       get isEverywhere() {
         return classroom.isEverywhere;
       },
       translate: (command) =>
-        this.watch.simulation === null ? [command] : forEveryCluster(command, this.watch.simulation),
+        this.live.simulation === null ? [command] : forEveryCluster(command, this.live.simulation),
     });
-    this.#stops = [this.watch.follow(connection), this.watch.start()];
+    this.#stops = [this.live.follow(connection), this.live.start()];
   }
 
   /** Another cluster is looked at from now on. */
@@ -168,7 +168,7 @@ export class Desk {
   /** Has it worked out what this page did not see of the class, where that is anything. */
   backfill(): void {
     const { since, backfill } = this.judge;
-    const { simulation } = this.watch;
+    const { simulation } = this.live;
     if (since !== null && backfill.recalled === null && simulation !== null)
       void backfill.load(simulation.header.id);
   }
@@ -201,8 +201,8 @@ export class Desk {
   /** Reads from the fold whenever it has moved on. */
   #follow<T>(read: () => T): T {
     // A command takes effect without time passing, and time passes without a command.
-    void this.watch.now;
-    void this.watch.entries;
+    void this.live.now;
+    void this.live.entries;
     return read();
   }
 }

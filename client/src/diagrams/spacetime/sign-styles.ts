@@ -3,10 +3,10 @@ import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { Sign } from './chunk.ts';
 
 /** How a sign is drawn, by what it tells: few kinds, each with a form of its own. */
-export type SignLook = 'leader' | 'role' | 'commit' | 'conflict' | 'merge' | 'given-up' | 'note' | 'person';
+export type SignStyle = 'leader' | 'role' | 'commit' | 'conflict' | 'merge' | 'given-up' | 'note' | 'person';
 
 /** The outlines of signs on a field from -6 to 6. Those in `HOLLOW` are not filled. */
-export const SIGN_PATHS: Readonly<Record<SignLook, string>> = {
+export const SIGN_PATHS: Readonly<Record<SignStyle, string>> = {
   leader: 'M-6 -4L-3 0L0 -5L3 0L6 -4L5 5H-5Z',
   role: 'M0 -5L5 4.5H-5Z',
   commit: 'M-4.5 0L-1.5 3.5L4.5 -4',
@@ -17,10 +17,10 @@ export const SIGN_PATHS: Readonly<Record<SignLook, string>> = {
   person: 'M-4.5 -4.5H4.5V4.5H-4.5Z',
 };
 
-export const HOLLOW: ReadonlySet<SignLook> = new Set(['commit', 'merge', 'note']);
+export const HOLLOW: ReadonlySet<SignStyle> = new Set(['commit', 'merge', 'note']);
 
 /** The token of each sign's colour. */
-export const SIGN_TOKENS: Readonly<Record<SignLook, string>> = {
+export const SIGN_TOKENS: Readonly<Record<SignStyle, string>> = {
   leader: '--ink',
   role: '--accent',
   commit: '--ok',
@@ -31,11 +31,11 @@ export const SIGN_TOKENS: Readonly<Record<SignLook, string>> = {
   person: '--ink-soft',
 };
 
-export function lookOfSign({ what }: Sign): SignLook {
-  return 'kind' in what ? 'person' : lookOfMark(what);
+export function styleOfSign({ what }: Sign): SignStyle {
+  return 'kind' in what ? 'person' : styleOfMark(what);
 }
 
-function lookOfMark({ name }: Mark): SignLook {
+function styleOfMark({ name }: Mark): SignStyle {
   switch (name) {
     case 'leader':
     case 'role':

@@ -1,11 +1,11 @@
 import { keysOf, type Table } from '../../../../../shared/base/table.ts';
 import type { Simulation, World } from '../../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundlePicture } from './bundles.ts';
-import { groupsOf, type GroupPicture } from './groups.ts';
+import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundleView } from './bundles.ts';
+import { groupsOf, type GroupView } from './groups.ts';
 
 /** One node as it is drawn. */
-export type NodePicture = {
+export type NodeView = {
   readonly id: NodeId;
   /** Index of its group in the picture. */
   readonly group: number;
@@ -27,10 +27,10 @@ export type NodePicture = {
  * The cluster at one moment, as plain data: all that is drawn but messages. Parts that did not change since
  * the picture before are the same objects, so that a screen redraws only what changed.
  */
-export type Picture = {
-  readonly groups: readonly GroupPicture[];
-  readonly nodes: readonly NodePicture[];
-  readonly bundles: readonly BundlePicture[];
+export type NetworkView = {
+  readonly groups: readonly GroupView[];
+  readonly nodes: readonly NodeView[];
+  readonly bundles: readonly BundleView[];
   /** Identifies groups, faults and link qualities: while it is the same, layout and bundles are too. */
   readonly key: string;
 };
@@ -39,7 +39,7 @@ export type Picture = {
 export type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
 
 /** The true picture of a fold. `before`: the picture of the same run drawn last, to share what is equal. */
-export function pictureOf(simulation: Run, before: Picture | null = null): Picture {
+export function networkViewOf(simulation: Run, before: NetworkView | null = null): NetworkView {
   const { world, header } = simulation;
   const key = `${header.id} ${faultsKey(world)} ${groupsKey(world.groups)}`;
   const isSame = before !== null && before.key === key;
@@ -61,7 +61,7 @@ export function pictureOf(simulation: Run, before: Picture | null = null): Pictu
   return { groups, nodes, bundles, key };
 }
 
-function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isolated: boolean): NodePicture {
+function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isolated: boolean): NodeView {
   const { up, paused } = world.node(id);
   const view = world.view(id);
   const seat = lesson.seats[id];
@@ -85,8 +85,8 @@ function mostSiblings(world: World, id: NodeId): number {
   return most > 1 ? most : 0;
 }
 
-function isSameNode(a: NodePicture, b: NodePicture): boolean {
-  return (Object.keys(b) as (keyof NodePicture)[]).every((field) => a[field] === b[field]);
+function isSameNode(a: NodeView, b: NodeView): boolean {
+  return (Object.keys(b) as (keyof NodeView)[]).every((field) => a[field] === b[field]);
 }
 
 function groupsKey(groups: Readonly<Table<readonly NodeId[]>>): string {

@@ -13,32 +13,36 @@
   import MomentsPanel from './MomentsPanel.svelte';
   import Roster from '../people/Roster.svelte';
   import Totals from '../operations/Totals.svelte';
-  import type { Desk } from '../state/desk.svelte.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { Panel } from '../state/panels.svelte.ts';
   import Tabs from './Tabs.svelte';
 
   /** The picture with the panels: three columns where there is room, one panel at a time where there is not. */
   type Props = {
-    readonly desk: Desk;
+    readonly clusterConsole: ClusterConsole;
     readonly narrow: boolean;
     readonly picture: Snippet;
     firstGroup?: HTMLInputElement | undefined;
   };
-  let { desk, narrow, picture, firstGroup = $bindable() }: Props = $props();
+  let { clusterConsole, narrow, picture, firstGroup = $bindable() }: Props = $props();
 
   const words = consoleWords.tabs;
-  const panels = $derived(desk.classroom.panels);
-  const people = $derived({ value: 'people' as const, label: words.people, count: desk.attendance.here });
+  const panels = $derived(clusterConsole.classroom.panels);
+  const people = $derived({
+    value: 'people' as const,
+    label: words.people,
+    count: clusterConsole.attendance.here,
+  });
   const groups = { value: 'groups' as const, label: words.groups };
   const faults = $derived({
     value: 'faults' as const,
     label: words.faults,
-    count: desk.faults.length,
+    count: clusterConsole.faults.length,
     alarm: true,
   });
   const node = $derived({
     value: 'node' as const,
-    label: words.node(desk.selected),
+    label: words.node(clusterConsole.selected),
   });
   const moments = { value: 'moments' as const, label: momentWords.title };
   const judge = { value: 'judge' as const, label: judgeWords.title };
@@ -47,20 +51,23 @@
 
 {#snippet panel(which: Panel)}
   {#if which === 'people'}
-    <Roster {desk} />
+    <Roster {clusterConsole} />
   {:else if which === 'groups'}
-    <GroupsPanel {desk} />
+    <GroupsPanel {clusterConsole} />
   {:else if which === 'faults'}
-    <FaultPanel {desk} bind:first={firstGroup} />
+    <FaultPanel {clusterConsole} bind:first={firstGroup} />
   {:else if which === 'node'}
-    <Inspector {desk} />
+    <Inspector {clusterConsole} />
   {:else if which === 'judge'}
-    <ConsoleJudge {desk} />
+    <ConsoleJudge {clusterConsole} />
   {:else if which === 'moments'}
-    <MomentsPanel {desk} />
+    <MomentsPanel {clusterConsole} />
   {:else}
-    <Totals sides={desk.tallies} since={desk.talliedSince} />
-    <OperationList operations={desk.operations} onselect={(chosen: NodeId) => desk.select(chosen)} />
+    <Totals sides={clusterConsole.tallies} since={clusterConsole.talliedSince} />
+    <OperationList
+      operations={clusterConsole.operations}
+      onselect={(chosen: NodeId) => clusterConsole.select(chosen)}
+    />
   {/if}
 {/snippet}
 
@@ -99,11 +106,14 @@
       <section class="column operations" aria-labelledby="operations-title">
         <header>
           <h2 id="operations-title">{listWords.title}</h2>
-          <Totals sides={desk.tallies} since={desk.talliedSince} />
+          <Totals sides={clusterConsole.tallies} since={clusterConsole.talliedSince} />
         </header>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="panel" tabindex="0" role="group" aria-labelledby="operations-title">
-          <OperationList operations={desk.operations} onselect={(chosen: NodeId) => desk.select(chosen)} />
+          <OperationList
+            operations={clusterConsole.operations}
+            onselect={(chosen: NodeId) => clusterConsole.select(chosen)}
+          />
         </div>
       </section>
     </div>

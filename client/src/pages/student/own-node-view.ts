@@ -9,7 +9,7 @@ import { Reasons, type SeenOperation } from './reasons.ts';
 import type { MessageRow, MessageRows } from './message-rows.ts';
 
 /** The node as its student sees it: a picture of one moment, made anew after every frame. */
-export type NodePicture = {
+export type OwnNodeView = {
   readonly id: NodeId;
   /** The virtual time of the picture. */
   readonly now: number;
@@ -35,7 +35,11 @@ export type Watched = {
 };
 
 /** A node as it stands in its mirror. */
-export function pictureOf(mirror: Mirror, nodes: readonly NodeId[], watched: Watched | null): NodePicture {
+export function ownNodeViewOf(
+  mirror: Mirror,
+  nodes: readonly NodeId[],
+  watched: Watched | null,
+): OwnNodeView {
   const { id, up, paused } = mirror.node;
   const { system, workload } = mirror.plan;
   const { view } = mirror;

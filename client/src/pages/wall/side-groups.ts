@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { GroupPicture } from '../../diagrams/stage/cluster/groups.ts';
+import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
 import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
 import { formatList } from '../../text/lists.ts';
 import type { SideView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
 /** Nodes of one group that are on the same side: the wall says of each bloc what it holds and what it can do. */
-export type Bloc = {
+export type SideGroup = {
   readonly name: string;
   /** The groups that it has nodes of, for their shapes and hues. */
   readonly groups: readonly string[];
@@ -16,7 +16,7 @@ export type Bloc = {
 };
 
 /** More have no room for words that can be read from the last row. */
-const BLOCS_MAX = 4;
+const SIDE_GROUPS_MAX = 4;
 /** Longer names are counted instead. */
 const NAME_MAX = 16;
 
@@ -24,31 +24,31 @@ const NAME_MAX = 16;
  * The cluster in few parts, in the order of the picture. Groups keep their places while links are cut along them, so
  * that nothing jumps; many groups are put together by side.
  */
-export function blocsOf(
-  groups: readonly GroupPicture[],
+export function sideGroupsOf(
+  groups: readonly GroupView[],
   sides: readonly SideView[],
-): { readonly blocs: readonly Bloc[]; readonly more: number } {
-  const byGroup = groups.flatMap((group): Bloc[] => {
-    const parts = sides.flatMap((side): Bloc[] => {
+): { readonly sideGroups: readonly SideGroup[]; readonly more: number } {
+  const byGroup = groups.flatMap((group): SideGroup[] => {
+    const parts = sides.flatMap((side): SideGroup[] => {
       const nodes = group.nodes.filter((node) => side.nodes.includes(node));
       return nodes.length === 0 ? [] : [{ name: '', groups: [group.name], nodes, side }];
     });
     return parts.length > 0 ? parts : [{ name: '', groups: [group.name], nodes: [], side: null }];
   });
-  const bySide = inOrder(sides, groups).map((side): Bloc => {
+  const bySide = inOrder(sides, groups).map((side): SideGroup => {
     const own = groups.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
     return { name: '', groups: own.map(({ name }) => name), nodes: side.nodes, side };
   });
-  const all = byGroup.length <= BLOCS_MAX || bySide.length === 0 ? byGroup : bySide;
-  const blocs = all.length > BLOCS_MAX ? all.slice(0, BLOCS_MAX - 1) : all;
+  const all = byGroup.length <= SIDE_GROUPS_MAX || bySide.length === 0 ? byGroup : bySide;
+  const sideGroups = all.length > SIDE_GROUPS_MAX ? all.slice(0, SIDE_GROUPS_MAX - 1) : all;
   return {
-    blocs: blocs.map((bloc) => ({ ...bloc, name: nameOf(bloc, groups, sides) })),
-    more: all.length - blocs.length,
+    sideGroups: sideGroups.map((sideGroup) => ({ ...sideGroup, name: nameOf(sideGroup, groups, sides) })),
+    more: all.length - sideGroups.length,
   };
 }
 
 /** Sides in the order of the picture: they come by size, which changes. */
-export function inOrder(sides: readonly SideView[], groups: readonly GroupPicture[]): readonly SideView[] {
+export function inOrder(sides: readonly SideView[], groups: readonly GroupView[]): readonly SideView[] {
   const placeOf = ({ nodes }: SideView): number =>
     groups.findIndex((group) => group.nodes.some((node) => nodes.includes(node)));
   return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
@@ -56,8 +56,8 @@ export function inOrder(sides: readonly SideView[], groups: readonly GroupPictur
 
 /** A side by its groups where it has them whole, by its nodes where they are few: `A`, `n1`, `A and n4`, `7 nodes`. */
 export function sideName(
-  { nodes }: Pick<Bloc, 'nodes'>,
-  groups: readonly GroupPicture[],
+  { nodes }: Pick<SideGroup, 'nodes'>,
+  groups: readonly GroupView[],
   sides: readonly SideView[],
 ): string {
   const names = groups.flatMap((group): readonly string[] => {
@@ -73,8 +73,8 @@ export function sideName(
   return text.length <= NAME_MAX ? text : words.nodes(nodes.length);
 }
 
-function nameOf(bloc: Bloc, groups: readonly GroupPicture[], sides: readonly SideView[]): string {
-  const [group = ''] = bloc.groups;
-  const text = bloc.nodes.length === 0 ? group : sideName(bloc, groups, sides);
+function nameOf(sideGroup: SideGroup, groups: readonly GroupView[], sides: readonly SideView[]): string {
+  const [group = ''] = sideGroup.groups;
+  const text = sideGroup.nodes.length === 0 ? group : sideName(sideGroup, groups, sides);
   return text === group ? clusterWords.group(group) : text;
 }

@@ -1,11 +1,11 @@
-import type { MessageLook } from '../stage/cluster/message-look.ts';
-import type { Emphasis, Thing } from './emphasis.ts';
-import { SIGN_TOKENS, type SignLook } from './looks.ts';
+import type { MessageStyle } from '../stage/cluster/message-style.ts';
+import type { Emphasis, DiagramItem } from './emphasis.ts';
+import { SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
 
 /** The colours of the diagram, read from the theme. */
-export type Inks = {
-  readonly message: Readonly<Record<MessageLook, string>>;
-  readonly sign: Readonly<Record<SignLook, string>>;
+export type Palette = {
+  readonly message: Readonly<Record<MessageStyle, string>>;
+  readonly sign: Readonly<Record<SignStyle, string>>;
   readonly outcome: Readonly<Record<'ok' | 'fail' | 'info' | 'open', string>>;
   readonly tint: Readonly<Record<'ok' | 'fail' | 'info' | 'open', string>>;
   readonly ink: string;
@@ -22,17 +22,17 @@ export type Inks = {
 };
 
 /** How a scene is painted: its colours, the things that are stressed, and the one that was chosen. */
-export type Manner = {
-  readonly inks: Inks;
+export type PaintOptions = {
+  readonly palette: Palette;
   readonly emphasis: Emphasis;
-  readonly chosen: Thing | null;
+  readonly chosen: DiagramItem | null;
   /** How far the lines are scrolled, and how high the canvas is. Pixels. */
   readonly top: number;
   readonly height: number;
-  readonly labelOf: (thing: Thing & { kind: 'operation' }) => string;
+  readonly labelOf: (item: DiagramItem & { kind: 'operation' }) => string;
 };
 
-export function readInks(element: Element): Inks {
+export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
   const read = (token: string): string => style.getPropertyValue(token).trim() || '#000';
   const all = <K extends string>(tokens: Readonly<Record<K, string>>): Record<K, string> =>

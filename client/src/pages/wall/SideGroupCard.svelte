@@ -2,10 +2,10 @@
   import type { NodeId } from '../../../../shared/sim/operation.ts';
   import type { NodeValues } from '../../diagrams/stage/cluster/node-values.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
-  import { groupLook } from '../../ui/groups.ts';
+  import { groupStyle } from '../../ui/groups.ts';
   import type { RequestLine } from './request-lines.ts';
   import RequestLines from './RequestLines.svelte';
-  import type { Bloc } from './blocs.ts';
+  import type { SideGroup } from './side-groups.ts';
   import SideValues from './SideValues.svelte';
   import Live from './Live.svelte';
   import { abilityOf, TONES } from './write-availability.ts';
@@ -15,39 +15,39 @@
   type Props = {
     /** Running nodes that take themselves for the leader, whether anybody follows or not. */
     readonly leaders: readonly NodeId[];
-    readonly bloc: Bloc;
+    readonly sideGroup: SideGroup;
     readonly nodeValues: NodeValues | null;
     readonly requests: readonly RequestLine[];
     readonly names: Readonly<Record<NodeId, string>>;
   };
-  let { bloc, nodeValues, requests, names, leaders }: Props = $props();
+  let { sideGroup, nodeValues, requests, names, leaders }: Props = $props();
 
   const GROUPS_MAX = 3;
-  const ability = $derived(bloc.side === null ? 'cannot' : abilityOf(bloc.side));
+  const ability = $derived(sideGroup.side === null ? 'cannot' : abilityOf(sideGroup.side));
   const believer = $derived(
-    bloc.side?.leader === null ? leaders.find((node) => bloc.nodes.includes(node)) : undefined,
+    sideGroup.side?.leader === null ? leaders.find((node) => sideGroup.nodes.includes(node)) : undefined,
   );
-  const groups = $derived(bloc.groups.filter((group) => group !== '').slice(0, GROUPS_MAX));
+  const groups = $derived(sideGroup.groups.filter((group) => group !== '').slice(0, GROUPS_MAX));
 </script>
 
 <section
   class={ability.replace(' ', '-')}
-  aria-label={bloc.name}
-  data-group={groups.length === 1 ? groupLook(groups[0] ?? '').hue : undefined}
+  aria-label={sideGroup.name}
+  data-group={groups.length === 1 ? groupStyle(groups[0] ?? '').hue : undefined}
 >
   <h2>
     {#each groups as group (group)}<GroupShape {group} letter={false} />{/each}
     <span class="name" translate="no"
-      >{bloc.name}{#if believer !== undefined}<small>{words.believes(believer)}</small>{/if}</span
+      >{sideGroup.name}{#if believer !== undefined}<small>{words.believes(believer)}</small>{/if}</span
     >
     <span class={['can', TONES[ability]]}
       ><i aria-hidden="true">{words.signs[ability]}</i> <Live text={words.short[ability]} /></span
     >
   </h2>
-  {#if nodeValues !== null && bloc.nodes.length > 0}<SideValues
+  {#if nodeValues !== null && sideGroup.nodes.length > 0}<SideValues
       {nodeValues}
-      nodes={bloc.nodes}
-      services={bloc.side?.keys ?? {}}
+      nodes={sideGroup.nodes}
+      services={sideGroup.side?.keys ?? {}}
     />{/if}
   {#if requests.length > 0}<RequestLines lines={requests} {names} />{/if}
 </section>

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
-import { pictureOf, type Picture } from '../diagrams/stage/cluster/picture.ts';
+import { networkViewOf, type NetworkView } from '../diagrams/stage/cluster/network-view.ts';
 import { InFlight } from '../diagrams/stage/cluster/in-flight.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/engine-for.ts';
@@ -30,7 +30,7 @@ interface RunListener {
 }
 
 /** The page around a watch, as far as the watch needs it. */
-interface WatchHost {
+interface LiveClusterHost {
   /** Asks the server for the recording anew, by connecting again. */
   readonly resync: () => void;
   readonly listener?: RunListener;
@@ -51,12 +51,12 @@ const SITUATION_EVERY_MS = 250;
  * A classroom watched live: the recording folded in this browser up to the server's clock. Feed it with a
  * connection (`listen`); everything reactive changes at most ten times a second.
  */
-export class Watch {
+export class LiveCluster {
   /** The run so far; null until the recording has come. It advances in place: read `now` to follow it. */
   simulation: Simulation | null = $state.raw(null);
   /** Virtual time reached. */
   now = $state(0);
-  picture: Picture | null = $state.raw(null);
+  networkView: NetworkView | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
   /** Every entry since the recording that this browser was given, oldest first. */
   entries: readonly Entry[] = $state.raw([]);
@@ -80,7 +80,7 @@ export class Watch {
   /** Messages in flight, for the picture. Not reactive: the canvas reads it every frame. */
   readonly inFlight = new InFlight();
 
-  readonly #host: WatchHost;
+  readonly #host: LiveClusterHost;
   #live: LiveSimulation | null = null;
   #arriving: Arriving | null = null;
   #shown = 0;
@@ -90,7 +90,7 @@ export class Watch {
   #lastResync = -Infinity;
   #entriesKnown = -1;
 
-  constructor(host: WatchHost) {
+  constructor(host: LiveClusterHost) {
     this.#host = host;
   }
 
@@ -168,7 +168,7 @@ export class Watch {
     }
     this.simulation = this.#live.simulation;
     this.#shown = this.simulation.now;
-    this.picture = null;
+    this.networkView = null;
     this.catchingUp = true;
     this.#entriesKnown = -1;
     this.#lastUpdate = this.#lastSituation = -Infinity;
@@ -275,7 +275,7 @@ export class Watch {
     this.#lastUpdate = realNow;
     if (!this.catchingUp) this.#host.listener?.passed();
     this.now = simulation.now;
-    this.picture = pictureOf(simulation, this.picture);
+    this.networkView = networkViewOf(simulation, this.networkView);
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))
       this.entries = [...entries];
     if (hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {

@@ -1,25 +1,25 @@
 import { endOf, type Bar } from './bars.ts';
 import { PLACES_PER_MS, type Chunk, type Message } from './chunk.ts';
-import type { Thing } from './emphasis.ts';
+import type { DiagramItem } from './emphasis.ts';
 import type { View } from './view.ts';
 
 /** One event: something at one node (or at the whole cluster: null) at one instant. */
-export type Happening = {
+export type DiagramEvent = {
   readonly at: number;
   readonly place: number;
   readonly node: number | null;
-  readonly thing: Thing;
+  readonly item: DiagramItem;
   /** True for the second event of a thing that has two: a message arrives, an operation ends. */
   readonly isEnd: boolean;
 };
 
 /** All events of a view in the order in which they happened: what the diagram shows, as a list. */
-export function happeningsOf(
+export function eventsOf(
   chunks: readonly Chunk[],
   bars: readonly Bar[],
   view: View,
   isShown: (node: number) => boolean,
-): Happening[] {
+): DiagramEvent[] {
   const messages = [...chunks.flatMap((chunk) => chunk.messages), ...(chunks.at(-1)?.underWay ?? [])];
   const found = [
     ...messages.flatMap(ofMessage),
@@ -32,26 +32,26 @@ export function happeningsOf(
 }
 
 /** When a thing begins, virtual milliseconds. */
-export function startOf(thing: Thing): number {
-  if (thing.kind === 'operation') return thing.operation.invoked;
-  return thing.kind === 'message' ? thing.sentAt : thing.at;
+export function startOf(item: DiagramItem): number {
+  if (item.kind === 'operation') return item.operation.invoked;
+  return item.kind === 'message' ? item.sentAt : item.at;
 }
 
-function ofMessage(thing: Message): Happening[] {
-  const { from, to, sentAt, at, sentPlace, endPlace, delivery } = thing;
-  const sent = { at: sentAt, place: sentPlace, node: from, thing, isEnd: false };
+function ofMessage(item: Message): DiagramEvent[] {
+  const { from, to, sentAt, at, sentPlace, endPlace, delivery } = item;
+  const sent = { at: sentAt, place: sentPlace, node: from, item, isEnd: false };
   if (delivery !== 'delivered') return [sent];
-  return [sent, { at, place: endPlace, node: to, thing, isEnd: true }];
+  return [sent, { at, place: endPlace, node: to, item, isEnd: true }];
 }
 
-function ofSign(thing: Chunk['signs'][number]): Happening {
-  return { at: thing.at, place: thing.place, node: thing.node, thing, isEnd: false };
+function ofSign(item: Chunk['signs'][number]): DiagramEvent {
+  return { at: item.at, place: item.place, node: item.node, item, isEnd: false };
 }
 
 /** An operation is asked before anything else happens in its millisecond, and answered after. */
-function ofBar(thing: Bar): Happening[] {
-  const { invoked } = thing.operation;
-  const asked = { at: invoked, place: invoked * PLACES_PER_MS, node: thing.node, thing, isEnd: false };
-  const at = endOf(thing.operation);
-  return [asked, { at, place: (at + 1) * PLACES_PER_MS - 1, node: thing.node, thing, isEnd: true }];
+function ofBar(item: Bar): DiagramEvent[] {
+  const { invoked } = item.operation;
+  const asked = { at: invoked, place: invoked * PLACES_PER_MS, node: item.node, item, isEnd: false };
+  const at = endOf(item.operation);
+  return [asked, { at, place: (at + 1) * PLACES_PER_MS - 1, node: item.node, item, isEnd: true }];
 }

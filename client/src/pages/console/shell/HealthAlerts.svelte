@@ -1,0 +1,25 @@
+<script lang="ts">
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** Failures of the server's store, or of this page to follow the class. */
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
+</script>
+
+{#if clusterConsole.live.problem !== null}<p role="alert">
+    {consoleWords.problem(clusterConsole.live.problem)}
+  </p>{/if}
+{#if clusterConsole.live.failure !== null}<p role="alert">
+    {consoleWords.stopped(clusterConsole.live.failure)}
+  </p>{/if}
+
+<style>
+  p {
+    padding: var(--space-2) var(--space-3);
+    border: 2px solid var(--fail);
+    border-radius: var(--radius-m);
+    background: var(--fail-tint);
+    color: var(--fail);
+    font-weight: 650;
+  }
+</style>

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 
 /*
- * A client as a third party would have written it against version 0.2.0: HTTP and socket contract 4. It imports
+ * A client as a third party would have written it against a release: HTTP and socket contract 4. It imports
  * nothing from the product, so it cannot follow a breaking change by accident.
  */
 const WIRE = 4;
@@ -54,7 +54,10 @@ export class Client {
 export class Student extends Client {
   /** Whether the student sends the request on each card as soon as it arrives. */
   playsCards = true;
+  /** Chooses the option for each decision as it arrives. Null leaves the decision open. */
+  chooseOption: (decision) => string | null = () => null;
   token: string | null;
+  readonly #decided = new Set<string>();
 
   constructor(url: string, code: string, token: string | null = null) {
     super(url, code, { role: 'student', token, resume: null });
@@ -62,6 +65,16 @@ export class Student extends Client {
     this.socket.on('card', ({ request }) => {
       if (request !== null && this.playsCards) this.socket.emit('operate', { ref: randomUUID(), request });
     });
+    this.socket.on('turn', () => void this.decide());
+  }
+
+  /** Makes the open decision, if there is one. */
+  async decide(): Promise<void> {
+    const open = this.latest['turn']?.turn.open;
+    const option = open && !this.#decided.has(open.id) ? this.chooseOption(open) : null;
+    if (option === null) return;
+    this.#decided.add(open.id);
+    await this.send('decide', { ref: randomUUID(), decision: open.id, option });
   }
 
   async join(name: string): Promise<this> {
@@ -104,21 +117,38 @@ export class Instructor extends Client {
       await this.waitFor('lesson', ({ lesson }) => lesson.point === point && lesson.done === null);
     }
   }
+
+  /** Presses Next as soon as the current slide is over. */
+  async nextSlide(): Promise<void> {
+    const { slide, notes } = await this.waitFor('slide', ({ notes }) => notes?.next.does === 'slide');
+    await this.cue({ kind: 'slide', move: 'next', act: notes.act, from: slide.index });
+    await this.waitFor('slide', (next) => next.slide.index > slide.index);
+  }
+
+  /** Advances to the next slide of this kind, and returns its content. */
+  async advanceTo(kind: string) {
+    do await this.nextSlide();
+    while (this.latest['slide'].slide.content.kind !== kind);
+    return this.latest['slide'].slide.content;
+  }
 }
 
 export async function openRoom(url: string, form: object): Promise<Room> {
-  const response = await fetch(`${url}/api/classrooms`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(form),
-  });
-  if (response.status !== 201) throw new Error(`${response.status}: ${await response.text()}`);
-  const { code, id, secret } = await response.json();
+  const { code, id, secret } = await (await post(`${url}/api/classrooms`, form)).json();
   return { code, id, secret };
 }
 
+const authorization = (bearer?: string) => (bearer ? { authorization: `Bearer ${bearer}` } : {});
+
+export async function post(url: string, body: object, bearer?: string): Promise<Response> {
+  const headers = { 'content-type': 'application/json', ...authorization(bearer) };
+  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`POST ${url}: ${response.status} ${await response.text()}`);
+  return response;
+}
+
 export async function get(url: string, bearer?: string): Promise<Response> {
-  const response = await fetch(url, { headers: bearer ? { authorization: `Bearer ${bearer}` } : {} });
+  const response = await fetch(url, { headers: authorization(bearer) });
   if (!response.ok) throw new Error(`GET ${url}: ${response.status}`);
   return response;
 }

@@ -2,12 +2,14 @@ import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { describe } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
-import { testStoredClasses } from './stored-classes.ts';
+import { testClassesOf020 } from './classes-0.2.0.ts';
+import { testClassesOf032 } from './classes-0.3.2.ts';
 
-describe('classes that version 0.2.0 left in a data folder', () => {
-  testStoredClasses('folder', async (fixture) => {
-    const folder = await temporaryFolder();
-    await cp(path.join(fixture, 'data'), folder, { recursive: true });
-    return (await startApp({ folder })).url;
-  });
-});
+async function serve(fixture: string): Promise<string> {
+  const folder = await temporaryFolder();
+  await cp(path.join(fixture, 'data'), folder, { recursive: true });
+  return (await startApp({ folder })).url;
+}
+
+describe('classes that version 0.2.0 left in a data folder', () => testClassesOf020('folder', serve));
+describe('classes that version 0.3.2 left in a data folder', () => testClassesOf032('folder', serve));

@@ -1,13 +1,15 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { startApp } from '../support/app.ts';
 import { get, Instructor, openRoom } from './client.ts';
-import { FIXTURES, readJson } from './stored-classes.ts';
+import { fixturesOf, readJson } from './fixtures.ts';
 
-const downloads = readdirSync(path.join(FIXTURES, 'lessons')).map((file) =>
-  readJson(FIXTURES, 'lessons', file),
-);
+function downloadsOf(version: string) {
+  const folder = path.join(fixturesOf(version), 'lessons');
+  return readdirSync(folder).map((file) => readJson(folder, file));
+}
 
 async function open(url: string, lesson: object): Promise<Instructor> {
   const instructor = new Instructor(url, await openRoom(url, { lesson }));
@@ -15,16 +17,20 @@ async function open(url: string, lesson: object): Promise<Instructor> {
   return instructor;
 }
 
-test('every lesson id of version 0.2.0 still names a lesson', async () => {
+test.each([
+  ['0.2.0', 30],
+  ['0.3.2', 33],
+])('every lesson id of version %s still names a lesson', async (version, count) => {
+  const downloads = downloadsOf(version);
   const { url } = await startApp();
   const { lessons } = await (await get(`${url}/api/lessons`)).json();
-  expect(downloads).toHaveLength(30);
+  expect(downloads).toHaveLength(count);
   expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(downloads.map(({ id }) => id)));
 });
 
 test('every lesson file downloaded from version 0.2.0 opens a class with its own words', async () => {
   const { url } = await startApp();
-  for (const file of downloads) {
+  for (const file of downloadsOf('0.2.0')) {
     const instructor = await open(url, file);
     expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id: file.id, words: file.words });
     await instructor.commandAll({ kind: 'end' });
@@ -33,9 +39,14 @@ test('every lesson file downloaded from version 0.2.0 opens a class with its own
 
 test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () => {
   const { url } = await startApp();
-  const instructor = await open(url, readJson(FIXTURES, 'teacher-lesson.json'));
+  const instructor = await open(url, readJson(fixturesOf('0.2.0'), 'teacher-lesson.json'));
   await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
   await instructor.playThrough('grade');
   const { question } = await instructor.waitFor('question', ({ question }) => question?.is === 'graded');
   expect(question.right).toEqual([0, 1, 0]);
+});
+
+// Opening a class rehearses its lesson, which is too slow to repeat for every release.
+test('every lesson file downloaded from version 0.3.2 is read without loss', () => {
+  for (const file of downloadsOf('0.3.2')) expect(parseLesson(file)).toMatchObject(file);
 });

@@ -1,61 +1,14 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { get, Instructor, Student, type Client } from './client.ts';
+import { expect, test } from 'vitest';
+import { get, type Client, type Instructor, type Student } from './client.ts';
+import { fixturesOf, readJson } from './fixtures.ts';
+import { resumeClass, type Serve } from './resume-class.ts';
 
-export const FIXTURES = path.join(import.meta.dirname, '../fixtures/releases/0.2.0');
+const FIXTURES = fixturesOf('0.2.0');
 
-export const readJson = (...segments: string[]) => JSON.parse(readFileSync(path.join(...segments), 'utf8'));
-
-function closedAfterTest<T extends Client>(client: T): T {
-  onTestFinished(() => client.close());
-  return client;
-}
-
-/**
- * Tests that the classes which version 0.2.0 left in a store open whole and can be finished.
- * `serve` starts today's server on a copy of one fixture and returns its URL.
- */
-export function testStoredClasses(
-  store: 'folder' | 'redis',
-  serve: (fixture: string) => Promise<string>,
-): void {
-  /** Reconnects everybody, and checks that they find the class as they left it. */
-  async function resume(name: string) {
-    const fixture = path.join(FIXTURES, store, name);
-    const saved = readJson(fixture, 'class.json');
-    const url = await serve(fixture);
-    // As a page does. Loading the old engine can take longer than a socket may wait to be admitted.
-    await get(`${url}/api/classrooms/${saved.code}`, saved.secret);
-    const instructor = closedAfterTest(new Instructor(url, saved));
-    const students: Student[] = [];
-    for (const { token, name, part, vote } of saved.students) {
-      const student = closedAfterTest(new Student(url, saved.code, token));
-      expect((await student.waitFor('seat')).class.name).toBe(name);
-      expect(await student.waitFor('part')).toMatchObject(part);
-      if (vote !== null) expect((await student.waitFor('question')).question.mine).toBe(vote);
-      students.push(student);
-    }
-
-    const { act, overflow, clusters, past } = saved.instructor.classroom;
-    expect(await instructor.waitFor('classroom')).toMatchObject({
-      act,
-      overflow,
-      past,
-      clusters: clusters.map(({ id, system, workload, nodes }) => ({ id, system, workload, nodes })),
-    });
-    const questions = async () =>
-      (await (await get(`${url}/api/classrooms/${saved.code}/questions`, saved.secret)).json()).questions;
-    expect(await questions()).toMatchObject(saved.questions);
-
-    if (saved.instructor.lesson !== null) {
-      const { id, words, points, point } = saved.instructor.lesson;
-      expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
-      const { text, choices, counts } = saved.instructor.question;
-      expect((await instructor.waitFor('question')).question).toMatchObject({ text, choices, counts });
-    }
-    return { url, saved, instructor, students, questions };
-  }
+/** Tests that the classes which version 0.2.0 left in a store open whole and can be finished. */
+export function testClassesOf020(store: 'folder' | 'redis', serve: Serve): void {
+  const resume = (name: string) => resumeClass(path.join(FIXTURES, store, name), serve);
 
   async function finishLesson(instructor: Instructor, students: Student[]) {
     await instructor.commandAll({ kind: 'pace', perMille: 10_000 });

@@ -1,0 +1,60 @@
+import { expect, onTestFinished } from 'vitest';
+import { get, Instructor, Student, type Client } from './client.ts';
+import { readJson } from './fixtures.ts';
+
+/** Starts today's server on a copy of one fixture, and returns its URL. */
+export type Serve = (fixture: string) => Promise<string>;
+
+function closedAfterTest<T extends Client>(client: T): T {
+  onTestFinished(() => client.close());
+  return client;
+}
+
+/** Reconnects everybody to a fixture's class, and checks that they find it as they left it. */
+export async function resumeClass(fixture: string, serve: Serve) {
+  const saved = readJson(fixture, 'class.json');
+  const url = await serve(fixture);
+  // As a page does. Loading the old engine can take longer than a socket may wait to be admitted.
+  await get(`${url}/api/classrooms/${saved.code}`, saved.secret);
+  const instructor = closedAfterTest(new Instructor(url, saved));
+  const students: Student[] = [];
+  for (const { token, name, part, vote, decision, rounds } of saved.students) {
+    const student = closedAfterTest(new Student(url, saved.code, token));
+    expect((await student.waitFor('seat')).class.name).toBe(name);
+    expect(await student.waitFor('part')).toMatchObject(part);
+    if (vote !== null) expect((await student.waitFor('question')).question.mine).toBe(vote);
+    if (decision)
+      expect((await student.waitFor('turn', ({ turn }) => turn.open)).turn.open).toMatchObject(decision);
+    if (rounds) {
+      const moves = await student.waitFor('moves', (sent) => sent.rounds.length > 0);
+      expect(moves.rounds).toMatchObject(rounds);
+    }
+    students.push(student);
+  }
+
+  const { act, overflow, clusters, past } = saved.instructor.classroom;
+  expect(await instructor.waitFor('classroom')).toMatchObject({
+    act,
+    overflow,
+    past,
+    clusters: clusters.map(({ id, system, workload, nodes }) => ({ id, system, workload, nodes })),
+  });
+  const read = async (route: string) =>
+    (await get(`${url}/api/classrooms/${saved.code}/${route}`, saved.secret)).json();
+  const questions = async () => (await read('questions')).questions;
+  const gradebook = () => read('gradebook');
+  expect(await questions()).toMatchObject(saved.questions);
+  if (saved.gradebook) expect(await gradebook()).toMatchObject(saved.gradebook);
+
+  if (saved.instructor.lesson !== null) {
+    const { id, words, points, point } = saved.instructor.lesson;
+    expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
+    const { text, choices, counts } = saved.instructor.question;
+    expect((await instructor.waitFor('question')).question).toMatchObject({ text, choices, counts });
+  }
+  if (saved.instructor.slide) {
+    const { lesson, index, count } = saved.instructor.slide;
+    expect((await instructor.waitFor('slide')).slide).toMatchObject({ lesson, index, count });
+  }
+  return { url, saved, instructor, students, questions, gradebook };
+}

@@ -1,0 +1,102 @@
+import { cpSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startRedisIn } from '../../support/redis-process.ts';
+import { recordingsIn } from '../class-export.ts';
+import { get, Instructor, openRoom, Student, type Room } from '../client.ts';
+import { dumpRedis } from '../redis-dump.ts';
+import type { Release } from './release.ts';
+
+/** A class that is played up to some point, where its server gets a signal. */
+export type Scenario = {
+  form: object;
+  signal: 'SIGTERM' | 'SIGKILL';
+  play(instructor: Instructor, students: Student[], url: string, room: Room): Promise<void>;
+};
+
+const NAMES = ['Ada', 'Grace', 'Zoë', 'Radia', 'Frances', 'Hedy', 'Lynn'];
+
+/** Plays a scenario, stops the server, and returns what everybody saw last. */
+async function interrupt(
+  release: Release,
+  { form, play, signal }: Scenario,
+  env: object,
+  beforeStop?: (url: string, room: Room) => Promise<void>,
+) {
+  const { url, stop } = await release.startServer(env);
+  const room = await openRoom(url, form);
+  const instructor = new Instructor(url, room);
+  const students: Student[] = [];
+  for (const name of NAMES) students.push(await new Student(url, room.code).join(name));
+  await play(instructor, students, url, room);
+  // The instructor's summary of the classroom arrives at most four times a second.
+  await sleep(500);
+  if ([instructor, ...students].some(({ socket }) => socket.disconnected))
+    throw new Error('a client lost its connection, so what it saw last is out of date');
+  const { classroom, lesson, question, slide, deciding } = instructor.latest;
+  const read = async (route: string) =>
+    (await get(`${url}/api/classrooms/${room.code}/${route}`, room.secret)).json();
+  const saved = {
+    ...room,
+    stoppedBy: signal,
+    instructor: {
+      classroom,
+      lesson: lesson?.lesson ?? null,
+      question: question?.question ?? null,
+      slide: slide?.slide,
+      deciding,
+    },
+    questions: (await read('questions')).questions,
+    // Version 0.2.0 has neither slides nor a gradebook.
+    gradebook: slide === undefined ? undefined : await read('gradebook'),
+    students: students.map(({ token, latest: { seat, part, question, turn, moves } }) => {
+      const vote = question?.question?.mine ?? null;
+      return { token, name: seat.class.name, part, vote, decision: turn?.turn.open, rounds: moves?.rounds };
+    }),
+  };
+  await beforeStop?.(url, room);
+  await stop(signal);
+  for (const client of [instructor, ...students]) client.close();
+  return saved;
+}
+
+async function writeToFolder(release: Release, name: string, scenario: Scenario): Promise<void> {
+  const data = release.scratchFolder();
+  release.save(`folder/${name}/class.json`, await interrupt(release, scenario, { DATA_DIR: data }));
+  // A lock names a process of the machine that wrote it.
+  const filter = (file: string) => !file.endsWith('.lock');
+  cpSync(data, release.pathOf(`folder/${name}/data`), { recursive: true, filter });
+}
+
+async function writeToRedis(release: Release, name: string, scenario: Scenario): Promise<void> {
+  const redis = await startRedisIn(release.scratchFolder());
+  try {
+    release.save(`redis/${name}/class.json`, await interrupt(release, scenario, { REDIS_URL: redis.url }));
+    release.save(`redis/${name}/keys.json`, await dumpRedis(redis.url));
+  } finally {
+    await redis.signal('SIGKILL');
+  }
+}
+
+/** Stores each scenario twice: in a data folder and in Redis. */
+export async function writeClasses(release: Release, scenarios: Record<string, Scenario>): Promise<void> {
+  for (const [name, scenario] of Object.entries(scenarios)) {
+    await Promise.all([writeToFolder(release, name, scenario), writeToRedis(release, name, scenario)]);
+  }
+}
+
+/** Backs up and exports a class while its server is running. */
+export async function writeBackupAndExport(release: Release, scenario: Scenario): Promise<void> {
+  const data = release.scratchFolder();
+  const saved = await interrupt(release, scenario, { DATA_DIR: data }, async (url, { id, secret }) => {
+    release.run(['backup', release.pathOf('backup/data'), '--data', data]);
+    const response = await get(`${url}/api/classes/${id}/export`, secret);
+    const zip = new Uint8Array(await response.arrayBuffer());
+    release.save('export/class.zip', zip);
+    const summaries = recordingsIn(zip).map(([name, content]) => [
+      name,
+      release.run(['replay', '-', '--verify'], content),
+    ]);
+    release.save('export/verified.json', Object.fromEntries(summaries));
+  });
+  release.save('backup/class.json', saved);
+}

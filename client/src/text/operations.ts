@@ -8,6 +8,7 @@ import type {
   OptionValue,
   Result,
 } from '../../../shared/sim/operation.ts';
+import { counted } from './format.ts';
 
 export const optionWords = { absent: 'not given' } as const;
 
@@ -92,7 +93,7 @@ export function resultNotes({ applied, status, token, replicas, conflicts }: Res
     applied === false ? 'not applied: the current value didn’t match' : '',
     status === undefined ? '' : `HTTP ${status}`,
     token === undefined ? '' : `token ${token}`,
-    replicas === undefined ? '' : `on ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} in time`,
+    replicas === undefined ? '' : `on ${counted(replicas, { one: 'replica', other: 'replicas' })} in time`,
     conflicts === undefined || conflicts.length === 0 ? '' : `conflicts: ${conflicts.join(', ')}`,
   ].filter((note) => note !== '');
 }

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
-import { startApp } from '../support/app.ts';
+import { startApp, type TestAppOptions } from '../support/app.ts';
 import { connectInstructor, join, newRef, type BrowserLine } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
 
@@ -27,6 +28,24 @@ function obey(line: BrowserLine): void {
   });
 }
 
+/** A class with its teacher, on a clock that runs only while the test waits. */
+async function openOnSteppedClock(options: TestAppOptions = {}) {
+  const clock = new SteppedClock();
+  const { url, folder, stop } = await startApp({ ...options, clock });
+  const wait = <T>(work: Promise<T>) => clock.during('the server', work);
+  // Stopping needs the clock too.
+  onTestFinished(() => wait(stop()));
+  const { body: room } = await wait(open(url, { lesson: '05-both-said-yes' }));
+  const [code, secret] = [room['code'] ?? '', room['secret'] ?? ''];
+  const teacher = await wait(connectInstructor(url, code, secret));
+  const idle = (number: number) =>
+    clock.until(`point ${number} to be played`, () =>
+      teacher.all('lesson').some(({ lesson }) => lesson?.point === number && lesson.done === null),
+    );
+  return { url, folder, code, secret, teacher, wait, idle };
+}
+
+// The one lesson that is played in real time.
 test('a lesson is given by pressing one button: people act on their cards, bots fill in, and the run says who was right', async () => {
   const { url } = await startApp();
   const { body: room } = await open(url, { lesson: '05-both-said-yes' });
@@ -56,9 +75,7 @@ test('a lesson is given by pressing one button: people act on their cards, bots 
 });
 
 test('the same people are given one lesson after the other, and an act of the instructor’s own ends the lesson', async () => {
-  const { url } = await startApp();
-  const { body: room } = await open(url, { lesson: '05-both-said-yes' });
-  const [code, secret] = [room['code'] ?? '', room['secret'] ?? ''];
+  const { url, code, secret, teacher, wait, idle } = await openOnSteppedClock();
   const give = async (body: object, proof = secret) => {
     const response = await fetch(`${url}/api/classrooms/${code}/lesson`, {
       method: 'POST',
@@ -67,33 +84,32 @@ test('the same people are given one lesson after the other, and an act of the in
     });
     return { status: response.status, text: await response.text() };
   };
-  const teacher = await connectInstructor(url, code, secret);
-  const ana = await join(url, code, 'Ana');
+  const ana = await wait(join(url, code, 'Ana'));
   obey(ana.line);
-  await teacher.request('cue', point(0));
-  await teacher.next('lesson', (news) => news.lesson?.point === 0 && news.lesson.done === null);
-  await teacher.request('cue', point(1));
-  expect((await ana.line.next('question', ({ question }) => question !== null)).question?.text).toContain(
-    'blue',
-  );
+  await wait(teacher.request('cue', point(0)));
+  await idle(0);
+  await wait(teacher.request('cue', point(1)));
+  expect(
+    (await wait(ana.line.next('question', ({ question }) => question !== null))).question?.text,
+  ).toContain('blue');
 
-  expect((await give({ lesson: '01-who-may-write', ref: newRef() }, ana.token)).status).toBe(403);
-  const wrong = await give({ lesson: { id: 'mine', minutes: 'five' }, ref: newRef() });
+  expect((await wait(give({ lesson: '01-who-may-write', ref: newRef() }, ana.token))).status).toBe(403);
+  const wrong = await wait(give({ lesson: { id: 'mine', minutes: 'five' }, ref: newRef() }));
   expect(wrong).toMatchObject({ status: 400, text: expect.stringContaining('lesson.minutes') as string });
   const next = { lesson: '13-press-pay-again', ref: newRef() };
-  expect((await give(next)).status).toBe(201);
-  expect((await give(next)).status).toBe(201);
-  const { lesson } = await teacher.next('lesson', (news) => news.lesson?.id === '13-press-pay-again');
+  expect((await wait(give(next))).status).toBe(201);
+  expect((await wait(give(next))).status).toBe(201);
+  const { lesson } = await wait(teacher.next('lesson', (news) => news.lesson?.id === '13-press-pay-again'));
   expect(lesson).toMatchObject({ point: -1, done: null });
-  await ana.line.next('question', ({ question }) => question === null);
-  const { act } = await ana.line.next('part', (part) => part.act > 1);
+  await wait(ana.line.next('question', ({ question }) => question === null));
+  const { act } = await wait(ana.line.next('part', (part) => part.act > 1));
   expect(act).toBe(2);
-  expect((await teacher.request('cue', point(0))).ok).toBe(true);
+  expect((await wait(teacher.request('cue', point(0)))).ok).toBe(true);
 
   const form = { system: 'etcd', workload: 'key-value', nodes: 3, groups: 1 };
   const cue = { kind: 'act', forms: [form], overflow: 'refuse' } as never;
-  expect((await teacher.request('cue', { ref: newRef(), cue })).ok).toBe(true);
-  await teacher.next('lesson', (news) => news.lesson === null);
+  expect((await wait(teacher.request('cue', { ref: newRef(), cue }))).ok).toBe(true);
+  await wait(teacher.next('lesson', (news) => news.lesson === null));
 });
 
 test('a lesson that is none is refused with the place of the mistake', async () => {
@@ -108,29 +124,23 @@ test('a lesson that is none is refused with the place of the mistake', async () 
 
 test('a scene that is begun twice at once is played once, and a disk that fails meanwhile takes nobody along', async () => {
   const disk = new FaultyDisk();
-  const { url, folder } = await startApp({ disk: disk.disk });
-  const { body: room } = await open(url, { lesson: '05-both-said-yes' });
-  const [code, secret] = [room['code'] ?? '', room['secret'] ?? ''];
-  const teacher = await connectInstructor(url, code, secret);
-  const idle = (number: number) =>
-    teacher.next('lesson', (news) => news.lesson?.point === number && news.lesson.done === null);
-  const [first, second] = await Promise.all([
-    teacher.request('cue', point(0)),
-    teacher.request('cue', point(0)),
-  ]);
+  const { folder, teacher, wait, idle } = await openOnSteppedClock({ disk: disk.disk });
+  const [first, second] = await wait(
+    Promise.all([teacher.request('cue', point(0)), teacher.request('cue', point(0))]),
+  );
   expect([first, second]).toEqual([{ ok: true }, { ok: true }]);
   await idle(0);
   const [name = ''] = (await readdir(folder)).filter((one) => one.endsWith('.jsonl'));
   const writes = (await readFile(path.join(folder, name), 'utf8')).match(/"kind":"write"/g);
   expect(writes).toHaveLength(1);
 
-  await teacher.request('cue', point(1));
+  await wait(teacher.request('cue', point(1)));
   const people = path.join(folder, name.replace('.jsonl', '.people.json'));
   const reached = () => parseClassroomFile(readFileSync(people, 'utf8'), name).lesson.reached;
   const asked = reached();
   disk.onCall = () => {
     if (reached() > asked) disk.failing.set('rename', 'ENOSPC');
   };
-  expect(await teacher.request('cue', point(2))).toEqual({ ok: true });
+  expect(await wait(teacher.request('cue', point(2)))).toEqual({ ok: true });
   await idle(2);
 });

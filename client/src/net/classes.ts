@@ -31,8 +31,8 @@ export function fetchClass(id: string): Promise<ClassSummary> {
 }
 
 export async function listRecordingsOf(id: string, after: string | null): Promise<Page<ListedRecording>> {
-  const sent = fetchOfClass(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
-  const { recordings, next } = await readReply(sent, Recordings);
+  const request = fetchOfClass(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
+  const { recordings, next } = await readReply(request, Recordings);
   return { items: recordings, next };
 }
 
@@ -57,7 +57,7 @@ export async function classIdOf(code: string): Promise<string> {
   return classroomOf(classroom ?? recording ?? '');
 }
 
-/** Asks for the instructor password if necessary. */
+/** Prompts for the instructor password if necessary. */
 export function recoverLink(id: string): Promise<v.InferOutput<typeof Link>> {
   return call(`${urlOf(id)}/link`, Link, { method: 'POST' });
 }

@@ -15,28 +15,29 @@ import type { ConnectionStatus } from './status.ts';
 import { LastingSocket } from './socket.ts';
 import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';
 
-/** The server's answer, or why there is none. `no-answer` alone leaves open whether something was done. */
+/** The server's reply, or why there is none. Only `no-answer` leaves it unknown whether the request took effect. */
 export type RequestResult<E extends ClientEventName> =
   ClientReply<E> | { readonly ok: false; readonly code: 'offline' | 'no-answer' | 'too-large' };
 
-/** One classroom's socket, typed by the contract: what the state classes need, and all that they get. */
+/** One classroom's socket, typed by the contract. The state classes depend on this interface only. */
 export interface Connection {
   readonly status: ConnectionStatus;
-  /** Each returns the function that ends it. */
+  /** `on` and `onStatus` return a function that unsubscribes. */
   on<E extends ServerEventName>(event: E, handler: (payload: ServerPayload<E>) => void): () => void;
   onStatus(handler: (status: ConnectionStatus) => void): () => void;
   request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<RequestResult<E>>;
-  /** Leaves and connects anew at once, with a new hello; also after having been sent away. */
+  /** Reconnects immediately with a new hello, even after the server has sent `gone`. */
   reconnect(): void;
   close(): void;
 }
 
-/** The server takes 16 kB; a payload over its limit would cost the whole connection, without a word. */
+/** The server's limit is 16 kB, and a larger payload would close the connection without an error message. */
 const PAYLOAD_MAX = 12_000;
 
 /**
- * Connects to a classroom and stays connected. `hello` is asked before every attempt, so that a
- * reconnection can say what this browser has already; null stays away, as a page does that was sent away. `contract` is what a page of this kind says and hears.
+ * Connects to a classroom and reconnects automatically. `hello` is called before every attempt, so that it can report
+ * what this browser already has; if it returns null, the connection ends as `superseded`. `contract` lists the events
+ * that this kind of page sends and receives.
  */
 export function openConnection(
   room: string,
@@ -47,14 +48,14 @@ export function openConnection(
   const socket = createSocket(
     room,
     async () => {
-      const said = await hello();
-      return said === null ? null : { ...said, engine: ENGINE_NUMBER };
+      const greeting = await hello();
+      return greeting === null ? null : { ...greeting, engine: ENGINE_NUMBER };
     },
     (event, payload) => {
-      // Parsed at the door. An event that does not fit the contract is dropped: a missing frame is noticed and mended.
-      const known = lookUp(contract.server, event);
-      if (known === undefined) return;
-      const parsed = v.safeParse(known.schema, payload);
+      // Events that violate the contract are dropped. A missing frame is detected later and causes a resync.
+      const definition = lookUp(contract.server, event);
+      if (definition === undefined) return;
+      const parsed = v.safeParse(definition.schema, payload);
       if (!parsed.success) {
         console.error(`${event}: ${parsed.issues[0].message}`);
         return;
@@ -82,11 +83,11 @@ export function openConnection(
   };
 }
 
-function createSocket(...parts: Parameters<LocalTransport['createSocket']>): ClassSocket {
-  return localTransport()?.createSocket(...parts) ?? new LastingSocket(...parts);
+function createSocket(...args: Parameters<LocalTransport['createSocket']>): ClassSocket {
+  return localTransport()?.createSocket(...args) ?? new LastingSocket(...args);
 }
 
-/** Asks once. Nothing is kept for later: a cut that arrives a minute late would be worse than none. */
+/** Sends once and never queues while offline: a partition that starts a minute late is worse than none. */
 async function sendRequest<E extends ClientEventName>(
   socket: ClassSocket,
   contract: Contract,
@@ -97,8 +98,8 @@ async function sendRequest<E extends ClientEventName>(
   if (new TextEncoder().encode(JSON.stringify(payload)).length > PAYLOAD_MAX) {
     return { ok: false, code: 'too-large' };
   }
-  const answer = await socket.emit(event, payload);
-  const known = lookUp(contract.client, event) ?? impossible(`this page does not say ${event}`);
-  const parsed = v.safeParse(known.reply, answer);
+  const reply = await socket.emit(event, payload);
+  const definition = lookUp(contract.client, event) ?? impossible(`this page does not say ${event}`);
+  const parsed = v.safeParse(definition.reply, reply);
   return parsed.success ? (parsed.output as ClientReply<E>) : { ok: false, code: 'no-answer' };
 }

@@ -42,7 +42,7 @@ const Offer = v.object({
       summary: v.string(),
       label: v.string(),
       pacelc: v.string(),
-      /** Members come and go, so there may be spare machines. */
+      /** Whether the system supports membership changes, and therefore spare machines. */
       membersChange: v.optional(v.boolean()),
       knobs: v.array(Knob),
       /** What students can decide by hand. */
@@ -62,16 +62,16 @@ const Offer = v.object({
 });
 export type Offer = v.InferOutput<typeof Offer>;
 
-const Opened = v.object({ code: v.string(), id: v.string(), consoleUrl: v.string() });
-type Opened = v.InferOutput<typeof Opened>;
+const OpenReply = v.object({ code: v.string(), id: v.string(), consoleUrl: v.string() });
+type OpenReply = v.InferOutput<typeof OpenReply>;
 
-/** Settings by their names: those that are not to have their defaults. */
+/** The settings that differ from their defaults, by name. */
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-const Described = v.object({
+const ClassroomReply = v.object({
   ended: v.boolean(),
   recording: v.nullable(v.string()),
-  // A newer server may name an obstacle that this page does not know.
+  // A newer server may report a resume error that this page does not know.
   obstacle: v.fallback(v.nullish(ResumeError, null), null),
 });
 
@@ -80,24 +80,24 @@ export function fetchOffer(): Promise<Offer> {
   return call('/api/systems', Offer);
 }
 
-/** `overflow`: what becomes of students who find no free node. */
-export function openClassroom(form: ClusterSetup & { readonly overflow: Overflow }): Promise<Opened> {
-  return call('/api/classrooms', Opened, {
+/** `overflow`: how to handle students when no node is free. */
+export function openClassroom(form: ClusterSetup & { readonly overflow: Overflow }): Promise<OpenReply> {
+  return call('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(form),
   });
 }
 
-/** The recording that a classroom became; null while it goes on, or where nobody knows. */
+/** The recording ID of a closed class; null if the class is still running or the ID is unknown. */
 export async function recordingOf(code: string): Promise<string | null> {
   return (await describeClosed(code))?.recording ?? null;
 }
 
-/** A class that nobody can enter; null when it can be entered after all, and when the server does not say. */
+/** Describes a class that cannot be joined; null if it can be, or if the request fails. */
 export async function describeClosed(code: string): Promise<ClosedClass | null> {
   try {
-    const { ended, ...closed } = await call(`/api/classrooms/${encodeURIComponent(code)}`, Described);
+    const { ended, ...closed } = await call(`/api/classrooms/${encodeURIComponent(code)}`, ClassroomReply);
     return ended ? closed : null;
   } catch {
     return null;

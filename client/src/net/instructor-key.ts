@@ -2,15 +2,15 @@ import { pathOf } from '../ui/router.ts';
 import { readStorage, listStorage, writeStorage } from '../ui/storage.ts';
 
 const PREFIX = 'instructor:';
-/** Secrets that this page has used, by room code, for browsers that store nothing. */
-const used = new Map<string, string>();
+/** Secrets that this page has used, by room code: a fallback for browsers without storage. */
+const usedSecrets = new Map<string, string>();
 
 /** Every instructor secret that this browser has. */
 export function knownSecrets(): string[] {
-  return [...new Set([...used.values(), ...listStorage(PREFIX).map(({ text }) => text)])];
+  return [...new Set([...usedSecrets.values(), ...listStorage(PREFIX).map(({ text }) => text)])];
 }
 
-/** The instructor's secret of one classroom, as this browser keeps it. */
+/** One classroom's instructor secret in this browser's storage. */
 export class InstructorKey {
   readonly #code: string;
 
@@ -18,41 +18,41 @@ export class InstructorKey {
     this.#code = code;
   }
 
-  /** The secret: from the address's fragment, or as this browser remembers it. */
-  take(place: Location): string | null {
-    return readKey(place.hash) ?? readStorage(this.#name);
+  /** Reads the secret from the URL fragment, or else from storage. */
+  take(url: Location): string | null {
+    return readKey(url.hash) ?? readStorage(this.#storageKey);
   }
 
   /**
-   * The room took this secret: it is remembered, and taken out of the address, because consoles are shown on
-   * walls by mistake. Not before: a mistyped link must not cost the good key.
+   * Stores a secret and removes it from the URL, because consoles get projected by mistake. Call it only after the
+   * server has accepted the secret: a mistyped link must not overwrite a valid one.
    */
-  accept(secret: string, place: Location): void {
-    if (this.store(secret)) removeKeyFromAddress(place);
+  accept(secret: string, url: Location): void {
+    if (this.store(secret)) removeKeyFromAddress(url);
   }
 
-  /** False if this browser stores nothing. */
+  /** Returns false if storage is unavailable. */
   store(secret: string): boolean {
-    used.set(this.#code, secret);
-    writeStorage(this.#name, secret);
-    return readStorage(this.#name) === secret;
+    usedSecrets.set(this.#code, secret);
+    writeStorage(this.#storageKey, secret);
+    return readStorage(this.#storageKey) === secret;
   }
 
-  /** The private link that opens the console anywhere. */
+  /** The private link that opens the console on any device. */
   linkTo(secret: string, origin: string): string {
     return `${origin}${pathOf({ name: 'console', code: this.#code })}#${secret}`;
   }
 
-  /** True once the person has said that they keep the link with this secret. */
+  /** True once the instructor has confirmed saving the link with this secret. */
   isSaved(secret: string): boolean {
-    return readStorage(this.#savedFlagKey) === mark(secret);
+    return readStorage(this.#savedFlagKey) === fingerprint(secret);
   }
 
   markSaved(secret: string): void {
-    writeStorage(this.#savedFlagKey, mark(secret));
+    writeStorage(this.#savedFlagKey, fingerprint(secret));
   }
 
-  get #name(): string {
+  get #storageKey(): string {
     return PREFIX + this.#code;
   }
 
@@ -61,8 +61,8 @@ export class InstructorKey {
   }
 }
 
-export function removeKeyFromAddress(place: Location): void {
-  if (place.hash !== '') history.replaceState(null, '', place.pathname + place.search);
+export function removeKeyFromAddress(url: Location): void {
+  if (url.hash !== '') history.replaceState(null, '', url.pathname + url.search);
 }
 
 /** A secret out of what a person pastes: the whole private link, its fragment, or the secret itself. */
@@ -71,7 +71,7 @@ export function readKey(text: string): string | null {
   return /^[A-Za-z0-9_-]{20,64}$/.test(candidate) ? candidate : null;
 }
 
-/** Enough to know the secret again; it is beside the secret anyway. */
-function mark(secret: string): string {
+/** A prefix identifies the secret. It needs no hashing, because it is stored next to the secret itself. */
+function fingerprint(secret: string): string {
   return secret.slice(0, 6);
 }

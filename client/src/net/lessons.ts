@@ -2,18 +2,18 @@ import * as v from 'valibot';
 import { call } from './http.ts';
 import { newRequestId } from './request-id.ts';
 
-const Opened = v.object({ code: v.string(), consoleUrl: v.string() });
+const OpenReply = v.object({ code: v.string(), consoleUrl: v.string() });
 
-/** Opens a class with a lesson: one of ours by its name, or somebody's own. Throws HttpError. */
-export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof Opened>> {
-  return call('/api/classrooms', Opened, {
+/** Opens a class with a built-in lesson (by name) or a custom one. Throws HttpError. */
+export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenReply>> {
+  return call('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ lesson }),
   });
 }
 
-/** Gives a lesson to a class that is there already, as its next act. `secret`: the instructor's. Throws HttpError. */
+/** Starts a lesson as the next act of an existing class. `secret` is the instructor's. Throws HttpError. */
 export async function giveLesson(code: string, secret: string, lesson: unknown): Promise<void> {
   await call(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',

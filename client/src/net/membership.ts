@@ -11,19 +11,19 @@ import { askToSignIn, fetchWith, needsSignIn, signInToken } from './sign-in.ts';
 const Reply = v.object({ membership: v.nullable(Membership) });
 
 /**
- * Whether this browser teaches or attends the class with this ID or recording. The browser keeps secrets and seat tokens
- * by room code, so the server says which one fits. Throws HttpError.
+ * Finds this browser's role in the class with this class or recording ID. Secrets and seat tokens are stored by room
+ * code, so the server has to pick the one that matches. Throws HttpError.
  */
 export async function findMembership(id: string): Promise<Membership | null> {
   const path = `/api/classes/${encodeURIComponent(classroomOf(id))}/membership`;
-  const all = [...knownSecrets(), ...listStorage('seat:').map(({ text }) => text)].filter((one) =>
-    v.is(Token, one),
+  const credentials = [...knownSecrets(), ...listStorage('seat:').map(({ text }) => text)].filter(
+    (credential) => v.is(Token, credential),
   );
-  for (let at = 0; at < all.length; at += PROOFS_MAX) {
+  for (let offset = 0; offset < credentials.length; offset += PROOFS_MAX) {
     const { membership } = await call(
       path,
       Reply,
-      withJson('POST', { proofs: all.slice(at, at + PROOFS_MAX) }),
+      withJson('POST', { proofs: credentials.slice(offset, offset + PROOFS_MAX) }),
     );
     if (membership !== null) return membership;
   }
@@ -31,8 +31,8 @@ export async function findMembership(id: string): Promise<Membership | null> {
 }
 
 /**
- * Reads something that belongs to a class, with whatever proof the server needs. `mayPrompt`: whether to show the
- * sign-in form if this browser has none. Rejects if the server cannot be reached.
+ * Fetches a resource of a class with whatever credential the server needs. `mayPrompt`: whether to show the sign-in
+ * form if this browser has none. Rejects if the server cannot be reached.
  */
 export async function fetchOfClass(id: string, path: string, mayPrompt: boolean): Promise<Response> {
   const response = await fetchWith(signInToken(), path);

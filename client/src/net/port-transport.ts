@@ -19,7 +19,7 @@ export function portTransport(post: PostToWorker): LocalTransport {
   };
   return {
     createSocket: (room, hello, onEvent) =>
-      new PortSocket((said) => send({ kind: 'connect', room, hello: said }), room, hello, onEvent),
+      new PortSocket((greeting) => send({ kind: 'connect', room, hello: greeting }), room, hello, onEvent),
     fetch: (url, { method = 'GET', headers, body } = {}) =>
       new Promise((resolve) => {
         const authorization = new Headers(headers).get('authorization') ?? undefined;
@@ -41,10 +41,10 @@ class PortSocket implements ClassSocket {
   readonly #hello: () => Promise<Hello | null>;
   readonly #onEvent: (event: string, payload: unknown) => void;
   readonly #listeners = new Set<(status: ConnectionStatus) => void>();
-  readonly #unanswered = new Map<number, (answer: unknown) => void>();
+  readonly #pendingAcks = new Map<number, (answer: unknown) => void>();
   #port: MessagePort | null = null;
   #lastId = 0;
-  /** Changes whenever a connection is given up, so that what it was waiting for is dropped. */
+  /** Incremented whenever a connection ends, so that its pending callbacks are ignored. */
   #attempt = 0;
 
   constructor(
@@ -80,7 +80,7 @@ class PortSocket implements ClassSocket {
     if (this.#port === null) return Promise.resolve(null);
     const id = ++this.#lastId;
     this.#post({ kind: 'event', id, event, payload });
-    return new Promise((resolve) => this.#unanswered.set(id, resolve));
+    return new Promise((resolve) => this.#pendingAcks.set(id, resolve));
   }
 
   reconnect(): void {
@@ -101,18 +101,18 @@ class PortSocket implements ClassSocket {
   #receive(message: ServiceMessage): void {
     switch (message.kind) {
       case 'connected':
-        return this.#become({ kind: 'online' });
+        return this.#setStatus({ kind: 'online' });
       case 'event':
         return this.#onEvent(message.event, message.payload);
       case 'ack':
-        this.#unanswered.get(message.id)?.(message.answer);
-        return void this.#unanswered.delete(message.id);
+        this.#pendingAcks.get(message.id)?.(message.answer);
+        return void this.#pendingAcks.delete(message.id);
       case 'refused':
-        return void this.#refused(message.code);
+        return void this.#onRefusal(message.code);
     }
   }
 
-  async #refused(code: string): Promise<void> {
+  async #onRefusal(code: string): Promise<void> {
     const reason = CONNECTION_REFUSALS.find((known) => known === code) ?? 'crowded';
     if (reason === 'crowded') return this.#retry(reason);
     const attempt = this.#attempt;
@@ -131,16 +131,16 @@ class PortSocket implements ClassSocket {
     this.#post({ kind: 'close' });
     this.#port?.close();
     this.#port = null;
-    for (const resolve of this.#unanswered.values()) resolve(null);
-    this.#unanswered.clear();
-    this.#become(status);
+    for (const resolve of this.#pendingAcks.values()) resolve(null);
+    this.#pendingAcks.clear();
+    this.#setStatus(status);
   }
 
   #post(message: PageMessage): void {
     this.#port?.postMessage(JSON.stringify(message));
   }
 
-  #become(status: ConnectionStatus): void {
+  #setStatus(status: ConnectionStatus): void {
     this.status = status;
     for (const listener of this.#listeners) listener(status);
   }

@@ -4,7 +4,7 @@ import { serverPath } from '../ui/server-path.ts';
 
 const TIMEOUT_MS = 8000;
 
-/** How long a question takes to the server and back, real milliseconds: the median of a few. Null: no answer. */
+/** The median round-trip time to the server, in real milliseconds. Null if a request fails. */
 export async function measureDelay(): Promise<number | null> {
   const times: number[] = [];
   try {
@@ -21,8 +21,8 @@ export async function measureDelay(): Promise<number | null> {
 }
 
 /**
- * Tries to make a live connection in one way alone. It asks for a classroom that does not exist: being turned
- * away by the server proves that the way there is open.
+ * Tests whether one transport can reach the server. It names no classroom: a completed transport handshake is proof
+ * enough, even though the server then refuses the connection.
  */
 export function probeTransport(transport: 'websocket' | 'polling'): Promise<boolean> {
   return new Promise((resolve) => {

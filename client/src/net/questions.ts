@@ -3,8 +3,8 @@ import { PastQuestions, type PastQuestion } from '../../../shared/wire/past-ques
 import { call } from './http.ts';
 
 /**
- * What a class was asked, and what came true in it. `proof`: a student's token or the instructor's secret, which tells
- * more; null: what everybody may know. `names`: who has answered what, for the instructor. Throws HttpError.
+ * Fetches a class's questions and their results. `proof`: a student's token or the instructor's secret, or null for
+ * public data only. `names`: include who answered what (instructor only). Throws HttpError.
  */
 export async function fetchQuestions(
   code: string,

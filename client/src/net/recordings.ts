@@ -10,13 +10,13 @@ const LessonReply = v.object({ lesson: v.nullable(RecordedLesson) });
 
 const urlOf = (id: string): string => `/api/recordings/${encodeURIComponent(id)}`;
 
-/** A recording on this server, as far as it is written; null if it could not be loaded. */
+/** Fetches as much of a recording as has been written; null if it could not be loaded. */
 export async function fetchRecording(id: string): Promise<Recording | null> {
   const text = await fetchRecordingText(id);
   return text === null ? null : readRecording(text).recording;
 }
 
-/** The same as text, for a worker to parse. */
+/** Like `fetchRecording`, but returns the text for a worker to parse. */
 export async function fetchRecordingText(id: string): Promise<string | null> {
   try {
     const response = await fetchOfClass(id, urlOf(id), false);
@@ -31,7 +31,7 @@ export function downloadRecording(id: string): Promise<Blob> {
   return expectOk(fetchOfClass(id, urlOf(id), true));
 }
 
-/** The lesson in which a recording was made; null outside a lesson, or if the server cannot say. */
+/** The lesson in which a recording was made; null outside a lesson, or if the request fails. */
 export async function fetchRecordedLesson(id: string): Promise<RecordedLesson | null> {
   const reply = await readReply(fetchOfClass(id, `${urlOf(id)}/lesson`, false), LessonReply).catch(
     () => null,

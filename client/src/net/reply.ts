@@ -2,7 +2,7 @@ import * as v from 'valibot';
 
 const Failure = v.object({ error: v.object({ message: v.string() }) });
 
-/** The server said no, or nothing. `message` is the server's own sentence, which names the field. */
+/** A failed request. `message` is the server's error text, which names the field, or empty if there is none. */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
 }
@@ -12,16 +12,19 @@ export function withJson(method: 'POST' | 'PATCH', body: unknown): RequestInit {
 }
 
 /** Throws HttpError. */
-export async function readReply<T>(sent: Promise<Response>, schema: v.GenericSchema<unknown, T>): Promise<T> {
-  const body: unknown = await sent.then((response) => response.json()).catch(() => null);
+export async function readReply<T>(
+  request: Promise<Response>,
+  schema: v.GenericSchema<unknown, T>,
+): Promise<T> {
+  const body: unknown = await request.then((response) => response.json()).catch(() => null);
   const parsed = v.safeParse(schema, body);
   if (parsed.success) return parsed.output;
   throw errorIn(body);
 }
 
 /** The body of a successful response. Throws HttpError. */
-export async function expectOk(sent: Promise<Response>): Promise<Blob> {
-  const response = await sent.catch(() => null);
+export async function expectOk(request: Promise<Response>): Promise<Blob> {
+  const response = await request.catch(() => null);
   const blob = response?.ok === true ? await response.blob().catch(() => null) : null;
   if (blob !== null) return blob;
   throw errorIn(await response?.json().catch(() => null));

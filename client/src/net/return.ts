@@ -1,10 +1,9 @@
-/** After this much sleep a socket that looks alive is probably dead: the server has stopped waiting. */
-const LONG_MS = 30_000;
+/** After this long in the background, the server has probably timed out a socket that still looks connected. */
+const LONG_ABSENCE_MS = 30_000;
 
 /**
- * Calls back when a page is looked at again, or its device is back on a network. `long`: an existing
- * connection is not to be trusted either, because a phone that slept or changed its network often holds a
- * socket whose other end is gone.
+ * Calls back when the page becomes visible or the device comes back online. `long` means that an existing connection
+ * cannot be trusted: a phone that slept or changed networks often has a half-open socket.
  */
 export function onReturn(callback: (absence: 'short' | 'long') => void): () => void {
   let hiddenAt: number | null = null;
@@ -13,9 +12,9 @@ export function onReturn(callback: (absence: 'short' | 'long') => void): () => v
       hiddenAt = Date.now();
       return;
     }
-    const slept = hiddenAt === null ? 0 : Date.now() - hiddenAt;
+    const hiddenMs = hiddenAt === null ? 0 : Date.now() - hiddenAt;
     hiddenAt = null;
-    callback(slept > LONG_MS ? 'long' : 'short');
+    callback(hiddenMs > LONG_ABSENCE_MS ? 'long' : 'short');
   };
   const onPageShow = (event: PageTransitionEvent): void => {
     if (event.persisted) callback('long');

@@ -1,25 +1,25 @@
 import { readStorage, writeStorage } from '../ui/storage.ts';
 import { sendRequest, wrapRequests } from './transport.ts';
 
-const NAME = 'sign-in';
+const STORAGE_KEY = 'sign-in';
 
-/** For browsers that store nothing. */
-let unstored: string | null = null;
+/** A fallback for browsers without storage. */
+let fallbackToken: string | null = null;
 let prompt: (() => Promise<boolean>) | null = null;
 
 export function signInToken(): string | null {
-  return readStorage(NAME) ?? unstored;
+  return readStorage(STORAGE_KEY) ?? fallbackToken;
 }
 
 /** Null signs out. */
 export function setSignInToken(token: string | null): void {
-  writeStorage(NAME, token);
-  unstored = readStorage(NAME) === token ? null : token;
+  writeStorage(STORAGE_KEY, token);
+  fallbackToken = readStorage(STORAGE_KEY) === token ? null : token;
 }
 
-/** Registers the page's sign-in form. `ask` resolves to false if the person closes it. */
-export function setSignInPrompt(ask: () => Promise<boolean>): void {
-  prompt = ask;
+/** Registers the page's sign-in form. `showForm` resolves to false if the user closes it. */
+export function setSignInPrompt(showForm: () => Promise<boolean>): void {
+  prompt = showForm;
   wrapRequests(fetchSignedIn);
 }
 
@@ -42,7 +42,7 @@ export function fetchWith(token: string | null, path: string, request?: RequestI
   return sendRequest(path, { ...request, headers: Object.fromEntries(headers) });
 }
 
-/** Sends a request as a signed-in instructor. If the server asks for that, shows the sign-in form and tries again. */
+/** Sends a request with the sign-in token. If the server requires a sign-in, shows the form and retries. */
 async function fetchSignedIn(path: string, request?: RequestInit): Promise<Response> {
   const response = await fetchWith(signInToken(), path, request);
   return needsSignIn(response) && (await askToSignIn()) ? fetchWith(signInToken(), path, request) : response;

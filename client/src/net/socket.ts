@@ -6,23 +6,23 @@ import { onReturn } from './return.ts';
 import type { ClassSocket } from './transport.ts';
 import { serverPath } from '../ui/server-path.ts';
 
-const ANSWER_MS = 8000;
-const AGAIN_MS = 1000;
-const CROWDED_MS = 4000;
-/** Somebody may mend what keeps a class from going on. */
-const MENDED_MS = 10_000;
+const ACK_TIMEOUT_MS = 8000;
+const RETRY_DELAY_MS = 1000;
+const CROWDED_RETRY_MS = 4000;
+/** An operator may fix whatever prevents a class from resuming. */
+const RESUME_RETRY_MS = 10_000;
 
-/** The socket and its ways of staying alive; what is said over it is the connection's business. */
+/** A Socket.IO socket with reconnection and transport fallback. `Connection` handles the events themselves. */
 export class LastingSocket implements ClassSocket {
   readonly #room: string;
   readonly #socket: Socket;
   readonly #listeners = new Set<(status: ConnectionStatus) => void>();
   readonly #stopWatching: () => void;
   #status: ConnectionStatus = { kind: 'connecting', failed: false };
-  #comeBack: ReturnType<typeof setTimeout> | undefined;
+  #reconnectTimer: ReturnType<typeof setTimeout> | undefined;
   #wasOnline = false;
 
-  /** `hello` gives null where another page has the place that it would ask for. */
+  /** `hello` returns null if another page has taken over this page's seat. */
   constructor(
     room: string,
     hello: () => Hello | Promise<Hello | null>,
@@ -32,29 +32,31 @@ export class LastingSocket implements ClassSocket {
     this.#socket = io({
       path: serverPath('/socket.io'),
       autoConnect: false,
-      // A page has one connection; one that is closed and opened again must not share an old manager.
+      // A socket that is closed and reopened must not reuse a cached manager.
       forceNew: true,
       // Our pages follow a lesson by its slides, so the server need not send the `lesson` event.
       query: { room, lessons: 'slides' },
-      auth: (give) =>
-        void Promise.resolve(hello()).then((said) =>
-          said === null ? this.sentAway({ reason: 'superseded', retryAfterMs: null }) : give(said),
+      auth: (sendAuth) =>
+        void Promise.resolve(hello()).then((greeting) =>
+          greeting === null
+            ? this.sentAway({ reason: 'superseded', retryAfterMs: null })
+            : sendAuth(greeting),
         ),
       // Where a school network blocks WebSocket, the next transport is tried at once.
       transports: ['websocket', 'polling'],
       tryAllTransports: true,
-      // A server that was started again serves within a second, and a class waits for its last student.
+      // Short delays: a restarted server is ready within a second, and the class waits for its last student.
       reconnectionDelay: 400,
       reconnectionDelayMax: 1000,
       timeout: 6000,
     });
     this.#socket.on('connect', () => {
       this.#wasOnline = true;
-      this.#become({ kind: 'online' });
+      this.#setStatus({ kind: 'online' });
     });
     this.#socket.on('disconnect', (reason) => this.#onDisconnect(reason));
     this.#socket.on('connect_error', (error) => this.#onConnectError(error));
-    this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchOpening()));
+    this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchHandshake()));
     this.#socket.onAny((event: string, payload: unknown) => onEvent(event, payload));
     this.#stopWatching = onReturn((absence) => this.#onReturn(absence));
   }
@@ -72,52 +74,52 @@ export class LastingSocket implements ClassSocket {
     this.#connect();
   }
 
-  /** Null when no answer came in time, or the connection broke meanwhile. */
+  /** Resolves to null if the acknowledgement times out or the connection drops. */
   async emit(event: string, payload: unknown): Promise<unknown> {
     try {
-      return (await this.#socket.timeout(ANSWER_MS).emitWithAck(event, payload)) as unknown;
+      return (await this.#socket.timeout(ACK_TIMEOUT_MS).emitWithAck(event, payload)) as unknown;
     } catch {
       return null;
     }
   }
 
   reconnect(): void {
-    clearTimeout(this.#comeBack);
-    const back = this.#wasOnline;
+    clearTimeout(this.#reconnectTimer);
+    const wasOnline = this.#wasOnline;
     this.#socket.disconnect();
-    this.#become(back ? { kind: 'lost', because: null } : { kind: 'connecting', failed: false });
+    this.#setStatus(wasOnline ? { kind: 'lost', because: null } : { kind: 'connecting', failed: false });
     this.#connect();
   }
 
   close(): void {
-    clearTimeout(this.#comeBack);
+    clearTimeout(this.#reconnectTimer);
     this.#stopWatching();
     this.#socket.disconnect();
-    this.#become({ kind: 'closed' });
+    this.#setStatus({ kind: 'closed' });
     this.#listeners.clear();
   }
 
-  /** The server has said goodbye, and why. It closes the socket itself. */
+  /** Handles `gone`. The server then closes the socket itself. */
   sentAway({ reason, retryAfterMs }: ServerPayload<'gone'>): void {
     if (reason !== 'draining') {
-      this.#become({ kind: 'gone', reason });
+      this.#setStatus({ kind: 'gone', reason });
       this.#socket.disconnect();
       return;
     }
-    this.#become({ kind: 'lost', because: 'draining' });
-    this.#later(retryAfterMs ?? 1000);
+    this.#setStatus({ kind: 'lost', because: 'draining' });
+    this.#scheduleReconnect(retryAfterMs ?? 1000);
   }
 
   #connect(): void {
     this.#socket.connect();
-    this.#watchOpening();
+    this.#watchHandshake();
   }
 
   /**
-   * A proxy that lets a WebSocket open and closes it at once is no error to Socket.IO, which would wait for
-   * its time to run out: take the other way immediately.
+   * Some proxies accept a WebSocket and close it at once. Socket.IO sees no error and would wait for its timeout, so
+   * switch to polling immediately.
    */
-  #watchOpening(): void {
+  #watchHandshake(): void {
     const manager = this.#socket.io;
     const engine = manager.engine as typeof manager.engine | undefined;
     if (manager._readyState !== 'opening' || engine === undefined) return;
@@ -128,7 +130,7 @@ export class LastingSocket implements ClassSocket {
     });
   }
 
-  /** False when that is so already. */
+  /** Returns false if polling is already the first transport. */
   #startWithPolling(): boolean {
     const options = this.#socket.io.opts;
     if (options.transports?.[0] !== 'websocket') return false;
@@ -138,9 +140,9 @@ export class LastingSocket implements ClassSocket {
 
   #onDisconnect(reason: string): void {
     if (this.#status.kind !== 'online') return;
-    this.#become({ kind: 'lost', because: null });
-    // Socket.IO takes this one for a decision and does not come back by itself.
-    if (reason === 'io server disconnect') this.#later(AGAIN_MS);
+    this.#setStatus({ kind: 'lost', because: null });
+    // Socket.IO treats this reason as deliberate and does not reconnect.
+    if (reason === 'io server disconnect') this.#scheduleReconnect(RETRY_DELAY_MS);
   }
 
   #onConnectError(error: Error): void {
@@ -149,69 +151,71 @@ export class LastingSocket implements ClassSocket {
       this.#onRefusal(refusal);
       return;
     }
-    // A network that swallows the WebSocket handshake without a word: begin with the other transport.
+    // Some networks silently drop the WebSocket handshake.
     if (error.message === 'timeout') this.#startWithPolling();
-    if (this.#status.kind === 'connecting') this.#become({ kind: 'connecting', failed: true });
-    // A refusal without a word that this page knows: Socket.IO would leave it at that.
-    if (!this.#socket.active) this.#later(CROWDED_MS);
+    if (this.#status.kind === 'connecting') this.#setStatus({ kind: 'connecting', failed: true });
+    // Socket.IO does not retry after a refusal, and this page does not recognise the reason.
+    if (!this.#socket.active) this.#scheduleReconnect(CROWDED_RETRY_MS);
   }
 
   #onRefusal(reason: ConnectionRefusal): void {
     if (reason === 'ended') {
-      void this.#explain();
+      void this.#fetchClosedReason();
       return;
     }
     if (reason !== 'crowded') {
-      this.#become({ kind: 'refused', reason });
+      this.#setStatus({ kind: 'refused', reason });
       return;
     }
-    this.#become({ kind: 'lost', because: 'crowded' });
-    this.#later(CROWDED_MS);
+    this.#setStatus({ kind: 'lost', because: 'crowded' });
+    this.#scheduleReconnect(CROWDED_RETRY_MS);
   }
 
-  /** Says why nobody can enter: a class that cannot go on is refused as an ended one is. */
-  async #explain(): Promise<void> {
-    // Few pages ever meet a class that is over.
+  /** Fetches the reason for an `ended` refusal, which also covers a class that cannot be resumed. */
+  async #fetchClosedReason(): Promise<void> {
+    // Loaded lazily, because few pages need it.
     const closed = await import('./http.ts').then(
       ({ describeClosed }) => describeClosed(this.#room),
       () => null,
     );
     if (this.#status.kind === 'closed') return;
     if (closed === null) {
-      // The disk failed only for a moment, or the server has gone: a class that goes on must not be called ended.
-      this.#become(this.#wasOnline ? { kind: 'lost', because: null } : { kind: 'connecting', failed: true });
-      this.#later(AGAIN_MS);
+      // A transient disk error or an unreachable server: do not report a running class as ended.
+      this.#setStatus(
+        this.#wasOnline ? { kind: 'lost', because: null } : { kind: 'connecting', failed: true },
+      );
+      this.#scheduleReconnect(RETRY_DELAY_MS);
       return;
     }
-    this.#become({ kind: 'refused', reason: 'ended', closed });
-    if (closed.obstacle !== null) this.#later(MENDED_MS);
+    this.#setStatus({ kind: 'refused', reason: 'ended', closed });
+    if (closed.obstacle !== null) this.#scheduleReconnect(RESUME_RETRY_MS);
   }
 
-  /** Comes back after a while, not all pages at the same moment. */
-  #later(ms: number): void {
-    clearTimeout(this.#comeBack);
-    this.#comeBack = setTimeout(
+  /** Adds jitter so that pages do not all reconnect at once. */
+  #scheduleReconnect(ms: number): void {
+    clearTimeout(this.#reconnectTimer);
+    this.#reconnectTimer = setTimeout(
       () => {
         if (!this.#socket.connected) this.#connect();
       },
-      ms + spread(ms),
+      ms + jitter(ms),
     );
   }
 
-  /** The phone is looked at again: whoever waits for the next attempt need not. */
+  /** Skips the reconnection delay when the user returns, and replaces a socket that may be half-open. */
   #onReturn(absence: 'short' | 'long'): void {
     const kind = this.#status.kind;
-    const tries = kind === 'connecting' || kind === 'lost';
-    if (tries || (kind === 'online' && absence === 'long')) this.reconnect();
+    const isRetrying = kind === 'connecting' || kind === 'lost';
+    if (isRetrying || (kind === 'online' && absence === 'long')) this.reconnect();
   }
 
-  #become(status: ConnectionStatus): void {
+  #setStatus(status: ConnectionStatus): void {
     this.#status = status;
     for (const listener of this.#listeners) listener(status);
   }
 }
 
-function spread(ms: number): number {
+function jitter(ms: number): number {
   const random = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   return Math.floor((random / 0x1_0000_0000) * ms);
 }

@@ -4,18 +4,18 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 
 export type GoneReason = ServerPayload<'gone'>['reason'];
 
-/** A class that nobody can enter: its recording, and why it cannot go on if it has not ended. */
+/** A class that cannot be joined: its recording and, if it has not ended, why it cannot be resumed. */
 export type ClosedClass = { readonly recording: string | null; readonly obstacle: ResumeError | null };
 
-/** How the real connection between this page and our server stands. It says nothing about the exercise. */
+/** The status of the real connection to the server, unrelated to the simulated network. */
 export type ConnectionStatus =
-  /** Never connected yet; `failed` once an attempt came to nothing. It goes on trying. */
+  /** Not connected yet, and still trying. `failed`: at least one attempt has failed. */
   | { readonly kind: 'connecting'; readonly failed: boolean }
   | { readonly kind: 'online' }
-  /** Was connected and tries again by itself; with the server's reason if it gave one. */
+  /** Disconnected and reconnecting automatically, with the server's reason if it gave one. */
   | { readonly kind: 'lost'; readonly because: 'draining' | 'crowded' | null }
-  /** Turned away at the door: trying again would not help. */
+  /** The server refused the handshake, and an immediate retry would not help. */
   | { readonly kind: 'refused'; readonly reason: ConnectionRefusal; readonly closed?: ClosedClass }
-  /** Sent away: only the person can decide to come back. */
+  /** The server ended the session. Only the user can reconnect. */
   | { readonly kind: 'gone'; readonly reason: GoneReason }
   | { readonly kind: 'closed' };

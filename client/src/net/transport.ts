@@ -15,7 +15,7 @@ export interface ClassSocket {
   sentAway(gone: ServerPayload<'gone'>): void;
 }
 
-/** Reaches a classroom service that is not behind the network, such as the one in a Web Worker. */
+/** Reaches a classroom service without the network, such as the one in a Web Worker. */
 export interface LocalTransport {
   fetch(path: string, request?: RequestInit): Promise<Response>;
   /** `hello` is called before each attempt to connect. */
@@ -49,7 +49,7 @@ export function apiFetch(path: string, request?: RequestInit): Promise<Response>
   return send(path, request);
 }
 
-/** Every call of the HTTP API ends here. It is sent as it is, and never asks for a password. */
+/** The lowest layer of every HTTP API call: sends the request unchanged and never prompts for a password. */
 export function sendRequest(path: string, request?: RequestInit): Promise<Response> {
   return local === null ? fetch(serverPath(path), request) : local.fetch(path, request);
 }

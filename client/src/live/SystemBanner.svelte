@@ -5,8 +5,8 @@
   import { plug, plugZap } from '../ui/icons.ts';
 
   /**
-   * The real connection, across the top of everything: grey stripes and a plug, which nothing of the
-   * exercise has. Nobody may take a lost Wi-Fi for a cut, nor a cut for lost Wi-Fi.
+   * The banner for the real connection. Its grey stripes and plug icon appear nowhere in the simulation, so that lost
+   * Wi-Fi and a simulated partition cannot be confused.
    */
   let { connection }: { readonly connection: ConnectionState } = $props();
 </script>

@@ -4,14 +4,14 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
 import type { QuestionView } from '../text/questions.ts';
 
-/** The server that has the class, and the one before it since this page was opened. */
+/** The server that owns the class, and the previous owner if it changed while this page was open. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
 
-/** What a classroom plays above the one cluster that this screen folds: all its clusters, its acts, and who found no node. */
+/** Classroom-wide state, beyond the one cluster that this screen replays: clusters, acts and waiting students. */
 export class ClassroomState {
-  /** As the server told it last; null until it has. An older server never does. */
+  /** Null until the server sends one. Older servers never do. */
   summary: ServerPayload<'classroom'> | null = $state.raw(null);
-  /** The question that the class is at. */
+  /** The current question. */
   question: QuestionView | null = $state.raw(null);
   /** The lesson's slide; null without a lesson. */
   slide: Slide | null = $state.raw(null);
@@ -26,7 +26,7 @@ export class ClassroomState {
   readonly deciding: ServerPayload<'deciding'> | null = $derived(
     this.#deciding?.act === this.summary?.act ? this.#deciding : null,
   );
-  /** More than one cluster is played. */
+  /** Whether the act has more than one cluster. */
   readonly isMany: boolean = $derived((this.summary?.clusters.length ?? 1) > 1);
   /** The clusters for the wall: those that the instructor has chosen, or all. */
   readonly onWall: readonly ActClusterSummary[] = $derived.by(() => {
@@ -35,9 +35,9 @@ export class ClassroomState {
     return chosen.length > 0 ? chosen : clusters;
   });
 
-  /** Takes what a connection says. Returns the function that ends it. */
+  /** Subscribes to the connection's classroom events. Returns a function that unsubscribes. */
   listen(connection: Pick<Connection, 'on'>): () => void {
-    const ends = [
+    const stops = [
       connection.on('classroom', (summary) => (this.summary = summary)),
       connection.on('owner', ({ name, killable }) => {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
@@ -50,6 +50,6 @@ export class ClassroomState {
         this.notes = notes;
       }),
     ];
-    return () => ends.forEach((end) => end());
+    return () => stops.forEach((stop) => stop());
   }
 }

@@ -5,11 +5,11 @@ import { common } from '../text/common.ts';
 import { announce } from '../ui/announce.svelte.ts';
 
 /** How long "Back" is shown. */
-const BACK_MS = 4000;
-/** A blink is not worth a banner; the dot tells it. */
-const BLINK_MS = 400;
+const BACK_BANNER_MS = 4000;
+/** A shorter outage shows only in the status dot, not in the banner. */
+const BANNER_DELAY_MS = 400;
 
-/** The connection's status for screens: since when, and what the banner across the top says. */
+/** The connection's status as reactive state, with the time of its last change and the banner to show. */
 export class ConnectionState {
   #status = $state.raw<ConnectionStatus>({ kind: 'connecting', failed: false });
   #banner = $state.raw<'none' | 'lost' | 'back'>('none');
@@ -21,7 +21,7 @@ export class ConnectionState {
   constructor(connection: Pick<Connection, 'status' | 'onStatus'>) {
     this.#connection = connection;
     this.#status = connection.status;
-    this.#stop = connection.onStatus((status) => this.#on(status));
+    this.#stop = connection.onStatus((status) => this.#onStatus(status));
   }
 
   get status(): ConnectionStatus {
@@ -42,7 +42,7 @@ export class ConnectionState {
     return this.#since;
   }
 
-  /** The dot's word. */
+  /** The label of the status dot. */
   get word(): string {
     const words = common.connection;
     switch (this.#status.kind) {
@@ -66,17 +66,17 @@ export class ConnectionState {
     this.#stop();
   }
 
-  #on(status: ConnectionStatus): void {
+  #onStatus(status: ConnectionStatus): void {
     const before = this.#status;
     this.#status = status;
     if (status.kind !== before.kind) this.#since = Date.now();
     if (status.kind === 'lost') {
-      if (before.kind !== 'lost') this.#after(BLINK_MS, () => this.#show('lost'));
+      if (before.kind !== 'lost') this.#schedule(BANNER_DELAY_MS, () => this.#show('lost'));
     } else if (status.kind === 'online' && this.#banner === 'lost') {
       this.#show('back');
-      this.#after(BACK_MS, () => this.#show('none'));
+      this.#schedule(BACK_BANNER_MS, () => this.#show('none'));
     } else if (status.kind !== 'connecting' && this.#banner !== 'back') {
-      // While it connects the banner stays: otherwise nobody would be told that the device is back.
+      // The banner stays while connecting; otherwise the `back` message would never be shown.
       clearTimeout(this.#timer);
       this.#show('none');
     }
@@ -89,8 +89,8 @@ export class ConnectionState {
     if (banner === 'back') announce(common.connection.back);
   }
 
-  #after(ms: number, then: () => void): void {
+  #schedule(ms: number, callback: () => void): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(then, ms);
+    this.#timer = setTimeout(callback, ms);
   }
 }

@@ -1,14 +1,14 @@
-/** Real milliseconds that a live view stays behind the server, so that clocks that come late do not show. */
-const CUSHION_MS = 200;
-/** While everybody is held, a step is played within about this long whatever the pace. */
+/** How far a live view stays behind the server, in real milliseconds, to hide late `clock` events. */
+const BUFFER_MS = 200;
+/** While the class is paused, a step plays in about this time, whatever the pace. */
 const STEP_MS = 300;
-/** How many times faster than its pace a view that fell behind may go. */
-const HURRY_MAX = 12;
+/** The maximum speed of a view that is catching up, as a multiple of its pace. */
+const SPEEDUP_MAX = 12;
 
 export type Following = {
-  /** Virtual time shown. */
+  /** The virtual time on screen. */
   readonly shown: number;
-  /** Virtual time up to which the server lets it go. */
+  /** The latest virtual time that the server has confirmed. */
   readonly ceiling: number;
   /** Virtual milliseconds per real millisecond. */
   readonly pace: number;
@@ -16,20 +16,20 @@ export type Following = {
 };
 
 /**
- * The virtual time to show after some real milliseconds: at the pace, a little faster or slower to keep the
- * cushion, and never beyond the ceiling. A view that showed more than the server knows would have to take it back.
+ * The virtual time to show after `elapsedMs` real milliseconds. It advances at the pace, adjusted to maintain the
+ * buffer, and never passes the ceiling: a view that ran ahead of the server might have to roll back.
  */
 export function follow({ shown, ceiling, pace, paused }: Following, elapsedMs: number): number {
   const behind = ceiling - shown;
   if (behind <= 0) return shown;
-  const cushion = pace * CUSHION_MS;
-  const excess = (behind - cushion) / cushion;
-  const factor = excess > 1 ? Math.min(excess, HURRY_MAX) : 1 + 0.4 * Math.max(-1, excess);
+  const buffer = pace * BUFFER_MS;
+  const excess = (behind - buffer) / buffer;
+  const factor = excess > 1 ? Math.min(excess, SPEEDUP_MAX) : 1 + 0.4 * Math.max(-1, excess);
   const rate = paused ? Math.max(behind / STEP_MS, pace) : pace * factor;
   return Math.min(ceiling, shown + rate * elapsedMs);
 }
 
-/** How far a view is behind, real milliseconds. */
+/** How far a view is behind the server, in real milliseconds. */
 export function lagOf({ shown, ceiling, pace }: Following): number {
   return (ceiling - shown) / pace;
 }

@@ -16,65 +16,64 @@ import { follow, lagOf, type Following } from './follow.ts';
 import { LiveSimulation } from './live-simulation.ts';
 import { pastViewOf, type PastView } from './past-view.ts';
 
-/** A recording whose engine is still being loaded, with what was recorded since, and the moment that all look at. */
-type Arriving = { payload: ServerPayload<'recording'>; scene: ServerPayload<'scene'> | null };
+/** A recording whose engine is still loading, with the entries and the past view received in the meantime. */
+type PendingRecording = { payload: ServerPayload<'recording'>; scene: ServerPayload<'scene'> | null };
 
-/** Somebody who wants to see everything that happens in a class while it happens. */
+/** Observes a run's events as they happen. */
 interface RunListener {
-  /** From here on everything is told; what came before was not. */
+  /** Called when the view has caught up. Events before this point are not reported. */
   start(world: World): void;
   observe(event: TimelineEvent): void;
   takeInput(node: NodeId, input: NodeInput): void;
-  /** Some time has passed. */
+  /** Called after each published update. */
   passed(): void;
 }
 
-/** The page around a watch, as far as the watch needs it. */
 interface LiveClusterHost {
-  /** Asks the server for the recording anew, by connecting again. */
+  /** Reconnects, so that the server sends the recording again. */
   readonly resync: () => void;
   readonly listener?: RunListener;
   /** Real milliseconds. */
   readonly clock?: () => number;
 }
 
-/** A view further behind than this asks anew rather than folding all it missed. Real milliseconds. */
+/** A view that lags by more than this resyncs instead of replaying what it missed. Real milliseconds. */
 const LAG_MAX_MS = 4000;
-/** A view this close is a live one again. */
+/** Catching up ends when the lag falls to this. */
 const LAG_LIVE_MS = 700;
-/** It never asks more often than this: a server that sends wrong recordings must not be flooded. */
+/** Limits resyncs, so that a server that sends bad recordings is not flooded. */
 const RESYNC_EVERY_MS = 8000;
-/** The situation looks at every replica's data, so it is judged less often than pictures are drawn. */
+/** Assessing the situation reads every replica's data, so it runs less often than the view updates. */
 const SITUATION_EVERY_MS = 250;
 
 /**
- * A classroom watched live: the recording folded in this browser up to the server's clock. Feed it with a
- * connection (`listen`); everything reactive changes at most ten times a second.
+ * Replays a cluster's recording in this browser, up to the server's clock. Feed it with `listen`. Reactive fields
+ * update ten times a second, and immediately when an entry is applied.
  */
 export class LiveCluster {
-  /** The run so far; null until the recording has come. It advances in place: read `now` to follow it. */
+  /** Null until the recording arrives. It is mutated in place, so read `now` to react to changes. */
   simulation: Simulation | null = $state.raw(null);
   /** Virtual time reached. */
   now = $state(0);
   networkView: NetworkView | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
-  /** Every entry since the recording that this browser was given, oldest first. */
+  /** Every entry since the state that this browser started from, oldest first. */
   entries: readonly Entry[] = $state.raw([]);
-  /** The view is still folding what it missed. */
+  /** True while the view is replaying what it missed. */
   catchingUp = $state(true);
-  /** Why nothing can be shown; null as long as all is well. */
+  /** The error that prevents showing the cluster, if any. */
   failure: string | null = $state(null);
 
   people: readonly Person[] = $state.raw([]);
   namesShown = $state(false);
-  /** How well students' browsers take part. */
+  /** Connection and storage problems of students' browsers. */
   readiness: ServerPayload<'readiness'> = $state.raw({ slow: [], polls: [], forgets: [], blocked: 0 });
   bots: BotLoad = $state('off');
   joinUrls: readonly string[] = $state.raw([]);
   problem: string | null = $state(null);
   names: Readonly<Record<NodeId, string>> = $state.raw({});
   instructorHere = $state(true);
-  /** The moment of the past that everybody looks at; null: the present. */
+  /** The past moment that everybody is being shown; null for the present. */
   pastView: PastView | null = $state.raw(null);
 
   /** Messages in flight, for the picture. Not reactive: the canvas reads it every frame. */
@@ -82,35 +81,35 @@ export class LiveCluster {
 
   readonly #host: LiveClusterHost;
   #live: LiveSimulation | null = null;
-  #arriving: Arriving | null = null;
+  #pending: PendingRecording | null = null;
   #shown = 0;
   #lastTick: number | null = null;
   #lastUpdate = -Infinity;
   #lastSituation = -Infinity;
   #lastResync = -Infinity;
-  #entriesKnown = -1;
+  #publishedSeq = -1;
 
   constructor(host: LiveClusterHost) {
     this.#host = host;
   }
 
-  /** Virtual time shown, with fractions. Not reactive: what moves reads it every frame. */
+  /** The fractional virtual time on screen. Not reactive: animations read it every frame. */
   get shown(): number {
     return this.#shown;
   }
 
-  /** Takes everything that a connection says. Returns the function that ends it. */
+  /** Subscribes to `recording` and to the events of `follow`. Returns a function that unsubscribes. */
   listen(connection: Connection): () => void {
-    const ends = [
+    const stops = [
       connection.on('recording', (payload) => this.takeRecording(payload)),
       this.follow(connection),
     ];
-    return () => ends.forEach((end) => end());
+    return () => stops.forEach((stop) => stop());
   }
 
-  /** Takes what a connection says of the recording that this watch has been given. Returns the function that ends it. */
+  /** Subscribes to updates of the current recording only. Returns a function that unsubscribes. */
   follow(connection: Connection): () => void {
-    const ends = [
+    const stops = [
       connection.on('entries', (payload) => this.takeEntries(payload)),
       connection.on('clock', (payload) => this.takeClock(payload)),
       connection.on('people', (payload) => this.takePeople(payload)),
@@ -118,38 +117,37 @@ export class LiveCluster {
       connection.on('names', (payload) => this.takeNames(payload)),
       connection.on('scene', (payload) => this.takePastView(payload)),
     ];
-    return () => ends.forEach((end) => end());
+    return () => stops.forEach((stop) => stop());
   }
 
-  /** Follows the clock, frame by frame. Returns the function that ends it. */
+  /** Advances on every animation frame. Returns a function that stops it. */
   start(): () => void {
     return everyFrame((realNow) => this.tick(realNow));
   }
 
   takeRecording(payload: ServerPayload<'recording'>): void {
-    const arriving: Arriving | null =
+    const pending: PendingRecording | null =
       missingEngine(payload.header) === null ? null : { payload, scene: null };
-    this.#arriving = arriving;
-    if (arriving === null) {
+    this.#pending = pending;
+    if (pending === null) {
       this.#start(payload);
       return;
     }
     this.#live = null;
     loadEngine(payload.header).then(
-      () => this.#arrive(arriving),
+      () => this.#onEngineLoaded(pending),
       (error: unknown) => {
-        if (this.#arriving === arriving)
-          this.failure = error instanceof Error ? error.message : String(error);
+        if (this.#pending === pending) this.failure = error instanceof Error ? error.message : String(error);
       },
     );
   }
 
-  #arrive(arriving: Arriving): void {
-    // A newer recording came while the engine was loaded: this one is worth nothing.
-    if (this.#arriving !== arriving) return;
-    this.#arriving = null;
-    this.#start(arriving.payload);
-    if (arriving.scene !== null) this.takePastView(arriving.scene);
+  #onEngineLoaded(pending: PendingRecording): void {
+    // A newer recording arrived while the engine was loading.
+    if (this.#pending !== pending) return;
+    this.#pending = null;
+    this.#start(pending.payload);
+    if (pending.scene !== null) this.takePastView(pending.scene);
   }
 
   #start(payload: ServerPayload<'recording'>): void {
@@ -161,7 +159,7 @@ export class LiveCluster {
     }
     this.failure = null;
     this.pastView = null;
-    // Another cluster, or the next act: nothing of the one before may be taken for it.
+    // A different cluster or act must not show the previous one's state.
     if (this.simulation?.header.id !== payload.header.id) {
       this.situation = null;
       this.inFlight.clear();
@@ -170,21 +168,21 @@ export class LiveCluster {
     this.#shown = this.simulation.now;
     this.networkView = null;
     this.catchingUp = true;
-    this.#entriesKnown = -1;
+    this.#publishedSeq = -1;
     this.#lastUpdate = this.#lastSituation = -Infinity;
   }
 
   takeEntries({ entries }: ServerPayload<'entries'>): void {
-    if (this.#arriving !== null) {
-      const { payload } = this.#arriving;
-      this.#arriving.payload = { ...payload, entries: [...payload.entries, ...entries] };
+    if (this.#pending !== null) {
+      const { payload } = this.#pending;
+      this.#pending.payload = { ...payload, entries: [...payload.entries, ...entries] };
       return;
     }
     if (this.#live !== null && !this.#live.add(entries)) this.#resync();
   }
 
   takeClock({ now, digest }: ServerPayload<'clock'>): void {
-    if (this.#arriving !== null) this.#arriving.payload = { ...this.#arriving.payload, now };
+    if (this.#pending !== null) this.#pending.payload = { ...this.#pending.payload, now };
     this.#live?.allow(now, digest);
   }
 
@@ -203,28 +201,28 @@ export class LiveCluster {
   }
 
   takePastView(payload: ServerPayload<'scene'>): void {
-    if (this.#arriving !== null) {
-      this.#arriving.scene = payload;
+    if (this.#pending !== null) {
+      this.#pending.scene = payload;
       return;
     }
     const header = this.#live?.simulation.header;
     this.pastView = header === undefined ? null : pastViewOf(header, payload);
   }
 
-  /** One frame. Called by `start`; tests call it with times of their own. */
+  /** Advances by one frame. Public so that tests can supply the time. */
   tick(realNow: number): void {
     const elapsed = Math.min(250, realNow - (this.#lastTick ?? realNow));
     this.#lastTick = realNow;
     const live = this.#live;
     if (live === null || this.failure !== null) return;
-    const lag = lagOf(this.#following(live));
-    // Somebody was away: the server's state of now costs less than folding all that was missed.
+    const lag = lagOf(this.#playback(live));
+    // Fetching the server's current state is cheaper than replaying a long absence.
     if (!this.catchingUp && lag > LAG_MAX_MS) this.#resync();
     this.#setCatchingUp(live, this.catchingUp ? lag > LAG_LIVE_MS : lag > LAG_MAX_MS);
     try {
       this.#advance(live, elapsed);
     } catch (error) {
-      // A fold that breaks a rule of its own is worth nothing any more; the server's may still be right.
+      // A simulation that has violated an invariant is unusable, but the server's may still be correct.
       this.#live = null;
       this.failure = error instanceof Error ? error.message : String(error);
       this.#resync();
@@ -237,24 +235,24 @@ export class LiveCluster {
   #advance(live: LiveSimulation, elapsed: number): void {
     const clock = this.#host.clock ?? (() => performance.now());
     const deadline = clock() + WORK_MS;
-    const following = this.#following(live);
+    const playback = this.#playback(live);
     const target = this.catchingUp
       ? live.ceiling
-      : Math.max(follow(following, elapsed), live.commandDue(following));
+      : Math.max(follow(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
-    if (!this.catchingUp) this.inFlight.advance(this.#shown, following.pace);
+    if (!this.catchingUp) this.inFlight.advance(this.#shown, playback.pace);
   }
 
   #setCatchingUp(live: LiveSimulation, catchingUp: boolean): void {
     if (catchingUp === this.catchingUp) return;
     this.catchingUp = catchingUp;
     const { world } = live.simulation;
-    // Nobody wants to see an hour's messages at once.
+    // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
     world.onInput = catchingUp ? null : (node, { input }) => this.#host.listener?.takeInput(node, input);
     if (catchingUp) return;
-    this.inFlight.reset(world, this.#following(live).pace);
+    this.inFlight.reset(world, this.#playback(live).pace);
     this.#host.listener?.start(world);
   }
 
@@ -263,14 +261,14 @@ export class LiveCluster {
     this.#host.listener?.observe(event);
   };
 
-  #following(live: LiveSimulation): Following {
+  #playback(live: LiveSimulation): Following {
     const { pacePerMille, held } = live.simulation.class;
     return { shown: this.#shown, ceiling: live.ceiling, pace: pacePerMille / 1000, paused: held };
   }
 
   #publish(live: LiveSimulation, realNow: number): void {
     const { simulation, entries } = live;
-    const hasChanged = simulation.seq !== this.#entriesKnown;
+    const hasChanged = simulation.seq !== this.#publishedSeq;
     if (!hasChanged && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
     this.#lastUpdate = realNow;
     if (!this.catchingUp) this.#host.listener?.passed();
@@ -282,7 +280,7 @@ export class LiveCluster {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
     }
-    this.#entriesKnown = simulation.seq;
+    this.#publishedSeq = simulation.seq;
   }
 
   #resync(): void {

@@ -5,46 +5,46 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';
 import { lagOf, type Following } from './follow.ts';
 
-/** A digest that the fold should have once it stands at `now` with everything up to entry `seq` applied. */
-type Check = { readonly now: number; readonly seq: number; readonly digest: string };
+/** The expected digest at virtual time `now`, with all entries up to `seq` applied. */
+type DigestCheck = { readonly now: number; readonly seq: number; readonly digest: string };
 
-/** Virtual milliseconds folded between two looks at the time left. */
-const SLICE = 20;
-/** A command is shown as soon as it is known if that jumps over no more than this. Real milliseconds. */
+/** Virtual milliseconds to replay between checks of the time budget. */
+const SLICE_MS = 20;
+/** The view jumps ahead to a new command if it lags by no more than this. Real milliseconds. */
 const JUMP_MAX_MS = 1000;
 
-/** A fold of a recording that is still being written: entries and permission to go on come bit by bit. */
+/** Replays a recording that is still being written, as its entries and clock updates arrive. */
 export class LiveSimulation {
   readonly simulation: Simulation;
-  /** All entries since the state that the fold began with. */
+  /** All entries since the initial state. */
   readonly entries: Entry[] = [];
-  /** The fold contradicted the server. */
+  /** True once a digest has differed from the server's. */
   disagrees = false;
   #ceiling: number;
   /** How many of `entries` are applied. */
   #applied = 0;
-  #checks: Check[] = [];
+  #checks: DigestCheck[] = [];
 
-  /** Throws HeaderError when the recording names what this page does not know, and RangeError for a state that does not fit it. */
+  /** Throws HeaderError for an unsupported header, and RangeError for a state that does not match the header. */
   constructor({ header, state, entries, now }: ServerPayload<'recording'>) {
     this.simulation = state === null ? createSimulation(header) : unpackSimulation(header, state);
     this.#ceiling = now;
     this.add(entries);
   }
 
-  /** Virtual time up to which the fold may go. */
+  /** The virtual time up to which the simulation may advance. */
   get ceiling(): number {
     return this.#ceiling;
   }
 
-  /** Takes entries in order; those it has already are left out. False when one is missing. */
+  /** Appends entries in order, skipping duplicates. Returns false if there is a gap. */
   add(entries: readonly Entry[]): boolean {
     for (const entry of entries) {
       const next = (this.entries.at(-1)?.seq ?? this.simulation.seq) + 1;
       if (entry.seq < next) continue;
       if (entry.seq > next) return false;
       this.entries.push(entry);
-      // The server stamps a command with its own time, so it has come that far.
+      // The server stamps each command with its current time, so its clock has reached `entry.at`.
       this.#ceiling = Math.max(this.#ceiling, entry.at);
     }
     return true;
@@ -57,8 +57,8 @@ export class LiveSimulation {
   }
 
   /** The time of the latest command that should show at once; 0 when there is none. */
-  commandDue(following: Following): number {
-    if (lagOf(following) > JUMP_MAX_MS) return 0;
+  commandDue(playback: Following): number {
+    if (lagOf(playback) > JUMP_MAX_MS) return 0;
     for (let i = this.entries.length - 1; i >= this.#applied; i--) {
       const entry = this.entries[i];
       if (entry !== undefined && entry.command.kind !== 'horizon') return entry.at;
@@ -66,11 +66,11 @@ export class LiveSimulation {
     return 0;
   }
 
-  /** Folds up to a time, as far as it gets before `isOutOfTime`. False when it did not get there. */
+  /** Replays up to `target`. Returns false if `isOutOfTime` stopped it earlier. */
   advance(target: number, isOutOfTime: () => boolean): boolean {
     while (this.simulation.now < target || this.#isDue(target)) {
       const check = this.#checks[0];
-      const stop = Math.min(target, this.simulation.now + SLICE, check?.now ?? Infinity);
+      const stop = Math.min(target, this.simulation.now + SLICE_MS, check?.now ?? Infinity);
       this.#replayTo(Math.max(stop, this.simulation.now), check);
       if (check !== undefined && this.simulation.now >= check.now) this.#compare(check);
       if (isOutOfTime()) return this.simulation.now >= target;
@@ -86,11 +86,11 @@ export class LiveSimulation {
     return check !== undefined && check.now <= target;
   }
 
-  #replayTo(stop: number, check: Check | undefined): void {
+  #replayTo(stop: number, check: DigestCheck | undefined): void {
     for (;;) {
       const entry = this.entries[this.#applied];
       if (entry === undefined || entry.at > stop) break;
-      // An entry after the digest at its very time is not part of it.
+      // The digest excludes later entries, even those with the same virtual time.
       if (check !== undefined && entry.seq > check.seq) break;
       this.simulation.apply(entry);
       this.#applied++;
@@ -98,7 +98,7 @@ export class LiveSimulation {
     if (stop > this.simulation.now) this.simulation.advance(stop);
   }
 
-  #compare(check: Check): void {
+  #compare(check: DigestCheck): void {
     this.#checks.shift();
     const isComparable = this.simulation.now === check.now && this.simulation.seq === check.seq;
     if (isComparable && this.simulation.digest() !== check.digest) this.disagrees = true;

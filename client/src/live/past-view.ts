@@ -5,7 +5,7 @@ import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/stage/cluster/network-view.ts';
 
-/** The class at a moment of its past. */
+/** The cluster at an earlier virtual time. */
 export type PastView = {
   readonly at: number;
   readonly simulation: Simulation;
@@ -13,7 +13,7 @@ export type PastView = {
   readonly situation: Situation;
 };
 
-/** The moment that a server shows; null for the present. */
+/** Unpacks a `scene` event; null if it returns to the present. */
 export function pastViewOf(header: Header, { at, state }: ServerPayload<'scene'>): PastView | null {
   if (at === null || state === null) return null;
   const simulation = unpackSimulation(header, state);

@@ -5,7 +5,7 @@
   import AccessError from './shell/AccessError.svelte';
   import Connected from './shell/Connected.svelte';
 
-  /** The instructor's door: whoever has the room's key comes to its console. */
+  /** The instructor's entry page. It opens the console for anybody who has the room's key. */
   let { code: typed }: { readonly code: string } = $props();
 
   const code = $derived(parseRoomCode(typed));
@@ -13,7 +13,7 @@
   let pasted: string | null = $state(null);
   const secret = $derived(pasted ?? key?.take(location) ?? null);
 
-  /** A private link opened where this console is open already changes the fragment only. */
+  /** Opening a private link in this tab changes only the fragment and does not reload the page. */
   function onhashchange(): void {
     pasted = key?.take(location) ?? pasted;
   }

@@ -9,7 +9,7 @@ import { counted } from '../../text/format.ts';
 import { common } from '../../text/common.ts';
 import { faultText, sideName } from '../../text/faults.ts';
 
-/** The words of the instructor's console, without those of its panels. */
+/** Text for the console, except for its panels. */
 export const consoleWords = {
   title: 'Console',
   pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
@@ -26,7 +26,7 @@ export const consoleWords = {
     manage: 'Results, export and deletion',
     endedTitle: 'This class has ended',
     ended: 'Its recording can be replayed.',
-    /** `id`: of its recording, where the server could say. */
+    /** `id`: the recording ID, if the server reported it. */
     remedy: (resumeError: ResumeError, id: string | null): string => {
       const file = `${id ?? 'ID'}.jsonl`;
       switch (resumeError.kind) {
@@ -247,20 +247,20 @@ export const consoleWords = {
   stopped: (why: string): string => `This console has stopped updating: ${why}`,
 } as const;
 
-/** Why something was refused. The server's own reason begins with the field's name, which a person need not read. */
+/** The message for a refusal. Strips the field name that starts the server's reason. */
 export function refusalText(code: keyof typeof common.refusal, message: string): string {
   if (code !== 'refused' || message === '') return common.refusal[code];
   const reason = message.replace(/^[\w.]+: /, '');
   return `Couldn’t do that: ${reason}.`;
 }
 
-/** A headline for the ear: some readers spell out what is written in capitals. */
+/** A headline in sentence case, because some screen readers spell out capitals. */
 function spoken(headline: Headline): string {
   const word = clusterWords.headline[headline];
   return word.charAt(0) + word.slice(1).toLowerCase();
 }
 
-/** News of the class, as it is said aloud. */
+/** The text of a screen-reader announcement. */
 export function announcementText(announcement: Announcement): string {
   switch (announcement.kind) {
     case 'fault':
@@ -284,7 +284,7 @@ export function announcementText(announcement: Announcement): string {
   }
 }
 
-/** Words of the strip above the tabs, which shows the sides of the cluster. */
+/** Text for the cluster status strip above the tabs. */
 export const situationWords = {
   title: 'Cluster status',
   nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),

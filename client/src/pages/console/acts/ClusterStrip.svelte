@@ -15,7 +15,7 @@
   const wall = $derived(classroom.summary?.wall ?? []);
   const isMixed = $derived(new Set(clusters.map(({ system }) => system)).size > 1);
 
-  /** Another cluster that the wall shows alone, so that this one can be put beside it. */
+  /** Another cluster that is selected for the wall, so that this one can be shown beside it. */
   const beside = $derived(wall.find((id) => id !== inView) ?? null);
   const wallChoice = $derived(
     wall.length === 0 ? 'all' : wall.length > 1 ? 'both' : wall[0] === inView ? 'one' : '',

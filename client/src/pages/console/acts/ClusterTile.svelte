@@ -7,12 +7,12 @@
   import { setupWords } from '../../../features/cluster-setup/words.ts';
   import { actWords } from './words.ts';
 
-  /** One cluster of several in a few words. A press brings it into view. */
+  /** A summary of one cluster. Clicking it brings that cluster into view. */
   type Props = {
     readonly cluster: ActClusterSummary;
     /** From 1. */
     readonly number: number;
-    /** The clusters of the act play different systems. */
+    /** Set when the act's clusters run different systems. */
     readonly showsSystem: boolean;
     readonly isInView: boolean;
     readonly isOnWall: boolean;

@@ -7,7 +7,7 @@
   import { seatingPreviewOf, startOf } from './next-act.ts';
   import { actWords as words } from './words.ts';
 
-  /** The same people, with what they are to play next. */
+  /** The dialog that sets up the next act for the same students. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const { classroom } = $derived(clusterConsole);

@@ -5,8 +5,8 @@ import type { Cut, Links } from '../../../../../shared/sim/faults.ts';
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 
 /**
- * The commands that do in every cluster of an act what this one does in the cluster of `fold`. A fault has its number in
- * one cluster alone: elsewhere the same links are healed, or get back the quality that links have.
+ * Translates a command for `simulation` into equivalents for every cluster of the act. Fault IDs are local to a
+ * cluster, so an undo becomes a heal of the same links, or a reset to the default link quality.
  */
 export function forEveryCluster(command: InstructorCommand, simulation: Simulation): InstructorCommand[] {
   if (command.kind !== 'undo') return [command];
@@ -14,25 +14,25 @@ export function forEveryCluster(command: InstructorCommand, simulation: Simulati
   if (fault === undefined) return [];
   if (fault.kind !== 'link') return linksOf(fault, simulation).map((between) => ({ kind: 'heal', between }));
   const { delay, jitter } = simulation.header.network;
-  const usual = { delay, jitter, loss: 0, duplication: 0 };
-  return [{ kind: 'link', ...fault.links, ...usual }];
+  const defaults = { delay, jitter, loss: 0, duplication: 0 };
+  return [{ kind: 'link', ...fault.links, ...defaults }];
 }
 
-/** The links that a cut took down, as sides that every cluster has; null: all. */
+/** The links that a cut took down, as sides that exist in every cluster. Null means all links. */
 function linksOf(cut: Cut, simulation: Simulation): (Links | null)[] {
   switch (cut.kind) {
     case 'cut':
       return [cut.links];
     case 'isolate':
       return sidesOf(simulation).map((to) => ({ from: { nodes: [cut.node] }, to, oneWay: false }));
-    // Shapes go through all groups.
+    // Shapes span all groups.
     case 'shape':
     case 'sever':
       return [null];
   }
 }
 
-/** All nodes. By groups, where they are in any: another cluster may have more nodes than this one, or fewer. */
+/** All nodes, named by group where possible, because other clusters may have a different size. */
 function sidesOf({ world }: Simulation): Side[] {
   const groups = keysOf(world.groups).filter((name) => (lookUp(world.groups, name)?.length ?? 0) > 0);
   const grouped = new Set(groups.flatMap((name) => lookUp(world.groups, name) ?? []));

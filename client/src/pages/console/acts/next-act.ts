@@ -6,16 +6,16 @@ import { CLUSTERS_MAX, type ActClusterSummary, type Overflow } from '../../../..
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Chosen, Start } from '../../../features/cluster-setup/draft.svelte.ts';
 
-/** The server's defaults for one cluster, and for all clusters together. */
+/** The server's default limits, per cluster and per class. */
 const NODES_MAX = 300;
 const CLASS_NODES_MAX = 1200;
 const GROUPS_MAX = 26;
 
 type ClassroomSummary = ServerPayload<'classroom'>;
 
-/** What the form of the next act begins with: what is played now, with a node for everybody. `fold`: of any cluster. */
+/** Initial values for the next act's form: the current setup, with a node for everybody. Any cluster will do. */
 export function startOf(summary: ClassroomSummary, { header, world }: Simulation): Start {
-  const [first = null, second = null] = kindsOf(summary.clusters);
+  const [first = null, second = null] = firstOfEachSystem(summary.clusters);
   const spares = header.spares?.length ?? 0;
   const membersOf = (cluster: ActClusterSummary | null): number => {
     if (cluster === null) return 0;
@@ -23,7 +23,7 @@ export function startOf(summary: ClassroomSummary, { header, world }: Simulation
     return cluster.nodes - (system !== undefined && hasMembership(system) ? spares : 0);
   };
   const nodes = membersOf(first) + membersOf(second);
-  // Where further clusters begin, they make room; each stays as large as it is.
+  // With `grow`, additional clusters take the overflow, so each keeps its size.
   const needed = summary.overflow === 'grow' ? 0 : summary.students + summary.waiting;
   const choose = (system: string): Chosen => ({
     system,
@@ -42,24 +42,23 @@ export function startOf(summary: ClassroomSummary, { header, world }: Simulation
   };
 }
 
-/** One cluster of each system that is played. */
-function kindsOf(clusters: readonly ActClusterSummary[]): ActClusterSummary[] {
+function firstOfEachSystem(clusters: readonly ActClusterSummary[]): ActClusterSummary[] {
   return clusters.filter(({ system }, at) => clusters.findIndex((other) => other.system === system) === at);
 }
 
-/** What becomes of the people when an act begins. */
+/** How students will be seated when an act starts. */
 export type SeatingPreview = {
   readonly people: number;
   /** Students who have no node now. */
   readonly waiting: number;
-  /** Everybody stays at the node that they have. */
+  /** Whether everybody keeps their current node. */
   readonly keeps: boolean;
   readonly clusters: number;
-  /** Of all clusters together. */
+  /** The total across all clusters. */
   readonly nodes: number;
 };
 
-/** Works out what the server will do with an act of these forms. */
+/** Predicts how the server will seat students in an act with these forms. */
 export function seatingPreviewOf(
   forms: readonly { readonly nodes: number }[],
   overflow: Overflow,
@@ -74,8 +73,14 @@ export function seatingPreviewOf(
     sizes.push(next);
     nodes += next;
   }
-  const isAsNow =
+  const fitsCurrentSeats =
     sizes.length === summary.clusters.length &&
     sizes.every((size, i) => size >= (summary.clusters[i]?.nodes ?? 0));
-  return { people, waiting, keeps: isAsNow && summary.sharing.length === 0, clusters: sizes.length, nodes };
+  return {
+    people,
+    waiting,
+    keeps: fitsCurrentSeats && summary.sharing.length === 0,
+    clusters: sizes.length,
+    nodes,
+  };
 }

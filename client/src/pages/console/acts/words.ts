@@ -6,14 +6,13 @@ import { formatCommaList } from '../../../text/lists.ts';
 const PEOPLE = { one: 'student', other: 'students' };
 const NODES = { one: 'node', other: 'nodes' };
 
-/** Words about what a class plays: its acts, its clusters, and who finds no free node. */
+/** Text for acts, clusters and overflow. */
 export const actWords = {
   next: 'Next act',
   start: 'Start the next act',
   starting: 'Starting…',
-  /** The act that goes on ends with it. */
   text: 'This ends the current act and saves its recording. The room code stays the same, so nobody has to rejoin.',
-  /** The tab with how the acts went that are over. */
+  /** The tab with the results of finished acts. */
   results: 'Acts so far',
   started: (act: number): string => `Act ${act} has started.`,
 
@@ -61,7 +60,7 @@ export const actWords = {
     both: 'Two side by side',
   },
 
-  /** Some clusters did not take a command that the others took. */
+  /** For a command that only some clusters refused. */
   notEverywhere: (refused: readonly { readonly cluster: string; readonly message: string }[]): string => {
     const numbers = refused.map(({ cluster }) => locationOf(cluster).cluster);
     const reason = refused[0]?.message.replace(/^[\w.]+: /, '') ?? '';

@@ -2,20 +2,20 @@
   import type { Snippet } from 'svelte';
   import type { Shortcuts } from './shortcuts.svelte.ts';
 
-  /** A button with its key beside it. On a phone, which has no keys, the icon stands over the word. */
+  /** A button that shows its shortcut. On a phone it shows the icon above the label instead. */
   type Props = {
     readonly shortcuts: Shortcuts;
     readonly key: string;
     readonly onclick: () => void;
-    /** A switch that is on or off. */
+    /** Makes it a toggle button. */
     readonly pressed?: boolean;
     readonly disabled?: boolean;
-    /** Looks switched on; for a button whose word already says so. */
+    /** Styled as pressed, for a button whose label already gives its state. */
     readonly lit?: boolean;
     readonly title?: string;
     readonly strong?: boolean;
     readonly danger?: boolean;
-    /** Part of a larger control: without a frame of its own, named by `label`. */
+    /** Borderless, for use inside a larger control. `label` is its accessible name. */
     readonly bare?: boolean;
     readonly label?: string;
     readonly icon?: Snippet;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
 
-  /** A node by name, from a native list: with three hundred of them typing finds the one. */
+  /** Selects a node. A native select provides type-ahead, which matters with 300 nodes. */
   type Props = {
     readonly label: string;
     readonly nodes: readonly NodeId[];
@@ -39,7 +39,7 @@
     white-space: nowrap;
   }
   select {
-    /* Under its label where a name would be cut beside it. */
+    /* Wraps below its label rather than truncating a name. */
     flex: 1 1 11rem;
     min-width: 0;
   }

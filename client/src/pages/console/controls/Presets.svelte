@@ -1,13 +1,13 @@
 <script lang="ts" generics="T extends string">
   import Button from '../../../ui/Button.svelte';
 
-  /** Things done by one press, each with the sentence on what it models. */
+  /** One-click presets, each with a sentence on what it models. */
   type Props = {
     readonly presets: readonly {
       readonly id: T;
       readonly name: string;
       readonly models: string;
-      /** The whole of what the press does, where the name says only a part. */
+      /** The full description of the action, if the name is only part of it. */
       readonly label?: string;
     }[];
     readonly disabled?: boolean;

@@ -21,7 +21,7 @@
   import Refused from '../shell/Refused.svelte';
   import KeyButton from './KeyButton.svelte';
 
-  /** Controls that must be at hand at every moment of a lesson, each with its key beside it. */
+  /** The controls that are always visible, each with its shortcut. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly controls: Controls;

@@ -2,7 +2,7 @@ import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { cutPairs, pairState } from '../groups/groups.ts';
 
-/** Paces that make a difference to people who watch, virtual milliseconds per 1000 real ones. */
+/** Visibly different paces, in virtual milliseconds per real second. */
 const PACES: readonly number[] = [20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 
 export function slower(pace: number): number | undefined {
@@ -21,10 +21,10 @@ export function canSpeed(pace: number): boolean {
   return faster(pace) !== undefined;
 }
 
-/** Refusals are shown beside the essential buttons. */
+/** Errors are shown beside the quick controls. */
 const CONTROL = 'essentials';
 
-/** The actions of the essential buttons and their keys: one function each, so that button and key cannot differ. */
+/** The actions of the quick controls. A button and its shortcut share one function, so they cannot differ. */
 export type Controls = {
   readonly [
     name in
@@ -32,46 +32,47 @@ export type Controls = {
   ]: () => void;
 };
 
-/** `look`: the desk of the cluster in view. `chooseGroups`: leads to the choice of groups, wherever this screen has it. */
-export function controlsOf(look: () => ClusterConsole, chooseGroups: () => void): Controls {
-  const give = (...commands: readonly InstructorCommand[]): void =>
-    void look().commands.give(CONTROL, ...commands);
-  /** The pace under way to the server: a second press goes on from there, not from what still is. */
-  let asked: number | null = null;
-  const pace = (): number => asked ?? look().class?.pacePerMille ?? 1000;
+/** `getConsole` returns the cluster in view. `chooseGroups` moves to the group selector, wherever the layout has it. */
+export function controlsOf(getConsole: () => ClusterConsole, chooseGroups: () => void): Controls {
+  const send = (...commands: readonly InstructorCommand[]): void =>
+    void getConsole().commands.give(CONTROL, ...commands);
+  /** The unacknowledged pace, so that a quick second press continues from it. */
+  let pendingPace: number | null = null;
+  const pace = (): number => pendingPace ?? getConsole().class?.pacePerMille ?? 1000;
   const setPace = async (perMille: number | undefined): Promise<void> => {
     if (perMille === undefined) return;
-    asked = perMille;
-    await look().commands.give(CONTROL, { kind: 'pace', perMille });
-    if (asked === perMille) asked = null;
+    pendingPace = perMille;
+    await getConsole().commands.give(CONTROL, { kind: 'pace', perMille });
+    if (pendingPace === perMille) pendingPace = null;
   };
   const toggle = (overlay: 'join' | 'keys'): void => {
-    const { classroom } = look();
+    const { classroom } = getConsole();
     classroom.overlay = classroom.overlay === overlay ? null : overlay;
   };
   return {
-    hold: () => give({ kind: 'hold', held: !(look().class?.held ?? false) }),
+    hold: () => send({ kind: 'hold', held: !(getConsole().class?.held ?? false) }),
     step: () => {
-      if (look().class?.held) void look().commands.step(CONTROL, 'event');
+      if (getConsole().class?.held) void getConsole().commands.step(CONTROL, 'event');
     },
     slower: () => void setPace(slower(pace())),
     faster: () => void setPace(faster(pace())),
     cut: () => {
-      const clusterConsole = look();
+      const clusterConsole = getConsole();
       const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0);
       const [a, b] = groups;
       const world = clusterConsole.live.simulation?.world;
       if (a === undefined || b === undefined || world === undefined) return chooseGroups();
       if (groups.length > 2) clusterConsole.classroom.overlay = 'cut';
-      // Cut apart already: another cut is made by choosing its nodes.
+      // The two groups are already partitioned, so let the instructor choose a different cut.
       else if (pairState(world, a, b) === 'cut') chooseGroups();
-      else give(...cutPairs([[a.name, b.name]], false));
+      else send(...cutPairs([[a.name, b.name]], false));
     },
-    heal: () => void healAll(look()),
-    undo: () => void undoLast(look()),
+    heal: () => void healAll(getConsole()),
+    undo: () => void undoLast(getConsole()),
     join: () => toggle('join'),
-    names: () => void look().commands.people(CONTROL, { kind: 'names', shown: !look().live.namesShown }),
-    lock: () => give({ kind: 'lock', locked: !(look().class?.locked ?? false) }),
+    names: () =>
+      void getConsole().commands.people(CONTROL, { kind: 'names', shown: !getConsole().live.namesShown }),
+    lock: () => send({ kind: 'lock', locked: !(getConsole().class?.locked ?? false) }),
     help: () => toggle('keys'),
   };
 }

@@ -5,7 +5,7 @@ import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
 const STORAGE_KEY = 'shortcuts';
 
-/** The console's single keys. This browser remembers for all classrooms whether they are on. */
+/** The console's single-key shortcuts. The on/off setting is stored per browser, not per classroom. */
 export function consoleKeys(controls: Controls): Shortcuts {
   const words = consoleWords.keys;
   const list: Shortcut[] = [

@@ -1,23 +1,22 @@
-/** One key and what it does. */
 export type Shortcut = {
-  /** As `KeyboardEvent.key` has it; letters in lower case. */
+  /** A `KeyboardEvent.key` value, with letters in lower case. */
   readonly key: string;
-  /** As the button and the list of keys show it. */
+  /** The key's name on the button and in the shortcut list. */
   readonly label: string;
   readonly text: string;
   readonly run: () => void;
 };
 
-/** Where a person types: there a letter is a letter. */
-const TYPING =
+/** Text fields, in which shortcuts are disabled. */
+const TEXT_FIELDS =
   'input:not([type=checkbox], [type=radio], [type=range], [type=button]), textarea, select, [contenteditable]';
-/** Elements that the space bar presses by itself. */
+/** Elements that handle the space bar themselves. */
 const PRESSABLE =
   'button, a[href], summary, input, [role=button], [role=tab], [role=option], [role=menuitem]';
 
 /**
- * Single-key shortcuts (WCAG 2.1.4): off while somebody types, with a modifier held, or in a dialog;
- * and switched off for good by whoever dictates to the computer.
+ * Single-key shortcuts. They are ignored in text fields, in dialogs and with Ctrl, Meta or Alt held, and users of
+ * speech input can turn them off (WCAG 2.1.4).
  */
 export class Shortcuts {
   readonly #list: readonly Shortcut[];
@@ -45,23 +44,23 @@ export class Shortcuts {
     this.#save(enabled);
   }
 
-  /** The shown key of a shortcut, e.g. for `aria-keyshortcuts`; undefined while they are off. */
+  /** A shortcut's label, e.g. for `aria-keyshortcuts`; undefined while shortcuts are off. */
   labelOf(key: string): string | undefined {
     return this.#enabled ? this.#list.find((shortcut) => shortcut.key === key)?.label : undefined;
   }
 
-  /** Remembers what was clicked, to tell it from what was come to by keyboard. */
+  /** Records the clicked button, to distinguish pointer focus from keyboard focus. */
   point(event: PointerEvent): void {
     this.#clicked = event.target instanceof Element ? event.target.closest('button') : null;
   }
 
-  /** Runs what a key stands for; true when it stood for something. */
+  /** Runs the key's shortcut. Returns true if it handled the event. */
   press(event: KeyboardEvent): boolean {
     if (!this.#enabled || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey)
       return false;
     if (event.repeat && event.key !== '.') return false;
     const target = event.target instanceof Element ? event.target : null;
-    if (isInside(target, TYPING) || isInside(target, 'dialog')) return false;
+    if (isInside(target, TEXT_FIELDS) || isInside(target, 'dialog')) return false;
     if (event.key === 'Tab') this.#clicked = null;
     if (event.key === ' ' && this.#takesSpace(target)) return false;
     const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
@@ -73,8 +72,8 @@ export class Shortcuts {
   }
 
   /**
-   * True when the space bar presses the focused element by itself. Not for a button that was clicked with the
-   * mouse: it keeps the focus, and a person who then presses Space means the class, not that button again.
+   * Whether Space should activate the focused element. A clicked button keeps the focus but is excluded: the user who
+   * then presses Space wants to pause the class, not to press that button again.
    */
   #takesSpace(target: Element | null): boolean {
     const pressable = target?.closest(PRESSABLE) ?? null;

@@ -7,7 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** Where there are more than two groups: which one is cut off. */
+  /** Asks which group to cut off when there are more than two. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.cutting;

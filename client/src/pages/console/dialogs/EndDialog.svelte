@@ -5,7 +5,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** The one thing that cannot be undone is the one thing that asks first. */
+  /** Ending the class cannot be undone, so it needs confirmation. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.end;

@@ -4,7 +4,7 @@
   import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** The list of single keys, and the switch for who cannot use them. */
+  /** Lists the single-key shortcuts, with a switch to turn them off. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly shortcuts: Shortcuts };
   let { clusterConsole, shortcuts }: Props = $props();
 

@@ -5,7 +5,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** The lesson in which the class outlives the server that it runs on. */
+  /** Kills the class's server to demonstrate failover. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.kill;

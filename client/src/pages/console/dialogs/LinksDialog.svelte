@@ -10,10 +10,10 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import ThemeSwitch from '../../../ui/ThemeSwitch.svelte';
 
-  /** Links to take away, the instructor's key, and what is set once a lesson. */
+  /** The class's links and the instructor's key. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
-    /** The key was changed to this one. */
+    /** Called with the new secret after a rotation. */
     readonly onrotated: (secret: string) => void;
   };
   let { clusterConsole, onrotated }: Props = $props();

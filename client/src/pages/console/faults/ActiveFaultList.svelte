@@ -7,7 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Everything that is wrong with the cluster now, newest first, each with its own way back. */
+  /** The active faults, newest first, each with a button to undo it. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const newestFirst = $derived(clusterConsole.faults.toReversed());

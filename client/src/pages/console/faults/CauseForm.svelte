@@ -5,7 +5,7 @@
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Failures of real networks, at a group or between two of them. */
+  /** Simulates real-world network failures, at one group or between two. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   let chosen = $state({ from: '', to: '' });

@@ -11,7 +11,7 @@
   import GroupChips from '../groups/GroupChips.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Cuts between groups: from each other, one against all others, or in one direction only. */
+  /** Partitions groups from each other, one from all the others, or in one direction only. */
   let {
     clusterConsole,
     first = $bindable(),
@@ -42,7 +42,7 @@
       ? only.join(` ${sign} `)
       : `${chosen.join(' ')} ${sign} …`;
   });
-  /** True when any link of the choice is cut, so that there is something to heal. */
+  /** True if any link of the selection is cut, so that there is something to heal. */
   const isCut = $derived.by(() => {
     void clusterConsole.faults;
     const world = clusterConsole.live.simulation?.world;

@@ -5,7 +5,7 @@
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Puts the groups as far from each other as racks, zones or continents are. */
+  /** Sets the delay between groups to that of racks, zones or continents. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const presets = DistanceName.options.map((id) => ({ id, ...words.distances[id] }));

@@ -18,10 +18,10 @@
   import ShapeForm from './ShapeForm.svelte';
   import ActiveFaultList from './ActiveFaultList.svelte';
 
-  /** The faults that stand, and the forms for making new ones. */
+  /** The active faults, and the forms for injecting new ones. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
-    /** The first box of the choice of groups, for the key that leads there. */
+    /** The first group checkbox, so that a shortcut can focus it. */
     first?: HTMLInputElement | undefined;
   };
   let { clusterConsole, first = $bindable() }: Props = $props();

@@ -2,7 +2,7 @@
   import type { Flap } from '../../../../../shared/sim/command.ts';
   import { faultWords } from './words.ts';
 
-  /** A cut that comes and goes: for how long it is there, and for how long it is away. */
+  /** The down and up times of a flapping link. */
   type Props = { readonly flap: Flap | undefined; readonly onchange: (flap: Flap | undefined) => void };
   let { flap, onchange }: Props = $props();
 

@@ -8,10 +8,7 @@
   import NodePicker from '../controls/NodePicker.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /**
-   * Members of the cluster, and its leader where one can be chosen: an administrator's command, and the node
-   * that gets it.
-   */
+  /** Sends an admin command to a node: a membership change or, where supported, a leadership transfer. */
   type Props = { readonly clusterConsole: ClusterConsole };
   let { clusterConsole }: Props = $props();
 
@@ -21,10 +18,10 @@
   let chosenVia: NodeId | null = $state(null);
   let chosenOptions: Record<string, string> = $state({});
 
-  /** Those who vote now, as those who run have it. */
+  /** The current voting members, according to the running nodes. */
   const voters = $derived.by((): readonly NodeId[] => {
     const { simulation, situation } = clusterConsole.live;
-    // The fold goes on in place; how the class stands is told anew whenever it did.
+    // The simulation is mutated in place; reading `situation` reruns this when it advances.
     if (simulation === null || situation === null) return [];
     const running = clusterConsole.nodes.filter((node) => simulation.world.node(node).up);
     const views = running.map((node) => ({ node, view: simulation.world.view(node) }));

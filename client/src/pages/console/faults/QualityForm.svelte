@@ -10,7 +10,7 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = faultWords.quality;
-  /** `g:` and `n:` tell the group A from a node A. */
+  /** The prefixes `g:` and `n:` distinguish a group from a node with the same name. */
   let from = $state('');
   let to = $state('');
   let oneWay = $state(false);

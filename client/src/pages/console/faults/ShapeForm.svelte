@@ -9,7 +9,7 @@
   import Presets from '../controls/Presets.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Cuts the whole cluster into a shape by one press. Nodes count in their order, from the one that is chosen. */
+  /** Partitions the whole cluster into a preset shape. Nodes are assigned in order, starting at the chosen one. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = faultWords.shape;

@@ -3,7 +3,7 @@ import type { Traffic } from '../../../../../shared/sim/command.ts';
 import type { CauseName } from '../../../../../shared/simulate/causes.ts';
 import type { DistanceName } from '../../../../../shared/simulate/distances.ts';
 
-/** The words of the fault panel. Every fault has one sentence on what it models in the world outside. */
+/** Text for the fault panel. Each fault has a sentence on the real failure that it models. */
 export const faultWords = {
   activeFaults: 'Current faults',
   none: 'No faults. Every link is up and every node is running.',
@@ -106,7 +106,7 @@ export const faultWords = {
 
 type Named = { readonly name: string; readonly models: string };
 
-/** Real causes of trouble in a network, and what each of them does here. */
+/** Real causes of network failures, and how each is simulated. */
 export const causeWords = {
   intro: 'Each button simulates a real failure. You can undo it like any other fault.',
   at: 'Group',
@@ -148,7 +148,6 @@ export const causeWords = {
   } satisfies Record<CauseName, Named>,
 } as const;
 
-/** Distances between groups. */
 export const distanceWords = {
   title: 'Distances between the groups',
   intro:

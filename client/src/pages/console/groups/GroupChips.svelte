@@ -4,14 +4,14 @@
   import { groupStyle } from '../../../ui/groups.ts';
   import { groupWords } from './words.ts';
 
-  /** Groups to choose from, several at once: check boxes that look like what they stand for. */
+  /** Checkboxes for selecting groups, styled like the groups themselves. */
   type Props = {
     readonly legend: string;
     readonly groups: readonly Group[];
-    /** In the order of choice. */
+    /** In selection order. */
     readonly chosen: readonly string[];
     readonly onchange: (chosen: readonly string[]) => void;
-    /** The first box, for who comes here by a key. */
+    /** The first checkbox, so that a shortcut can focus it. */
     first?: HTMLInputElement | undefined;
   };
   let { legend, groups, chosen, onchange, first = $bindable() }: Props = $props();

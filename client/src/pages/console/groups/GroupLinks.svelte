@@ -6,7 +6,7 @@
   import GroupShape from '../../../ui/GroupShape.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** The links between each two groups, as a list: what clicking a bundle in the picture does. */
+  /** Lists the links between each pair of groups, as an alternative to clicking them in the picture. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   type Pair = { readonly a: string; readonly b: string; readonly state: PairState };

@@ -7,7 +7,7 @@
   import GroupShape from '../../../ui/GroupShape.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** Moves a node to another group: what dragging does, for hands that do not drag. */
+  /** Moves a node to another group, as an accessible alternative to dragging. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId };
   let { clusterConsole, node }: Props = $props();
 

@@ -4,17 +4,16 @@ import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { World } from '../../../../../shared/engine/api.ts';
 import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 
-/** A named set of nodes as the console lists it. */
 export type Group = { readonly name: string; readonly nodes: readonly NodeId[] };
 
-/** Ready-made ways to set a cluster up for a cut. */
+/** Preset ways to divide a cluster into groups before a cut. */
 export type Arrangement = 'whole' | 'halves' | 'majority' | 'thirds';
 export const ARRANGEMENTS: readonly Arrangement[] = ['whole', 'halves', 'majority', 'thirds'];
 
-/** How the links between two groups stand. */
+/** The state of the links between two groups. */
 export type PairState = 'up' | 'cut' | 'there' | 'back' | 'partly';
 
-/** The names a new group is given when nobody thinks of a better one. */
+/** Default names for new groups. */
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 export function groupsOf(world: World): Group[] {
@@ -26,20 +25,20 @@ export function groupOf(groups: readonly Group[], node: NodeId): string | null {
   return groups.find((group) => group.nodes.includes(node))?.name ?? null;
 }
 
-/** The first letter that is no group's name; null if all are taken. */
+/** The first letter that no non-empty group uses; null if all are taken. */
 export function freeName(groups: readonly Group[]): string | null {
   const taken = new Set(groups.filter((group) => group.nodes.length > 0).map((group) => group.name));
   return [...LETTERS].find((letter) => !taken.has(letter)) ?? null;
 }
 
-/** The commands that put all nodes, in their order, into as many groups as the arrangement has. */
+/** The commands that divide the nodes, in order, into the arrangement's groups. */
 export function arrange(
   arrangement: Arrangement,
   nodes: readonly NodeId[],
   groups: readonly Group[],
 ): InstructorCommand[] {
   const sizes = sizesOf(arrangement, nodes.length).filter((size) => size > 0);
-  // Names that are in use stay in use: people have learnt which table is called what.
+  // Reuse existing names: students have already learnt which table is which.
   const names = [...new Set([...groups.map((group) => group.name), ...LETTERS])];
   const commands: InstructorCommand[] = [];
   let start = 0;
@@ -48,8 +47,8 @@ export function arrange(
     start += size;
   });
   for (const { name, nodes: members } of groups) {
-    const isKept = names.indexOf(name) < sizes.length;
-    if (!isKept && members.length > 0) commands.push({ kind: 'group', name, nodes: [] });
+    const isReused = names.indexOf(name) < sizes.length;
+    if (!isReused && members.length > 0) commands.push({ kind: 'group', name, nodes: [] });
   }
   return commands;
 }
@@ -77,7 +76,7 @@ export function pairs<T>(items: readonly T[]): [T, T][] {
   return items.flatMap((a, index) => items.slice(index + 1).map((b): [T, T] => [a, b]));
 }
 
-/** How the links between two groups stand: `there` and `back` are one-way cuts from the first and to it. */
+/** `there` is a one-way cut from `first` to `second`, and `back` is the reverse. */
 export function pairState(world: World, first: Group, second: Group): PairState {
   let [there, back, links] = [0, 0, 0];
   for (const a of first.nodes) {
@@ -95,7 +94,7 @@ export function pairState(world: World, first: Group, second: Group): PairState 
   return 'partly';
 }
 
-/** Cuts each of these pairs of groups, or heals them. `how`: one kind of traffic only, or coming and going. */
+/** The commands that cut each pair of groups. `how` limits the cuts to one kind of traffic or makes them flap. */
 export function cutPairs(
   between: readonly (readonly [string, string])[],
   oneWay: boolean,

@@ -1,7 +1,7 @@
 import type { Arrangement, PairState } from './groups.ts';
 import { counted } from '../../../text/format.ts';
 
-/** Words of the tab Groups. */
+/** Text for the Groups tab. */
 export const groupWords = {
   title: 'Groups',
   arrange: 'Quick arrange',

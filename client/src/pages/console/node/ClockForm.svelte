@@ -4,12 +4,12 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
-  /** A node's clock: set wrong, running too fast or too slow, or moved once. */
+  /** Clock faults for one node: offset, drift and jumps. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId; readonly control: string };
   let { clusterConsole, node, control }: Props = $props();
 
   let offset: number | null = $state(null);
-  /** Milliseconds gained in a second. */
+  /** Milliseconds gained per second. */
   let drift: number | null = $state(null);
   let jump: number | null = $state(null);
 

@@ -11,7 +11,7 @@
   import NodeTruth from './NodeTruth.svelte';
   import OperateForm from './OperateForm.svelte';
 
-  /** One node as it truly is, and what can be done at it: only the instructor sees this. */
+  /** A node's actual state and the actions on it. Only the instructor sees this. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const found = $derived(clusterConsole.inspection);

@@ -4,7 +4,7 @@
   import { nodeWords } from './words.ts';
   import type { Inspection } from './inspect.ts';
 
-  /** A node's data and inner state, and how much of the cluster it reaches. */
+  /** A node's data and internal state, and how much of the cluster it can reach. */
   type Props = {
     readonly found: Inspection;
     readonly others: number;

@@ -11,8 +11,8 @@
   import Refused from '../shell/Refused.svelte';
 
   /**
-   * Runs an operation at a node as its student would, so that one person alone can try everything: what the
-   * workload offers, and what the store of the key can do besides.
+   * Runs an operation at a node as its student would, so that one person can try everything. It offers the workload's
+   * operations and any others that the key's store supports.
    */
   type Props = { readonly clusterConsole: ClusterConsole; readonly node: NodeId };
   let { clusterConsole, node }: Props = $props();

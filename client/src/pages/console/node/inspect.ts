@@ -3,7 +3,7 @@ import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { DataView } from '../../../../../shared/sim/protocol.ts';
 
-/** One node as it truly is: what only the console may show. */
+/** A node's actual state, which only the console may show. */
 export type Inspection = {
   readonly node: NodeId;
   readonly machine: 'up' | 'down' | 'paused';
@@ -34,8 +34,8 @@ export function inspect(simulation: Simulation, node: NodeId): Inspection {
     clockOffset,
     facts,
     data: keysOf(data).flatMap((key) => {
-      const held = lookUp(data, key);
-      return held === undefined ? [] : [{ key, ...held }];
+      const view = lookUp(data, key);
+      return view === undefined ? [] : [{ key, ...view }];
     }),
     reach: simulation.header.nodes.filter(
       (other) =>

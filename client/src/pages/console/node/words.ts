@@ -1,4 +1,4 @@
-/** Words of the tab Node. */
+/** Text for the Node tab. */
 export const nodeWords = {
   truth: 'This is the node’s actual state. Only you can see it.',
   none: 'Choose a node: click it in the picture, or pick one here.',
@@ -36,7 +36,7 @@ export const nodeWords = {
   faults: 'Node faults',
 } as const;
 
-/** Faults of one node, each with a sentence on what it models in the world outside. */
+/** Node faults, each with a sentence on the real failure that it models. */
 export const nodeFaultWords = {
   models: {
     crash: 'A crash models a power cut or a killed process: anything not yet on disk is lost.',

@@ -7,7 +7,7 @@
   import { listWords } from './words.ts';
   import Outcome from './Outcome.svelte';
 
-  /** Operations as lines: when, where, what was asked, how it ended, the literal answer, how long it took. */
+  /** A table of operations: time, node, request, outcome, literal response and duration. */
   type Props = {
     /** Newest first. */
     readonly operations: readonly OperationRecord[];
@@ -127,7 +127,7 @@
     font-family: var(--font-mono);
     font-size: var(--text-xs);
   }
-  /* Where a row has no room, the answer goes below what was asked. */
+  /* In a narrow table, the response goes below the request. */
   .single tr,
   .single tbody,
   .single {

@@ -3,10 +3,10 @@
   import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
 
-  /** How an operation ended: its shape and colour, and the word. */
+  /** An operation's outcome as a coloured shape and a label. */
   type Props = {
     readonly kind: OutcomeKind;
-    /** The word for ears only, where there is no room. */
+    /** Shows the label to screen readers only, to save space. */
     readonly bare?: boolean;
   };
   let { kind, bare = false }: Props = $props();

@@ -5,7 +5,7 @@
   import type { SideTally } from './history.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
 
-  /** How many operations succeeded on each side since the sides are what they are. */
+  /** Outcome counts for each side since the sides last changed. */
   type Props = { readonly sides: readonly SideTally[]; readonly since: number | null };
   let { sides, since }: Props = $props();
   const classes = ['ok', 'fail', 'info', 'open'] as const;

@@ -4,12 +4,12 @@ import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { sideName } from '../../../text/faults.ts';
 
-/** How many operations ended in each way, or have not. */
+/** Operation counts by outcome class, including pending operations. */
 export type Tally = Readonly<Record<OutcomeClass, number>>;
 
 /**
- * A running index of a fold's history: the last operation of every node, without going through thousands
- * of operations ten times a second. Starts over when another fold is read.
+ * An incremental index of each node's latest operation, which avoids scanning thousands of operations ten times a
+ * second. It resets when given a different simulation.
  */
 export class History {
   #simulation: Simulation | null = null;
@@ -35,7 +35,7 @@ export class History {
   }
 }
 
-/** The latest operations of everybody, newest first, each copied so that a later outcome shows as a change. */
+/** The latest operations, newest first. They are copied so that a later outcome is detected as a change. */
 export function latest(simulation: Simulation, count: number): OperationRecord[] {
   return simulation.world.operations
     .slice(-count)
@@ -43,30 +43,30 @@ export function latest(simulation: Simulation, count: number): OperationRecord[]
     .map((operation) => ({ ...operation }));
 }
 
-/** How the operations of these nodes since a moment have ended. */
+/** Counts the outcomes of these nodes' operations from virtual time `since` onwards. */
 export function tally(simulation: Simulation, nodes: readonly NodeId[], since: number): Tally {
-  const among = new Set(nodes);
+  const nodeSet = new Set(nodes);
   const counts = { ok: 0, fail: 0, info: 0, open: 0 };
   const { operations } = simulation.world;
   for (let i = operations.length - 1; i >= 0; i--) {
     const operation = operations[i];
-    // Operations are in the order of invocation: before this one all are older.
+    // Operations are in invocation order, so the rest are older still.
     if (operation === undefined || operation.invoked < since) break;
-    if (among.has(operation.node) && !isAdministration(operation.kind)) counts[outcomeClassOf(operation)]++;
+    if (nodeSet.has(operation.node) && !isAdministration(operation.kind)) counts[outcomeClassOf(operation)]++;
   }
   return counts;
 }
 
-/** One side of the cluster with how its operations ended. */
+/** The outcome counts of one side of the cluster. */
 export type SideTally = {
-  /** Names the side as long as it has the same nodes. */
+  /** Stable while the side has the same nodes. */
   readonly key: string;
   readonly name: string;
   readonly groups: readonly string[];
   readonly tally: Tally;
 };
 
-/** Counts by side, anew from whenever the sides change: what matters is what each can do now. */
+/** Counts outcomes per side. The counts restart when the sides change, to show what each side can do now. */
 export class SideTallies {
   #key: string | null = null;
   #since = 0;

@@ -5,7 +5,7 @@
   import Refused from '../shell/Refused.svelte';
   import { isMissed, rosterWords } from './words.ts';
 
-  /** Many have really lost their connection: a class that goes on without them loses them. */
+  /** Warns when many students have really disconnected, because they miss whatever happens next. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const { here, away } = $derived(clusterConsole.attendance);

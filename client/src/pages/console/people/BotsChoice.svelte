@@ -5,7 +5,7 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** How much the bots do by themselves. */
+  /** Selects the bots' request load. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.bots;

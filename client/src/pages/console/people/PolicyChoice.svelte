@@ -5,7 +5,7 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
 
-  /** The effect of a really lost browser on its node. */
+  /** Selects what happens to a node when its student's browser disconnects. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.policy;

@@ -3,7 +3,7 @@
   import { isReady, readinessOf } from './readiness.ts';
   import { rosterWords } from './words.ts';
 
-  /** All nodes at a glance, before a class begins: whose browser takes part, and how well. */
+  /** An overview of every student's connection, for checking before the class starts. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = rosterWords.readiness;

@@ -12,12 +12,12 @@
   /** Every seat: who has it, whether their browser is here, and what the node did last. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  /** More than this many seats, and somebody has to be looked for. */
+  /** With more seats than this, the roster has a search field. */
   const MANY = 14;
 
   let sought = $state('');
   let open: string | null = $state(null);
-  /** Real time, once a second, while anybody is away: an absence counts on. */
+  /** Real time, updated every second while anybody is away, for the absence timers. */
   let clock = $state(Date.now());
   const rows = $derived.by(() => {
     const text = sought.trim().toLowerCase();

@@ -9,7 +9,7 @@
   import Refused from '../shell/Refused.svelte';
   import SeatActions from './SeatActions.svelte';
 
-  /** One seat as a line: a dot with a word, the node, the person, the group and the last operation. */
+  /** One seat: its status, node, student, group and latest operation. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly row: RosterRow;
@@ -79,7 +79,7 @@
 </li>
 
 <style>
-  /* Off the screen a line costs nothing; three hundred seats are common in a lecture. */
+  /* Skip rendering off-screen rows: a lecture often has 300 seats. */
   li {
     content-visibility: auto;
     contain-intrinsic-size: auto 2.5rem;
@@ -130,7 +130,7 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
   }
-  /* Everybody at a shared node is to be seen. */
+  /* Show every name at a shared node. */
   .name.all {
     display: block;
   }
@@ -187,7 +187,7 @@
     min-width: 0;
     font-size: var(--text-xs);
   }
-  /* The line of a lost student needs its whole width: who, and for how long. */
+  /* A disconnected student's row needs its full width for the name and the absence timer. */
   .lost .name {
     grid-column: 2 / 4;
   }
@@ -199,7 +199,7 @@
     grid-column: 3;
     grid-row: 2;
   }
-  /* How long somebody is away takes the place of what was asked; how that ended stays. */
+  /* The absence timer replaces the last request, but its outcome stays visible. */
   .lost .asked,
   .last[hidden] {
     display: none;

@@ -6,7 +6,7 @@
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import MoveTo from '../groups/MoveTo.svelte';
 
-  /** Actions on the person at a seat. Nothing here asks "are you sure": it tells how to go back. */
+  /** Actions on a seat's student. They explain how to undo instead of asking for confirmation. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly row: RosterRow;
@@ -16,7 +16,7 @@
 
   const control = $derived(`seat ${row.node}`);
   const isPerson = $derived(row.presence !== 'bot');
-  /** Everybody at a node that is shared; each of them can be meant. */
+  /** The students at a shared node. An action can target any of them. */
   const sharers = $derived(clusterConsole.sharers.get(row.node) ?? []);
   let chosen: string | null = $state(null);
   const sharer = $derived(sharers.find(({ person }) => person === chosen) ?? sharers[0] ?? null);

@@ -1,6 +1,6 @@
 import type { RosterRow } from './roster.ts';
 
-/** How well a student's browser takes part. `free`: nobody sits there. */
+/** The condition of a student's browser. `free`: no student has this seat. */
 export type Readiness = 'ready' | 'polls' | 'forgets' | 'slow' | 'differs' | 'away' | 'free';
 
 export function readinessOf({ presence, slow, polls, forgets, agrees }: RosterRow): Readiness {
@@ -11,7 +11,7 @@ export function readinessOf({ presence, slow, polls, forgets, agrees }: RosterRo
   return polls ? 'polls' : 'ready';
 }
 
-/** True if the student can take part as the others do. */
+/** True if the student can take part normally. */
 export function isReady(readiness: Readiness): boolean {
   return readiness === 'ready' || readiness === 'polls' || readiness === 'forgets';
 }

@@ -5,41 +5,38 @@ import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Person } from '../../../../../shared/wire/watch.ts';
 import type { History } from '../operations/history.ts';
 
-/** One seat as a line of the list. */
+/** One seat in the roster. */
 export type RosterRow = {
   readonly node: NodeId;
   readonly name: string | null;
   readonly presence: Person['presence'];
-  /** Real time, as `Date.now()` gives it, at which the browser was lost; null when it is not. */
+  /** When the browser disconnected, as a `Date.now()` value; null unless the student is away. */
   readonly awaySince: number | null;
-  /** The browser is connected and does not keep up. */
+  /** The browser is connected but lagging. */
   readonly slow: boolean;
-  /** Its network lets no WebSocket through. */
+  /** The browser uses polling because its network blocks WebSocket. */
   readonly polls: boolean;
-  /** It stores nothing: a reload loses the seat. */
+  /** The browser has no storage, so a reload loses the seat. */
   readonly forgets: boolean;
-  /** The browser's own node agrees with the server's; null while it has not said. */
+  /** Whether the browser's replica matches the server's; null until it has reported. */
   readonly agrees: boolean | null;
   readonly group: string | null;
   readonly machine: 'up' | 'down' | 'paused';
   readonly leads: boolean;
-  /** The node's last operation and how it stands. */
+  /** The node's latest operation and its outcome. */
   readonly lastKind: OperationRecord['kind'] | null;
   readonly lastKey: string;
   readonly lastOutcome: OutcomeKind | null;
 };
 
-/** People with the real time at which they were told, so that an absence can be counted on. */
+/** The server's list of people and the real time when it arrived, so that absence timers can keep running. */
 export type RosterSnapshot = {
   readonly people: readonly Person[];
   readonly readiness: ServerPayload<'readiness'>;
   readonly at: number;
 };
 
-/**
- * Makes the list. Lines that did not change are the same objects as before: of three hundred lines a
- * screen then draws the few that did.
- */
+/** Builds the roster. Unchanged rows keep their identity, so only the changed ones among hundreds are redrawn. */
 export class Roster {
   #before: readonly RosterRow[] = [];
 
@@ -84,7 +81,6 @@ function isSame(a: RosterRow, b: RosterRow): boolean {
   return (Object.keys(b) as (keyof RosterRow)[]).every((field) => a[field] === b[field]);
 }
 
-/** How many students are here, of how many seats. */
 export function countHere(rows: readonly RosterRow[]): { here: number; away: number; seats: number } {
   const here = rows.filter((row) => row.presence === 'here').length;
   const away = rows.filter((row) => row.presence === 'away').length;

@@ -4,7 +4,7 @@ import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 /** One of several students at the same node. */
 export type Sharer = Pick<ServerPayload<'classroom'>['sharing'][number], 'person' | 'name'>;
 
-/** The students of one cluster who are not alone at their node, by node; each in the order in which they came. */
+/** The students who share a node in one cluster, by node and in joining order. */
 export function sharersOf(
   summary: Pick<ServerPayload<'classroom'>, 'sharing'> | null,
   cluster: string,

@@ -1,6 +1,6 @@
 import { counted, plural } from '../../../text/format.ts';
 
-/** Words of the tab People. */
+/** Text for the People tab. */
 export const rosterWords = {
   here: 'here',
   away: (time: string): string => `away ${time}`,
@@ -64,7 +64,7 @@ export function absence(ms: number): string {
   return `${Math.floor(total / 60)}:${String(total % 60).padStart(2, '0')}`;
 }
 
-/** Whether so many have lost their connection that a class should wait: a quarter, and never one alone. */
+/** Whether enough students have disconnected that the class should wait: a quarter, and at least two. */
 export function isMissed(here: number, away: number): boolean {
   return away >= 2 && 4 * away >= here + away;
 }

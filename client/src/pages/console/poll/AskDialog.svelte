@@ -11,7 +11,7 @@
   import type { GoalName, MeasureName } from './presets.ts';
   import { pollWords as t } from './words.ts';
 
-  /** A question of the instructor's own, typed while the class waits for it. */
+  /** The dialog in which the instructor writes an ad hoc question. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   let kind = $state<QuestionDraft['kind']>('choice');

@@ -5,7 +5,7 @@
   import { questionWords, type QuestionView } from '../../../text/questions.ts';
   import { pollWords as t } from './words.ts';
 
-  /** A question of the teacher's own: how it was answered so far, and what to do with it next. */
+  /** The teacher's ad hoc question, with the votes so far and its controls. */
   type Props = {
     readonly classroom: ConsoleClassroom;
     readonly question: QuestionView;
@@ -83,7 +83,7 @@
   .said {
     min-width: 0;
   }
-  /* One line on every desk: the cluster below needs the height. A long choice is whole in its title. */
+  /* One line on any desktop, because the cluster needs the height. A truncated choice has a tooltip. */
   ul {
     display: flex;
     gap: var(--space-4);

@@ -2,7 +2,7 @@ import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '../../../../../
 import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
 import { draftWords as t } from './words.ts';
 
-/** What an instructor has typed, as far as they have. */
+/** The question form's contents, possibly incomplete. */
 export type QuestionDraft = {
   readonly kind: 'choice' | 'number' | 'goal';
   readonly text: string;
@@ -16,10 +16,10 @@ export type QuestionDraft = {
   readonly goal: GoalName;
 };
 
-/** What is wrong with a draft, by field. Choices are `choice-0`, `choice-1` and so on. */
+/** Validation errors by field. Choices are `choice-0`, `choice-1` and so on. */
 export type DraftErrors = Readonly<Record<string, string | undefined>>;
 
-/** The question that a draft makes, or what has to be corrected first. */
+/** Validates a draft. `question` is null if there are errors. */
 export function checkDraft(draft: QuestionDraft): {
   readonly question: Question | null;
   readonly errors: DraftErrors;
@@ -61,13 +61,13 @@ function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Qu
   return { number: { min, max, within, ...of, ...(unit === '' ? {} : { unit }) } };
 }
 
-/** NaN unless the text is a whole number that an answer can be. */
+/** NaN unless the text is a whole number from 0 to `ANSWER_MAX`. */
 function parseWhole(text: string): number {
   const digits = text.normalize('NFKC').replace(/\s/g, '');
   return /^\d+$/.test(digits) && Number(digits) <= ANSWER_MAX ? Number(digits) : NaN;
 }
 
-/** Takes a decimal point or comma. NaN for anything else. */
+/** Accepts a decimal point or comma. NaN if the text is invalid. */
 function parseDecimal(text: string): number {
   const digits = text.normalize('NFKC').trim().replace(',', '.');
   return /^(\d{1,7}\.?|\d{0,7}\.\d+)$/.test(digits) ? Number(digits) : NaN;

@@ -1,7 +1,7 @@
 import type { Fact } from '../../../../../shared/teaching/fact.ts';
 import type { Measure } from '../../../../../shared/teaching/measure.ts';
 
-/** What a class can be asked to make happen, in any system and with any workload. */
+/** Goals that the teacher can set with any system and workload. */
 export const GOALS = {
   stale: { mishap: 'stale read' },
   lost: { mishap: 'lost acknowledged write' },
@@ -11,7 +11,7 @@ export const GOALS = {
 } as const satisfies Record<string, Fact>;
 export type GoalName = keyof typeof GOALS;
 
-/** Numbers that any run gives. */
+/** Measures that every run provides. */
 export const MEASURES = {
   ok: { ops: { phase: 'during', class: 'ok' } },
   failed: { ops: { phase: 'during', class: ['fail', 'info'] } },

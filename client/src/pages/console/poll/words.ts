@@ -1,7 +1,7 @@
 import type { GoalName, MeasureName } from './presets.ts';
 import { plural } from '../../../text/format.ts';
 
-/** Words of the teacher's own questions. */
+/** Text for the teacher's ad hoc questions. */
 export const pollWords = {
   ask: 'Ask a question',
   askText: 'The question appears on every phone and is saved with the class, so don’t include names.',
@@ -51,7 +51,7 @@ export const pollWords = {
     plural(of, { one: 'It has happened.', other: `It has happened in ${clusters} of ${of} clusters.` }),
 } as const;
 
-/** What is wrong with a question that the teacher is typing. */
+/** Validation messages for the question form. */
 export const draftWords = {
   noText: 'Enter a question.',
   tooLong: (length: number, max: number): string =>

@@ -6,7 +6,7 @@
   /** The time limit for decisions by hand, and who is being waited for. Empty in an act without them. */
   type Props = {
     readonly classroom: ConsoleClassroom;
-    /** In the presenter view, Next does that. */
+    /** Off in the presenter view, where Next skips decisions. */
     readonly canSkip?: boolean;
   };
   let { classroom, canSkip = false }: Props = $props();
@@ -25,7 +25,7 @@
   async function setLimit(select: HTMLSelectElement): Promise<void> {
     const isSet = await cues.decisionLimit(select.value === '' ? null : Number(select.value));
     if (!isSet) select.value = String(deciding?.seconds ?? '');
-    // Otherwise the arrow keys and the clicker would go on changing the limit.
+    // Otherwise the arrow keys and the clicker would keep changing the limit.
     select.blur();
   }
 </script>

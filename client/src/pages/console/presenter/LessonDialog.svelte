@@ -6,7 +6,7 @@
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { presenterWords as t } from './words.ts';
 
-  /** Gives the class a lesson, in any state. */
+  /** Starts a lesson, whatever state the class is in. */
   type Props = { readonly classroom: ConsoleClassroom; readonly secret: string };
   let { classroom, secret }: Props = $props();
 

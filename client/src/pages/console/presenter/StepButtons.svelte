@@ -25,7 +25,7 @@
     const { content } = slide;
     if (controls.isConfirmingClose && content.kind === 'question')
       return cues.refusal('slide') ?? t.sparseVote(content.question.answered, content.question.students);
-    // The other views show a poll's refusals in its own bar.
+    // The other views show a poll's errors in the poll's own bar.
     return cues.refusal('slide') ?? (variant === 'quiet' ? cues.refusal('question') : null);
   });
 

@@ -6,16 +6,16 @@ import type { Cues } from '../state/cues.svelte.ts';
 
 /** A second press within this time is part of a double click. */
 const DOUBLE_PRESS_MS = 500;
-/** Skipping cards and closing a nearly empty vote can't be undone, so they must have been on offer for this long. */
+/** Skipping cards and closing a nearly empty vote can't be undone, so their buttons wait this long to be read. */
 const READING_MS = 1500;
 
 export type NextAction = PresenterNotes['next']['does'] | 'reveal-poll' | 'dismiss-poll';
 /** The ways to abandon a lesson. */
 export type Discard = 'restart' | 'another' | 'free-play';
 
-/** The teacher's presses in a lesson, from any view, button or key, guarded against accidents. */
+/** Handles the teacher's lesson navigation from any view, button or key, and guards against accidental presses. */
 export class LessonControls {
-  /** A question to the teacher that has to be answered before a lesson in progress is abandoned. */
+  /** The pending confirmation for abandoning a lesson in progress. */
   discarding: { readonly kind: Discard; readonly resolve: (isConfirmed: boolean) => void } | null =
     $state.raw(null);
 
@@ -49,7 +49,7 @@ export class LessonControls {
     return this.#isWarned && this.#closesSparseVote;
   }
 
-  /** A press was made a moment ago, or has no answer yet. */
+  /** True just after a press, and while its request is pending. */
   get isBusy(): boolean {
     return this.#doublePress.isActive || this.#cues.isPending('slide') || this.#cues.isPending('question');
   }

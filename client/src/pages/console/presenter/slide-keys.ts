@@ -11,7 +11,7 @@ const MOVES: Readonly<Record<string, 'next' | 'back' | undefined>> = {
 };
 const FIELDS = 'input, textarea, select, [contenteditable]';
 
-/** Moves through the lesson by keyboard or clicker. Up and Down are left to a page or a `data-scrolls` element that scrolls. */
+/** Navigates the lesson by keyboard or clicker. Up and Down still scroll the page or a `data-scrolls` element. */
 export function pressSlideKey(
   event: KeyboardEvent,
   controls: Pick<LessonControls, 'next' | 'back'>,

@@ -5,7 +5,7 @@ import { formatCommaList } from '../../../text/lists.ts';
 
 const students = (count: number): string => counted(count, { one: 'student', other: 'students' });
 
-/** Words of the presenter view, and of the lesson's controls in the full console. */
+/** Text for the presenter view, and for the lesson controls in the full console. */
 export const presenterWords = {
   lesson: 'Lesson',
   facts: (count: number, minutes: number, code: string): string =>

@@ -14,11 +14,11 @@
   import Field from '../../../ui/Field.svelte';
   import Page from '../../../ui/Page.svelte';
 
-  /** Why there is no console behind this address, and what to do. */
+  /** Explains why the console cannot be opened, and what to do. */
   type Props = {
     readonly why: 'no-room' | 'no-key' | 'wrong-key' | 'ended' | 'reload';
     readonly code: string;
-    /** Takes a key that the person has. */
+    /** Called with the key that the user enters. */
     readonly onkey?: (secret: string) => void;
     readonly closed?: ClosedClass | undefined;
     readonly replay?: string | null;

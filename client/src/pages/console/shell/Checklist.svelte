@@ -4,7 +4,7 @@
   import { consoleWords } from '../words.ts';
   import { STEPS, type Checklist } from '../state/checklist-state.svelte.ts';
 
-  /** The way through a first lesson: one line, with the step to do now in full. */
+  /** The checklist for a first lesson, on one line with the current step expanded. */
   let { checklist }: { readonly checklist: Checklist } = $props();
 
   const words = consoleWords.checklist;
@@ -95,7 +95,7 @@
   button:hover {
     background: var(--sunken);
   }
-  /* On a phone only the step to do now. */
+  /* A phone shows only the current step. */
   @media (max-width: 64rem) {
     .checklist {
       display: grid;

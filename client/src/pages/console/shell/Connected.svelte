@@ -10,7 +10,7 @@
   import Gone from './Gone.svelte';
   import PodiumBar from './PodiumBar.svelte';
 
-  /** A console with a key: connected, turned away at the door, or sent away. */
+  /** Connects with a key, and shows the console or the reason for a refusal or disconnection. */
   type Props = {
     readonly code: string;
     readonly key: InstructorKey;
@@ -19,7 +19,7 @@
   };
   let { code, key, secret: given, onkey }: Props = $props();
 
-  // A changed key must not take the console down.
+  // Rotating the key must not recreate the console.
   let secret = $state(untrack(() => given));
   const connected = connectConsole(
     untrack(() => code),
@@ -49,7 +49,7 @@
     if (questions !== null) key.accept(candidate, location);
   }
 
-  /** Comes in with the new secret at once: only then do the other consoles lose their rights. */
+  /** Reconnects with the new secret at once, because only that revokes the other consoles' access. */
   function onrotated(fresh: string): void {
     key.accept(fresh, location);
     secret = fresh;

@@ -11,7 +11,7 @@
   import Refused from './Refused.svelte';
   import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
 
-  /** The judge while a class goes on: told what is new every few seconds, as long as somebody looks. */
+  /** Live analysis of the running class, updated every few seconds while it is visible. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   /** Real milliseconds. */

@@ -26,7 +26,7 @@
   import HealthAlerts from './HealthAlerts.svelte';
   import PanelLayout from './PanelLayout.svelte';
 
-  /** The whole console: what is always in sight, the picture, and the panels around it. */
+  /** The full console: the fixed controls, the picture, and the panels around it. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     /** Asks the teacher to save the private link, until they have. */
@@ -68,7 +68,7 @@
     <Crowd classroom={clusterConsole.classroom} />
     {#if poll !== null}<QuestionBar classroom={clusterConsole.classroom} question={poll} />{/if}
     <MomentBanner {clusterConsole} />
-    <!-- The list is for a first lesson, and several clusters need the room. -->
+    <!-- The checklist is for a first lesson, and several clusters need the space. -->
     {#if lesson === null && !clusterConsole.classroom.isMany && !isSolo}<Checklist
         checklist={clusterConsole.classroom.checklist}
       />{/if}
@@ -86,7 +86,7 @@
           situation={clusterConsole.live.situation}
         />{/if}
     </div>
-    <!-- What is half filled in or laid out in a panel is about one cluster. -->
+    <!-- Form contents and layout within the panels belong to one cluster. -->
     {#key clusterConsole}
       <PanelLayout {clusterConsole} narrow={narrow.current} bind:firstGroup>
         {#snippet picture()}<Stage {clusterConsole} />{/snippet}
@@ -131,7 +131,7 @@
     border-radius: var(--radius-m);
     background: var(--surface);
   }
-  /* In one hand: everything scrolls but the controls, which stay under the thumb. */
+  /* On a phone, everything scrolls except the controls, which stay within thumb reach. */
   .narrow {
     display: block;
     height: auto;

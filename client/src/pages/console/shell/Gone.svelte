@@ -5,7 +5,7 @@
   import { pathOf } from '../../../ui/router.ts';
   import Button from '../../../ui/Button.svelte';
 
-  /** This console was sent away for good; what it shows below stands still. */
+  /** Shown when the server has ended this console's session. The view below no longer updates. */
   type Props = {
     readonly reason: GoneReason;
     readonly recording: string | null;

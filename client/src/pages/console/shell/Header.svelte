@@ -14,12 +14,12 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
-  /** Where this class is: its code and address, who is here, and the ways to its other screens. */
+  /** The room code, join URL, attendance, and links to the class's other screens. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.header;
   const summary = $derived(clusterConsole.classroom.summary);
-  /** One cluster may have stopped while others go on, and the next act leads out of it. */
+  /** Prefers the classroom's state: a single stopped cluster must not disable starting the next act. */
   const isOver = $derived(summary?.ended ?? clusterConsole.class?.ended ?? false);
   const address = $derived(clusterConsole.joinUrl?.replace(/^https?:\/\//, '') ?? '');
 </script>

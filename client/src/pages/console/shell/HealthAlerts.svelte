@@ -2,7 +2,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { consoleWords } from '../words.ts';
 
-  /** Failures of the server's store, or of this page to follow the class. */
+  /** Alerts for failures of the server's store or of this page's replay. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 </script>
 

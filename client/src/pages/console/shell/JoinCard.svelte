@@ -6,13 +6,13 @@
   import Refused from './Refused.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** How students come in, large enough to be held up to a camera. */
+  /** The join instructions, large enough to hold up to a camera. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = consoleWords.joinCard;
   const url = $derived(clusterConsole.joinUrl);
   const isOnlyHere = $derived(url !== null && /\/\/(localhost|127\.|\[::1\])/.test(url));
-  /** The server has every screen show it, this one too. */
+  /** The server sends the chosen address to every screen, including this one. */
   async function choose(list: HTMLSelectElement): Promise<void> {
     const isChosen = await clusterConsole.commands.people('address', { kind: 'address', url: list.value });
     if (!isChosen) list.value = url ?? '';

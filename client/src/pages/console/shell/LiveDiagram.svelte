@@ -12,7 +12,7 @@
   import View from '../../../diagrams/spacetime/Diagram.svelte';
   import type { LivePast } from '../../../diagrams/spacetime/live-past.ts';
 
-  /** The diagram of a class that goes on: it follows the class until somebody looks back, and as soon as asked again. */
+  /** The live space-time diagram. It follows the class until the user scrolls back, and resumes on request. */
   type Props = {
     readonly simulation: Simulation;
     readonly live: LiveCluster;
@@ -21,7 +21,7 @@
   };
   let { simulation, live, past, networkView }: Props = $props();
 
-  /** The time in view at first, real milliseconds at the pace of the class. */
+  /** The initial time span, in real milliseconds at the class's pace. */
   const SPAN_MS = 5000;
   const pace = untrack(() => (live.simulation?.class.pacePerMille ?? 1000) / 1000);
   const diagram = untrack(() => new Diagram(simulation, past, SPAN_MS * pace));

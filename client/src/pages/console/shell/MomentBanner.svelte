@@ -4,7 +4,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
-  /** Says on the console that everybody, or after the class the wall alone, looks at a moment of the past, and leads back. */
+  /** Shown while everybody (after the class, only the wall) sees a past moment, with a way back to the present. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const isOver = $derived(clusterConsole.class?.ended ?? false);

@@ -7,7 +7,7 @@
   import MomentItem from '../../../features/analysis/MomentItem.svelte';
   import Refused from './Refused.svelte';
 
-  /** The moments of this class, newest first. Everybody can be shown each of them, and the present again. */
+  /** The key moments, newest first. The instructor can show any of them to everybody, then return to the present. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const control = 'moment';

@@ -17,7 +17,7 @@
   import type { Panel } from '../state/panels.svelte.ts';
   import Tabs from './Tabs.svelte';
 
-  /** The picture with the panels: three columns where there is room, one panel at a time where there is not. */
+  /** The picture and the panels: three columns on a wide screen, one panel at a time on a narrow one. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly narrow: boolean;
@@ -145,7 +145,7 @@
     gap: var(--space-3);
     min-height: 0;
   }
-  /** Lines and arrows need the height more than the list does. */
+  /** The space-time diagram needs the height more than the list does. */
   .timed {
     grid-template-rows: minmax(0, 1fr) minmax(5.25rem, 14%);
   }
@@ -160,7 +160,7 @@
     overflow: hidden;
   }
   .panel {
-    /* Words for screen readers alone are placed absolutely, and would make the whole page longer. */
+    /* Contains absolutely positioned screen-reader text, which would otherwise lengthen the page. */
     position: relative;
     flex: 1;
     min-height: 0;

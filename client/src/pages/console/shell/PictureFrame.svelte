@@ -7,7 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
-  /** The picture, and what dragging and clicking in it does to the class. */
+  /** The cluster picture. Turns drags and clicks into commands. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const control = 'picture';
@@ -30,7 +30,7 @@
   {#if networkView === null}
     <p>{consoleWords.notReady}</p>
   {:else}
-    <!-- Should the drawing fail, everything else must go on: the class is running. -->
+    <!-- A rendering error must not take down the console of a running class. -->
     <svelte:boundary onerror={(error: unknown) => console.error(error)}>
       <Cluster
         {networkView}

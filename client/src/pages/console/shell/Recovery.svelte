@@ -4,7 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import CopyText from '../../../ui/CopyText.svelte';
 
-  /** The private link, shown until it is kept and never again. Hidden like a password: walls have eyes. */
+  /** The private link, shown until the teacher has saved it. It is masked because the screen may be projected. */
   type Props = { readonly link: string; readonly onkept: () => void };
   let { link, onkept }: Props = $props();
 

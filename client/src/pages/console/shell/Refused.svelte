@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ControlStatuses } from '../state/control-statuses.svelte.ts';
 
-  /** Why a control's last request did not happen, right where it was asked. */
+  /** Shows why a control's latest request failed, next to that control. */
   type Props = { readonly commands: Pick<ControlStatuses, 'refusal'>; readonly control: string };
   let { commands, control }: Props = $props();
   const text = $derived(commands.refusal(control));

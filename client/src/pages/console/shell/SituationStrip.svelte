@@ -17,10 +17,10 @@
   import { situationWords } from '../words.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
 
-  /** The cluster in words, the same as on the wall: one headline, one sentence, and every side by itself. */
+  /** The cluster's status in the wall's wording: a headline, a sentence, and the state of each side. */
   let { situation }: { readonly situation: Situation } = $props();
 
-  /** More sides than this and they are counted, not listed. */
+  /** With more sides than this, they are counted instead of listed. */
   const SIDES_MAX = 6;
   const marks = {
     quorum: CircleCheck,

@@ -8,7 +8,7 @@
   import PictureFrame from './PictureFrame.svelte';
   import Tabs from './Tabs.svelte';
 
-  /** The middle of the console: the cluster as it stands, or what happened lately as a space-time diagram. */
+  /** The middle of the console: the current cluster, a space-time diagram, or the results of finished acts. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const past = $derived(clusterConsole.classroom.summary?.past ?? []);
@@ -36,7 +36,7 @@
       <p>{consoleWords.notReady}</p>
     {:else}
       {#key simulation}
-        <!-- Should the drawing fail, everything else must go on: the class is running. -->
+        <!-- A rendering error must not take down the console of a running class. -->
         <svelte:boundary onerror={(error: unknown) => console.error(error)}>
           <LiveDiagram
             {simulation}

@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends string">
-  /** Tabs after the ARIA pattern: one stop for the tab key, arrows between them. */
+  /** The ARIA tabs pattern: a single tab stop, with arrow keys to move between tabs. */
   type Props = {
     readonly label: string;
     readonly tabs: readonly {

@@ -2,7 +2,7 @@ import type { Headline, SideReport, Situation } from '../../../../../shared/anal
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { ActiveFault } from '../../../moments/faults.ts';
 
-/** The class at one moment, as a person who does not see the picture is told about it. */
+/** The parts of a cluster's state that are announced to screen readers. */
 type AnnouncerState = {
   readonly faults: readonly ActiveFault[];
   readonly situation: Situation;
@@ -10,7 +10,7 @@ type AnnouncerState = {
   readonly paused: boolean;
 };
 
-/** Something worth saying aloud, once. */
+/** A change to announce once. */
 export type Announcement =
   | { readonly kind: 'fault'; readonly fault: ActiveFault }
   | { readonly kind: 'undone'; readonly fault: ActiveFault }
@@ -18,43 +18,43 @@ export type Announcement =
   | { readonly kind: 'leader'; readonly node: NodeId | null }
   | { readonly kind: 'held'; readonly paused: boolean }
   | { readonly kind: 'side'; readonly side: SideReport }
-  /** The whole cluster came into a state that no single side shows. */
+  /** A cluster-wide state that no single side shows. */
   | { readonly kind: 'headline'; readonly situation: Situation };
 
-/** How long nobody must lead before that is news: every change of leader has such a gap, virtual ms. */
+/** Virtual milliseconds without a leader before that is announced. Every leader change has a short gap. */
 const LEADERLESS_MIN = 3000;
 
 /**
- * Compares moment with moment and tells what is new. A side that elects is no news yet: what comes of it
- * is, and only when it differs from what its nodes could do before.
+ * Compares successive states and reports the changes. An election in progress is not announced; its result is, if it
+ * differs from the previous state of that side's nodes.
  */
 export class Announcer {
   #before: AnnouncerState | null = null;
   /** The state of each node's side when it last settled. */
   #settled = new Map<NodeId, SideReport['state']>();
-  #announced: NodeId | null = null;
+  #announcedLeader: NodeId | null = null;
   #leaderlessSince: number | null = null;
 
-  /** `now`: virtual time. The first moment is where listening begins, and no news. */
-  read(moment: AnnouncerState, now: number): Announcement[] {
+  /** `now` is virtual time. The first call only sets the baseline. */
+  read(current: AnnouncerState, now: number): Announcement[] {
     const before = this.#before;
-    this.#before = moment;
+    this.#before = current;
     if (before === null) {
-      this.#announced = moment.leader;
-      this.#settle(moment.situation);
+      this.#announcedLeader = current.leader;
+      this.#settle(current.situation);
       return [];
     }
     return [
-      ...faultAnnouncements(before.faults, moment.faults),
-      ...this.#settle(moment.situation).map((side): Announcement => ({ kind: 'side', side })),
-      ...headlineAnnouncements(before.situation, moment.situation),
-      ...this.#leaderAnnouncements(moment.leader, now),
-      ...(before.paused === moment.paused ? [] : [{ kind: 'held', paused: moment.paused } as const]),
+      ...faultAnnouncements(before.faults, current.faults),
+      ...this.#settle(current.situation).map((side): Announcement => ({ kind: 'side', side })),
+      ...headlineAnnouncements(before.situation, current.situation),
+      ...this.#leaderAnnouncements(current.leader, now),
+      ...(before.paused === current.paused ? [] : [{ kind: 'held', paused: current.paused } as const]),
     ];
   }
 
   #leaderAnnouncements(leader: NodeId | null, now: number): Announcement[] {
-    if (leader === this.#announced) {
+    if (leader === this.#announcedLeader) {
       this.#leaderlessSince = null;
       return [];
     }
@@ -63,11 +63,11 @@ export class Announcer {
       if (now - this.#leaderlessSince < LEADERLESS_MIN) return [];
     }
     this.#leaderlessSince = null;
-    this.#announced = leader;
+    this.#announcedLeader = leader;
     return [{ kind: 'leader', node: leader }];
   }
 
-  /** Sides whose settled state is another than that of their nodes before. */
+  /** Records each side's settled state, and returns the sides in which it changed for some node. */
   #settle(situation: Situation): SideReport[] {
     return situation.sides.filter((side) => {
       if (side.state === 'electing') return false;
@@ -78,21 +78,21 @@ export class Announcer {
   }
 }
 
-/** Headlines that are true of the sides together only. */
-const WHOLE: readonly Headline[] = ['split-brain', 'healing', 'conflicts'];
+/** Headlines that describe the sides together rather than any one of them. */
+const CLUSTER_HEADLINES: readonly Headline[] = ['split-brain', 'healing', 'conflicts'];
 
 function headlineAnnouncements(before: Situation, situation: Situation): Announcement[] {
-  const isNew = before.headline !== situation.headline && WHOLE.includes(situation.headline);
+  const isNew = before.headline !== situation.headline && CLUSTER_HEADLINES.includes(situation.headline);
   return isNew ? [{ kind: 'headline', situation }] : [];
 }
 
 function faultAnnouncements(before: readonly ActiveFault[], now: readonly ActiveFault[]): Announcement[] {
-  const were = new Set(before.map((fault) => fault.key));
-  const are = new Set(now.map((fault) => fault.key));
-  const gone = before.filter((fault) => !are.has(fault.key));
-  const made = now
-    .filter((fault) => !were.has(fault.key))
+  const previousKeys = new Set(before.map((fault) => fault.key));
+  const currentKeys = new Set(now.map((fault) => fault.key));
+  const removed = before.filter((fault) => !currentKeys.has(fault.key));
+  const added = now
+    .filter((fault) => !previousKeys.has(fault.key))
     .map((fault): Announcement => ({ kind: 'fault', fault }));
-  if (now.length === 0 && gone.length > 0) return [{ kind: 'whole' }];
-  return [...gone.map((fault): Announcement => ({ kind: 'undone', fault })), ...made];
+  if (now.length === 0 && removed.length > 0) return [{ kind: 'whole' }];
+  return [...removed.map((fault): Announcement => ({ kind: 'undone', fault })), ...added];
 }

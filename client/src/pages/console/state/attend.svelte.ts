@@ -5,13 +5,13 @@ import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from '../words.ts';
 
 /**
- * Attends to the cluster in view without being asked: judges, remembers moments, says aloud what is new, and ticks off
- * the checklist; after the class sums up. To be called in an effect, with which all of it ends.
+ * Starts the background effects for the cluster in view: analysis, key moments, announcements, the checklist, and
+ * showing the results after the class. Call it inside an effect; they stop when that effect is destroyed.
  */
 export function attend(clusterConsole: ClusterConsole): void {
   const announcer = new Announcer();
   const { classroom } = clusterConsole;
-  const isSummedUp = $derived(
+  const hasFinalResults = $derived(
     classroom.summary !== null &&
       classroom.summary.ended &&
       classroom.summary.past.length === classroom.summary.act,
@@ -48,6 +48,6 @@ export function attend(clusterConsole: ClusterConsole): void {
     untrack(() => classroom.checklist.watch({ students: here, groups, hasCut, act }));
   });
   $effect(() => {
-    if (isSummedUp) untrack(() => (classroom.panels.stage = 'results'));
+    if (hasFinalResults) untrack(() => (classroom.panels.stage = 'results'));
   });
 }

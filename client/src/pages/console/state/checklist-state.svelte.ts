@@ -2,11 +2,11 @@
 export const STEPS = ['wall', 'students', 'groups', 'cut', 'heal', 'act', 'replay'] as const;
 type Step = (typeof STEPS)[number];
 
-/** Signs in the class that a step was done. */
+/** The class's state, from which completed steps are detected. */
 type Progress = {
   /** Nodes with a student's browser. */
   readonly students: number;
-  /** Groups with a node in them. */
+  /** Non-empty groups. */
   readonly groups: number;
   readonly hasCut: boolean;
   /** The number of the act, from 1. */
@@ -16,18 +16,18 @@ type Progress = {
 type StoredChecklist = { readonly done: readonly Step[]; readonly hidden: boolean };
 
 /**
- * The checklist of a first lesson. Steps tick themselves off by what the class does, stay ticked over a
- * reload, and the list goes away for good once it is hidden.
+ * The checklist for a first lesson. Steps are ticked automatically as the class does them. Ticks and the hidden state
+ * survive a reload.
  */
 export class Checklist {
-  readonly #keep: (text: string) => void;
+  readonly #persist: (text: string) => void;
   #done: readonly Step[] = $state.raw([]);
   #hidden: boolean = $state(false);
 
-  /** `kept`: what `keep` was last given in this browser; null at first. */
-  constructor(stored: string | null, keep: (text: string) => void) {
-    this.#keep = keep;
-    const { done, hidden } = read(stored);
+  /** `stored`: the text last passed to `persist` in this browser, or null. */
+  constructor(stored: string | null, persist: (text: string) => void) {
+    this.#persist = persist;
+    const { done, hidden } = parseChecklist(stored);
     this.#done = done;
     this.#hidden = hidden;
   }
@@ -45,7 +45,7 @@ export class Checklist {
     return this.#done.includes(step);
   }
 
-  /** The step to do now; null when all are done. */
+  /** The first incomplete step, if any. */
   get next(): Step | null {
     return STEPS.find((step) => !this.isDone(step)) ?? null;
   }
@@ -65,12 +65,12 @@ export class Checklist {
   }
 
   #save(): void {
-    this.#keep(JSON.stringify({ done: this.#done, hidden: this.#hidden } satisfies StoredChecklist));
+    this.#persist(JSON.stringify({ done: this.#done, hidden: this.#hidden } satisfies StoredChecklist));
   }
 }
 
-/** Reads what was kept; anything else than that is an empty list. */
-function read(stored: string | null): StoredChecklist {
+/** Invalid data counts as an empty checklist. */
+function parseChecklist(stored: string | null): StoredChecklist {
   try {
     const value: unknown = JSON.parse(stored ?? '{}');
     if (typeof value !== 'object' || value === null) return { done: [], hidden: false };

@@ -21,7 +21,7 @@ import type { Draft } from '../../../features/request-form/request-draft.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
-/** An operation as it is filled in; empty texts stand for the workload's first key, value and other key. */
+/** The operation form's fields. Empty strings mean the workload's default key, value and second key. */
 export type OperateForm = Omit<Draft, 'kind'> & {
   readonly kind: OperationRecord['kind'] | null;
   readonly options: Options;
@@ -31,28 +31,27 @@ export type OperateForm = Omit<Draft, 'kind'> & {
 const LISTED_MAX = 60;
 
 /**
- * Everything an instructor's console knows of the cluster it looks at, and what can be asked of it. Another cluster has
- * another desk, so that nothing of two runs is ever mixed. Everything that follows from the fold is derived, and changes
- * only when it differs.
+ * The console's state and commands for the cluster in view. Each cluster gets a new instance, so two runs never mix.
+ * Values computed from the simulation are derived, and notify their readers only when they change.
  */
 export class ClusterConsole {
   readonly classroom: ConsoleClassroom;
-  /** The recording of the cluster. */
+  /** The cluster's recording ID. */
   readonly recording: string;
   readonly live: LiveCluster;
   readonly commands: Commands;
   readonly history = new History();
   readonly judge = new LiveJudge();
-  /** The latest part of the class, for the diagram. */
+  /** Recent history, for the space-time diagram. */
   readonly past = new LivePast();
   readonly moments = new LiveMoments();
   readonly healed = new Healed();
 
   /** The node whose inspector is open. */
   selected: NodeId | null = $state(null);
-  /** The groups chosen for the next cut, in the order of choice. */
+  /** The groups selected for the next cut, in selection order. */
   chosen: readonly string[] = $state.raw([]);
-  /** The contents of the form for operations; they stay while one goes from node to node. */
+  /** Persists when another node is selected. */
   operateForm: OperateForm = $state.raw({
     kind: null,
     key: '',
@@ -66,7 +65,7 @@ export class ClusterConsole {
   readonly #faultList = new FaultList();
   readonly #roster = new Roster();
   readonly #sideTallies = new SideTallies();
-  /** Groups without members that were put away. */
+  /** Empty groups that the instructor has hidden. */
   #hidden: readonly string[] = $state.raw([]);
   readonly #rosterSnapshot: RosterSnapshot = $derived.by(() => ({
     people: this.live.people,
@@ -96,18 +95,18 @@ export class ClusterConsole {
   readonly #readClass = steady(() => this.live.simulation?.class ?? null);
 
   #lastNetworkView: NetworkView | null = null;
-  /** While the recording comes anew the last picture stays: a blank one would say that the cluster is gone. */
+  /** Keeps the last view during a resync: a blank picture would suggest that the cluster is gone. */
   readonly networkView: NetworkView | null = $derived.by(
     () => (this.#lastNetworkView = this.live.networkView ?? this.#lastNetworkView),
   );
-  readonly faults: readonly ActiveFault[] = $derived.by(() => this.#follow(this.#readFaults));
-  /** What the button Undo takes back; null when there is nothing. */
+  readonly faults: readonly ActiveFault[] = $derived.by(() => this.#track(this.#readFaults));
+  /** What the Undo button would revert, if anything. */
   readonly undoing: Undoing | null = $derived(this.healed.undoing(this.faults));
-  readonly groups: readonly Group[] = $derived.by(() => this.#follow(this.#readGroups));
-  readonly operations: readonly OperationRecord[] = $derived.by(() => this.#follow(this.#readOperations));
-  readonly class = $derived.by(() => this.#follow(this.#readClass));
+  readonly groups: readonly Group[] = $derived.by(() => this.#track(this.#readGroups));
+  readonly operations: readonly OperationRecord[] = $derived.by(() => this.#track(this.#readOperations));
+  readonly class = $derived.by(() => this.#track(this.#readClass));
   readonly roster: readonly RosterRow[] = $derived.by(() =>
-    this.#follow(() => {
+    this.#track(() => {
       if (this.live.simulation === null) return [];
       this.history.read(this.live.simulation);
       return this.#roster.read(this.live.simulation, this.#rosterSnapshot, this.history);
@@ -115,23 +114,23 @@ export class ClusterConsole {
   );
   readonly attendance = $derived(countHere(this.roster));
   readonly leader: NodeId | null = $derived.by(() =>
-    this.#follow(() => this.live.simulation?.world.leader ?? null),
+    this.#track(() => this.live.simulation?.world.leader ?? null),
   );
   readonly system: System | null = $derived.by(() => this.live.simulation?.plan.system ?? null);
   readonly workload: Workload | null = $derived.by(() => this.live.simulation?.plan.workload ?? null);
   readonly nodes: readonly NodeId[] = $derived.by(() => this.live.simulation?.header.nodes ?? []);
-  /** Where students join: the address that the wall shows as well. */
+  /** The join URL, the same as on the wall. */
   readonly joinUrl: string | null = $derived.by(() => this.live.joinUrls[0] ?? null);
 
-  readonly inspection: Inspection | null = $derived.by(() => this.#follow(this.#inspect));
-  readonly tallies: readonly SideTally[] = $derived.by(() => this.#follow(this.#readTallies));
+  readonly inspection: Inspection | null = $derived.by(() => this.#track(this.#inspect));
+  readonly tallies: readonly SideTally[] = $derived.by(() => this.#track(this.#readTallies));
   /** People's names by node, for labels; bots have none. */
   readonly names: Readonly<Record<NodeId, string>> = $derived(namesOf(this.roster));
-  /** Everybody who is not alone at their node, by node. */
+  /** Students who share a node, by node. */
   readonly sharers: ReadonlyMap<NodeId, readonly Sharer[]> = $derived.by(() =>
     sharersOf(this.classroom.summary, this.recording),
   );
-  /** Groups to choose from: all but empty ones that were put away. */
+  /** All groups except hidden empty ones. */
   readonly shownGroups: readonly Group[] = $derived(
     this.groups.filter((group) => group.nodes.length > 0 || !this.#hidden.includes(group.name)),
   );
@@ -150,7 +149,7 @@ export class ClusterConsole {
     this.#stops = [this.live.follow(connection), this.live.start()];
   }
 
-  /** Another cluster is looked at from now on. */
+  /** Call when the console switches to another cluster. */
   stop(): void {
     for (const stop of this.#stops) stop();
     this.commands.close();
@@ -165,7 +164,7 @@ export class ClusterConsole {
     else if (panels.right === 'node') panels.show('faults');
   }
 
-  /** Has it worked out what this page did not see of the class, where that is anything. */
+  /** Loads and analyses the part of the run that this page missed, if any. */
   backfill(): void {
     const { since, backfill } = this.judge;
     const { simulation } = this.live;
@@ -179,12 +178,12 @@ export class ClusterConsole {
     return this.#sideTallies.since;
   }
 
-  /** Where other devices reach this server: an address that says `localhost` is of no use to them. */
+  /** The origin at which other devices reach this server. The page's own may be `localhost`. */
   get origin(): string {
     return this.joinUrl === null ? location.origin : new URL(this.joinUrl).origin;
   }
 
-  /** A group of the picture as a command names it; the nameless one is whoever is in none. */
+  /** Converts a group in the picture to a command's side. The empty name means all ungrouped nodes. */
   sideOf(group: string): Side {
     if (group !== '') return { group };
     return { nodes: this.nodes.filter((node) => groupOf(this.groups, node) === null) };
@@ -198,8 +197,8 @@ export class ClusterConsole {
     this.#hidden = this.#hidden.filter((other) => other !== name);
   }
 
-  /** Reads from the fold whenever it has moved on. */
-  #follow<T>(read: () => T): T {
+  /** Calls `read` and makes the caller depend on the simulation's progress. */
+  #track<T>(read: () => T): T {
     // A command takes effect without time passing, and time passes without a command.
     void this.live.now;
     void this.live.entries;

@@ -9,17 +9,17 @@ import { sendInstructorRequest } from './send-instructor-request.ts';
 import { ControlStatuses, type Outcome } from './control-statuses.svelte.ts';
 import { actWords } from '../acts/words.ts';
 
-const TOO_LATE = { ok: false, code: 'offline' } as const;
+const CLOSED_RESULT = { ok: false, code: 'offline' } as const;
 
 /** Where a console's commands go. */
 export interface Reach {
-  /** True while they are for every cluster of the act. */
+  /** Whether commands go to every cluster of the act. */
   readonly isEverywhere: boolean;
-  /** The commands that do everywhere what this one does in the cluster in view. */
+  /** Translates a command for the cluster in view into equivalents that work in every cluster. */
   translate(command: InstructorCommand): readonly InstructorCommand[];
 }
 
-/** The commands that this console gives while it looks at one cluster, to that one or to every cluster of the act. */
+/** Sends the instructor's commands to the cluster in view, or to every cluster of the act. */
 export class Commands extends ControlStatuses {
   readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
@@ -33,22 +33,24 @@ export class Commands extends ControlStatuses {
     this.#reach = reach;
   }
 
-  /** Another cluster is in view: nothing that was meant for this one may reach it. */
+  /** Call when the view switches: commands meant for this cluster must not reach the next one. */
   close(): void {
     this.#closed = true;
     this.#sync.stop();
   }
 
-  /** Gives commands in order, each after the one before was recorded. True when none was refused. */
+  /** Sends commands in order, each after the previous one is recorded. Resolves to false at the first failure. */
   give(control: string, ...commands: readonly InstructorCommand[]): Promise<boolean> {
     const { isEverywhere } = this.#reach;
-    const meant = isEverywhere ? commands.flatMap((command) => this.#reach.translate(command)) : commands;
-    return this.#giveAll(control, meant, isEverywhere ? 'everywhere' : 'command');
+    const translated = isEverywhere
+      ? commands.flatMap((command) => this.#reach.translate(command))
+      : commands;
+    return this.#sendAll(control, translated, isEverywhere ? 'everywhere' : 'command');
   }
 
   /** Ends every cluster, and with them the class. */
   end(control: string): Promise<boolean> {
-    return this.#giveAll(control, [{ kind: 'end' }], 'everywhere');
+    return this.#sendAll(control, [{ kind: 'end' }], 'everywhere');
   }
 
   async step(control: string, by: ClientPayload<'step'>['by']): Promise<boolean> {
@@ -59,7 +61,7 @@ export class Commands extends ControlStatuses {
     return this.#request(control, 'people', action);
   }
 
-  /** Has everybody look at a moment, virtual milliseconds, or with null at the present. */
+  /** Shows everybody the cluster at virtual time `at`, or the present if it is null. */
   async show(control: string, at: number | null): Promise<boolean> {
     return this.#request(control, 'show', { at });
   }
@@ -68,42 +70,42 @@ export class Commands extends ControlStatuses {
     return this.#request(control, 'bots', { load });
   }
 
-  /** Kills the server that has the class. No answer is the sign that it is dead. */
+  /** Kills the server that owns the class. A missing reply counts as success. */
   async killServer(control: string): Promise<boolean> {
     return this.settle(control, async () => {
       const kill = () => {
         const signIn = signInToken();
         return this.#connection.request('kill', signIn === null ? {} : { signIn });
       };
-      let answer = await kill();
-      if (!answer.ok && answer.code === 'not-allowed' && (await askToSignIn())) answer = await kill();
-      return answer.ok || answer.code !== 'no-answer' ? answer : { ok: true };
+      let reply = await kill();
+      if (!reply.ok && reply.code === 'not-allowed' && (await askToSignIn())) reply = await kill();
+      return reply.ok || reply.code !== 'no-answer' ? reply : { ok: true };
     });
   }
 
-  /** The new secret; null when it was refused. */
+  /** Resolves to the new secret, or to null on failure. */
   async rotate(control: string): Promise<string | null> {
     let secret: string | null = null;
     await this.settle(control, async () => {
-      const answer = await this.#connection.request('rotate', {});
-      if (answer.ok) secret = answer.secret;
-      return answer;
+      const reply = await this.#connection.request('rotate', {});
+      if (reply.ok) secret = reply.secret;
+      return reply;
     });
     return secret;
   }
 
-  /** Asks once: a step that is asked twice would go two steps. */
+  /** Never retries: these events have no request ID, so a repeated step would advance twice. */
   #request<E extends 'step' | 'people' | 'show' | 'bots'>(
     control: string,
     event: E,
     payload: ClientPayload<E>,
   ): Promise<boolean> {
     return this.settle(control, async () =>
-      this.#closed ? TOO_LATE : this.#connection.request(event, payload),
+      this.#closed ? CLOSED_RESULT : this.#connection.request(event, payload),
     );
   }
 
-  #giveAll(
+  #sendAll(
     control: string,
     commands: readonly InstructorCommand[],
     event: 'command' | 'everywhere',
@@ -111,10 +113,10 @@ export class Commands extends ControlStatuses {
     return this.settle(control, async () => {
       let outcome: Outcome = { ok: true };
       for (const command of commands) {
-        const answer = await this.#record(event, command);
-        if (!answer.ok) return answer;
-        if ('refused' in answer && answer.refused.length > 0)
-          outcome = { ok: true, note: actWords.notEverywhere(answer.refused) };
+        const reply = await this.#record(event, command);
+        if (!reply.ok) return reply;
+        if ('refused' in reply && reply.refused.length > 0)
+          outcome = { ok: true, note: actWords.notEverywhere(reply.refused) };
       }
       return outcome;
     });
@@ -124,7 +126,7 @@ export class Commands extends ControlStatuses {
     event: 'command' | 'everywhere',
     command: InstructorCommand,
   ): Promise<RequestResult<'command' | 'everywhere'>> {
-    if (this.#closed) return TOO_LATE;
+    if (this.#closed) return CLOSED_RESULT;
     const payload = { ref: instructorRef(newRequestId()), command };
     return sendInstructorRequest(() => this.#connection.request(event, payload), {
       sync: this.#sync,

@@ -5,7 +5,7 @@ import { openConnection, type Connection } from '../../../net/connection.ts';
 import { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { ClusterConsole } from './cluster-console.svelte.ts';
 
-/** Connects as the instructor. `secret` is asked at each attempt, because it can be changed meanwhile. */
+/** Connects as the instructor. `secret` is called on each attempt, because the secret can be rotated. */
 export function connectConsole(code: string, secret: () => string): ConnectedConsole {
   let connected: ConnectedConsole | null = null;
   const connection = openConnection(code, WATCHER_EVENTS, () => {
@@ -14,7 +14,7 @@ export function connectConsole(code: string, secret: () => string): ConnectedCon
       wire: WIRE_VERSION,
       role: 'instructor',
       secret: secret(),
-      // Who comes back wants to see what they saw. Where that is over, the server has something newer.
+      // Reconnect to the same cluster. If its act is over, the server sends a current one.
       ...(cluster === undefined ? {} : { cluster }),
     };
   });
@@ -22,10 +22,9 @@ export function connectConsole(code: string, secret: () => string): ConnectedCon
   return connected;
 }
 
-/** A console connected to its classroom. */
 export class ConnectedConsole {
   readonly classroom: ConsoleClassroom;
-  /** The cluster that it looks at; null until the first recording has come. */
+  /** The cluster in view; null until the first recording arrives. */
   clusterConsole: ClusterConsole | null = $state.raw(null);
   readonly #connection: Connection;
   readonly #stops: readonly (() => void)[];
@@ -35,11 +34,11 @@ export class ConnectedConsole {
     this.classroom = new ConsoleClassroom(code, connection);
     this.#stops = [
       this.classroom.listen(connection),
-      connection.on('recording', (payload) => this.#take(payload)),
+      connection.on('recording', (payload) => this.#onRecording(payload)),
     ];
   }
 
-  /** Comes back after having been sent away. */
+  /** Reconnects after the server has ended the session. */
   reconnect(): void {
     this.#connection.reconnect();
   }
@@ -51,8 +50,8 @@ export class ConnectedConsole {
     this.#connection.close();
   }
 
-  /** The same recording comes again after a reconnection; another one when the console looks elsewhere, or an act begins. */
-  #take(payload: ServerPayload<'recording'>): void {
+  /** A reconnection resends the same recording. Switching clusters or starting an act sends a different one. */
+  #onRecording(payload: ServerPayload<'recording'>): void {
     const { id } = payload.header;
     let { clusterConsole } = this;
     if (clusterConsole?.recording !== id) {

@@ -8,7 +8,7 @@ import { Cues } from './cues.svelte.ts';
 import { Panels } from './panels.svelte.ts';
 import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
 
-/** Dialogs that can lie over the console. */
+/** The console's dialogs. */
 export type Overlay =
   'join' | 'cut' | 'links' | 'keys' | 'act' | 'ask' | 'kill' | 'end' | 'menu' | 'lessons' | 'private-link';
 
@@ -16,7 +16,7 @@ export type Overlay =
 const VIEWS = ['presenter', 'mirror', 'controls'] as const;
 export type View = (typeof VIEWS)[number];
 
-/** All that a console keeps as long as it is open, whichever cluster it looks at and whatever the class plays. */
+/** Console state that persists across clusters and acts. */
 export class ConsoleClassroom extends ClassroomState {
   readonly code: string;
   readonly connection: ConnectionState;
@@ -25,7 +25,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly checklist: Checklist;
   readonly panels = new Panels();
   overlay: Overlay | null = $state(null);
-  /** Where there are several clusters, the ones that commands go to. */
+  /** Whether commands go to all clusters or only to the one in view. */
   reach: 'all' | 'one' = $state('all');
   /** The lesson being given; null in free play and after the class. */
   readonly lesson = $derived(
@@ -64,7 +64,7 @@ export class ConsoleClassroom extends ClassroomState {
     return this.lesson === null ? 'controls' : this.#view;
   }
 
-  /** A dialog reports that it has closed a moment later, when another one may be open already. */
+  /** A dialog's close event arrives late, possibly after another dialog has opened. */
   setOverlay(overlay: Overlay, isOpen: boolean): void {
     if (isOpen) this.overlay = overlay;
     else if (this.overlay === overlay) this.overlay = null;

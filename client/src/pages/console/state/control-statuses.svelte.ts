@@ -3,27 +3,26 @@ import type { RequestResult } from '../../../net/connection.ts';
 import { refusalText } from '../words.ts';
 
 export type Refused = Extract<RequestResult<ClientEventName>, { ok: false }>;
-/** `note`: what the instructor has to know although it was done. */
+/** `note`: a warning for the instructor about a request that succeeded. */
 export type Outcome = { readonly ok: true; readonly note?: string } | Refused;
 
-/** How the last request of one control stands. */
+/** The status of a control's latest request: pending, or finished with a message. */
 type ControlStatus =
   { readonly kind: 'asked'; readonly number: number } | { readonly kind: 'told'; readonly text: string };
 
 /**
- * How the requests of this console stand. Each comes from a control, named by a text of the control's own choice,
- * so that a refusal is shown where the person was looking when they asked.
+ * Tracks the latest request of each control, so that an error appears next to the control that caused it. Each control
+ * chooses its own key.
  */
 export class ControlStatuses {
   #statuses: { readonly [control: string]: ControlStatus } = $state.raw({});
   #count = 0;
 
-  /** True while the control's last request has no answer. */
   isPending(control: string): boolean {
     return this.#statuses[control]?.kind === 'asked';
   }
 
-  /** Why the control's last request was refused, in words; null when it was not, or a newer one is under way. */
+  /** The error or warning for the control's latest request; null if there is none or the request is pending. */
   refusal(control: string): string | null {
     const status = this.#statuses[control];
     return status?.kind === 'told' ? status.text : null;
@@ -36,14 +35,14 @@ export class ControlStatuses {
   protected async settle(control: string, send: () => Promise<Outcome>): Promise<boolean> {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
-    const answer = await send();
+    const reply = await send();
     const status = this.#statuses[control];
-    // A newer request of the same control speaks for it; an old answer must not cover that up.
+    // A late reply must not overwrite the status of a newer request from the same control.
     if (status?.kind === 'asked' && status.number === number) {
-      const text = answer.ok ? answer.note : textOf(answer);
+      const text = reply.ok ? reply.note : textOf(reply);
       this.#set(control, text === undefined ? null : { kind: 'told', text });
     }
-    return answer.ok;
+    return reply.ok;
   }
 
   #set(control: string, status: ControlStatus | null): void {

@@ -8,12 +8,12 @@ import { ControlStatuses } from './control-statuses.svelte.ts';
 
 type ActCue = Extract<Cue, { kind: 'act' }>;
 
-/** Cues of this console, which the whole classroom follows whichever cluster is in view. */
+/** Sends cues, which apply to the whole classroom regardless of the cluster in view. */
 export class Cues extends ControlStatuses {
   readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
-  /** By control, a cue of which nobody knows whether it was followed. */
-  readonly #unsure = new Map<string, { readonly ref: string; readonly text: string }>();
+  /** Cues whose acknowledgement was lost, by control. */
+  readonly #unacknowledged = new Map<string, { readonly ref: string; readonly text: string }>();
   #currentAct: number | null = null;
 
   constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
@@ -23,75 +23,75 @@ export class Cues extends ControlStatuses {
     connection.on('classroom', ({ act }) => (this.#currentAct = act));
   }
 
-  /** Begins the next act with the same people: one cluster for each form. */
+  /** Starts the next act with the same students and one cluster per form. */
   act(forms: ActCue['forms'], overflow: Overflow): Promise<boolean> {
-    return this.#call('act', { kind: 'act', forms, overflow });
+    return this.#send('act', { kind: 'act', forms, overflow });
   }
 
-  /** Says what becomes of students who find no free node. */
+  /** Sets how to handle students when no node is free. */
   overflow(overflow: Overflow): Promise<boolean> {
-    return this.#call('overflow', { kind: 'overflow', overflow });
+    return this.#send('overflow', { kind: 'overflow', overflow });
   }
 
-  /** The clusters that the wall shows, at most two; none: all of them. */
+  /** Selects up to two clusters for the wall. An empty list shows all. */
   wall(clusters: readonly string[]): Promise<boolean> {
-    return this.#call('wall', { kind: 'wall', clusters: [...clusters] });
+    return this.#send('wall', { kind: 'wall', clusters: [...clusters] });
   }
 
   /** Moves through the lesson, or out of it. */
   slide(cue: SlideCue): Promise<boolean> {
-    return this.#call('slide', cue);
+    return this.#send('slide', cue);
   }
 
   /** `seconds`: null for no limit. */
   decisionLimit(seconds: number | null): Promise<boolean> {
-    return this.#call('decisions', { kind: 'decision-limit', seconds });
+    return this.#send('decisions', { kind: 'decision-limit', seconds });
   }
 
   skipDecisions(): Promise<boolean> {
-    return this.#call('decisions', { kind: 'skip-decisions' });
+    return this.#send('decisions', { kind: 'skip-decisions' });
   }
 
   podium(shown: boolean): Promise<boolean> {
-    return this.#call('podium', { kind: 'podium', shown });
+    return this.#send('podium', { kind: 'podium', shown });
   }
 
   /** Asks everybody a question of the instructor's own. */
   ask(question: Extract<Cue, { kind: 'ask' }>['question']): Promise<boolean> {
-    return this.#call('ask', { kind: 'ask', question });
+    return this.#send('ask', { kind: 'ask', question });
   }
 
-  /** Takes the question that is asked a step further. */
+  /** Advances the current question. */
   question(kind: 'close' | 'again' | 'reveal' | 'grade' | 'dismiss'): Promise<boolean> {
-    return this.#call('question', { kind });
+    return this.#send('question', { kind });
   }
 
-  /** Has this console look at another cluster. Its recording follows. */
+  /** Switches this console to another cluster. The server then sends its recording. */
   look(cluster: string): Promise<boolean> {
     return this.settle('look', () => this.#connection.request('look', { cluster }));
   }
 
   /**
-   * One cue under one reference, also when the instructor presses again after an answer that never came: the act that
-   * may have begun must not be followed by its twin.
+   * Reuses the request ID when the instructor presses again after a lost acknowledgement, so that an act cannot start
+   * twice.
    */
-  #call(control: string, cue: Cue): Promise<boolean> {
+  #send(control: string, cue: Cue): Promise<boolean> {
     return this.settle(control, async () => {
       const text = JSON.stringify(cue);
-      const before = this.#unsure.get(control);
+      const before = this.#unacknowledged.get(control);
       const isResend = before?.text === text;
       const ref = isResend ? before.ref : newRequestId();
       const act = this.#currentAct;
       // These two may have started the new act themselves, and only the reply says so.
       const mayStartAct = cue.kind === 'act' || cue.kind === 'slide';
-      const answer = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
+      const reply = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
         sync: this.#sync,
         isResend,
         isObsolete: () => !mayStartAct && this.#currentAct !== act,
       });
-      if (!answer.ok && answer.code === 'no-answer') this.#unsure.set(control, { ref, text });
-      else this.#unsure.delete(control);
-      return answer;
+      if (!reply.ok && reply.code === 'no-answer') this.#unacknowledged.set(control, { ref, text });
+      else this.#unacknowledged.delete(control);
+      return reply;
     });
   }
 }

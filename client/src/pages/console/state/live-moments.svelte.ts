@@ -9,38 +9,38 @@ import {
 } from '../../../moments/key-moments.ts';
 import { TurningPoints } from '../../../moments/turning-points.ts';
 
-/** More than anybody looks through while a class goes on. */
+/** More than anybody scrolls through during a class. */
 const MOMENTS_MAX = 300;
 
 /**
- * The moments of a class that goes on: what people did, who led, and what turned while this page watched. They stay when
- * the recording comes anew with a later beginning.
+ * The key moments of a running cluster: commands, leader changes, and the turning points that this page observed. They
+ * survive a resync, which starts the recording at a later point.
  */
 export class LiveMoments {
-  /** In order. */
+  /** In chronological order. */
   list: readonly KeyMoment[] = $state.raw([]);
-  readonly #turns = new TurningPoints();
+  readonly #turningPoints = new TurningPoints();
   #found: KeyMoment[] = [];
-  /** The last entry that was looked at. */
+  /** The sequence number of the last entry processed. */
   #seq = 0;
-  #known = '';
+  #signature = '';
 
-  /** Takes in what is known by now of the time up to `until`, in place of what this page made of it. */
+  /** Replaces the moments up to `until` with those from the full recording. */
   backfill(moments: readonly KeyMoment[], until: number): void {
     this.#found = [...moments.filter(({ at }) => at <= until), ...this.#found.filter(({ at }) => at > until)];
-    this.#known = '';
+    this.#signature = '';
   }
 
-  /** Looks at the class as it stands; `entries`: in order, all since some time. */
+  /** Collects new moments. `entries` must be in order and without gaps. */
   observe(simulation: Simulation, entries: readonly Entry[]): void {
-    const fresh = entries.filter(({ seq }) => seq > this.#seq);
-    this.#seq = fresh.at(-1)?.seq ?? this.#seq;
-    this.#found.push(...momentsOf(fresh), ...this.#turns.observe(simulation));
+    const newEntries = entries.filter(({ seq }) => seq > this.#seq);
+    this.#seq = newEntries.at(-1)?.seq ?? this.#seq;
+    this.#found.push(...momentsOf(newEntries), ...this.#turningPoints.observe(simulation));
     const { leaders, operations } = simulation.world;
     const refusal = momentOfRefusal(operations);
-    const known = `${this.#found.length} ${leaders.length} ${refusal.length}`;
-    if (known === this.#known) return;
-    this.#known = known;
+    const signature = `${this.#found.length} ${leaders.length} ${refusal.length}`;
+    if (signature === this.#signature) return;
+    this.#signature = signature;
     const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal];
     this.list = inOrder(all.filter(({ sign }) => sign !== null)).slice(-MOMENTS_MAX);
   }

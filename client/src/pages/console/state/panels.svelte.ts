@@ -1,16 +1,16 @@
-/** The panels beside the picture. On a phone one of all is shown at a time. */
+/** The panels beside the picture. A phone shows one at a time. */
 export type Panel = 'faults' | 'node' | 'judge' | 'moments' | 'groups' | 'people' | 'operations';
 
-/** The arrangement of a console's screen. It is the instructor's, and stays from one cluster to the next. */
+/** The console's panel layout, which persists across clusters. */
 export class Panels {
   #shown: Panel = $state('faults');
-  /** Where there is room for three columns, what the outer two show. */
+  /** The outer columns of the three-column layout. */
   left: 'people' | 'groups' = $state('people');
   right: 'faults' | 'node' | 'judge' | 'moments' = $state('faults');
-  /** The view in the middle: the cluster as it stands, the diagram of the latest time, or how the acts went that are over. */
+  /** The middle column: the current cluster, the space-time diagram, or the results of finished acts. */
   stage: 'cluster' | 'diagram' | 'results' = $state('cluster');
 
-  /** The panel of a screen with room for one. */
+  /** The visible panel in the single-column layout. */
   get shown(): Panel {
     return this.#shown;
   }

@@ -1,8 +1,8 @@
 import { equal } from '../../../../../shared/base/json.ts';
 
 /**
- * Makes a computation that returns the same object as long as the result is the same data. A fold advances
- * in place ten times a second; what is derived from it this way wakes its readers only when it changed.
+ * Wraps `compute` to return the previous object while the result is deeply equal. The simulation is mutated ten times a
+ * second, and this lets derived values notify their readers only on a real change.
  */
 export function steady<T>(compute: () => T): () => T {
   let last: T | undefined;

@@ -2,29 +2,29 @@ import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 import { faultText } from '../../../text/faults.ts';
 import { again, isCut, type ActiveFault } from '../../../moments/faults.ts';
 
-/** The commands that take back what was done last, in words what that was, and whether it was a healing. */
+/** The commands that undo the last action, its description, and whether it was a heal. */
 export type Undoing = {
   readonly commands: readonly InstructorCommand[];
   readonly what: string;
   readonly isHealing: boolean;
 };
 
-/** Remembers what was healed, so that links can be cut again as they were. */
+/** Remembers the cuts that the last heal removed, so that Undo can restore them. */
 export class Healed {
   #last: { readonly cuts: readonly ActiveFault[]; readonly seq: number } | null = $state.raw(null);
 
-  /** All links were healed. `faults`: those that stood before. `seq`: the last entry of that time. */
+  /** Records a heal of all links. `faults` and `seq` are the active faults and the last entry just before it. */
   note(faults: readonly ActiveFault[], seq: number): void {
     const cuts = faults.filter(isCut);
     this.#last = cuts.length === 0 ? null : { cuts, seq };
   }
 
-  /** It was taken back. */
+  /** Call after the heal has been undone. */
   forget(): void {
     this.#last = null;
   }
 
-  /** What would be taken back now: the last fault, or the healing if that came later. Null when there is nothing. */
+  /** What Undo would revert: the latest fault, or the heal if that came later. Null if there is nothing to undo. */
   undoing(faults: readonly ActiveFault[]): Undoing | null {
     const latest = faults.at(-1);
     const healed = this.#last;

@@ -1,7 +1,7 @@
 import { sleep, type Clock } from '../clock.ts';
 import { Slices } from './recording/slices.ts';
 
-/** Whoever wanted the result is gone: the class was closed, or the request was aborted. */
+/** The result is no longer needed: the class was closed or the request was aborted. */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
@@ -15,7 +15,7 @@ export class Background {
     this.#clock = clock;
   }
 
-  /** Throws Cancelled, and whatever the work throws. */
+  /** Throws Cancelled, or whatever `work` throws. */
   async run<T>(work: Generator<unknown, T>): Promise<T> {
     const slices = new Slices(work, this.#clock);
     for (;;) {
@@ -25,7 +25,7 @@ export class Background {
     }
   }
 
-  /** Lets others have their turn. Throws Cancelled. */
+  /** Yields to the event loop. Throws Cancelled. */
   async pause(): Promise<void> {
     await sleep(this.#clock, 0);
     if (this.#isCancelled) throw new Cancelled('the work was cancelled');

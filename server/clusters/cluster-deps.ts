@@ -11,14 +11,13 @@ import type { PresenceTimes } from './seats/presence.ts';
 
 export type ClusterSettings = PresenceTimes & { readonly idleAfterMs: number };
 
-/** Told what happens; the metrics listen. */
+/** Reports a cluster's events to the metrics. */
 export interface ClusterGauge extends RecorderGauge {
   recorded(entries: number): void;
   disagreed(): void;
   resumed(how: 'tail' | 'snapshot'): void;
 }
 
-/** The world around a cluster. */
 export interface ClusterDeps {
   readonly clock: Clock;
   readonly log: Log;
@@ -27,18 +26,18 @@ export interface ClusterDeps {
   readonly store: Store;
 }
 
-/** The classroom that a cluster belongs to, as far as the cluster knows it. */
+/** What a cluster needs from its classroom. */
 export interface ClusterHost {
-  /** True while anybody is there, at whichever cluster: time goes on. */
+  /** True while anyone is connected to any of the classroom's clusters, which keeps virtual time running. */
   isAttended(): boolean;
-  /** Real time that a student has for a decision by hand; null for no limit. */
+  /** Real time that a student has for a manual decision; null for no limit. */
   decisionLimitMs(): number | null;
   summaryOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
-  /** Entries have taken effect, and watchers have them. */
+  /** Called after entries have been applied and passed to the subscribers. */
   applied(entries: readonly Entry[]): void;
-  /** Its recording has its end, and watchers know it. */
+  /** Called after the recording's final entry has been sent to the subscribers. */
   ended(): void;
   healthChanged(health: Health): void;
-  /** Every 50 ms while time goes on. `now`: real milliseconds. */
+  /** Called every 50 ms while the ticker runs. `now`: real milliseconds. */
   ticked(now: number): void;
 }

@@ -21,19 +21,19 @@ import { Seats, type Sitting } from './seats/seats.ts';
 import { Showing } from './showing.ts';
 import { RecordingSubscribers } from './recording-subscribers.ts';
 
-/** Commands that may wait for the next frame: there can be thousands of them a second. */
-const UNHURRIED: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
+/** High-volume commands (up to thousands a second), which are sent to subscribers with the next frame. */
+const BATCHED_KINDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
- * One live cluster: its run and its recording, the browsers at its nodes, and whoever looks on. It knows no names,
- * tokens or codes; those are the classroom's.
+ * One live cluster: its simulation, its recording, the browsers at its nodes and its subscribers. Names, tokens and
+ * room codes belong to the classroom.
  */
 export class Cluster {
-  /** Names this life of the server: input counts of another life mean nothing here. */
+  /** Changes each time the cluster is opened. A browser's input count is valid only within one run. */
   readonly run = newSecret(16);
   readonly sequencer: Sequencer;
   readonly bots: Bots;
-  /** Null unless decisions are made by hand. */
+  /** Null unless students make decisions manually. */
   readonly decisions: DecisionGate | null;
   readonly showing: Showing;
   readonly seats: Seats;
@@ -97,12 +97,12 @@ export class Cluster {
     });
   }
 
-  /** False when the class gives students as long as they like, for cards as for decisions. */
+  /** False if students have unlimited time for cards and decisions. */
   get hasTimeLimit(): boolean {
     return this.#host.decisionLimitMs() !== null;
   }
 
-  /** The id of its recording. */
+  /** The recording ID. */
   get id(): string {
     return this.sequencer.simulation.header.id;
   }
@@ -111,12 +111,12 @@ export class Cluster {
     return this.sequencer.simulation.class.ended;
   }
 
-  /** How many nodes it has. */
+  /** The number of nodes. */
   get size(): number {
     return this.sequencer.simulation.header.nodes.length;
   }
 
-  /** Whether every node has its student. */
+  /** Whether every node has a student. */
   get full(): boolean {
     const { seats } = this.sequencer.simulation.class;
     return this.sequencer.simulation.header.nodes.every((node) => seats[node]?.by === 'student');
@@ -126,17 +126,17 @@ export class Cluster {
     return this.seats.connected + this.subscribers.size;
   }
 
-  /** How long nobody has been here, real milliseconds. */
+  /** Real milliseconds since anyone was last connected. */
   get idleMs(): number {
     return this.#ticker.idleMs;
   }
 
-  /** Lets time pass up to a moment, virtual milliseconds, and no further; null: on and on. */
+  /** Lets virtual time run up to `limit` (milliseconds); null for no limit. */
   passUntil(limit: number | null, onLimit: () => void = () => undefined): void {
     this.#pacer.setLimit(limit, onLimit);
   }
 
-  /** Somebody comes: time goes on. */
+  /** Restarts the ticker when someone connects. */
   wake(): void {
     this.#ticker.wake();
   }
@@ -157,17 +157,17 @@ export class Cluster {
     return this.sequencer.submit(command, { ref, durable });
   }
 
-  /** Asks an operation for a student. `id`: the one it became; null when it was recorded too long ago to tell. */
+  /** Submits a student's request. `id`: the operation's ID; null if it was recorded too long ago to look up. */
   async operate(
     node: NodeId,
     ref: string,
     request: OperationRequest,
   ): Promise<RequestResult<{ id: string | null }>> {
-    const answer = await this.submit({ kind: 'operate', node, operation: request }, ref, false);
-    return answer.ok ? { ok: true, id: await this.#operationNames.find(ref) } : answer;
+    const result = await this.submit({ kind: 'operate', node, operation: request }, ref, false);
+    return result.ok ? { ok: true, id: await this.#operationNames.find(ref) } : result;
   }
 
-  /** Compares somebody's node with ours. */
+  /** Checks a browser's digest of its node against the server's. */
   report(person: PersonId, node: NodeId, { inputs, digest }: ClientPayload<'digest'>): boolean {
     const agrees = this.seats.report(person, inputs, digest);
     if (!agrees) {
@@ -190,13 +190,13 @@ export class Cluster {
     this.subscribers.notifyAll((connection) => connection.sendAway(reason, retryAfterMs()));
   }
 
-  /** Lets go of everybody's browser, without a word: they go on elsewhere. */
+  /** Hands over the students' connections for use in another cluster, without closing them. */
   release(): Sitting[] {
     this.showing.end();
     return this.seats.release();
   }
 
-  /** Writes down everything and lets go of the recording. */
+  /** Flushes and closes the recording. */
   async close(): Promise<void> {
     this.#ticker.stop();
     this.presence.close();
@@ -213,7 +213,7 @@ export class Cluster {
     }
     this.subscribers.applied(
       entries,
-      entries.some(({ command }) => !UNHURRIED.has(command.kind)),
+      entries.some(({ command }) => !BATCHED_KINDS.has(command.kind)),
     );
     this.#host.applied(entries);
     const { held, ended } = this.sequencer.simulation.class;

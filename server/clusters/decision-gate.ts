@@ -6,14 +6,14 @@ import type { NodeId } from '../../shared/sim/operation.ts';
 export const DEFAULT_DECISION_SECONDS = 15;
 /** After this many missed decisions in a row, the cluster stops waiting for a student. */
 const MISSES_MAX = 2;
-/** A longer gap between two ticks is a stall of the server, and is not taken from a student's time. */
+/** A longer gap between two ticks is a server stall, and the excess is not charged to the student. */
 const TICK_MAX_MS = 500;
 
 type Wait = { readonly id: string; readonly due: number; waitedMs: number; isOver: boolean };
 
 /**
- * Decides for which open decisions virtual time waits: those of connected students who still have time. When it stops
- * waiting, the node's timer fires and the protocol's rule decides.
+ * Pauses virtual time for the open decisions of connected students who still have time. When it stops waiting, the
+ * node's timer fires and the protocol's rule decides.
  */
 export class DecisionGate {
   readonly #simulation: Simulation;
@@ -43,7 +43,7 @@ export class DecisionGate {
     return this.stopAt <= this.#simulation.now;
   }
 
-  /** The virtual time that must not be passed: just before the earliest timer of a decision that is waited for. */
+  /** The virtual time to stop at: just before the earliest timer of an awaited decision. */
   get stopAt(): number {
     let stop = Infinity;
     for (const node of this.#simulation.header.nodes)
@@ -68,19 +68,19 @@ export class DecisionGate {
     return (this.#misses.get(node) ?? 0) >= MISSES_MAX;
   }
 
-  /** The node's student has shown that they are there, or the node has a new student. */
+  /** Called when the node's student responds, or the node gets a new student. */
   clearMisses(node: NodeId): void {
     this.#misses.delete(node);
   }
 
-  /** Leaves the open decisions to the rule. A student who is cut short has not missed anything. */
+  /** Leaves open decisions to the protocol's rule. It counts as a miss only if the default time was used up. */
   skip(): void {
     for (const [node, wait] of this.#openWaits()) {
       this.#giveUp(node, wait, wait.waitedMs >= 1000 * DEFAULT_DECISION_SECONDS);
     }
   }
 
-  /** Counts down. `now`: real milliseconds. `isCounting`: false while students could not decide if they wanted to. */
+  /** Counts down. `now`: real milliseconds. `isCounting`: false while students are unable to decide. */
   tick(now: number, isCounting: boolean): void {
     const elapsed = isCounting ? Math.min(TICK_MAX_MS, now - (this.#tickedAt ?? now)) : 0;
     this.#tickedAt = now;

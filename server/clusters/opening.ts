@@ -14,7 +14,7 @@ import { SnapshotError, type RestartSnapshot } from './recording/restart-snapsho
 import { noteStopped } from './seats/presence.ts';
 import { RequestIds } from './recording/request-ids.ts';
 
-/** A recording with everything that is needed to go on with it. */
+/** An open recording and the state needed to continue it. */
 export type Opened = {
   readonly simulation: Simulation;
   readonly log: RecordingLog;
@@ -24,13 +24,13 @@ export type Opened = {
   readonly requestIds: RequestIds;
   readonly heard: HeardTable;
   readonly stopped: Map<NodeId, 'pause' | 'crash'>;
-  /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
+  /** The restart snapshot's byte offset in the recording; null if it was opened without one. */
   readonly snapshotOffset: number | null;
-  /** The first checkpoint that does not agree with the entries; they decide. Null when all agree. */
+  /** The first checkpoint that disagrees with the entries, which are authoritative. Null if all agree. */
   readonly wrongCheckpoint: { readonly seq: number; readonly at: number } | null;
 };
 
-/** Why a recording cannot be gone on with. It stays as it is, to be looked at. */
+/** A recording cannot be resumed. It is left unchanged for inspection. */
 export class CannotOpen extends Error {
   override readonly name = 'CannotOpen';
   readonly resumeError: ResumeError;
@@ -42,17 +42,17 @@ export class CannotOpen extends Error {
 }
 
 /**
- * Folded again at least, virtual milliseconds, although a later checkpoint is there: who heard from whom
- * is in no checkpoint, and a checkpoint passed on the way proves that this program still folds the same.
+ * Minimum virtual milliseconds to replay, even if there is a later checkpoint. Checkpoints omit the `HeardTable`, and
+ * replaying past one verifies that this build still computes the same state.
  */
 const REPLAYED_AGAIN = 120_000;
 
-/** Folded between two pauses, virtual milliseconds. */
-const STRIDE = 10;
+/** Virtual milliseconds replayed between yields. */
+const SLICE_MS = 10;
 
 const VERSION: ResumeError = { kind: 'version' };
 
-/** Begins a recording, with commands that hold from its first moment. Throws StoreError. */
+/** Creates a recording with `commands` applied at time 0. Throws StoreError. */
 export async function createRecording(
   store: Store,
   header: Header,
@@ -89,8 +89,9 @@ export async function createRecording(
 }
 
 /**
- * Goes on with a recording: folds it to the last moment that anybody may have seen. `name`: its own. `bookmark`: what it was read from,
- * when that is not its beginning. Throws CannotOpen, and SnapshotError when the recording says another thing.
+ * Resumes a recording by replaying it to the last moment that anyone may have seen. `name`: the expected recording ID.
+ * `snapshot`: where reading started; null for the beginning. Throws CannotOpen, or SnapshotError if the snapshot does
+ * not match the recording.
  */
 export async function continueRecording(
   found: OpenedRecording,
@@ -118,7 +119,7 @@ export async function continueRecording(
     if (ref !== null) requestIds.recorded(ref, seq);
   }
   const heard: HeardTable = snapshot?.heard ?? new Map<NodeId, Map<NodeId, number>>();
-  const replay = await refold(recording, snapshot, heard, pause);
+  const replay = await replayToEnd(recording, snapshot, heard, pause);
   return {
     simulation: replay.simulation,
     log: found.log,
@@ -133,8 +134,8 @@ export async function continueRecording(
   };
 }
 
-/** Folds to the end, and notes who hears from whom. Throws CannotOpen, and SnapshotError. */
-async function refold(
+/** Replays to the end and fills `heard`. Throws CannotOpen or SnapshotError. */
+async function replayToEnd(
   recording: Recording,
   snapshot: RestartSnapshot | null,
   heard: HeardTable,
@@ -143,10 +144,10 @@ async function refold(
   try {
     const replay = snapshot === null ? await replayLast(recording, pause) : replayFrom(recording, snapshot);
     replay.simulation.world.onInput = (node, input) => noteHeard(heard, node, input);
-    // The entry that promised the last moments may lie before the bookmark.
+    // The latest horizon entry may precede the snapshot.
     const end = snapshot === null ? replay.end : Math.max(replay.end, replay.simulation.class.horizon);
     while (replay.simulation.now < end) {
-      replay.play(Math.min(end, replay.simulation.now + STRIDE));
+      replay.play(Math.min(end, replay.simulation.now + SLICE_MS));
       await pause();
     }
     return replay;
@@ -158,18 +159,19 @@ async function refold(
   }
 }
 
-/** The rest of a recording, from the bookmark's state on. Throws SnapshotError when its checkpoint has another digest. */
+/** Starts a replay from the snapshot's state. Throws SnapshotError if its checkpoint is missing or differs. */
 function replayFrom(recording: Recording, { state }: RestartSnapshot): Replay {
   const replay = new Replay(recording, state);
   const { now, seq } = replay.simulation;
-  const [marked] = recording.checkpoints;
-  if (marked?.seq !== seq || marked.at !== now) throw new SnapshotError('its checkpoint is missing');
+  const [firstCheckpoint] = recording.checkpoints;
+  if (firstCheckpoint?.seq !== seq || firstCheckpoint.at !== now)
+    throw new SnapshotError('its checkpoint is missing');
   replay.play(now);
   if (replay.disagreement !== null) throw new SnapshotError(replay.disagreement.message);
   return replay;
 }
 
-/** A whole recording, where its last minutes begin. */
+/** Starts a replay of a whole recording, positioned shortly before its end. */
 async function replayLast(recording: Recording, pause: Pause): Promise<Replay> {
   const replay = new Replay(recording);
   while (replay.prepare()) await pause();
@@ -177,7 +179,7 @@ async function replayLast(recording: Recording, pause: Pause): Promise<Replay> {
   return replay;
 }
 
-/** Goes on with the checkpoints of a recording, or anew where the last one keeps a wrong state. */
+/** Continues a recording's checkpoint deltas, or restarts them if the last checkpoint is wrong. */
 function checkpointerAfter({ recording, states }: Replay): Checkpointer {
   const last = recording.checkpoints.length - 1;
   const checkpointer = new Checkpointer(states.soundAt(last));
@@ -185,7 +187,7 @@ function checkpointerAfter({ recording, states }: Replay): Checkpointer {
   return checkpointer;
 }
 
-/** The same after a bookmark, which has the state of the first of them. */
+/** Like `checkpointerAfter`, but the snapshot supplies the first checkpoint's state. */
 function checkpointerFrom({ state }: RestartSnapshot, { header, checkpoints }: Recording): Checkpointer {
   const later = checkpoints.slice(1);
   const last = later.reduce((before, { delta }) => patch(before, delta) as State, state);

@@ -3,46 +3,46 @@ import type { Clock } from '../clock.ts';
 import type { DecisionGate } from './decision-gate.ts';
 import type { Sequencer } from './recording/sequencer.ts';
 
-/** Real time that one tick makes up for at most: after a closed lid or a stall the cluster does not race. */
+/** The most real time that is caught up, so that a cluster does not race after a suspend or stall. */
 const CATCH_UP_MS = 500;
-/** Computing that one tick may do before people's messages get their turn. */
+/** CPU time per tick, after which incoming messages are handled. */
 const BUDGET_MS = 40;
-/** Virtual time between two looks at the clock. */
+/** Virtual milliseconds between checks of the CPU budget. */
 const SLICE = 2;
-/** How far ahead of the time shown the recording promises, real milliseconds, and when it is renewed. */
+/** How far the horizon runs ahead, and how much is left when it is extended, in real milliseconds. */
 const HORIZON_MS = 1500;
 const RENEW_MS = 500;
 
-/** How far a step looks for the next event, and in what strides the recording follows. */
+/** How far a step searches for the next event, and the horizon's increment meanwhile, in virtual milliseconds. */
 const STEP_REACH = 60_000;
 const STEP_STRIDE = 1000;
 
 /**
- * Lets virtual time pass with real time, at the class's pace. No moment passes before the recording says
- * that it may have been seen: after a crash the class must not live through it a second time, differently.
+ * Advances virtual time with real time, at the class's pace. Time never passes the recorded horizon, so a class cannot
+ * see the same interval play out differently after a crash.
  */
 export class Pacer {
   readonly #sequencer: Sequencer;
   readonly #clock: Clock;
   readonly #decisions: DecisionGate | null;
-  #last: number;
-  /** Virtual time that is due, in thousandths of milliseconds. */
-  #owed = 0;
+  #lastPassAt: number;
+  /** Virtual time that is due, in microseconds. */
+  #dueMicros = 0;
   #running = false;
-  /** Virtual time beyond which nothing passes; null: as long as people like. */
+  /** The virtual time to stop at; null for no limit. */
   #limit: number | null = null;
   #onLimit: () => void = () => undefined;
-  #asking = false;
+  #isExtending = false;
   #computedMs = 0;
 
   constructor(sequencer: Sequencer, clock: Clock, decisions: DecisionGate | null = null) {
     this.#decisions = decisions;
     this.#sequencer = sequencer;
     this.#clock = clock;
-    this.#last = clock.now();
+    this.#lastPassAt = clock.now();
   }
 
-  /** How long the cluster has been computed for in all, real milliseconds. */
+  /** Total real milliseconds spent simulating. */
   get computedMs(): number {
     return this.#computedMs;
   }
@@ -51,14 +51,14 @@ export class Pacer {
     return this.#running;
   }
 
-  /** Lets time pass, or stops it when nobody is there. */
+  /** Starts time, or stops it when nobody is connected. */
   run(running: boolean): void {
     this.#running = running;
-    this.#last = this.#clock.now();
-    this.#owed = 0;
+    this.#lastPassAt = this.#clock.now();
+    this.#dueMicros = 0;
   }
 
-  /** Lets time pass up to a moment and no further, and calls `onLimit` when it gets there. Null: no limit. */
+  /** Lets time run up to `limit` and calls `onLimit` there. Null for no limit. */
   setLimit(limit: number | null, onLimit: () => void): void {
     const isNew = limit !== this.#limit;
     this.#limit = limit;
@@ -66,71 +66,72 @@ export class Pacer {
     if (isNew && limit !== null) this.tick();
   }
 
-  /** Lets pass what is due. To be called often, also between the batches of a busy recording. */
+  /** Advances by the time that is due. Call it often, including between the batches of a busy recording. */
   pass(): void {
     const now = this.#clock.now();
-    const elapsed = Math.max(0, now - this.#last);
-    this.#last = now;
+    const elapsed = Math.max(0, now - this.#lastPassAt);
+    this.#lastPassAt = now;
     const { simulation, health } = this.#sequencer;
     if (!this.#running || simulation.class.held || simulation.class.ended || health.kind !== 'well') {
-      this.#owed = 0;
+      this.#dueMicros = 0;
       return;
     }
     const pace = simulation.class.pacePerMille;
-    this.#owed = Math.min(this.#owed + elapsed * pace, CATCH_UP_MS * pace);
-    const due = Math.floor(this.#owed / 1000);
+    this.#dueMicros = Math.min(this.#dueMicros + elapsed * pace, CATCH_UP_MS * pace);
+    const due = Math.floor(this.#dueMicros / 1000);
     const end = Math.min(simulation.now + due, simulation.class.horizon, this.#limit ?? Infinity);
     const advanced = end > simulation.now ? this.#advance(end) : 0;
-    this.#owed -= advanced * 1000;
-    this.#promise(pace);
+    this.#dueMicros -= advanced * 1000;
+    this.#renewHorizon(pace);
     if (advanced > 0 && simulation.now === this.#limit) this.#onLimit();
   }
 
-  /** Time does not pass while a line is being written: its entry is stamped with the moment that is now. */
+  /** Time must not advance during a write, because the entry is stamped with the current time. */
   tick(): void {
     if (!this.#sequencer.busy) this.pass();
   }
 
-  /** The next 100 virtual milliseconds, or up to the next moment at which something happens. */
+  /** Advances by 100 virtual milliseconds (`frame`) or to the next event. */
   async step(by: 'event' | 'frame'): Promise<number> {
     const { simulation } = this.#sequencer;
-    const begin = simulation.now;
+    const start = simulation.now;
     if (by === 'frame') {
-      if (await this.#extend(begin + 100)) await this.#sequencer.exclusive(() => this.#jump(begin + 100));
+      if (await this.#extend(start + 100))
+        await this.#sequencer.exclusive(() => this.#tryAdvance(start + 100));
       return simulation.now;
     }
     const events = simulation.world.counts.events;
-    const quiet = () => simulation.now < begin + STEP_REACH && simulation.world.counts.events === events;
-    while (quiet()) {
+    const isIdle = () => simulation.now < start + STEP_REACH && simulation.world.counts.events === events;
+    while (isIdle()) {
       if (simulation.now >= simulation.class.horizon && !(await this.#extend(simulation.now + STEP_STRIDE)))
         break;
       const before = simulation.now;
       await this.#sequencer.exclusive(() => {
-        const end = Math.min(simulation.class.horizon, begin + STEP_REACH);
-        while (simulation.now < end && quiet() && this.#jump(simulation.now + 1));
+        const end = Math.min(simulation.class.horizon, start + STEP_REACH);
+        while (simulation.now < end && isIdle() && this.#tryAdvance(simulation.now + 1));
       });
       if (simulation.now === before) break;
     }
     return simulation.now;
   }
 
-  /** Advances as far as the computing time allows. Returns how far. */
+  /** Advances as far as the CPU budget allows. Returns the virtual milliseconds advanced. */
   #advance(end: number): number {
     const { simulation } = this.#sequencer;
-    const begin = simulation.now;
-    const began = this.#clock.now();
-    let now = began;
-    while (simulation.now < end && now < began + BUDGET_MS) {
+    const start = simulation.now;
+    const startedAt = this.#clock.now();
+    let now = startedAt;
+    while (simulation.now < end && now < startedAt + BUDGET_MS) {
       const next = Math.min(end, simulation.now + SLICE, this.#decisions?.stopAt ?? Infinity);
-      if (next <= simulation.now || !this.#jump(next)) break;
+      if (next <= simulation.now || !this.#tryAdvance(next)) break;
       now = this.#clock.now();
     }
-    this.#computedMs += now - began;
-    return simulation.now - begin;
+    this.#computedMs += now - startedAt;
+    return simulation.now - start;
   }
 
-  /** False when time cannot pass, as after the classroom was stopped. */
-  #jump(until: number): boolean {
+  /** Returns false if time cannot advance, for example because the classroom has stopped. */
+  #tryAdvance(until: number): boolean {
     if (this.#sequencer.health.kind !== 'well' || until < this.#sequencer.simulation.now) return false;
     try {
       this.#sequencer.simulation.advance(until);
@@ -142,9 +143,9 @@ export class Pacer {
     }
   }
 
-  #promise(pace: number): void {
+  #renewHorizon(pace: number): void {
     const { simulation } = this.#sequencer;
-    if (this.#asking || simulation.class.horizon - simulation.now > Math.ceil((RENEW_MS * pace) / 1000))
+    if (this.#isExtending || simulation.class.horizon - simulation.now > Math.ceil((RENEW_MS * pace) / 1000))
       return;
     // A restart continues from the horizon, so the horizon must not pass the limit.
     const until = Math.min(
@@ -159,7 +160,9 @@ export class Pacer {
     });
   }
 
-  /** A decision may open at any moment. So that it outlasts a restart, the horizon moves in steps shorter than its timer. */
+  /**
+   * A decision may open at any time. The horizon moves in steps shorter than its timer, so that it survives a restart.
+   */
   #decisionHorizon(): number {
     if (this.#decisions === null) return Infinity;
     const {
@@ -171,14 +174,14 @@ export class Pacer {
 
   async #extend(until: number): Promise<boolean> {
     if (until <= this.#sequencer.simulation.class.horizon) return true;
-    this.#asking = true;
+    this.#isExtending = true;
     try {
-      const answer = await this.#sequencer.submit({ kind: 'horizon', until }, { ref: null, durable: false });
-      return answer.ok;
+      const result = await this.#sequencer.submit({ kind: 'horizon', until }, { ref: null, durable: false });
+      return result.ok;
     } catch {
       return false;
     } finally {
-      this.#asking = false;
+      this.#isExtending = false;
     }
   }
 }

@@ -6,28 +6,28 @@ import type { Clock } from '../clock.ts';
 import type { Connection } from './seats/audience.ts';
 import { CpuBudget } from './recording/cpu-budget.ts';
 
-/** How far back a late watcher's state may lie: it folds what is between by itself. */
+/** Limits on the age (virtual milliseconds) and entries of the snapshot that a new subscriber replays from. */
 const SNAPSHOT_AGE = 30_000;
 const SNAPSHOT_ENTRIES = 500;
-/** Entries that are kept while nobody watches, before a snapshot is simply made anew. */
+/** Beyond this many entries the cached snapshot is dropped; the next subscriber gets a new one. */
 const ENTRIES_MAX = 5000;
 const DIGEST_EVERY_MS = 10_000;
 const DIGEST_SOON_MS = 1000;
 
 type Subscriber = { readonly role: 'instructor' | 'screen'; behind: boolean };
 
-/** Consoles and walls: they fold the recording themselves, as it is written. */
+/** Streams the recording to consoles and walls, which replay it themselves. */
 export class RecordingSubscribers {
   readonly #simulation: Simulation;
   readonly #run: string;
   readonly #cpuBudget: CpuBudget;
   readonly #subscribers = new Map<Connection, Subscriber>();
-  /** A state to begin from, null for the very start, and the entries since; null when it was let go. */
+  /** A starting state (null for the initial state) and the entries since. Null if nothing is cached. */
   #snapshot: { readonly state: Delta | null; readonly at: number; readonly entries: Entry[] } | null;
   #unsent: Entry[] = [];
-  #shownTo = -1;
+  #lastSentTime = -1;
   #digestAt = 0;
-  #newcomers = false;
+  #hasNewSubscribers = false;
 
   constructor(simulation: Simulation, run: string, clock: Clock) {
     this.#simulation = simulation;
@@ -48,7 +48,7 @@ export class RecordingSubscribers {
   attach(connection: Connection, role: Subscriber['role']): void {
     this.flush();
     this.#subscribers.set(connection, { role, behind: false });
-    this.#newcomers = true;
+    this.#hasNewSubscribers = true;
     this.#sendRecording(connection);
   }
 
@@ -56,7 +56,7 @@ export class RecordingSubscribers {
     this.#subscribers.delete(connection);
   }
 
-  /** Entries have taken effect. Those of an instructor go out at once, the others with the next frame. */
+  /** Queues applied entries. Urgent ones, such as an instructor's, are sent at once, the rest with the next frame. */
   applied(entries: readonly Entry[], urgent: boolean): void {
     this.#unsent.push(...entries);
     this.#snapshot?.entries.push(...entries);
@@ -64,30 +64,30 @@ export class RecordingSubscribers {
     if (urgent) this.flush();
   }
 
-  /** Sends what was recorded since, and how far time has come. */
+  /** Sends the queued entries. */
   flush(): void {
     const entries = this.#unsent;
     this.#unsent = [];
-    if (entries.length > 0) this.#each((connection) => connection.send('entries', { entries }));
+    if (entries.length > 0) this.#broadcast((connection) => connection.send('entries', { entries }));
   }
 
   tick(realNow: number): void {
     this.#catchUp();
     this.flush();
     const now = this.#simulation.now;
-    if (now === this.#shownTo || this.#subscribers.size === 0) return;
-    this.#shownTo = now;
+    if (now === this.#lastSentTime || this.#subscribers.size === 0) return;
+    this.#lastSentTime = now;
     let digest: string | null = null;
-    if (this.#newcomers) {
-      // A newcomer should soon know that it folds as we do; many that come at once hear it together.
-      this.#newcomers = false;
+    if (this.#hasNewSubscribers) {
+      // Let new subscribers verify their replay soon. Those that join together share one digest.
+      this.#hasNewSubscribers = false;
       this.#digestAt = Math.min(this.#digestAt, realNow + DIGEST_SOON_MS);
     }
     if (realNow >= this.#digestAt && this.#cpuBudget.rested) {
       this.#digestAt = realNow + DIGEST_EVERY_MS;
       digest = this.#cpuBudget.do(() => this.#simulation.digest());
     }
-    this.#each((connection) => connection.send('clock', { now, digest }));
+    this.#broadcast((connection) => connection.send('clock', { now, digest }));
   }
 
   notify(role: Subscriber['role'], send: (connection: Connection) => void): void {
@@ -99,8 +99,8 @@ export class RecordingSubscribers {
     for (const connection of [...this.#subscribers.keys()]) send(connection);
   }
 
-  /** A browser that takes too slowly is left out and given the recording anew once it has caught up. */
-  #each(send: (connection: Connection) => void): void {
+  /** Skips congested connections. They get the whole recording again once they have drained. */
+  #broadcast(send: (connection: Connection) => void): void {
     for (const [connection, subscriber] of this.#subscribers) {
       if (connection.congested) subscriber.behind = true;
       if (!subscriber.behind) send(connection);
@@ -116,15 +116,15 @@ export class RecordingSubscribers {
     }
   }
 
-  /** Many who come at once are given the same snapshot. */
+  /** Subscribers that join together share one snapshot. */
   #sendRecording(connection: Connection): void {
     const { header, now } = this.#simulation;
-    let known = this.#snapshot;
-    if (known === null || now - known.at > SNAPSHOT_AGE || known.entries.length > SNAPSHOT_ENTRIES) {
-      known = { state: packSimulation(this.#simulation), at: now, entries: [] };
-      this.#snapshot = known;
+    let snapshot = this.#snapshot;
+    if (snapshot === null || now - snapshot.at > SNAPSHOT_AGE || snapshot.entries.length > SNAPSHOT_ENTRIES) {
+      snapshot = { state: packSimulation(this.#simulation), at: now, entries: [] };
+      this.#snapshot = snapshot;
     }
-    const { state, entries } = known;
+    const { state, entries } = snapshot;
     connection.send('recording', { run: this.#run, header, state, entries, now });
   }
 }

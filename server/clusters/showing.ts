@@ -11,12 +11,11 @@ import { noteHeard, seatOf, type HeardTable } from './seats/feeds.ts';
 import type { Seats } from './seats/seats.ts';
 import type { RecordingSubscribers } from './recording-subscribers.ts';
 
-/** To say when a node last heard of its peers, that much of the past is folded before the moment. Virtual milliseconds. */
-const RUN_UP_MS = 5000;
-/** Virtual milliseconds folded before others have their turn. */
+/** Virtual milliseconds replayed before the moment, to learn when each node last heard from its peers. */
+const WARM_UP_MS = 5000;
+/** Virtual milliseconds replayed between yields. */
 const SLICE = 100;
 
-/** The class at a moment of its past. */
 type Past = {
   readonly at: number;
   readonly simulation: Simulation;
@@ -25,8 +24,8 @@ type Past = {
 };
 
 /**
- * A moment of the past that the instructor has everybody look at while the class is held, or when it is over: students
- * through their own node's eyes, consoles and projectors the whole cluster. It is in no recording.
+ * Shows everyone a past moment that the instructor picks while the class is paused or has ended. Students see their own
+ * node; consoles and walls see the whole cluster. This is not recorded.
  */
 export class Showing {
   readonly #simulation: Simulation;
@@ -35,10 +34,10 @@ export class Showing {
   readonly #clock: Clock;
   readonly #read: () => Promise<string | undefined>;
   #past: Past | null = null;
-  /** Counts what was asked for: of two moments the later one is shown, whichever is worked out first. */
-  #asked = 0;
+  /** Numbers the requests, so that the latest one wins even if an earlier replay finishes after it. */
+  #latestRequest = 0;
 
-  /** `read`: the text of the recording as far as it is written; undefined where it cannot be read. */
+  /** `read`: returns the recording written so far; undefined if there is none. */
   constructor(
     simulation: Simulation,
     seats: Seats,
@@ -53,35 +52,36 @@ export class Showing {
     this.#read = read;
   }
 
-  /** Shows a moment, virtual milliseconds; null: everybody is back in the present. */
+  /** Shows the moment `at` (virtual milliseconds); null returns to the present. */
   async show(at: number | null): Promise<RequestResult<object>> {
-    const asked = ++this.#asked;
+    const request = ++this.#latestRequest;
     if (at === null) {
       this.end();
       return { ok: true };
     }
-    if (!this.#isStill) return refusal('refused', 'pause time first');
+    if (!this.#isPausedOrEnded) return refusal('refused', 'pause time first');
     if (at > this.#simulation.now) return refusal('refused', 'at: this has not happened yet');
-    const past = await this.#workOut(at);
+    const past = await this.#replayTo(at);
     if (past === null) return refusal('refused', 'the recording cannot be replayed to that point');
-    // Meanwhile everybody may have been let go, or sent elsewhere.
-    if (asked !== this.#asked || !this.#isStill) return refusal('refused', 'superseded by a later action');
+    // Time may have resumed, or another moment been requested, during the replay.
+    if (request !== this.#latestRequest || !this.#isPausedOrEnded)
+      return refusal('refused', 'superseded by a later action');
     this.#past = past;
     this.#seats.notify(({ node, connection }) => this.greet(node, connection));
     this.#subscribers.notifyAll((connection) => this.greetSubscriber(connection));
     return { ok: true };
   }
 
-  /** Everybody is back in the present. */
+  /** Returns everyone to the present. */
   end(): void {
-    this.#asked++;
+    this.#latestRequest++;
     if (this.#past === null) return;
     this.#past = null;
     this.#seats.notify(({ connection }) => connection.send('moment', { at: null, mirror: null }));
     this.#subscribers.notifyAll((connection) => connection.send('scene', { at: null, state: null }));
   }
 
-  /** Whoever comes, or comes back, is where everybody is. */
+  /** Sends the moment being shown to a student who connects. */
   greet(node: NodeId, connection: Connection): void {
     if (this.#past === null) return;
     const { at, simulation, heard } = this.#past;
@@ -94,21 +94,21 @@ export class Showing {
     connection.send('scene', { at, state: packed });
   }
 
-  get #isStill(): boolean {
+  get #isPausedOrEnded(): boolean {
     const { held, ended } = this.#simulation.class;
     return held || ended;
   }
 
-  /** Folds the recording up to a moment, bit by bit. */
-  async #workOut(at: number): Promise<Past | null> {
+  /** Replays the recording up to `at`, in slices. */
+  async #replayTo(at: number): Promise<Past | null> {
     const { recording } = readRecording((await this.#read()) ?? '');
     if (recording === null) return null;
     const replay = new Replay(recording);
     const heard: HeardTable = new Map();
     try {
-      const start = Math.max(0, at - RUN_UP_MS);
+      const start = Math.max(0, at - WARM_UP_MS);
       const before = recording.checkpoints.filter((checkpoint) => checkpoint.at <= start).length;
-      for (let kept = 0; kept < before && replay.prepare(); kept++) await sleep(this.#clock, 0);
+      for (let prepared = 0; prepared < before && replay.prepare(); prepared++) await sleep(this.#clock, 0);
       replay.seek(recording.checkpoints[before - 1]?.at ?? 0);
       const { world } = replay.simulation;
       world.onInput = (node, input) => noteHeard(heard, node, input);

@@ -1,49 +1,49 @@
 import type { Clock } from '../clock.ts';
 
-/** Something that a pulse drives. */
+/** What a `Ticker` drives. */
 export interface Beating {
   /** True while anybody is connected. */
   isAttended(): boolean;
-  /** Lets virtual time pass, or stops it. */
+  /** Starts or stops virtual time. */
   run(on: boolean): void;
-  /** `count`: ticks before this one. */
+  /** `count`: the number of earlier ticks. */
   tick(count: number): void;
 }
 
-/** Virtual time and half of the seats move at each tick: ten frames a second for everybody. */
+/** Each tick advances virtual time and flushes half of the feeds, so each student gets ten frames a second. */
 const TICK_MS = 50;
 
-/** Keeps a classroom going while somebody is there, and lets it stand some time after the last one has left. */
+/** Ticks while anyone is connected, and stops `idleAfterMs` after the last one leaves. */
 export class Ticker {
   readonly #clock: Clock;
   readonly #idleAfterMs: number;
-  readonly #beating: Beating;
+  readonly #target: Beating;
   #count = 0;
   #cancel: (() => void) | null = null;
   #lastSeen: number;
 
-  constructor(clock: Clock, idleAfterMs: number, beating: Beating) {
+  constructor(clock: Clock, idleAfterMs: number, target: Beating) {
     this.#clock = clock;
     this.#idleAfterMs = idleAfterMs;
-    this.#beating = beating;
+    this.#target = target;
     this.#lastSeen = clock.now();
   }
 
-  /** How long nobody has been here, real milliseconds. */
+  /** Real milliseconds since anyone was last connected. */
   get idleMs(): number {
-    return this.#beating.isAttended() ? 0 : this.#clock.now() - this.#lastSeen;
+    return this.#target.isAttended() ? 0 : this.#clock.now() - this.#lastSeen;
   }
 
-  /** Somebody is here, or was until now. */
+  /** Resets the idle time. */
   seen(): void {
     this.#lastSeen = this.#clock.now();
   }
 
-  /** Somebody comes: time goes on. */
+  /** Resets the idle time, and starts ticking if stopped. */
   wake(): void {
     this.seen();
     if (this.#cancel !== null) return;
-    this.#beating.run(true);
+    this.#target.run(true);
     this.#cancel = this.#clock.every(TICK_MS, () => this.#tick());
   }
 
@@ -54,10 +54,10 @@ export class Ticker {
 
   #tick(): void {
     if (this.idleMs < this.#idleAfterMs) {
-      this.#beating.tick(this.#count++);
+      this.#target.tick(this.#count++);
       return;
     }
     this.stop();
-    this.#beating.run(false);
+    this.#target.run(false);
   }
 }

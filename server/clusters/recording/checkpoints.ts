@@ -7,126 +7,129 @@ import type { Clock } from '../../clock.ts';
 import { Slices } from './slices.ts';
 import { CpuBudget } from './cpu-budget.ts';
 
-/** A rest after each slice of work, milliseconds: short while the class waits, longer while it goes on. */
-const WAITED_FOR_MS = 0;
-const REST_MS = 10;
+/** Delays between work slices: none while the class is blocked, longer while it runs. */
+const BLOCKING_DELAY_MS = 0;
+const BACKGROUND_DELAY_MS = 10;
 
-/** A checkpoint that is made and not written yet. `place`: where its moment is in the recording. */
+/** A finished checkpoint that is not yet written. `place`: its position in the recording. */
 export type Made = Omit<Checkpoint, 'delta'> & {
   readonly place: Place;
   readonly state: State;
-  /** The delta as text. */
+  /** Serialized as JSON. */
   readonly delta: string;
 };
 
 /**
- * Makes the checkpoints of a class without keeping anybody waiting. The class stands still only while its state is
- * copied; the rest is done as it goes on, a slice at a time, so that the line may come some entries later.
+ * Creates checkpoints in the background. The class pauses only while its state is copied. The rest runs in slices, so
+ * the checkpoint's line may be written several entries later.
  */
 export class Checkpoints {
   readonly #checkpointer: Checkpointer;
   readonly #clock: Clock;
   readonly #cpuBudget: CpuBudget;
-  readonly #onLeftOut: (error: unknown) => void;
+  readonly #onSkipped: (error: unknown) => void;
   #lastAt: number;
-  /** The last checkpoint was left out: another one waits until it is due, however much a bookmark is wanted. */
-  #isLeftOut = false;
-  #isMaking = false;
+  /** After a skipped checkpoint, the next one waits until it is due, even if a restart snapshot needs it. */
+  #wasSkipped = false;
+  #isBuilding = false;
   #costMs = 0;
   #settled = Promise.resolve();
-  #made: Made | null = null;
+  #pending: Made | null = null;
 
-  /** `lastAt`: when the last one was taken, virtual time. `onLeftOut`: told why one was left out. */
+  /** `lastAt`: the virtual time of the last checkpoint. `onSkipped`: called with the reason when one is skipped. */
   constructor(
     { checkpointer, lastAt }: { readonly checkpointer: Checkpointer; readonly lastAt: number },
     clock: Clock,
-    onLeftOut: (error: unknown) => void,
+    onSkipped: (error: unknown) => void,
   ) {
     this.#checkpointer = checkpointer;
     this.#lastAt = lastAt;
     this.#clock = clock;
     this.#cpuBudget = new CpuBudget(clock);
-    this.#onLeftOut = onLeftOut;
+    this.#onSkipped = onSkipped;
   }
 
-  /** The one that is to be written next: the following one builds on it. Null when there is none. */
+  /** The checkpoint waiting to be written, if any. The next one is a delta against it. */
   get made(): Made | null {
-    return this.#made;
+    return this.#pending;
   }
 
-  /** How long the last one took to make, in milliseconds. */
+  /** The time that the last checkpoint took to create. */
   get costMs(): number {
     return this.#costMs;
   }
 
-  /** Begins one if it is due, or wanted for a bookmark. Resolves when the fold may go on. `place`: where it stands. */
+  /**
+   * Starts a checkpoint if one is due or a restart snapshot needs one. Resolves when the simulation may continue.
+   * `place`: the current position in the recording.
+   */
   async pass(simulation: Simulation, place: Place, isWanted: boolean): Promise<void> {
-    if (this.#made !== null || this.#isMaking) return;
+    if (this.#pending !== null || this.#isBuilding) return;
     const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#cpuBudget.rested;
-    // One that is wanted does not wait for the rest: it is already known to be worth its cost.
-    if (isDue || (isWanted && !this.#isLeftOut)) await this.take(simulation, place);
+    // A wanted checkpoint ignores the CPU budget: it is already known to be worth its cost.
+    if (isDue || (isWanted && !this.#wasSkipped)) await this.take(simulation, place);
   }
 
-  /** Begins one. Resolves when the fold may go on. */
+  /** Starts a checkpoint. Resolves when the simulation may continue. */
   async take(simulation: Simulation, place: Place): Promise<void> {
     this.#lastAt = simulation.now;
-    const copying = new Slices(this.#checkpointer.copy(simulation), this.#clock);
-    let moment: CheckpointSource;
+    const copySlices = new Slices(this.#checkpointer.copy(simulation), this.#clock);
+    let source: CheckpointSource;
     try {
-      moment = await copying.finish(WAITED_FOR_MS);
+      source = await copySlices.finish(BLOCKING_DELAY_MS);
     } catch (error) {
-      // The next one follows from the one before, as this would have.
+      // No restart is needed: the next delta is still based on the previous checkpoint.
       return this.#reportSkipped(error);
     }
-    this.#settled = this.#make(moment, place, copying.costMs);
-    // Readers of an older recording expect the line where its moment is.
+    this.#settled = this.#build(source, place, copySlices.costMs);
+    // Older formats require the line directly after the entry that it describes.
     if (simulation.header.version < LATE_SINCE) await this.settled();
   }
 
-  /** Resolves when none is being made. */
+  /** Resolves when no checkpoint is in progress. */
   settled(): Promise<void> {
     return this.#settled;
   }
 
-  /** The one that was made is in the recording. */
+  /** Marks the pending checkpoint as written. */
   written(): void {
-    this.#made = null;
-    this.#isLeftOut = false;
+    this.#pending = null;
+    this.#wasSkipped = false;
   }
 
-  /** Goes on without the last one, on which nothing can be built then. */
+  /** Discards the last checkpoint, and restarts the deltas so that none is based on it. */
   leaveOut(error: unknown): void {
-    this.#made = null;
+    this.#pending = null;
     this.#checkpointer.restart();
     this.#reportSkipped(error);
   }
 
   #reportSkipped(error: unknown): void {
-    this.#isLeftOut = true;
-    this.#onLeftOut(error);
+    this.#wasSkipped = true;
+    this.#onSkipped(error);
   }
 
-  /** In a small class the first slice is all, which is done at once: no entry comes between. */
-  async #make(moment: CheckpointSource, place: Place, copyMs: number): Promise<void> {
-    this.#isMaking = true;
-    const making = new Slices(this.#compare(moment, place), this.#clock);
+  /** In a small class the first slice finishes synchronously, so no entry comes in between. */
+  async #build(source: CheckpointSource, place: Place, copyMs: number): Promise<void> {
+    this.#isBuilding = true;
+    const buildSlices = new Slices(this.#compare(source, place), this.#clock);
     try {
-      this.#made = making.next()?.[0] ?? (await making.finish(REST_MS));
+      this.#pending = buildSlices.next()?.[0] ?? (await buildSlices.finish(BACKGROUND_DELAY_MS));
     } catch (error) {
       this.leaveOut(error);
     }
-    this.#costMs = copyMs + making.costMs;
+    this.#costMs = copyMs + buildSlices.costMs;
     this.#cpuBudget.spent(this.#costMs);
-    this.#isMaking = false;
+    this.#isBuilding = false;
   }
 
-  *#compare(moment: CheckpointSource, place: Place): Generator<void, Made> {
-    const { delta, ...checkpoint } = yield* this.#checkpointer.compare(moment);
-    return { ...checkpoint, place, state: moment.state, delta: yield* stringifyIncrementally(delta) };
+  *#compare(source: CheckpointSource, place: Place): Generator<void, Made> {
+    const { delta, ...checkpoint } = yield* this.#checkpointer.compare(source);
+    return { ...checkpoint, place, state: source.state, delta: yield* stringifyIncrementally(delta) };
   }
 }
 
-/** A checkpoint as the content of a line that comes after entry `seq`. */
+/** Serializes a checkpoint for the line after entry `seq`. */
 export function contentAfter(seq: number, { place: _, state: _state, delta, ...checkpoint }: Made): string {
   const late = seq - checkpoint.seq;
   return checkpointContent({ ...checkpoint, ...(late > 0 && { late }) }, delta);

@@ -6,22 +6,22 @@ import { TokenBucket } from '../../limits.ts';
 import { refusal } from './request-result.ts';
 import type { Recorded } from './request-ids.ts';
 
-/** The asker's own id for a command, and whether the answer waits until it survives a loss of power. */
+/** `ref`: the sender's request ID. `durable`: whether the reply waits for fsync. */
 export type SubmitOptions = { readonly ref: string | null; readonly durable: boolean };
 
-/** A command that waits to be recorded. */
+/** A command waiting to be recorded. */
 export type Waiting = SubmitOptions & {
   readonly command: Command;
-  readonly resolve: (answer: Recorded) => void;
+  readonly resolve: (result: Recorded) => void;
   readonly reject: (error: Error) => void;
 };
 
 const QUEUE_MAX = 4000;
 const BATCH_MAX = 256;
-/** What students may ask together, commands a second and at once. */
-const STUDENTS = { perSecond: 1500, burst: 3000 };
+/** Rate limit on the requests of all students together. */
+const STUDENT_RATE_LIMIT = { perSecond: 1500, burst: 3000 };
 
-/** Commands that wait for their turn, in the order in which they came. Bounded: beyond it they are refused. */
+/** A bounded FIFO queue of commands. It refuses commands when it is full. */
 export class CommandQueue {
   readonly #simulation: Simulation;
   readonly #clock: Clock;
@@ -31,7 +31,7 @@ export class CommandQueue {
   constructor(simulation: Simulation, clock: Clock) {
     this.#simulation = simulation;
     this.#clock = clock;
-    this.#budget = new TokenBucket(STUDENTS.perSecond, STUDENTS.burst, clock.now());
+    this.#budget = new TokenBucket(STUDENT_RATE_LIMIT.perSecond, STUDENT_RATE_LIMIT.burst, clock.now());
   }
 
   get length(): number {
@@ -39,9 +39,9 @@ export class CommandQueue {
   }
 
   push(command: Command, options: SubmitOptions): Promise<Recorded> {
-    // What students do together must leave room for a hold, a cut, and for time itself.
-    const spent = command.kind === 'operate' && !this.#budget.take(this.#clock.now());
-    if (spent || this.#waiting.length >= QUEUE_MAX) {
+    // Student requests must leave room for pauses, partitions and horizon entries.
+    const isRateLimited = command.kind === 'operate' && !this.#budget.take(this.#clock.now());
+    if (isRateLimited || this.#waiting.length >= QUEUE_MAX) {
       return Promise.resolve(refusal('too-fast', "the classroom's command queue is full"));
     }
     return new Promise((resolve, reject) => {
@@ -49,7 +49,7 @@ export class CommandQueue {
     });
   }
 
-  /** The next commands that can be checked together: none of them may change what a later one is refused for. */
+  /** Takes the next commands that can be validated together, because none affects the validity of a later one. */
   takeBatch(): Waiting[] {
     const batch: Waiting[] = [];
     while (batch.length < BATCH_MAX) {
@@ -66,14 +66,14 @@ export class CommandQueue {
     return batch;
   }
 
-  refuseAll(answer: Refusal): void {
+  refuseAll(result: Refusal): void {
     const waiting = this.#waiting;
     this.#waiting = [];
-    for (const one of waiting) one.resolve(answer);
+    for (const one of waiting) one.resolve(result);
   }
 }
 
-/** Commands after which every other command is refused or taken exactly as before. */
+/** Whether a command leaves the validity of all other commands unchanged. */
 function isIndependent(command: Command): boolean {
   switch (command.kind) {
     case 'operate':

@@ -1,37 +1,37 @@
 import type { Clock } from '../../clock.ts';
 
-/** After work that took a while the same is not done again for so many times that long. */
-const REST = 50;
+/** The cooldown after a piece of work, as a multiple of its duration. */
+const COOLDOWN_FACTOR = 50;
 
 /**
- * Work that looks at the whole world: for thirty nodes it is nothing, for a thousand that each know a thousand
- * it is seconds in which nobody is served. However large the class, it takes at most a fiftieth of the time.
+ * Limits work on the whole simulation state to a fiftieth of real time. Such work is negligible for 30 nodes, but
+ * blocks the process for seconds with 1,000 nodes that each track 1,000 peers.
  */
 export class CpuBudget {
   readonly #clock: Clock;
-  #restUntil: number;
+  #cooldownUntil: number;
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#restUntil = clock.now();
+    this.#cooldownUntil = clock.now();
   }
 
-  /** Whether it may be done now. */
+  /** Whether the cooldown is over. */
   get rested(): boolean {
-    return this.#clock.now() >= this.#restUntil;
+    return this.#clock.now() >= this.#cooldownUntil;
   }
 
   do<T>(work: () => T): T {
-    const began = this.#clock.now();
+    const startedAt = this.#clock.now();
     try {
       return work();
     } finally {
-      this.spent(this.#clock.now() - began);
+      this.spent(this.#clock.now() - startedAt);
     }
   }
 
-  /** Such work has just been done, and took so many milliseconds. */
+  /** Starts the cooldown for work that just took `ms`. */
   spent(ms: number): void {
-    this.#restUntil = this.#clock.now() + REST * ms;
+    this.#cooldownUntil = this.#clock.now() + COOLDOWN_FACTOR * ms;
   }
 }

@@ -7,10 +7,10 @@ import type { StoreError } from '../../stores/store.ts';
 import type { ClusterDeps } from '../cluster-deps.ts';
 import type { Opened } from '../opening.ts';
 
-/** Everybody comes back at once to a class that was opened. A checkpoint waits so long for them, virtual milliseconds. */
-const SETTLING_MS = 5000;
+/** Virtual milliseconds to delay the first checkpoint of a reopened class, while everyone reconnects at once. */
+const RECONNECT_GRACE_MS = 5000;
 
-/** Writes a class down: its recording, and the bookmark beside it. What fails beside the recording is only logged. */
+/** Creates the writer of a recording and its restart snapshot. Checkpoint and snapshot failures are only logged. */
 export function createRecordingWriter(
   opened: Opened,
   { store, clock, gauge, log }: ClusterDeps,
@@ -23,8 +23,8 @@ export function createRecordingWriter(
   const { computedMs } = hooks;
   const snapshotWriter = new SnapshotWriter({ id, store, recorder, clock, computedMs, onFailure }, opened);
   const { checkpointer, simulation, snapshotOffset } = opened;
-  const soonest = snapshotOffset === null ? 0 : simulation.now - CHECKPOINT_EVERY + SETTLING_MS;
-  const lastCheckpoint = Math.max(opened.lastCheckpoint, soonest);
+  const earliest = snapshotOffset === null ? 0 : simulation.now - CHECKPOINT_EVERY + RECONNECT_GRACE_MS;
+  const lastCheckpoint = Math.max(opened.lastCheckpoint, earliest);
   return new RecordingWriter(recorder, { checkpointer, lastCheckpoint }, clock, snapshotWriter, (error) =>
     log.error({ recording: id, ...describeError(error) }, 'a checkpoint was skipped'),
   );

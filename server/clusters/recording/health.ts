@@ -1,19 +1,19 @@
 /**
- * Whether a classroom can go on. One that is `stopped` never does, but where the disk alone was at fault, its recording
- * can be opened anew.
+ * Whether a classroom can continue. `stopped` is final, but if the disk was the only cause (`byDisk`), the recording
+ * can be reopened.
  */
 export type Health =
   | { readonly kind: 'well' }
   | { readonly kind: 'cannot-record'; readonly message: string }
   | { readonly kind: 'stopped'; readonly message: string; readonly byDisk: boolean };
 
-/** Why the disk keeps a classroom from going on; null when it does not. */
+/** The storage problem that blocks a classroom, or null. */
 export function problemOf(health: Health): string | null {
-  const isOfDisk = health.kind === 'cannot-record' || (health.kind === 'stopped' && health.byDisk);
-  return isOfDisk ? health.message : null;
+  const isStorageProblem = health.kind === 'cannot-record' || (health.kind === 'stopped' && health.byDisk);
+  return isStorageProblem ? health.message : null;
 }
 
-/** What was asked may have been recorded or not: no answer is the only true one. */
+/** The command may or may not have been recorded, so the sender must get no reply. */
 export class OutcomeUnknown extends Error {
   override readonly name = 'OutcomeUnknown';
 }

@@ -3,10 +3,10 @@ import type { Entry } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import { operationId, type NodeId } from '../../../shared/sim/operation.ts';
 
-/** How many of the latest references can be asked for. */
-const REMEMBERED = 10_000;
+/** How many recent request IDs can be looked up. */
+const REQUEST_IDS_MAX = 10_000;
 
-/** As much of a recording's line as is needed here; the line was checked when the recording was opened. */
+/** Only the fields needed here; the line was validated when the recording was opened. */
 const OperateLine = v.looseObject({
   seq: v.number(),
   ref: v.nullable(v.string()),
@@ -14,18 +14,18 @@ const OperateLine = v.looseObject({
 });
 
 /**
- * Which operation each `operate` became. A node numbers what is asked of it in the order of the recording, also
- * while it is paused, so the name is known long before the node takes the operation.
+ * Maps request IDs to operation IDs. A node numbers its requests in recording order, even while it is paused, so the ID
+ * is known before the node handles the request.
  */
 export class OperationNames {
   readonly #read: () => Promise<string | undefined>;
-  /** How often each node was asked so far, and when this life of the server began. */
+  /** Requests per node: now, and (`#before`) when the cluster was opened. */
   readonly #counts: Map<NodeId, number>;
   readonly #before: { readonly seq: number; readonly counts: ReadonlyMap<NodeId, number> };
   readonly #names = new Map<string, string>();
   #earlier: Promise<ReadonlyMap<string, string>> | null = null;
 
-  /** `read`: the text of the recording as far as it is written; undefined where it cannot be read. */
+  /** `read`: returns the recording written so far; undefined if there is none. */
   constructor(simulation: Simulation, read: () => Promise<string | undefined>) {
     this.#read = read;
     const counts = simulation.header.nodes.map((node): [NodeId, number] => [
@@ -36,7 +36,6 @@ export class OperationNames {
     this.#counts = new Map(counts);
   }
 
-  /** Follows the recording. */
   applied(entries: readonly Entry[]): void {
     for (const { command, ref } of entries) {
       if (command.kind !== 'operate') continue;
@@ -45,12 +44,12 @@ export class OperationNames {
       if (ref !== null) this.#names.set(ref, operationId(command.node, count));
     }
     for (const ref of this.#names.keys()) {
-      if (this.#names.size <= REMEMBERED) break;
+      if (this.#names.size <= REQUEST_IDS_MAX) break;
       this.#names.delete(ref);
     }
   }
 
-  /** The id of the operation that was asked with this reference; null when it was too long ago. */
+  /** The operation ID for a request ID; null if the request is too old. */
   async find(ref: string): Promise<string | null> {
     const name = this.#names.get(ref);
     if (name !== undefined) return name;
@@ -61,12 +60,12 @@ export class OperationNames {
     return (await this.#earlier).get(ref) ?? null;
   }
 
-  /** Reads backwards what was recorded before this life of the server: whoever asks again does so within seconds. */
+  /** Reads backwards from where the cluster was opened. Retries come within seconds, so recent entries suffice. */
   async #readEarlier(): Promise<ReadonlyMap<string, string>> {
     const names = new Map<string, string>();
     const counts = new Map(this.#before.counts);
     const lines = ((await this.#read()) ?? '').split('\n');
-    for (let i = lines.length - 1; i >= 0 && names.size < REMEMBERED; i--) {
+    for (let i = lines.length - 1; i >= 0 && names.size < REQUEST_IDS_MAX; i--) {
       const entry = readOperate(lines[i] ?? '');
       if (entry === null || entry.seq > this.#before.seq) continue;
       const { node } = entry.command;
@@ -79,7 +78,7 @@ export class OperationNames {
 }
 
 function readOperate(line: string): v.InferOutput<typeof OperateLine> | null {
-  // A checkpoint can be long, and is none.
+  // Avoids parsing checkpoints, which can be long.
   if (!line.includes('"kind":"operate"')) return null;
   try {
     const parsed = v.safeParse(OperateLine, JSON.parse(line));

@@ -3,23 +3,23 @@ import { StoreError, type RecordingLog } from '../../stores/store.ts';
 import type { Clock } from '../../clock.ts';
 import type { Place } from '../../../shared/recording/read.ts';
 
-/** How long an unforced write may wait for others to share its way to the disk. */
+/** How long a non-durable write waits to share an fsync with later writes. */
 const SYNC_AFTER_MS = 50;
-/** So many waiting lines are worth a write to the disk of their own. */
+/** This many unsynced lines trigger an fsync at once. */
 const SYNC_AFTER_LINES = 64;
 
-/** A disk that took nothing is asked again after this. */
-const SYNC_AGAIN_MS = 1000;
+/** Retry delay after a recoverable sync failure. */
+const SYNC_RETRY_MS = 1000;
 
-/** Told how long things took; the metrics listen. */
+/** Reports write and sync latencies to the metrics. */
 export interface RecorderGauge {
   appended(seconds: number, lines: number): void;
   synced(seconds: number): void;
 }
 
 /**
- * Writes the lines of one recording, each chained to the one before, and brings them to the disk in groups:
- * while one `fdatasync` is under way, all who need the next one share it.
+ * Appends hash-chained lines to one recording, with group commit: all writes that arrive during one `fdatasync` share
+ * the next.
  */
 export class Recorder {
   readonly #log: RecordingLog;
@@ -27,9 +27,9 @@ export class Recorder {
   readonly #gauge: RecorderGauge;
   readonly #onBroken: (error: StoreError) => void;
   #chain: string;
-  /** Lines written, and lines known to be on the disk. */
+  /** Counts of lines written and lines synced. */
   #written = 0;
-  #safe = 0;
+  #synced = 0;
   #syncing: Promise<void> | null = null;
   #cancelTimer: (() => void) | null = null;
 
@@ -47,14 +47,17 @@ export class Recorder {
     this.#onBroken = onBroken;
   }
 
-  /** Where the next line will be. */
+  /** The position of the next line. */
   get place(): Pick<Place, 'bytes' | 'chain'> {
     return { bytes: this.#log.length, chain: this.#chain };
   }
 
-  /** Appends lines, given their contents. Throws StoreError, and then none of them is in the recording. One call at a time. */
+  /**
+   * Chains and appends lines. If it throws StoreError, none was appended, unless the kind is `unknown`. Calls must not
+   * overlap.
+   */
   async append(contents: readonly string[]): Promise<void> {
-    const began = this.#clock.now();
+    const startedAt = this.#clock.now();
     let chain = this.#chain;
     const texts = contents.map((content) => {
       const encoded = chained(content, chain);
@@ -64,15 +67,15 @@ export class Recorder {
     await this.#log.append(texts);
     this.#chain = chain;
     this.#written += contents.length;
-    this.#gauge.appended((this.#clock.now() - began) / 1000, contents.length);
-    if (this.#written - this.#safe >= SYNC_AFTER_LINES) this.#syncSoon();
+    this.#gauge.appended((this.#clock.now() - startedAt) / 1000, contents.length);
+    if (this.#written - this.#synced >= SYNC_AFTER_LINES) this.#syncSoon();
     else this.#cancelTimer ??= this.#clock.after(SYNC_AFTER_MS, () => this.#syncSoon());
   }
 
-  /** Resolves when everything appended so far survives a loss of power. Throws StoreError. */
+  /** Resolves when everything appended so far is synced to disk. Throws StoreError. */
   async durable(): Promise<void> {
-    const wanted = this.#written;
-    while (this.#safe < wanted) await (this.#syncing ?? this.#sync());
+    const target = this.#written;
+    while (this.#synced < target) await (this.#syncing ?? this.#sync());
   }
 
   async close(): Promise<void> {
@@ -85,27 +88,27 @@ export class Recorder {
   }
 
   #syncSoon(): void {
-    if (this.#safe < this.#written && this.#syncing === null) this.#sync().catch(() => undefined);
+    if (this.#synced < this.#written && this.#syncing === null) this.#sync().catch(() => undefined);
   }
 
   #sync(): Promise<void> {
     this.#cancelTimer?.();
     this.#cancelTimer = null;
-    const began = this.#clock.now();
+    const startedAt = this.#clock.now();
     const written = this.#written;
     this.#syncing = this.#log
       .sync()
       .then(() => {
-        this.#safe = written;
-        this.#gauge.synced((this.#clock.now() - began) / 1000);
-        if (this.#safe < this.#written) {
+        this.#synced = written;
+        this.#gauge.synced((this.#clock.now() - startedAt) / 1000);
+        if (this.#synced < this.#written) {
           this.#cancelTimer ??= this.#clock.after(SYNC_AFTER_MS, () => this.#syncSoon());
         }
       })
       .catch((error: unknown) => {
         const failure = error instanceof StoreError ? error : new StoreError('broken', String(error));
         if (failure.kind === 'broken') this.#onBroken(failure);
-        else this.#cancelTimer ??= this.#clock.after(SYNC_AGAIN_MS, () => this.#syncSoon());
+        else this.#cancelTimer ??= this.#clock.after(SYNC_RETRY_MS, () => this.#syncSoon());
         throw failure;
       })
       .finally(() => {

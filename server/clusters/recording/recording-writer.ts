@@ -10,30 +10,33 @@ import { Checkpoints, contentAfter } from './checkpoints.ts';
 import type { Recorder } from './recorder.ts';
 
 /**
- * Writes entries, and before them a checkpoint whenever one is made. A checkpoint is a short cut for readers: one that
- * fails is left out, and the class goes on. Beside the recording a bookmark follows the checkpoints.
+ * Writes entries, preceded by any finished checkpoint, and updates the restart snapshot from the checkpoints.
+ * Checkpoints are only an optimization for readers, so one that fails is skipped.
  */
 export class RecordingWriter {
   readonly #recorder: Recorder;
   readonly #checkpoints: Checkpoints;
   readonly #snapshotWriter: SnapshotWriter;
-  readonly #onLeftOut: (error: unknown) => void;
+  readonly #onSkipped: (error: unknown) => void;
 
-  /** `onLeftOut`: told why a checkpoint was left out. */
+  /** `onSkipped`: called with the reason when a checkpoint is skipped. */
   constructor(
     recorder: Recorder,
     { checkpointer, lastCheckpoint }: { checkpointer: Checkpointer; lastCheckpoint: number },
     clock: Clock,
     snapshotWriter: SnapshotWriter,
-    onLeftOut: (error: unknown) => void,
+    onSkipped: (error: unknown) => void,
   ) {
     this.#recorder = recorder;
-    this.#checkpoints = new Checkpoints({ checkpointer, lastAt: lastCheckpoint }, clock, onLeftOut);
+    this.#checkpoints = new Checkpoints({ checkpointer, lastAt: lastCheckpoint }, clock, onSkipped);
     this.#snapshotWriter = snapshotWriter;
-    this.#onLeftOut = onLeftOut;
+    this.#onSkipped = onSkipped;
   }
 
-  /** Appends entries. The fold must stand still until then. Throws StoreError, and then none of them is in the recording. */
+  /**
+   * Appends entries. The simulation must not change until this resolves. If it throws StoreError, none was appended,
+   * unless the kind is `unknown`.
+   */
   async write(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
     const isWanted = this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
     await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted);
@@ -43,7 +46,7 @@ export class RecordingWriter {
     );
   }
 
-  /** Appends what entries say, and before them the checkpoint that was made. */
+  /** Appends serialized entries, preceded by the pending checkpoint. */
   async #append(simulation: Simulation, contents: readonly string[]): Promise<void> {
     const { made } = this.#checkpoints;
     if (made === null) return this.#recorder.append(contents);
@@ -51,7 +54,7 @@ export class RecordingWriter {
       await this.#recorder.append([contentAfter(simulation.seq, made), ...contents]);
     } catch (error) {
       if (error instanceof StoreError) throw error;
-      // Nothing was written, because the lines are too long for a text. It must be the checkpoint's.
+      // Nothing was written: a line exceeded the maximum string length, which only a checkpoint can.
       this.#checkpoints.leaveOut(error);
       return this.#recorder.append(contents);
     }
@@ -63,28 +66,27 @@ export class RecordingWriter {
     return { ...this.#recorder.place, seq, at: now };
   }
 
-  /** Entries that were written have taken effect. */
   applied(entries: readonly Entry[]): void {
     this.#snapshotWriter.applied(entries);
   }
 
-  /** Resolves when everything written survives a loss of power. Throws StoreError. */
+  /** Resolves when everything written is synced to disk. Throws StoreError. */
   durable(): Promise<void> {
     return this.#recorder.durable();
   }
 
-  /** Closes the recording. `fold`: where the class stands and may be gone on with; null where it may not. */
+  /** Closes the recording. `simulation`: the state to resume from; null if it is not safe to snapshot. */
   async close(simulation: Simulation | null): Promise<void> {
     try {
       if (simulation !== null) await this.#writeSnapshot(simulation);
     } catch (error) {
-      this.#onLeftOut(error);
+      this.#onSkipped(error);
     } finally {
       await this.#recorder.close();
     }
   }
 
-  /** A last checkpoint with its bookmark: whoever comes back finds the class at once. */
+  /** Writes a final checkpoint and restart snapshot, so that the class reopens without a replay. */
   async #writeSnapshot(simulation: Simulation): Promise<void> {
     await Promise.all([this.#snapshotWriter.settled(), this.#checkpoints.settled()]);
     if (simulation.class.ended) return this.#snapshotWriter.remove();

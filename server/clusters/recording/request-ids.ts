@@ -1,20 +1,20 @@
 import type { RequestResult } from './request-result.ts';
 
-/** How many of a classroom's latest references are remembered. */
-const REMEMBERED = 10_000;
+/** How many recent request IDs are remembered. */
+const REQUEST_IDS_MAX = 10_000;
 
-/** What became of a command: its place in the recording, or why it has none. */
+/** A command's sequence number, or its refusal. */
 export type Recorded = RequestResult<{ seq: number }>;
 
 /**
- * Which commands were asked for already. Somebody whose answer was lost asks again with the same reference:
- * a second effect would be a second write of theirs, a second cut.
+ * Makes commands idempotent. A client whose acknowledgement was lost retries with the same request ID, and that must
+ * not cause a second write or partition.
  */
 export class RequestIds {
   readonly #seqs: Map<string, number>;
   readonly #pending = new Map<string, Promise<Recorded>>();
 
-  /** `known`: references that are remembered already, the oldest first, and which entries they are of. */
+  /** `known`: request IDs and their sequence numbers, oldest first. */
   constructor(known: Iterable<readonly [ref: string, seq: number]> = []) {
     this.#seqs = new Map(known);
   }
@@ -24,21 +24,21 @@ export class RequestIds {
     return seq === undefined ? this.#pending.get(ref) : { ok: true, seq };
   }
 
-  /** Those that are remembered, the oldest first, and which entries they are of. */
+  /** The remembered request IDs and their sequence numbers, oldest first. */
   latest(): [ref: string, seq: number][] {
     return [...this.#seqs];
   }
 
-  pending(ref: string, answer: Promise<Recorded>): void {
-    this.#pending.set(ref, answer);
+  pending(ref: string, result: Promise<Recorded>): void {
+    this.#pending.set(ref, result);
     const forget = () => this.#pending.delete(ref);
-    answer.then(forget, forget);
+    result.then(forget, forget);
   }
 
   recorded(ref: string, seq: number): void {
     if (this.#seqs.has(ref)) return;
     this.#seqs.set(ref, seq);
-    if (this.#seqs.size <= REMEMBERED) return;
+    if (this.#seqs.size <= REQUEST_IDS_MAX) return;
     const oldest = this.#seqs.keys().next();
     if (!oldest.done) this.#seqs.delete(oldest.value);
   }

@@ -1,6 +1,6 @@
 import type { Refusal, RefusalCode } from '../../../shared/wire/refusals.ts';
 
-/** What came of a request: what was asked for, or a refusal, which is definite. */
+/** A request's result, or a refusal, which means that it had no effect. */
 export type RequestResult<T extends object> = ({ readonly ok: true } & T) | Refusal;
 
 export function refusal(code: RefusalCode, message: string): Refusal {

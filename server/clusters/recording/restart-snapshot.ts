@@ -9,87 +9,86 @@ import type { Pause, Store } from '../../stores/store.ts';
 import type { HeardTable } from '../seats/feeds.ts';
 
 /**
- * All that a class goes on from, as of a checkpoint, so that only the lines after it are folded again. It is a short
- * cut: the recording alone decides, and a bookmark that does not agree with it is passed over.
+ * Everything needed to resume a class at a checkpoint, so that only later lines are replayed. It is a cache: the
+ * recording is authoritative, and a snapshot that disagrees with it is ignored.
  */
 export type RestartSnapshot = {
-  /** Where the checkpoint's moment is: its line follows, perhaps after some entries. */
+  /** The checkpoint's position. Its line comes next, or after some more entries. */
   readonly place: Place;
   readonly state: State;
-  /** The last references, and which entries they are of. */
+  /** Recent request IDs and their sequence numbers. */
   readonly references: readonly (readonly [ref: string, seq: number])[];
   readonly stopped: ReadonlyMap<NodeId, 'pause' | 'crash'>;
   readonly heard: HeardTable;
 };
 
-/** Why a bookmark cannot be used. */
+/** A restart snapshot is unusable. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
 
-/** Characters in one line, about: each is a short piece of work. */
-const LINE = 50_000;
-/** Items from this length on are written as differences from the one before: nodes of a cluster resemble each other. */
-const LONG = 2000;
-/** Lists lie at most so deep in a state. */
-const DEPTH = 3;
+/** Approximate characters per line, so that each line is quick to process. */
+const LINE_LENGTH = 50_000;
+/** List items of this length or more are stored as deltas against the previous item, since nodes are similar. */
+const DELTA_MIN_LENGTH = 2000;
+/** The maximum depth at which lists are extracted from a state. */
+const LIST_DEPTH_MAX = 3;
 
 const Head = v.looseObject({ program: v.string() });
-const Foot = v.strictObject({ sha256: v.string() });
+const Footer = v.strictObject({ sha256: v.string() });
 
 type HeadLine = {
   readonly program: string;
   readonly place: Place;
   readonly references: RestartSnapshot['references'];
   readonly stopped: readonly (readonly [NodeId, 'pause' | 'crash'])[];
-  /** Everybody that heard or was heard: other lines give their places here. */
+  /** The nodes in the `HeardTable`. Other lines refer to them by index. */
   readonly names: readonly NodeId[];
-  /** The state, with its lists empty. */
+  /** The state with its lists emptied. */
   readonly rest: unknown;
 };
 type PartLine =
-  /** More items of the list that lies there in the state. */
+  /** More items for the list at the path `list`. */
   | { readonly list: readonly string[]; readonly items: readonly unknown[] }
   | { readonly list: readonly string[]; readonly changes: readonly Delta[] }
-  /** From whom a node has heard, by place and time. */
+  /** One row of the `HeardTable`, as flattened pairs of node index and time. */
   | { readonly by: number; readonly heard: readonly number[] };
 
-/** A list in a state, and the names of the fields that lead to it. */
 type List = { readonly path: readonly string[]; readonly items: readonly unknown[] };
 
 /**
- * A bookmark's lines, each a short piece of work. `program` names the program that folds: no other may go on from it.
- * Only its engine knows what is in a state: here it is plain data, most of it in a few long lists.
+ * Serializes a restart snapshot line by line. `program` identifies this build; no other may resume from it. The state
+ * is opaque outside the engine: here it is plain data, mostly in a few long lists.
  */
 export function* packSnapshot(snapshot: RestartSnapshot, program: string): Generator<string> {
   const sum = platform.createSha256();
-  const counted = (text: string): string => {
+  const hashed = (text: string): string => {
     sum.update(text);
     return text;
   };
   const { place, references, stopped, heard, state } = snapshot;
   const lists: List[] = [];
   const rest = withoutLists(state, [], lists);
-  const places = new Map<NodeId, number>();
-  for (const [by, row] of heard) for (const name of [by, ...row.keys()]) places.set(name, 0);
-  const names = [...places.keys()];
-  for (const [index, name] of names.entries()) places.set(name, index);
+  const indexes = new Map<NodeId, number>();
+  for (const [by, row] of heard) for (const name of [by, ...row.keys()]) indexes.set(name, 0);
+  const names = [...indexes.keys()];
+  for (const [index, name] of names.entries()) indexes.set(name, index);
   const head: HeadLine = { program, place, references, stopped: [...stopped], names, rest };
-  yield counted(JSON.stringify(head));
-  for (const list of lists) for (const line of linesOf(list)) yield counted(line);
+  yield hashed(JSON.stringify(head));
+  for (const list of lists) for (const line of linesOf(list)) yield hashed(line);
   for (const [by, row] of heard) {
-    // Somebody who was first heard since then is heard again.
-    const known = [...row].filter(([from]) => places.has(from));
+    // Omits nodes first heard since packing began; the replay adds them again.
+    const known = [...row].filter(([from]) => indexes.has(from));
     const line: PartLine = {
-      by: places.get(by) ?? 0,
-      heard: known.flatMap(([from, at]) => [places.get(from) ?? 0, at]),
+      by: indexes.get(by) ?? 0,
+      heard: known.flatMap(([from, at]) => [indexes.get(from) ?? 0, at]),
     };
-    if (places.has(by)) yield counted(JSON.stringify(line));
+    if (indexes.has(by)) yield hashed(JSON.stringify(line));
   }
   yield JSON.stringify({ sha256: bytesToHex(sum.digest()) });
 }
 
-/** Plain data with its lists of records empty, which are put into `lists`. */
+/** Returns a copy of `value` with its lists of records moved to `lists`. */
 function withoutLists(value: unknown, path: readonly string[], lists: List[]): unknown {
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
@@ -97,7 +96,7 @@ function withoutLists(value: unknown, path: readonly string[], lists: List[]): u
     lists.push({ path, items });
     return [];
   }
-  if (!isRecord(value) || path.length === DEPTH) return value;
+  if (!isRecord(value) || path.length === LIST_DEPTH_MAX) return value;
   const entries = Object.entries(value);
   return Object.fromEntries(
     entries.map(([name, part]) => [name, withoutLists(part, [...path, name], lists)]),
@@ -105,7 +104,7 @@ function withoutLists(value: unknown, path: readonly string[], lists: List[]): u
 }
 
 function* linesOf({ path, items }: List): Generator<string> {
-  const areLong = JSON.stringify(items[0]).length >= LONG;
+  const areLong = JSON.stringify(items[0]).length >= DELTA_MIN_LENGTH;
   const line = (parts: readonly string[]): string =>
     `{"list":${JSON.stringify(path)},"${areLong ? 'changes' : 'items'}":[${parts.join()}]}`;
   let parts: string[] = [];
@@ -114,7 +113,7 @@ function* linesOf({ path, items }: List): Generator<string> {
     const part = JSON.stringify(areLong ? difference(items[index - 1] ?? null, item) : item);
     parts.push(part);
     length += part.length;
-    if (length < LINE) continue;
+    if (length < LINE_LENGTH) continue;
     yield line(parts);
     parts = [];
     length = 0;
@@ -122,30 +121,30 @@ function* linesOf({ path, items }: List): Generator<string> {
   if (parts.length > 0) yield line(parts);
 }
 
-/** The bookmark of a recording; null where there is none that this program wrote. Throws SnapshotError when it is damaged. */
+/** Loads a recording's restart snapshot; null if this build wrote none. Throws SnapshotError if it is damaged. */
 export async function loadSnapshot(store: Store, id: string, pause: Pause): Promise<RestartSnapshot | null> {
   const text = await store.readSnapshot(id);
   if (text === undefined) return null;
-  const unpacking = unpackSnapshot(text, platform.programId);
+  const parser = unpackSnapshot(text, platform.programId);
   for (;;) {
-    const { done, value } = unpacking.next();
+    const { done, value } = parser.next();
     if (done === true) return value;
     await pause();
   }
 }
 
-/** Reads a bookmark, and pauses after each line; null when another program wrote it. Throws SnapshotError. */
+/** Parses a restart snapshot, yielding after each line; null if another build wrote it. Throws SnapshotError. */
 export function* unpackSnapshot(text: string, program: string): Generator<void, RestartSnapshot | null> {
   const lines = text.split('\n');
-  // A file ends with a line break.
+  // A complete file ends with a newline.
   if (lines.pop() !== '') throw new SnapshotError('it is incomplete');
-  const foot = v.safeParse(Foot, parse(lines.pop()));
+  const footer = v.safeParse(Footer, parse(lines.pop()));
   const head = parse(lines.shift());
   const known = v.safeParse(Head, head);
-  if (!known.success || !foot.success) throw new SnapshotError('it is incomplete');
+  if (!known.success || !footer.success) throw new SnapshotError('it is incomplete');
   if (known.output.program !== program) return null;
-  yield* checkSum([text.slice(0, text.indexOf('\n')), ...lines], foot.output.sha256);
-  // This very program wrote these lines, and they are as it wrote them.
+  yield* verifyChecksum([text.slice(0, text.indexOf('\n')), ...lines], footer.output.sha256);
+  // The casts are safe: this build wrote the lines, and the checksum matches.
   const { place, references, stopped, names, rest } = head as HeadLine;
   const heard: HeardTable = new Map();
   for (const line of lines) {
@@ -165,7 +164,7 @@ function listAt(rest: unknown, path: readonly string[]): unknown[] {
   return path.reduce((value, name) => (value as Readonly<Record<string, unknown>>)[name], rest) as unknown[];
 }
 
-function* checkSum(lines: readonly string[], expected: string): Generator<void> {
+function* verifyChecksum(lines: readonly string[], expected: string): Generator<void> {
   const sum = platform.createSha256();
   for (const line of lines) {
     sum.update(line);

@@ -9,11 +9,10 @@ import { OutcomeUnknown, type Health } from './health.ts';
 import type { RecordingWriter } from './recording-writer.ts';
 import type { Recorded, RequestIds } from './request-ids.ts';
 
-/** Whoever wants to know what happens to a recording. */
 export interface SequencerListener {
-  /** No line is being written: time may pass now. */
+  /** No write is in progress, so time may advance. */
   betweenBatches(): void;
-  /** Entries are recorded and have taken effect. */
+  /** The entries have been recorded and applied. */
   applied(entries: readonly Entry[]): void;
   healthChanged(health: Health): void;
 }
@@ -22,8 +21,8 @@ const PROBE_EVERY_MS = 1000;
 const CLOSED = 'the server is shutting down';
 
 /**
- * The one way into a recording: commands queue here, are checked, appended, and only then take effect and
- * are shown. Nobody ever sees what a crash could undo.
+ * The only path into a recording, which acts as a write-ahead log: commands are queued, validated and appended, and
+ * only then applied and shown. No screen shows anything that a crash could undo.
  */
 export class Sequencer {
   readonly simulation: Simulation;
@@ -38,26 +37,26 @@ export class Sequencer {
   #health: Health = { kind: 'well' };
   #cancelProbe: (() => void) | null = null;
 
-  constructor(parts: {
+  constructor(deps: {
     simulation: Simulation;
     writer: RecordingWriter;
     requestIds: RequestIds;
     clock: Clock;
     listener: SequencerListener;
   }) {
-    this.simulation = parts.simulation;
-    this.#writer = parts.writer;
-    this.#requestIds = parts.requestIds;
-    this.#clock = parts.clock;
-    this.#listener = parts.listener;
-    this.#queue = new CommandQueue(parts.simulation, parts.clock);
+    this.simulation = deps.simulation;
+    this.#writer = deps.writer;
+    this.#requestIds = deps.requestIds;
+    this.#clock = deps.clock;
+    this.#listener = deps.listener;
+    this.#queue = new CommandQueue(deps.simulation, deps.clock);
   }
 
   get health(): Health {
     return this.#health;
   }
 
-  /** Why nothing can be recorded at present; null when it can. */
+  /** Why commands are currently refused, or null. */
   get refused(): Refusal | null {
     const health = this.#health;
     if (this.simulation.class.ended) return refusal('ended', 'the classroom has ended');
@@ -67,37 +66,37 @@ export class Sequencer {
     return null;
   }
 
-  /** Whether a line is being written, so that time must not pass the moment its entry is stamped with. */
+  /** Whether a write is in progress. Time must not advance past its entries' timestamp. */
   get busy(): boolean {
     return this.#working;
   }
 
   /**
-   * Asks for a command. `durable`: the answer waits until it survives a loss of power. Throws OutcomeUnknown
-   * when it cannot be said what became of it.
+   * Submits a command. With `durable`, the result waits for fsync. Throws OutcomeUnknown if the command may or may not
+   * have taken effect.
    */
   async submit(command: Command, options: SubmitOptions): Promise<Recorded> {
-    const asked = options.ref === null ? undefined : this.#requestIds.find(options.ref);
+    const previous = options.ref === null ? undefined : this.#requestIds.find(options.ref);
     const { refused } = this;
-    // What was recorded stays so, whatever has happened since.
-    if (asked === undefined && refused !== null) return refused;
-    const waiting = asked === undefined ? this.#enqueue(command, options) : Promise.resolve(asked);
-    const answer = await waiting;
-    if (!answer.ok || !options.durable) return answer;
+    // A retry gets its original result, even if new commands are refused by now.
+    if (previous === undefined && refused !== null) return refused;
+    const waiting = previous === undefined ? this.#enqueue(command, options) : Promise.resolve(previous);
+    const result = await waiting;
+    if (!result.ok || !options.durable) return result;
     try {
       await this.#writer.durable();
     } catch {
       throw new OutcomeUnknown('recorded, but possibly not flushed to disk');
     }
-    return answer;
+    return result;
   }
 
-  /** Whether a command with this request ID is recorded or on its way. */
+  /** Whether a command with this request ID is recorded or pending. */
   knows(ref: string): boolean {
     return this.#requestIds.find(ref) !== undefined;
   }
 
-  /** Does something with the fold while no line is being written: an entry under way is stamped with this moment. */
+  /** Runs a task on the simulation between writes, because an entry being written is stamped with the current time. */
   exclusive(task: () => void): Promise<void> {
     if (!this.#working) {
       task();
@@ -111,14 +110,14 @@ export class Sequencer {
     });
   }
 
-  /** Takes nothing more: something is wrong that going on would make worse. `byDisk`: and it is the disk. */
+  /** Refuses all further commands after a fatal error. `byDisk`: whether storage caused it. */
   stop(message: string, byDisk = false): void {
     if (this.#health.kind === 'stopped') return;
     this.#changeHealth({ kind: 'stopped', message, byDisk });
     this.#queue.refuseAll(refusal('internal', message));
   }
 
-  /** Takes nothing more, lets what is being written be written, and closes the recording. */
+  /** Refuses further commands, waits for the write in progress, and closes the recording. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#cancelProbe?.();
@@ -128,13 +127,13 @@ export class Sequencer {
   }
 
   #enqueue(command: Command, options: SubmitOptions): Promise<Recorded> {
-    const placed = this.#queue.push(command, options);
-    if (options.ref !== null) this.#requestIds.pending(options.ref, placed);
-    void this.#work();
-    return placed;
+    const queued = this.#queue.push(command, options);
+    if (options.ref !== null) this.#requestIds.pending(options.ref, queued);
+    void this.#drainQueue();
+    return queued;
   }
 
-  async #work(): Promise<void> {
+  async #drainQueue(): Promise<void> {
     if (this.#working) return;
     this.#working = true;
     try {
@@ -174,7 +173,7 @@ export class Sequencer {
     this.#queue.refuseAll(health);
   }
 
-  /** Whether entries are in the recording now. Unless they are, the health says why. */
+  /** Returns whether the entries were recorded. On failure it also updates the health. */
   async #write(entries: readonly Entry[]): Promise<'yes' | 'no' | 'perhaps'> {
     try {
       await this.#writer.write(this.simulation, entries);
@@ -212,7 +211,7 @@ export class Sequencer {
     });
   }
 
-  /** Refuses everything until a line can be written again, and tries that by itself. */
+  /** Refuses all commands, and probes the store until it accepts writes again. */
   cannotRecord(message: string): void {
     if (this.#closed || this.simulation.class.ended) return;
     this.#queue.refuseAll(refusal('cannot-record', message));
@@ -220,7 +219,7 @@ export class Sequencer {
     this.#cancelProbe ??= this.#clock.every(PROBE_EVERY_MS, () => void this.#probe());
   }
 
-  /** Tries whether there is space again, with an entry that changes nothing. */
+  /** Tests whether the store is writable again by appending a no-op entry. */
   async #probe(): Promise<void> {
     if (this.#working || this.#health.kind !== 'cannot-record') return;
     this.#working = true;
@@ -236,13 +235,13 @@ export class Sequencer {
     } finally {
       this.#working = false;
       this.#runTasks();
-      void this.#work();
+      void this.#drainQueue();
     }
   }
 
   #changeHealth(health: Health): void {
     if (this.#health.kind === 'stopped') return;
-    // Every attempt to write again that fails for the same reason is no news.
+    // Repeated failures with the same message are reported once.
     if (messageOf(health) === messageOf(this.#health)) return;
     this.#health = health;
     this.#listener.healthChanged(health);

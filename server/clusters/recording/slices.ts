@@ -1,9 +1,9 @@
 import { sleep, type Clock } from '../../clock.ts';
 
-/** Work in one go, milliseconds: nobody should notice it. */
+/** The length of a slice: short enough to go unnoticed. */
 const SLICE_MS = 4;
 
-/** Long work that comes in short pieces, done a slice at a time. */
+/** Runs a generator in time slices. */
 export class Slices<T> {
   readonly #work: Generator<unknown, T>;
   readonly #clock: Clock;
@@ -14,33 +14,33 @@ export class Slices<T> {
     this.#clock = clock;
   }
 
-  /** How long it has taken so far, without the rests. */
+  /** The time spent working so far, excluding delays. */
   get costMs(): number {
     return this.#costMs;
   }
 
-  /** Does one slice. Returns what the work came to, in a list; null when there is more to do. Throws as the work does. */
+  /** Runs one slice. Returns `[result]`, or null if there is more to do. Rethrows the work's errors. */
   next(): readonly [T] | null {
-    const began = this.#clock.now();
-    let spent = 0;
+    const startedAt = this.#clock.now();
+    let elapsedMs = 0;
     try {
-      while (spent < SLICE_MS) {
+      while (elapsedMs < SLICE_MS) {
         const { done, value } = this.#work.next();
         if (done === true) return [value];
-        spent = this.#clock.now() - began;
+        elapsedMs = this.#clock.now() - startedAt;
       }
       return null;
     } finally {
-      this.#costMs += this.#clock.now() - began;
+      this.#costMs += this.#clock.now() - startedAt;
     }
   }
 
-  /** Does all the rest. Others have their turn for `restMs` after each slice. Throws as the work does. */
-  async finish(restMs: number): Promise<T> {
+  /** Runs the remaining slices, sleeping for `delayMs` after each. Rethrows the work's errors. */
+  async finish(delayMs: number): Promise<T> {
     for (;;) {
       const result = this.next();
       if (result !== null) return result[0];
-      await sleep(this.#clock, restMs);
+      await sleep(this.#clock, delayMs);
     }
   }
 }

@@ -13,26 +13,28 @@ import type { RequestIds } from './request-ids.ts';
 import { Slices } from './slices.ts';
 
 /**
- * A bookmark is due after so much work that a reopening would have to do again: computing, milliseconds, or a multiple
- * of what the last bookmark cost, and bytes written. The computing is little because a lecture reopens 200 clusters.
+ * A snapshot is due when a restart would have to repeat this much simulation (real time), or COST_FACTOR times the last
+ * snapshot's cost if that is more, or reread WRITTEN_BYTES. It is low because a lecture reopens 200 clusters.
  */
 const COMPUTED_MS = 10;
-/** So much computing is worth a checkpoint of its own: a large class takes that within seconds. */
-const WANTED_MS = 300;
-/** Kept small: on a slow machine both the cost and the computing to be repeated grow, so a restart grows with its square. */
+/** This much simulation justifies an extra checkpoint. A large class reaches it within seconds. */
+const EXTRA_CHECKPOINT_MS = 300;
+/**
+ * Kept small: a slow machine increases both a snapshot's cost and the replay time, so restart time grows quadratically.
+ */
 const COST_FACTOR = 2;
-/** A class that has just opened fills, milliseconds: everybody waits for a place, and there is little to compute again. */
-const FILLING_MS = 10_000;
+/** No extra checkpoints this soon after opening: students are waiting for seats, and there is little to replay. */
+const JOIN_GRACE_MS = 10_000;
 const WRITTEN_BYTES = 1024 * 1024;
-/** A rest after each slice of work on a bookmark, milliseconds. */
-const REST_MS = 10;
+/** The delay after each slice of work on a snapshot. */
+const SLICE_DELAY_MS = 10;
 
-/** All that a class remembers besides its fold. */
+/** The state that a restart snapshot holds besides the simulation. */
 export type Memory = {
   readonly requestIds: RequestIds;
   readonly heard: HeardTable;
   readonly stopped: ReadonlyMap<NodeId, 'pause' | 'crash'>;
-  /** Where in the recording, in bytes, its bookmark is; null where there was none to begin from. */
+  /** The restart snapshot's byte offset in the recording; null if it was opened without one. */
   readonly snapshotOffset: number | null;
 };
 
@@ -41,21 +43,21 @@ export interface SnapshotWriterDeps {
   readonly store: Store;
   readonly recorder: Recorder;
   readonly clock: Clock;
-  /** Milliseconds that the cluster has been computed for in all. */
+  /** Total real milliseconds spent simulating. */
   readonly computedMs: () => number;
-  /** Told why a bookmark was not written. The class goes on without. */
+  /** Called when a snapshot could not be written. The class continues without it. */
   readonly onFailure: (error: unknown) => void;
 }
 
-/** Writes a bookmark beside the recording now and then, so that the class is soon back after a restart. */
+/** Periodically writes a restart snapshot, so that the class reopens quickly. */
 export class SnapshotWriter {
   readonly #deps: SnapshotWriterDeps;
   readonly #requestIds: RequestIds;
   readonly #heard: HeardTable;
   readonly #openedAt: number;
-  /** By the recording alone: what the class is about to do may never be written. */
+  /** Derived from recorded entries only: `Presence` also tracks commands that may never be written. */
   readonly #stopped: Map<NodeId, 'pause' | 'crash'>;
-  /** How much had been computed and written when the last bookmark was made. */
+  /** Simulation time spent and bytes written as of the last snapshot. */
   #last: { readonly computedMs: number; readonly bytes: number };
   #costMs = 0;
   #writing: Promise<void> | null = null;
@@ -67,20 +69,20 @@ export class SnapshotWriter {
     this.#heard = memory.heard;
     this.#stopped = new Map(memory.stopped);
     const { snapshotOffset } = memory;
-    // One that had to do without a bookmark has one at its first checkpoint: the next opening is not to take as long.
+    // A class opened without a snapshot gets one at its first checkpoint, to speed up the next opening.
     this.#last = { computedMs: snapshotOffset === null ? -Infinity : 0, bytes: snapshotOffset ?? 0 };
   }
 
-  /** Whether a reopening would have anything to compute again. */
+  /** Whether a restart would have any simulation to repeat. */
   get isBehind(): boolean {
     return this.#behindMs > 0;
   }
 
-  /** Whether there is so much to compute again that a bookmark should not wait for the next checkpoint, which costs `checkpointMs`. */
+  /** Whether a restart would repeat enough to justify an extra checkpoint, which costs `checkpointMs`. */
   isWanted(checkpointMs: number): boolean {
-    if (this.#deps.clock.now() - this.#openedAt < FILLING_MS) return false;
-    const enough = Math.max(WANTED_MS, COST_FACTOR * (checkpointMs + this.#costMs));
-    return this.#writing === null && this.#behindMs >= enough;
+    if (this.#deps.clock.now() - this.#openedAt < JOIN_GRACE_MS) return false;
+    const thresholdMs = Math.max(EXTRA_CHECKPOINT_MS, COST_FACTOR * (checkpointMs + this.#costMs));
+    return this.#writing === null && this.#behindMs >= thresholdMs;
   }
 
   get #behindMs(): number {
@@ -91,21 +93,21 @@ export class SnapshotWriter {
     for (const { command, ref } of entries) noteStopped(this.#stopped, command, ref);
   }
 
-  /** The recording has a checkpoint of `place`, whose `state` nobody changes. */
+  /** Called when the checkpoint at `place` has been written. `state` must not be mutated. */
   passed(place: Place, state: State): void {
-    const enough = Math.max(COMPUTED_MS, COST_FACTOR * this.#costMs);
-    const isDue = this.#behindMs >= enough || place.bytes - this.#last.bytes >= WRITTEN_BYTES;
+    const thresholdMs = Math.max(COMPUTED_MS, COST_FACTOR * this.#costMs);
+    const isDue = this.#behindMs >= thresholdMs || place.bytes - this.#last.bytes >= WRITTEN_BYTES;
     if (isDue && this.#writing === null) void this.write(place, state);
   }
 
-  /** Writes a bookmark of the checkpoint of `place`, whose `state` nobody changes. Never throws. */
+  /** Writes a snapshot of the checkpoint at `place`. `state` must not be mutated. Never throws. */
   async write(place: Place, state: State): Promise<void> {
     const { computedMs, onFailure } = this.#deps;
     this.#last = { computedMs: computedMs(), bytes: place.bytes };
     const snapshot = {
       place,
       state,
-      // Not as of the checkpoint: what was noted since is noted again when the lines after it are folded.
+      // These may be newer than the checkpoint. Replaying the later lines sets the same values again.
       references: this.#requestIds.latest(),
       stopped: new Map(this.#stopped),
       heard: this.#heard,
@@ -115,12 +117,12 @@ export class SnapshotWriter {
     this.#writing = null;
   }
 
-  /** Resolves when no bookmark is being written. */
+  /** Resolves when no snapshot is being written. */
   async settled(): Promise<void> {
     await this.#writing;
   }
 
-  /** An ended class is not gone on with. Throws StoreError. */
+  /** Deletes the snapshot of an ended class, which is never resumed. Throws StoreError. */
   remove(): Promise<void> {
     return this.#deps.store.writeSnapshot(this.#deps.id, null);
   }
@@ -128,16 +130,16 @@ export class SnapshotWriter {
   async #write(snapshot: RestartSnapshot): Promise<void> {
     const { id, store, recorder } = this.#deps;
     const lines = await this.#pack(snapshot);
-    // A loss of power must not undo lines that the bookmark speaks of.
+    // Sync first, so that a power failure cannot lose lines that the snapshot refers to.
     await recorder.durable();
     await store.writeSnapshot(id, lines);
   }
 
   async #pack(snapshot: RestartSnapshot): Promise<string[]> {
     const lines: string[] = [];
-    const packing = new Slices(collect(packSnapshot(snapshot, platform.programId), lines), this.#deps.clock);
-    await packing.finish(REST_MS);
-    this.#costMs = packing.costMs;
+    const slices = new Slices(collect(packSnapshot(snapshot, platform.programId), lines), this.#deps.clock);
+    await slices.finish(SLICE_DELAY_MS);
+    this.#costMs = slices.costMs;
     return lines;
   }
 }

@@ -1,20 +1,19 @@
 import type { ServerEventName, ServerPayload } from '../../../shared/wire/events.ts';
 
-/** Somebody at a node, as their classroom numbers them: `p7`, whatever the classroom plays. */
+/** A student's ID, such as `p7`. It stays the same across the classroom's acts. */
 export type PersonId = string;
 
-/** Why somebody is sent away. */
+/** Why the server closes a connection. */
 export type GoneReason = ServerPayload<'gone'>['reason'];
 
-/** The way to one browser, whatever carries it. */
+/** A connection to one browser, independent of the transport. */
 export interface Connection {
-  /** False once it has ended. */
   readonly open: boolean;
-  /** So much waits to be sent that the picture should be thinned out. */
+  /** The send buffer is backed up, so updates should be skipped. */
   readonly congested: boolean;
-  /** Its network lets no WebSocket through, so that it asks again and again instead. */
+  /** It uses long polling because its network blocks WebSockets. */
   readonly polls: boolean;
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void;
-  /** Says why, and ends the connection. */
+  /** Sends the reason and closes the connection. */
   sendAway(reason: GoneReason, retryAfterMs?: number): void;
 }

@@ -10,17 +10,17 @@ import type { Sequencer } from '../recording/sequencer.ts';
 /** The part of the sequencer that bots need. */
 type Recording = Pick<Sequencer, 'simulation' | 'health' | 'submit'>;
 
-/** Virtual time between two operations, milliseconds; null: none. */
+/** Virtual milliseconds between operations; null for none. */
 const EVERY_MS: Readonly<Record<BotLoad, number | null>> = { off: null, slow: 2000, busy: 250 };
-/** Real time between two operations, however fast virtual time runs. */
-const PAUSE_MS = 250;
-/** The first number of `draw`: the workload's own draws come before. */
+/** The minimum real time between operations, whatever the pace. */
+const MIN_INTERVAL_MS = 250;
+/** The `draw` index for choosing a node; the workload uses lower ones. */
 const NODE_DRAW = 100;
 
 /**
- * Lets the nodes that nobody sits at ask operations of the workload, so that a small class has traffic. They
- * are recorded like anybody's, and a replay knows nothing of chance. The load itself is in no recording: after
- * a restart of the server bots are quiet until they are asked again.
+ * Sends workload requests from unoccupied nodes, so that a small class has traffic. They are recorded like any other
+ * request, so replays stay deterministic. The load setting is not recorded: after a server restart, bots are off until
+ * they are enabled again.
  */
 export class Bots {
   readonly #sequencer: Recording;
@@ -28,21 +28,21 @@ export class Bots {
   load: BotLoad = 'off';
   /** Virtual and real time of the last operation. */
   #last = { virtual: -Infinity, real: -Infinity };
-  #asking = false;
+  #isSubmitting = false;
 
   constructor(sequencer: Recording, clock: Clock) {
     this.#sequencer = sequencer;
     this.#clock = clock;
   }
 
-  /** Asks for one operation if it is time. To be called often. */
+  /** Submits one request if it is due. Call it often. */
   tick(): void {
     const { simulation, health } = this.#sequencer;
     const every = EVERY_MS[this.load];
-    const isStill = simulation.class.held || simulation.class.ended || health.kind !== 'well';
-    if (every === null || isStill || this.#asking) return;
+    const isStopped = simulation.class.held || simulation.class.ended || health.kind !== 'well';
+    if (every === null || isStopped || this.#isSubmitting) return;
     const real = this.#clock.now();
-    if (simulation.now - this.#last.virtual < every || real - this.#last.real < PAUSE_MS) return;
+    if (simulation.now - this.#last.virtual < every || real - this.#last.real < MIN_INTERVAL_MS) return;
     this.#last = { virtual: simulation.now, real };
     void this.#submit(drawBelow(2 ** 32));
   }
@@ -52,21 +52,21 @@ export class Bots {
     const nodes = simulation.header.nodes.filter((node) => this.#isFree(node));
     const node = nodes[draw(random, NODE_DRAW) % Math.max(1, nodes.length)];
     if (node === undefined) return;
-    const drawn = drawRequest(simulation.plan.workload, random);
-    const isOwn = drawn.value !== undefined && isTakenByNodes(simulation.plan.workload);
-    const operation = isOwn ? { ...drawn, value: node } : drawn;
-    this.#asking = true;
-    // Its outcome is in the recording, or it was refused: bots do not insist.
+    const request = drawRequest(simulation.plan.workload, random);
+    const isOwn = request.value !== undefined && isTakenByNodes(simulation.plan.workload);
+    const operation = isOwn ? { ...request, value: node } : request;
+    this.#isSubmitting = true;
+    // Bots do not retry.
     await this.#sequencer
       .submit({ kind: 'operate', node, operation }, { ref: null, durable: false })
       .catch(() => undefined);
-    this.#asking = false;
+    this.#isSubmitting = false;
   }
 
-  /** A bot's node that runs. */
+  /** Whether a node belongs to a bot and is running. */
   #isFree(node: NodeId): boolean {
-    const { world, class: lesson } = this.#sequencer.simulation;
+    const { world, class: classState } = this.#sequencer.simulation;
     const { up, paused } = world.node(node);
-    return lesson.seats[node]?.by === 'bot' && up && !paused;
+    return classState.seats[node]?.by === 'bot' && up && !paused;
   }
 }

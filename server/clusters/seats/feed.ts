@@ -2,47 +2,47 @@ import { flatten } from '../../../shared/wire/frame.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { Connection } from './audience.ts';
 
-/** Inputs that were sent together: a browser has all of them or none. */
-type Sent = {
+/** The inputs of one frame: a browser has all of them or none. */
+type SentFrame = {
   readonly before: number;
   readonly count: number;
   readonly flat: readonly unknown[];
   readonly at: number;
 };
 
-/** Inputs kept for a browser that comes back, and for how long, in real milliseconds. */
+/** How many inputs are retained for a reconnecting browser, and for how long (real time). */
 const RETAINED_INPUTS = 1000;
 const RETENTION_MS = 10_000;
-/** How often a browser hears that time passes when nothing happens to its node. */
-const SILENCE_MS = 1000;
+/** The interval between frames when time passes but the node has no inputs. */
+const IDLE_FRAME_MS = 1000;
 const REPORT_EVERY_MS = 5000;
-/** An answer that is later than this tells of a bad connection, or of a phone that cannot keep up. */
+/** A digest report later than this indicates a bad connection or a slow phone. */
 const LATE_MS = 2500;
 
-/** The part of the world that a feed needs: its own node, and nothing else. */
+/** A feed's access to the simulation, limited to its own node. */
 export interface FeedSource {
   readonly run: string;
   readonly now: number;
   nodeDigest(): string;
-  /** Sends the whole seat. */
+  /** Sends the node's full state. */
   sendSeat(connection: Connection): void;
 }
 
-/** The stream of one node's inputs to the browser that runs it: frames while it keeps up, else the whole seat. */
+/** Streams one node's inputs to the browser that runs it. A browser that falls behind gets the full state instead. */
 export class Feed {
   readonly #source: FeedSource;
   #connection: Connection | null = null;
-  /** Inputs the node had taken before those in `#pending`. */
+  /** The number of inputs before those in `#pending`. */
   #before: number;
   #pending: unknown[] = [];
   #count = 0;
-  #sent: Sent[] = [];
+  #sent: SentFrame[] = [];
   #retained = 0;
   #sentAt = 0;
-  #shownTo = -1;
+  #lastSentTime = -1;
   #reportAt: number;
-  #asked: { readonly inputs: number; readonly digest: string; readonly at: number } | null = null;
-  /** The browser has missed something and needs the whole seat. */
+  #expectedDigest: { readonly inputs: number; readonly digest: string; readonly at: number } | null = null;
+  /** The browser has missed inputs and needs the full state. */
   #behind = false;
 
   constructor(source: FeedSource, inputs: number, firstReportAt: number) {
@@ -56,94 +56,94 @@ export class Feed {
     this.#count++;
   }
 
-  /** A browser has come. It is given what it lacks: the inputs after those it has, or the whole seat. */
+  /** Attaches a browser and sends it the inputs that it missed or, failing that, the full state. */
   attach(
     connection: Connection,
     resume: { run: string; inputs: number } | null,
     realNow: number,
   ): 'tail' | 'snapshot' {
     this.#connection = connection;
-    this.#asked = null;
+    this.#expectedDigest = null;
     const tail = resume === null || resume.run !== this.#source.run ? null : this.#tail(resume.inputs);
     if (tail === null || resume === null) {
       this.sendWhole(realNow);
       return 'snapshot';
     }
-    this.#remember(realNow);
+    this.#retainPending(realNow);
     this.#emit(resume.inputs, tail, realNow);
     return 'tail';
   }
 
-  /** A browser has come that knows nothing of this node yet: it is sent the whole seat when it is its turn. */
+  /** Attaches a browser that has no state for this node. The next flush sends it the full state. */
   attachBehind(connection: Connection): void {
     this.#connection = connection;
-    this.#asked = null;
+    this.#expectedDigest = null;
     this.#behind = true;
   }
 
   detach(): void {
     this.#connection = null;
-    this.#asked = null;
+    this.#expectedDigest = null;
   }
 
-  /** Whether a browser is there and does not keep up. */
+  /** Whether a browser is connected but falling behind. */
   lags(realNow: number): boolean {
     if (this.#connection === null) return false;
-    return this.#behind || (this.#asked !== null && realNow - this.#asked.at >= LATE_MS);
+    return this.#behind || (this.#expectedDigest !== null && realNow - this.#expectedDigest.at >= LATE_MS);
   }
 
-  /** Replaces whatever the browser has. */
+  /** Replaces the browser's state with the node's full state. */
   sendWhole(realNow: number): void {
     if (this.#connection === null) return;
-    this.#remember(realNow);
+    this.#retainPending(realNow);
     this.#behind = false;
-    this.#asked = null;
+    this.#expectedDigest = null;
     this.#source.sendSeat(this.#connection);
     this.#sentAt = realNow;
-    this.#shownTo = this.#source.now;
+    this.#lastSentTime = this.#source.now;
   }
 
-  /** Sends what has happened since the last frame. */
+  /** Sends the inputs since the last frame. */
   flush(realNow: number): void {
     if (this.#connection === null) {
-      if (this.#count > 0) this.#remember(realNow);
+      if (this.#count > 0) this.#retainPending(realNow);
       return;
     }
     if (this.#connection.congested) {
       this.#behind = true;
-      this.#remember(realNow);
+      this.#retainPending(realNow);
       return;
     }
     if (this.#behind) return this.sendWhole(realNow);
-    const timePassed = this.#source.now > this.#shownTo && realNow - this.#sentAt >= SILENCE_MS;
+    const timePassed = this.#source.now > this.#lastSentTime && realNow - this.#sentAt >= IDLE_FRAME_MS;
     if (this.#count === 0 && !timePassed) return;
     const [before, flat] = [this.#before, this.#pending];
-    this.#remember(realNow);
+    this.#retainPending(realNow);
     this.#emit(before, flat, realNow);
   }
 
-  /** True if the browser's digest is right. Undefined when it was not asked for this one. */
+  /** Whether the browser's digest matches; undefined if this digest was not requested. */
   compare(inputs: number, digest: string): boolean | undefined {
-    const asked = this.#asked;
-    if (asked === null || asked.inputs !== inputs) return undefined;
-    this.#asked = null;
-    return asked.digest === digest;
+    const expected = this.#expectedDigest;
+    if (expected === null || expected.inputs !== inputs) return undefined;
+    this.#expectedDigest = null;
+    return expected.digest === digest;
   }
 
   #emit(before: number, inputs: readonly unknown[], realNow: number): void {
     const report = realNow >= this.#reportAt;
     if (report) {
       this.#reportAt = realNow + REPORT_EVERY_MS;
-      this.#asked = { inputs: this.#before, digest: this.#source.nodeDigest(), at: realNow };
+      this.#expectedDigest = { inputs: this.#before, digest: this.#source.nodeDigest(), at: realNow };
     }
     const { run, now } = this.#source;
     this.#connection?.send('frame', { run, now, before, inputs, report });
     this.#sentAt = realNow;
-    this.#shownTo = now;
+    this.#lastSentTime = now;
   }
 
-  /** Moves what is pending to what is kept. */
-  #remember(realNow: number): void {
+  /** Moves pending inputs to the retained frames, and evicts old frames. */
+  #retainPending(realNow: number): void {
     if (this.#count > 0) {
       this.#sent.push({ before: this.#before, count: this.#count, flat: this.#pending, at: realNow });
       this.#retained += this.#count;
@@ -160,11 +160,11 @@ export class Feed {
     if (dropped > 0) this.#sent.splice(0, dropped);
   }
 
-  /** The inputs after the first `inputs`; null where they are not kept, or were never taken. */
+  /** The inputs after the first `inputs`; null if they were evicted or the count is invalid. */
   #tail(inputs: number): unknown[] | null {
     if (inputs === this.#before + this.#count) return [];
     const first = this.#sent.findIndex((sent) => sent.before === inputs);
-    const known = first >= 0 ? this.#sent.slice(first) : inputs === this.#before ? [] : null;
-    return known === null ? null : [...known.flatMap(({ flat }) => flat), ...this.#pending];
+    const frames = first >= 0 ? this.#sent.slice(first) : inputs === this.#before ? [] : null;
+    return frames === null ? null : [...frames.flatMap(({ flat }) => flat), ...this.#pending];
   }
 }

@@ -6,10 +6,10 @@ import type { Clock } from '../../clock.ts';
 import type { Connection, PersonId } from './audience.ts';
 import { Feed } from './feed.ts';
 
-/** When each node last heard from each other, virtual time; kept from before anybody sits there. */
+/** The virtual time at which each node last heard from each peer. Tracked for unoccupied nodes too. */
 export type HeardTable = Map<NodeId, Map<NodeId, number>>;
 
-/** Notes who hears from whom while a world runs. */
+/** Updates the table if the input is a message arrival. */
 export function noteHeard(heard: HeardTable, node: NodeId, { at, input }: SeatInput): void {
   if (input.kind !== 'arrival') return;
   const row = heard.get(node);
@@ -17,12 +17,12 @@ export function noteHeard(heard: HeardTable, node: NodeId, { at, input }: SeatIn
   else row.set(input.from, at);
 }
 
-/** A node as its own student may see it: nothing in it tells of what others did. */
+/** A node's state as its student may see it, with no information that has not reached the node. */
 export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): PackedSeat {
   return world.seat(node, Object.fromEntries(heard.get(node) ?? []));
 }
 
-/** Sending that one tick may do before people's messages get their turn. */
+/** Time spent sending per tick, after which incoming messages are handled. */
 const BUDGET_MS = 15;
 
 export interface FeedsDeps {
@@ -33,7 +33,7 @@ export interface FeedsDeps {
   readonly summaryOf: (person: PersonId, node: NodeId) => ServerPayload<'class'>;
 }
 
-/** The feeds of everybody who sits at a node, or sat there a moment ago. Other nodes cost nothing. */
+/** The feeds of all seated students, including those briefly disconnected. Other nodes have no feed. */
 export class Feeds {
   readonly #simulation: Simulation;
   readonly #run: string;
@@ -41,9 +41,9 @@ export class Feeds {
   readonly #clock: Clock;
   readonly #summaryOf: FeedsDeps['summaryOf'];
   readonly #feeds = new Map<PersonId, Feed>();
-  readonly #at = new Map<NodeId, readonly Feed[]>();
-  /** The feeds in the order in which they are sent a frame. */
-  #turn = this.#feeds.values();
+  readonly #byNode = new Map<NodeId, readonly Feed[]>();
+  /** Round-robin position of the next feed to flush. */
+  #cursor = this.#feeds.values();
   #count = 0;
 
   constructor({ simulation, run, heard, clock, summaryOf }: FeedsDeps) {
@@ -54,7 +54,7 @@ export class Feeds {
     this.#summaryOf = summaryOf;
     simulation.world.onInput = (node, input) => {
       noteHeard(heard, node, input);
-      const feeds = this.#at.get(node);
+      const feeds = this.#byNode.get(node);
       if (feeds !== undefined) for (const feed of feeds) feed.take(input);
     };
   }
@@ -67,11 +67,11 @@ export class Feeds {
     return this.#feeds.get(person);
   }
 
-  /** The feed of somebody at a node, made when they come to sit there. */
+  /** Returns a student's feed, creating it if needed. */
   open(person: PersonId, node: NodeId, realNow: number): Feed {
-    const known = this.#feeds.get(person);
-    if (known !== undefined) return known;
-    // Staggered: the digests of three hundred nodes at the same moment would be a stall.
+    const existing = this.#feeds.get(person);
+    if (existing !== undefined) return existing;
+    // Staggered: computing 300 digests at once would stall the process.
     const firstReportAt = realNow + 1000 + (this.#count++ % 40) * 100;
     const simulation = this.#simulation;
     const feed = new Feed(
@@ -87,11 +87,11 @@ export class Feeds {
       firstReportAt,
     );
     this.#feeds.set(person, feed);
-    this.#at.set(node, [...(this.#at.get(node) ?? []), feed]);
+    this.#byNode.set(node, [...(this.#byNode.get(node) ?? []), feed]);
     return feed;
   }
 
-  /** Lets go of the run. */
+  /** Stops listening to the simulation. */
   close(): void {
     this.#simulation.world.onInput = null;
   }
@@ -99,12 +99,12 @@ export class Feeds {
   drop(person: PersonId, node: NodeId): void {
     const feed = this.#feeds.get(person);
     this.#feeds.delete(person);
-    this.#at.set(node, this.#at.get(node)?.filter((other) => other !== feed) ?? []);
+    this.#byNode.set(node, this.#byNode.get(node)?.filter((other) => other !== feed) ?? []);
   }
 
   /**
-   * Sends frames to half of the seats, or to as many as the time allows; the others have their turn next. When
-   * there is more to tell than can be told at once, frames become fewer and longer.
+   * Flushes half of the feeds, or as many as the budget allows; the next call continues with the rest. Under load,
+   * frames become fewer and larger.
    */
   flush(): void {
     const deadline = this.#clock.now() + BUDGET_MS;
@@ -121,10 +121,10 @@ export class Feeds {
   }
 
   #next(): Feed | undefined {
-    const next = this.#turn.next();
+    const next = this.#cursor.next();
     if (!next.done) return next.value;
-    this.#turn = this.#feeds.values();
-    return this.#turn.next().value;
+    this.#cursor = this.#feeds.values();
+    return this.#cursor.next().value;
   }
 
   #sendSeat(person: PersonId, node: NodeId, connection: Connection): void {

@@ -4,17 +4,17 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Clock } from '../../clock.ts';
 import { newSecret } from '../../secrets.ts';
 
-/** Marks what the server did to a node because its browser was lost, so that it can take it back, even after a restart. */
-const LOSS_MARK = 'loss-';
+/** Prefixes the request ID of a pause or crash caused by a lost browser, so it can be undone even after a restart. */
+const LOSS_PREFIX = 'loss-';
 
 export type PresenceTimes = { readonly awayAfterMs: number; readonly lossAfterMs: number };
 
-/** Puts a command into the recording; whether it was taken is not waited for. */
+/** Submits a command without waiting for the result. */
 export type Record = (command: Command, ref: string | null) => void;
 
 /**
- * Turns connections coming and going into presence and, if the class wants it so, into what a lost browser
- * does to its node. Patient: a reload must not be seen by anybody.
+ * Records connects and disconnects as presence, and applies the class's `onLoss` policy to a node whose browser is
+ * lost. Both have a grace period, so that a page reload goes unnoticed.
  */
 export class Presence {
   readonly #simulation: Simulation;
@@ -24,7 +24,7 @@ export class Presence {
   readonly #timers = new Map<NodeId, () => void>();
   readonly #goneSince = new Map<NodeId, number>();
   #closed = false;
-  /** Nodes that this class paused or crashed for want of a browser. */
+  /** Nodes that were paused or crashed because their browser was lost. */
   readonly #stopped: Map<NodeId, 'pause' | 'crash'>;
 
   constructor(
@@ -41,41 +41,41 @@ export class Presence {
     this.#record = record;
   }
 
-  /** How long a node's browser has been gone. */
+  /** How long a node's browser has been disconnected. */
   goneMs(node: NodeId): number {
     const since = this.#goneSince.get(node);
     return since === undefined ? 0 : Math.round(this.#clock.now() - since);
   }
 
   arrived(node: NodeId): void {
-    this.#settle(node);
+    this.#clearAbsence(node);
     if (this.#simulation.class.seats[node]?.is === 'away')
       this.#record({ kind: 'presence', node, is: 'here' }, null);
     this.#restore(node);
   }
 
   departed(node: NodeId, timeoutMs = 0): void {
-    this.#settle(node);
+    this.#clearAbsence(node);
     this.#goneSince.set(node, this.#clock.now());
     this.#wait(node, this.#times.awayAfterMs + timeoutMs, () => {
-      if (!this.#isTaken(node)) return;
+      if (!this.#hasStudent(node)) return;
       if (this.#simulation.class.seats[node]?.is === 'here') {
         this.#record({ kind: 'presence', node, is: 'away' }, null);
       }
-      this.#wait(node, this.#times.lossAfterMs, () => this.#lose(node));
+      this.#wait(node, this.#times.lossAfterMs, () => this.#applyLossPolicy(node));
     });
   }
 
-  /** The seat is a bot's again: the node goes on. */
+  /** Returns the seat to a bot, and undoes a pause or crash caused by the lost browser. */
   vacated(node: NodeId): void {
-    this.#settle(node);
+    this.#clearAbsence(node);
     this.#restore(node);
   }
 
-  /** Follows the recording: an instructor may have resumed, restarted or stopped a node meanwhile. */
+  /** Tracks applied commands, since an instructor may also resume, restart or stop a node. */
   applied(command: Command, ref: string | null): void {
     noteStopped(this.#stopped, command, ref);
-    // The browser may have come back while its node's loss was on its way into the recording.
+    // The browser may have reconnected while the pause or crash was being recorded.
     if ('node' in command && this.#stopped.has(command.node) && !this.#goneSince.has(command.node)) {
       this.#restore(command.node);
     }
@@ -98,18 +98,18 @@ export class Presence {
     );
   }
 
-  #settle(node: NodeId): void {
+  #clearAbsence(node: NodeId): void {
     this.#timers.get(node)?.();
     this.#timers.delete(node);
     this.#goneSince.delete(node);
   }
 
-  #lose(node: NodeId): void {
+  #applyLossPolicy(node: NodeId): void {
     const { up, paused } = this.#simulation.world.node(node);
     const policy = this.#simulation.class.onLoss;
-    if (policy === 'keep' || !up || paused || !this.#isTaken(node)) return;
+    if (policy === 'keep' || !up || paused || !this.#hasStudent(node)) return;
     this.#stopped.set(node, policy);
-    const ref = `${LOSS_MARK}${newSecret(16)}`;
+    const ref = `${LOSS_PREFIX}${newSecret(16)}`;
     this.#record(policy === 'pause' ? { kind: 'pause', node } : { kind: 'crash', node, disk: 'kept' }, ref);
   }
 
@@ -121,12 +121,12 @@ export class Presence {
     if (how === 'crash' && !up) this.#record({ kind: 'restart', node }, null);
   }
 
-  #isTaken(node: NodeId): boolean {
+  #hasStudent(node: NodeId): boolean {
     return this.#simulation.class.seats[node]?.by === 'student';
   }
 }
 
-/** Which nodes were stopped for want of a browser, by what the recording says of each in turn. */
+/** Updates, from a recorded command, which nodes are stopped because their browser was lost. */
 export function noteStopped(
   stopped: Map<NodeId, 'pause' | 'crash'>,
   command: Command,
@@ -135,7 +135,7 @@ export function noteStopped(
   switch (command.kind) {
     case 'pause':
     case 'crash':
-      if (ref?.startsWith(LOSS_MARK) === true) stopped.set(command.node, command.kind);
+      if (ref?.startsWith(LOSS_PREFIX) === true) stopped.set(command.node, command.kind);
       else stopped.delete(command.node);
       return;
     case 'resume':

@@ -2,11 +2,11 @@ import { keysOf, lookUp } from '../../../shared/base/table.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 
-/** Gives away the bots' nodes: the preferred ones first, then where the group has fewest students, then in the order of the nodes. */
+/** Assigns free nodes: preferred ones first, then those in the group with the fewest students, then in node order. */
 export class Seating {
   readonly #simulation: Simulation;
   readonly #preferred: readonly NodeId[];
-  /** Free seats in the order in which they are given away, while nobody stands up and groups stay as they are. */
+  /** Free seats in assignment order. Valid until a seat is vacated or the groups change. */
   #order: NodeId[] = [];
   #groups: Simulation['world']['groups'] | null = null;
   readonly #reserved = new Set<NodeId>();
@@ -16,9 +16,9 @@ export class Seating {
     this.#preferred = preferred;
   }
 
-  /** Keeps the next free seat for somebody until it is taken or released; null when there is none. */
+  /** Reserves the next free seat until `release`; null if there is none. */
   reserve(): NodeId | null {
-    if (this.#groups !== this.#simulation.world.groups) this.#arrange();
+    if (this.#groups !== this.#simulation.world.groups) this.#computeOrder();
     let node = this.#order.shift();
     while (node !== undefined && this.#isTaken(node)) node = this.#order.shift();
     if (node === undefined) return null;
@@ -26,7 +26,7 @@ export class Seating {
     return node;
   }
 
-  /** Like `reserve`, but `node` if that is free. */
+  /** Like `reserve`, but prefers `node`. */
   reserveOwn(node: NodeId): NodeId | null {
     if (this.#isTaken(node)) return this.reserve();
     this.#reserved.add(node);
@@ -34,19 +34,19 @@ export class Seating {
     return node;
   }
 
-  /** The share of its nodes that nobody sits at, from 0 to 1. */
+  /** The fraction of nodes that are free, from 0 to 1. */
   get free(): number {
-    if (this.#groups !== this.#simulation.world.groups) this.#arrange();
+    if (this.#groups !== this.#simulation.world.groups) this.#computeOrder();
     return this.#order.length / this.#simulation.header.nodes.length;
   }
 
-  /** The recording says who sits there, or nobody does. */
+  /** Ends a reservation, once the seat is recorded or the join has failed. */
   release(node: NodeId): void {
     this.#reserved.delete(node);
     if (!this.#isTaken(node)) this.changed();
   }
 
-  /** A seat may be free again. */
+  /** Invalidates the order, because a seat may have become free. */
   changed(): void {
     this.#groups = null;
   }
@@ -55,17 +55,17 @@ export class Seating {
     return this.#reserved.has(node) || lookUp(this.#simulation.class.seats, node)?.by === 'student';
   }
 
-  /** Once for a whole class that comes in, where each one's look at everybody's seat would be a stall. */
-  #arrange(): void {
+  /** Computes the order once: scanning all seats on every join would stall a large class. */
+  #computeOrder(): void {
     this.#groups = this.#simulation.world.groups;
-    const crowds = new Map<string | null, { free: NodeId[]; students: number }>();
+    const occupancyByGroup = new Map<string | null, { free: NodeId[]; students: number }>();
     for (const [node, group] of groupsOf(this.#simulation)) {
-      const crowd = crowds.get(group) ?? { free: [], students: 0 };
-      crowds.set(group, crowd);
-      if (this.#isTaken(node)) crowd.students++;
-      else crowd.free.push(node);
+      const occupancy = occupancyByGroup.get(group) ?? { free: [], students: 0 };
+      occupancyByGroup.set(group, occupancy);
+      if (this.#isTaken(node)) occupancy.students++;
+      else occupancy.free.push(node);
     }
-    const open = [...crowds.values()].filter(({ free }) => free.length > 0);
+    const open = [...occupancyByGroup.values()].filter(({ free }) => free.length > 0);
     const balanced = open
       .flatMap(({ free, students }) => free.map((node, index) => ({ node, crowd: students + index })))
       .sort((a, b) => a.crowd - b.crowd)
@@ -74,7 +74,7 @@ export class Seating {
   }
 }
 
-/** The group a student is told to be in: the first by name that holds the node. */
+/** Maps each node to the group shown to its student: the first by name that contains it. */
 export function groupsBy(
   nodes: readonly NodeId[],
   groups: Simulation['world']['groups'],
@@ -84,13 +84,13 @@ export function groupsBy(
   return all;
 }
 
-/** The same as a run has them now. */
+/** `groupsBy` for a simulation's current groups, cached. */
 export function groupsOf(simulation: Simulation): ReadonlyMap<NodeId, string | null> {
   const { groups } = simulation.world;
-  const known = found.get(groups) ?? groupsBy(simulation.header.nodes, groups);
-  found.set(groups, known);
-  return known;
+  const byNode = groupsCache.get(groups) ?? groupsBy(simulation.header.nodes, groups);
+  groupsCache.set(groups, byNode);
+  return byNode;
 }
 
-/** Found once for each state of the groups: whoever changes them makes new ones. */
-const found = new WeakMap<Simulation['world']['groups'], ReadonlyMap<NodeId, string | null>>();
+/** Keyed by identity: a change of groups always creates a new object. */
+const groupsCache = new WeakMap<Simulation['world']['groups'], ReadonlyMap<NodeId, string | null>>();

@@ -4,13 +4,13 @@ import type { Connection, GoneReason, PersonId } from './audience.ts';
 import type { Feeds } from './feeds.ts';
 import type { Presence } from './presence.ts';
 
-/** What a browser has already of its node's inputs. */
+/** How many of its node's inputs a reconnecting browser has, and from which run. */
 export type Resume = { readonly run: string; readonly inputs: number } | null;
 
-/** Somebody whose browser is connected, and the node that it is. */
+/** A connected student and their node. */
 export type Sitting = { readonly person: PersonId; readonly node: NodeId; readonly connection: Connection };
 
-/** The browsers at the nodes, one or several at each: they come, compute their node as we do or not, and go. */
+/** The students' connections, one or more per node, and whether each browser's replica matches the server's. */
 export class Seats {
   readonly #feeds: Feeds;
   readonly #presence: Presence;
@@ -28,33 +28,33 @@ export class Seats {
     return this.#sitting.size;
   }
 
-  /** Seats a browser that comes back. The newest one wins: the older may be dead without knowing it. */
+  /** Seats a reconnecting browser. The newest connection wins, because the old one may be half-open. */
   attach(sitting: Sitting, resume: Resume): 'tail' | 'snapshot' {
-    this.#sit(sitting);
+    this.#register(sitting);
     const { person, node, connection } = sitting;
     const now = this.#clock.now();
     return this.#feeds.open(person, node, now).attach(connection, resume, now);
   }
 
-  /** Seats somebody who has just come in, and has yet to hear it. */
+  /** Seats a student whose join has not been acknowledged yet. */
   welcome(sitting: Sitting): void {
-    this.#sit(sitting);
+    this.#register(sitting);
     const { person, node, connection } = sitting;
-    // After the answer: a browser should know its token before it is shown its node.
+    // Wait for the acknowledgement: a browser should have its token before it gets its node.
     this.#clock.after(0, () => {
       const now = this.#clock.now();
       if (this.holds(person, connection)) this.#feeds.open(person, node, now).attach(connection, null, now);
     });
   }
 
-  /** Seats browsers that were elsewhere until now. There may be hundreds: each is sent its node in its turn. */
+  /** Seats a browser from another cluster. There may be hundreds, so each gets its state with its next flush. */
   carryOver(sitting: Sitting): void {
-    this.#sit(sitting);
+    this.#register(sitting);
     const { person, node, connection } = sitting;
     this.#feeds.open(person, node, this.#clock.now()).attachBehind(connection);
   }
 
-  /** Lets go of everybody who is connected. */
+  /** Removes and returns all connected students, without closing their connections. */
   release(): Sitting[] {
     const sitting = [...this.#sitting.values()];
     this.#sitting.clear();
@@ -62,23 +62,23 @@ export class Seats {
     return sitting;
   }
 
-  /** Whether the browser of somebody is connected. */
+  /** Whether a student is connected. */
   has(person: PersonId): boolean {
     return this.#sitting.has(person);
   }
 
-  /** Whoever came first of those who are connected at a node. */
+  /** The student who has been connected to a node longest. */
   whoIsAt(node: NodeId): PersonId | null {
     for (const sitting of this.#sitting.values()) if (sitting.node === node) return sitting.person;
     return null;
   }
 
-  /** Whether anybody's browser is connected at a node. */
+  /** Whether any student is connected to a node. */
   isAttended(node: NodeId): boolean {
     return this.whoIsAt(node) !== null;
   }
 
-  /** Whether this very connection still stands for somebody. */
+  /** Whether this is still the student's current connection. */
   holds(person: PersonId, connection: Connection): boolean {
     return this.#sitting.get(person)?.connection === connection;
   }
@@ -89,7 +89,7 @@ export class Seats {
     this.#feeds.get(person)?.detach();
   }
 
-  /** Compares a browser's node with ours; a browser that is wrong is given everything anew. */
+  /** Checks a browser's digest, and resends the full state on a mismatch. */
   report(person: PersonId, inputs: number, digest: string): boolean {
     const agrees = this.#feeds.get(person)?.compare(inputs, digest);
     if (agrees === undefined) return true;
@@ -98,29 +98,29 @@ export class Seats {
     return agrees;
   }
 
-  /** Whether somebody's browser computes what we compute; null when it has not said. */
+  /** Whether a student's last digest matched; null if there has been none. */
   agrees(person: PersonId): boolean | null {
     return this.#agrees.get(person) ?? null;
   }
 
-  /** Whether somebody's browser is connected and does not keep up. */
+  /** Whether a student's browser is connected but falling behind. */
   lags(person: PersonId): boolean {
     return this.has(person) && this.#feeds.get(person)?.lags(this.#clock.now()) === true;
   }
 
-  /** Whether the network of somebody's browser lets no WebSocket through. */
+  /** Whether a student's browser uses long polling instead of a WebSocket. */
   polls(person: PersonId): boolean {
     return this.#sitting.get(person)?.connection.polls === true;
   }
 
-  /** Sends something to every student who is connected. */
+  /** Calls `send` for every connected student. */
   notify(send: (sitting: Sitting) => void): void {
     for (const sitting of [...this.#sitting.values()]) send(sitting);
   }
 
   /**
-   * Somebody does not sit at the node any more. `isLast`: nobody else does, and the node goes on as a bot's. `reason`: told
-   * to their browser; null when it knows.
+   * Unseats a student. `isLast`: nobody else is at the node, so a bot takes it over. `reason`: sent to the browser
+   * before disconnecting it; null if it already knows.
    */
   clear(
     person: PersonId,
@@ -137,7 +137,7 @@ export class Seats {
     if (reason !== null) connection?.sendAway(reason, retryAfterMs);
   }
 
-  #sit(sitting: Sitting): void {
+  #register(sitting: Sitting): void {
     const old = this.#sitting.get(sitting.person)?.connection;
     this.#sitting.set(sitting.person, sitting);
     old?.sendAway('superseded');

@@ -4,7 +4,7 @@ import { reasonOf } from './store.ts';
 
 /**
  * Appends a line to a file and syncs it. Returns false, without writing, if the file is missing or is not `at` bytes
- * long. `assure` throws when this process may not write any more.
+ * long. `verify` throws if this process has lost the lock.
  */
 export async function appendLine(
   disk: Disk,
@@ -13,7 +13,7 @@ export async function appendLine(
   at: number,
   verify: () => Promise<void>,
 ): Promise<boolean> {
-  // Opened before `assure`: a process that freezes after that check cannot reach the file that its successor writes.
+  // Open before `verify`, so that a process that freezes after the check cannot reach its successor's file.
   const handle = await disk.open(file, 'r+').catch((error: unknown) => {
     if (reasonOf(error) === 'ENOENT') return null;
     throw error;
@@ -25,7 +25,7 @@ export async function appendLine(
     const log = new FileLog(handle, size, verify);
     await log.append([line]);
     await log.sync().catch(async (error: unknown) => {
-      // The change is refused, so a restart must not find it.
+      // The caller reports a failure, so a restart must not find the line.
       await handle.truncate(size).catch(() => undefined);
       throw error;
     });

@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto';
 import { CHAIN_START } from '../../shared/recording/codec.ts';
 import type { Place } from '../../shared/recording/read.ts';
 
-/** How a line begins; its chain value follows, then `",` and the rest of its content. */
-const BEFORE_CHAIN = Buffer.from('{"chain":"');
-const BEFORE_CONTENT = BEFORE_CHAIN.length + CHAIN_START.length + 2;
+/** A line's prefix. It is followed by the chain hash, `",` and the content. */
+const LINE_PREFIX = Buffer.from('{"chain":"');
+const CONTENT_OFFSET = LINE_PREFIX.length + CHAIN_START.length + 2;
 export const LINE_BREAK = 10;
-/** Bytes looked at between two pauses: a few milliseconds of work. */
+/** Bytes hashed between yields: a few milliseconds of work. */
 const PAUSE_EVERY = 4 * 1024 * 1024;
 
 /**
- * Counts the lines before a place in a recording; null unless each follows from the one before it, and the last has the
- * chain value of the place. So damage is found where the lines themselves are not read, and twenty times as fast.
+ * Verifies the hash chain up to a position and returns the number of lines; null if the chain is broken or ends in
+ * another hash. This detects corruption twenty times as fast as parsing the lines.
  */
 export function* linesBefore(recording: Buffer, { bytes, chain }: Place): Generator<void, number | null> {
   if (recording.length < bytes) return null;
@@ -23,16 +23,16 @@ export function* linesBefore(recording: Buffer, { bytes, chain }: Place): Genera
     if (
       end < 0 ||
       end >= bytes ||
-      !recording.subarray(start).subarray(0, BEFORE_CHAIN.length).equals(BEFORE_CHAIN)
+      !recording.subarray(start).subarray(0, LINE_PREFIX.length).equals(LINE_PREFIX)
     ) {
       return null;
     }
     const link = createHash('sha256')
       .update(`${previous}\n{`)
-      .update(recording.subarray(start + BEFORE_CONTENT, end))
+      .update(recording.subarray(start + CONTENT_OFFSET, end))
       .digest('hex')
       .slice(0, CHAIN_START.length);
-    if (recording.toString('latin1', start + BEFORE_CHAIN.length, start + BEFORE_CONTENT) !== `${link}",`)
+    if (recording.toString('latin1', start + LINE_PREFIX.length, start + CONTENT_OFFSET) !== `${link}",`)
       return null;
     previous = link;
     start = end + 1;

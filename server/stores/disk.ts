@@ -1,7 +1,7 @@
 import type fs from 'node:fs/promises';
 import type { LogFile } from './file-log.ts';
 
-/** What the store needs of the file system; a test puts one in between that fails. */
+/** The file system calls that the store uses. Tests substitute an implementation that injects faults. */
 export type Disk = Pick<
   typeof fs,
   'readFile' | 'rename' | 'rm' | 'rmdir' | 'readdir' | 'stat' | 'mkdir' | 'utimes'

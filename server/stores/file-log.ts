@@ -1,7 +1,7 @@
 import { UNSYNCED_MAX } from '../../shared/recording/read.ts';
 import { reasonOf, StoreError, type RecordingLog } from './store.ts';
 
-/** What a log needs of an open file; Node's FileHandle is one. */
+/** The subset of Node's FileHandle that a log needs. */
 export interface LogFile {
   write(
     bytes: Uint8Array,
@@ -11,23 +11,26 @@ export interface LogFile {
   ): Promise<{ bytesWritten: number }>;
   datasync(): Promise<void>;
   truncate(length: number): Promise<void>;
-  /** Resolves when the file is still at its place, or again. Not called beside a write. Throws StoreError. */
+  /**
+   * Checks that the file is still at its path, restoring it if possible. Never called during a write. Throws
+   * StoreError.
+   */
   verify?(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** One recording in one file, a line an entry. `length` is where the last whole line ends. */
+/** A recording in an append-only file. `length` is the end of the last complete line. */
 export class FileLog implements RecordingLog {
   readonly #file: LogFile;
   readonly #verify: () => Promise<void>;
   #length: number;
-  /** Where that begins which no sync has saved yet. */
+  /** The offset of the first unsynced byte. */
   #synced: number;
-  /** Whether there may be more behind the last whole line. */
-  #hasRest = false;
+  /** Whether a partial write may follow the last complete line. */
+  #hasPartialWrite = false;
   #broken: string | null = null;
 
-  /** `assure` throws StoreError when this process may not write any more. */
+  /** `verify` throws StoreError if this process has lost the lock. */
   constructor(file: LogFile, length: number, verify: () => Promise<void>) {
     this.#file = file;
     this.#length = length;
@@ -40,62 +43,61 @@ export class FileLog implements RecordingLog {
   }
 
   async append(lines: readonly string[]): Promise<void> {
-    this.#refuseWhenBroken();
+    this.#throwIfBroken();
     await this.#verify();
     await this.#file.verify?.();
-    if (this.#hasRest) await this.#cutBack();
+    if (this.#hasPartialWrite) await this.#rollBack();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
-    this.#hasRest = true;
+    this.#hasPartialWrite = true;
     try {
       await this.#writeAll(bytes);
     } catch (error) {
-      this.#refuseWhenBroken();
+      this.#throwIfBroken();
       await this.#verify();
-      await this.#cutBack();
+      await this.#rollBack();
       throw new StoreError('unwritable', `the recording cannot be written: ${reasonOf(error)}`);
     }
-    // A process that was frozen on the way may have lost its folder, and somebody may have deleted the file: then
-    // nobody would ever read this line.
+    // Check again: if the process froze and lost the lock, or the file was deleted, this line will never be read.
     await this.#verify();
     await this.#file.verify?.();
     this.#length += bytes.length;
-    this.#hasRest = false;
+    this.#hasPartialWrite = false;
   }
 
   async sync(): Promise<void> {
-    this.#refuseWhenBroken();
-    await this.#save(this.#length);
+    this.#throwIfBroken();
+    await this.#syncTo(this.#length);
     await this.#verify();
   }
 
   async close(): Promise<void> {
-    const wasWell = this.#broken === null;
+    const wasHealthy = this.#broken === null;
     this.#broken ??= 'the recording is closed';
     try {
-      if (wasWell) await this.#file.verify?.();
+      if (wasHealthy) await this.#file.verify?.();
     } finally {
       await this.#file.close();
     }
   }
 
-  /** Brings everything up to a position to the disk. */
-  async #save(end: number): Promise<void> {
+  /** Syncs the file and marks it as synced up to `end`. */
+  async #syncTo(end: number): Promise<void> {
     try {
       await this.#file.datasync();
       this.#synced = Math.max(this.#synced, end);
     } catch (error) {
-      // The kernel may have dropped the pages it could not write, and would call the next attempt a success.
-      throw this.#break(`fsync failed, so recent writes may be lost: ${reasonOf(error)}`);
+      // The kernel may have dropped the dirty pages, so a retry could falsely report success.
+      throw this.#markBroken(`fsync failed, so recent writes may be lost: ${reasonOf(error)}`);
     }
   }
 
-  /** A full disk takes a part of a write and says so by its length alone; the next write then fails. */
+  /** Loops on short writes. A full disk causes a short write first, and an error only on the next one. */
   async #writeAll(bytes: Uint8Array): Promise<void> {
     let written = 0;
     while (written < bytes.length) {
       const position = this.#length + written;
-      // Whoever opens the file after a crash writes so much of its end again.
-      if (position - this.#synced >= UNSYNCED_MAX) await this.#save(position);
+      // Crash recovery rewrites only the last UNSYNCED_MAX bytes, so no more than that may be unsynced.
+      if (position - this.#synced >= UNSYNCED_MAX) await this.#syncTo(position);
       const length = Math.min(bytes.length - written, this.#synced + UNSYNCED_MAX - position);
       const { bytesWritten } = await this.#file.write(bytes, written, length, position);
       if (bytesWritten === 0) throw new Error('nothing was written');
@@ -103,22 +105,22 @@ export class FileLog implements RecordingLog {
     }
   }
 
-  /** Takes back a line that was written in part, so that the next one does not follow half a line. */
-  async #cutBack(): Promise<void> {
+  /** Truncates a partial write, so that the next line does not follow half a line. */
+  async #rollBack(): Promise<void> {
     try {
       await this.#file.truncate(this.#length);
-      this.#hasRest = false;
+      this.#hasPartialWrite = false;
       this.#synced = Math.min(this.#synced, this.#length);
     } catch (error) {
-      throw this.#break(`a partial write could not be rolled back: ${reasonOf(error)}`);
+      throw this.#markBroken(`a partial write could not be rolled back: ${reasonOf(error)}`);
     }
   }
 
-  #refuseWhenBroken(): void {
+  #throwIfBroken(): void {
     if (this.#broken !== null) throw new StoreError('broken', this.#broken);
   }
 
-  #break(message: string): StoreError {
+  #markBroken(message: string): StoreError {
     this.#broken ??= message;
     return new StoreError('broken', message);
   }

@@ -24,10 +24,10 @@ import {
 } from './store.ts';
 import type { Disk } from './disk.ts';
 
-/** What tells whether the folder is still there and ours. It goes by real time, whatever clock the classes have. */
+/** The folder's lock, and the clock for checking it. That is real time, even if the classes use another clock. */
 export type Keeper = { readonly lock: (folder: string) => Promise<FolderLock>; readonly clock: Clock };
 
-/** Recordings as files of a folder that this process alone writes to. Throws when the folder is in use. */
+/** Opens a store of files in a folder, and locks the folder. Throws StoreError if it is in use or unwritable. */
 export async function openFileStore(
   folder: string,
   disk: Disk = fs,
@@ -46,7 +46,7 @@ export async function openFileStore(
   }
 }
 
-/** A side file's text without its last line break, and the open recordings of its classroom. */
+/** A classroom file's text without its final newline, and the classroom's open recordings. */
 type CachedSideFile = { text: string | undefined; readonly recordings: Set<string> };
 
 class FileStore implements Store {
@@ -56,7 +56,7 @@ class FileStore implements Store {
   readonly #lock: FolderLock;
   readonly #verify: () => Promise<void>;
   readonly #watch: FolderWatch;
-  /** The side files of the classrooms that have a recording open, to restore them if the folder is deleted. */
+  /** The files of classrooms that have an open recording, cached to restore them if the folder is deleted. */
   readonly #sides = new Map<string, CachedSideFile>();
 
   constructor(folder: string, disk: Disk, lock: FolderLock, clock: Clock) {
@@ -74,14 +74,14 @@ class FileStore implements Store {
 
   async list(newestMax: number | null = null): Promise<StoredRecording[]> {
     const all = await this.#disk.readdir(this.#folder).catch((error: unknown) => {
-      throw cannot('unreadable', this.#folder, 'be read', error);
+      throw fileError('unreadable', this.#folder, 'be read', error);
     });
     const names = all.filter((name) => name.endsWith('.jsonl'));
     const found: StoredRecording[] = [];
     for (const name of names) {
       const id = name.slice(0, -'.jsonl'.length);
       if (!isId(id)) continue;
-      const stat = await this.#disk.stat(this.#log(id)).catch(() => undefined);
+      const stat = await this.#disk.stat(this.#recordingFile(id)).catch(() => undefined);
       if (stat !== undefined) found.push({ id, bytes: stat.size, touched: stat.mtimeMs });
     }
     found.sort((a, b) => b.touched - a.touched);
@@ -89,13 +89,13 @@ class FileStore implements Store {
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {
-    const file = this.#log(id);
+    const file = this.#recordingFile(id);
     await this.#verify();
     let opened: LogFile | undefined;
     try {
       const handle = await this.#disk.open(file, 'wx+');
       opened = handle;
-      opened = await this.#keep(id, handle);
+      opened = await this.#makeRecoverable(id, handle);
       const log = new FileLog(opened, 0, this.#verify);
       await log.append(lines);
       await log.sync();
@@ -103,7 +103,7 @@ class FileStore implements Store {
       return log;
     } catch (error) {
       await opened?.close().catch(() => undefined);
-      // Nobody was told of it, so nobody misses it.
+      // The recording was never acknowledged, so it is safe to delete.
       if (opened !== undefined) await this.#disk.rm(file, { force: true }).catch(() => undefined);
       throw error instanceof StoreError
         ? error
@@ -112,24 +112,24 @@ class FileStore implements Store {
   }
 
   async open(id: string, how: HowToOpen = AT_ONCE): Promise<OpenedRecording | undefined> {
-    const bytes = await this.#readFile(this.#log(id));
+    const bytes = await this.#readFile(this.#recordingFile(id));
     if (bytes === undefined) return undefined;
     const { whole, reading, valid } = await readStored(bytes, how);
     if (!canGoOn(reading)) return { whole, reading, bytes: valid, log: null };
     await this.#verify();
-    const handle = await this.#disk.open(this.#log(id), 'r+').catch((error: unknown) => {
-      throw cannot('unwritable', this.#log(id), 'be opened for writing', error);
+    const handle = await this.#disk.open(this.#recordingFile(id), 'r+').catch((error: unknown) => {
+      throw fileError('unwritable', this.#recordingFile(id), 'be opened for writing', error);
     });
     let file: RecoverableFile | undefined;
     try {
-      file = await this.#keep(id, handle);
-      // A write of the one before may still be under way, frozen with it: it ends in a file without a name.
+      file = await this.#makeRecoverable(id, handle);
+      // The previous owner may be frozen in a write. Switch to a copy, so that its write goes to an unlinked file.
       if (this.#lock.tookFromSilent) await file.renew();
       const length = await makeEndSafe(file, bytes, valid, (rest) => this.aside.keep(`${id}-rest`, rest));
       return { whole, reading, bytes: valid, log: new FileLog(file, length, this.#verify) };
     } catch (error) {
       await (file ?? handle).close().catch(() => undefined);
-      throw cannot('unwritable', this.#log(id), 'be opened for writing', error);
+      throw fileError('unwritable', this.#recordingFile(id), 'be opened for writing', error);
     }
   }
 
@@ -144,32 +144,32 @@ class FileStore implements Store {
     if (!isId(id)) return undefined;
     let handle;
     try {
-      handle = await this.#disk.open(this.#log(id), 'r');
+      handle = await this.#disk.open(this.#recordingFile(id), 'r');
       const { size } = await handle.stat();
       const wanted = bytesMax === null ? size : Math.min(size, bytesMax);
-      // Read to where it ended when it was opened: a recording that goes on would never be read to its end.
+      // Stop at the current size, or reading a growing recording might never finish.
       const bytes =
         wanted === 0 ? emptyStream(handle) : handle.createReadStream({ start: 0, end: wanted - 1 });
       return { size: wanted, bytes };
     } catch (error) {
       await handle?.close().catch(() => undefined);
       if (isMissing(error)) return undefined;
-      throw cannot('unreadable', this.#log(id), 'be read', error);
+      throw fileError('unreadable', this.#recordingFile(id), 'be read', error);
     }
   }
 
   async readSide(id: string): Promise<string | undefined> {
-    return (await this.#readFile(this.#side(id)))?.toString('utf8');
+    return (await this.#readFile(this.#sideFile(id)))?.toString('utf8');
   }
 
   async writeSide(id: string, text: string): Promise<void> {
-    await this.#replace(this.#side(id), [text], 'the people file');
+    await this.#replace(this.#sideFile(id), [text], 'the people file');
     const side = this.#sides.get(classroomOf(id));
     if (side !== undefined) side.text = text;
   }
 
   async appendSide(id: string, line: string, at: number): Promise<boolean> {
-    const isAppended = await appendLine(this.#disk, this.#side(id), line, at, this.#verify).catch(
+    const isAppended = await appendLine(this.#disk, this.#sideFile(id), line, at, this.#verify).catch(
       (error: unknown) => {
         throw new StoreError('unwritable', `the people file cannot be written: ${reasonOf(error)}`);
       },
@@ -193,11 +193,15 @@ class FileStore implements Store {
   async remove(id: string, withSide: boolean): Promise<void> {
     if (!isId(id)) return;
     await this.#verify();
-    const files = [this.#snapshotFile(id), ...(withSide ? [this.#side(id)] : []), this.#log(id)];
+    const files = [
+      this.#snapshotFile(id),
+      ...(withSide ? [this.#sideFile(id)] : []),
+      this.#recordingFile(id),
+    ];
     for (const file of files) {
       for (const name of [temporary(file), file]) {
         await this.#disk.rm(name, { force: true }).catch((error: unknown) => {
-          throw cannot('unwritable', name, 'be deleted', error);
+          throw fileError('unwritable', name, 'be deleted', error);
         });
       }
     }
@@ -205,7 +209,7 @@ class FileStore implements Store {
   }
 
   async stamp(id: string): Promise<string> {
-    const files = [this.#log(id), this.#side(id)];
+    const files = [this.#recordingFile(id), this.#sideFile(id)];
     const stats = await Promise.all(files.map((file) => this.#disk.stat(file).catch(() => null)));
     return stats.map((stat) => stat?.ctimeMs ?? 'none').join(' ');
   }
@@ -215,9 +219,9 @@ class FileStore implements Store {
     await this.#lock.release();
   }
 
-  /** Keeps the file of a class that goes on at its place, with what lies beside it. */
-  async #keep(id: string, handle: Handle): Promise<RecoverableFile> {
-    const file = this.#log(id);
+  /** Wraps an open recording so that it and its classroom file are restored if they are deleted. */
+  async #makeRecoverable(id: string, handle: Handle): Promise<RecoverableFile> {
+    const file = this.#recordingFile(id);
     const { ino } = await this.#disk.stat(file);
     const classroom = classroomOf(id);
     const text = this.#sides.get(classroom)?.text ?? (await this.readSide(id))?.trimEnd();
@@ -241,7 +245,7 @@ class FileStore implements Store {
       return await this.#disk.readFile(file);
     } catch (error) {
       if (isMissing(error)) return undefined;
-      throw cannot('unreadable', file, 'be read', error);
+      throw fileError('unreadable', file, 'be read', error);
     }
   }
 
@@ -255,7 +259,7 @@ class FileStore implements Store {
     }
   }
 
-  /** A new name in a folder survives a loss of power only when the folder is on the disk as well. */
+  /** A new directory entry survives a power failure only if the directory is synced too. */
   async #syncFolder(): Promise<void> {
     if (process.platform === 'win32') return;
     const handle = await this.#disk.open(this.#folder, 'r');
@@ -266,11 +270,11 @@ class FileStore implements Store {
     }
   }
 
-  #log(id: string): string {
+  #recordingFile(id: string): string {
     return path.join(this.#folder, `${checkedId(id)}.jsonl`);
   }
 
-  #side(id: string): string {
+  #sideFile(id: string): string {
     return path.join(this.#folder, `${classroomOf(checkedId(id))}.people.json`);
   }
 
@@ -279,10 +283,10 @@ class FileStore implements Store {
   }
 }
 
-/** The words of the operating system for a file where a folder should be. */
+/** Error codes for a file where a folder was expected. */
 const NO_FOLDER = new Set(['EEXIST', 'ENOTDIR']);
 
-function cannot(kind: StoreError['kind'], file: string, what: string, error: unknown): StoreError {
+function fileError(kind: StoreError['kind'], file: string, what: string, error: unknown): StoreError {
   return new StoreError(kind, `${path.basename(file)} cannot ${what}: ${reasonOf(error)}`);
 }
 

@@ -17,88 +17,88 @@ import {
 import { beat, LockHeartbeat, SURE_MS } from './lock-heartbeat.ts';
 import { reasonOf, StoreError } from './store.ts';
 
-/** Silence after which a server on this machine counts as dead, and one on another, whose disk may stall. */
-const SILENT_HERE_MS = 1500;
-const SILENT_AWAY_MS = 4000;
-const LOOK_EVERY_MS = 50;
-const GIVE_WAY_MS = 5;
+/** Heartbeat timeouts for a server on this machine, and for one on another, whose disk may stall. */
+const LOCAL_TIMEOUT_MS = 1500;
+const REMOTE_TIMEOUT_MS = 4000;
+const POLL_EVERY_MS = 50;
+const BACK_OFF_MS = 5;
 
-/** A folder that this process alone writes to. */
+/** Exclusive write access to a folder. */
 export interface FolderLock {
-  /** Resolves when the folder is still ours, for some moments at least. Throws StoreError when it is not. */
+  /** Resolves if the lock is held and cannot be taken over immediately. Otherwise throws StoreError. */
   verify(): Promise<void>;
-  /** Whether the one before may be frozen and not dead, with a write still under way. */
+  /** Whether the previous holder timed out. It may only be frozen, with a write in progress. */
   readonly tookFromSilent: boolean;
   release(): Promise<void>;
 }
 
 /**
- * Keeps a second server out of a folder: two that append to the same recordings would tear both. Throws
- * StoreError naming the one that is there.
+ * Locks a folder, because two servers appending to the same recordings would corrupt them. Throws a StoreError that
+ * names the current holder.
  */
 export async function lockFolder(folder: string): Promise<FolderLock> {
   const place = await placeOfThis();
-  const taken = await takeFolder(folder, place);
-  return new AcquiredLock(folder, place, taken, await fs.open(taken.file, 'r'));
+  const lockFile = await takeFolder(folder, place);
+  return new AcquiredLock(folder, place, lockFile, await fs.open(lockFile.file, 'r'));
 }
 
 class AcquiredLock implements FolderLock {
   readonly #folder: string;
   readonly #place: Place;
-  #taken: Taken;
-  /** Still tells about our file when its name is gone: whoever took over has left a mark in it. */
-  #open: fs.FileHandle;
+  #lockFile: Taken;
+  /** Keeps the lock file readable after it is unlinked, to find the mark that a takeover leaves. */
+  #handle: fs.FileHandle;
   #heartbeat: LockHeartbeat;
-  #looking: Promise<void> | null = null;
+  #pendingCheck: Promise<void> | null = null;
 
-  constructor(folder: string, place: Place, taken: Taken, open: fs.FileHandle) {
+  constructor(folder: string, place: Place, lockFile: Taken, lockHandle: fs.FileHandle) {
     this.#folder = folder;
     this.#place = place;
-    this.#taken = taken;
-    this.#open = open;
-    this.#heartbeat = new LockHeartbeat(taken.file, taken.at);
+    this.#lockFile = lockFile;
+    this.#handle = lockHandle;
+    this.#heartbeat = new LockHeartbeat(lockFile.file, lockFile.at);
   }
 
   get tookFromSilent(): boolean {
-    return this.#taken.fromSilent;
+    return this.#lockFile.fromSilent;
   }
 
   async verify(): Promise<void> {
     if (this.#heartbeat.isFresh) return;
-    await (this.#looking ??= this.#look().finally(() => (this.#looking = null)));
+    await (this.#pendingCheck ??= this.#check().finally(() => (this.#pendingCheck = null)));
   }
 
   async release(): Promise<void> {
     await this.#heartbeat.stop();
-    await this.#open.close();
-    await fs.rm(this.#taken.file, { force: true });
+    await this.#handle.close();
+    await fs.rm(this.#lockFile.file, { force: true });
   }
 
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     try {
       await this.#heartbeat.beat();
     } catch (error) {
       const why =
         reasonOf(error) === 'ENOENT' ? await this.#whyGone() : `cannot be written: ${reasonOf(error)}`;
       if (why !== null) throw new StoreError('unwritable', `${this.#folder} ${why}`);
-      await this.#takeAgain().catch((again: unknown) => {
-        // Not for good: somebody may stop the other server, or give this one its rights back.
+      await this.#reacquire().catch((retryError: unknown) => {
+        // Recoverable: the operator may stop the other server or fix the permissions.
         const text =
-          again instanceof StoreError
-            ? again.message
-            : `${this.#folder} was deleted, and the new one cannot be written: ${reasonOf(again)}`;
+          retryError instanceof StoreError
+            ? retryError.message
+            : `${this.#folder} was deleted, and the new one cannot be written: ${reasonOf(retryError)}`;
         throw new StoreError('unwritable', text);
       });
     }
   }
 
-  /** Null when the folder was emptied, or deleted and made again, and nobody else has it. */
+  /** Why the lock file is missing. Null if the folder was only emptied or recreated, so it can be locked again. */
   async #whyGone(): Promise<string | null> {
-    const { buffer } = await this.#open.read(Buffer.alloc(1), 0, 1, 0);
-    if (buffer.toString() === TAKEN) {
+    const { buffer } = await this.#handle.read(Buffer.alloc(1), 0, 1, 0);
+    if (buffer.toString() === TAKEOVER_MARK) {
       return 'was taken over by another server, so this one has stopped writing: stop one of the two';
     }
-    if ((await this.#open.stat()).nlink > 0) return 'was moved, or its disk was unmounted: put it back';
+    if ((await this.#handle.stat()).nlink > 0) return 'was moved, or its disk was unmounted: put it back';
     const missing = await fs.stat(this.#folder).then(() => null, reasonOf);
     if (missing === null) return null;
     return missing === 'ENOENT'
@@ -106,31 +106,31 @@ class AcquiredLock implements FolderLock {
       : `is not accessible: ${missing}`;
   }
 
-  async #takeAgain(): Promise<void> {
-    const taken = await takeFolder(this.#folder, this.#place);
-    await Promise.all([this.#heartbeat.stop(), this.#open.close()]);
-    this.#open = await fs.open(taken.file, 'r');
-    this.#heartbeat = new LockHeartbeat(taken.file, taken.at);
-    this.#taken = taken;
+  async #reacquire(): Promise<void> {
+    const lockFile = await takeFolder(this.#folder, this.#place);
+    await Promise.all([this.#heartbeat.stop(), this.#handle.close()]);
+    this.#handle = await fs.open(lockFile.file, 'r');
+    this.#heartbeat = new LockHeartbeat(lockFile.file, lockFile.at);
+    this.#lockFile = lockFile;
   }
 }
 
-/** Overwrites the first character of a file that is taken away. */
-const TAKEN = 'x';
+/** Overwrites the first byte of a lock file on takeover. */
+const TAKEOVER_MARK = 'x';
 
-/** A server's own file at a folder, and where in it the line with its signs of life begins. */
+/** A server's own lock file. `at`: the offset of its heartbeat line. `fromSilent`: the last holder timed out. */
 export type Taken = { readonly file: string; readonly at: number; readonly fromSilent: boolean };
 
 /**
- * Announces itself under a name that was never there before, and only then looks who else is. So of two that
- * start at once at least one sees the other, and the greater name gives way. A file of somebody dead can be
- * removed at any time, also late: its name will not be another's.
+ * Creates a lock file with a unique name, and only then lists the others. Of two servers that start together, at least
+ * one therefore sees the other, and the one with the greater name backs off. Names are never reused, so it is always
+ * safe to delete a dead server's file.
  */
 export async function takeFolder(folder: string, place: Place): Promise<Taken> {
   const name = newSecret(16);
   const file = entryFile(folder, name);
   const first = `${JSON.stringify(await describeThis(place))}\n`;
-  const taken = { file, at: Buffer.byteLength(first), fromSilent: false };
+  const lockFile = { file, at: Buffer.byteLength(first), fromSilent: false };
   await fs.writeFile(file, first + beatLine(false, machineMs()), { flag: 'wx' });
   try {
     await removeOldLock(folder, place);
@@ -139,19 +139,20 @@ export async function takeFolder(folder: string, place: Place): Promise<Taken> {
       const others = (await namesAt(folder)).filter((other) => other !== name);
       if (others.length === 0) break;
       for (const other of others) {
-        const status = await entryStatusOf(entryFile(folder, other), place, taken);
+        const status = await entryStatusOf(entryFile(folder, other), place, lockFile);
         if (status === 'silent') fromSilent = true;
-        if (status === 'dead' || status === 'silent') await takeAway(entryFile(folder, other));
+        if (status === 'dead' || status === 'silent') await evict(entryFile(folder, other));
         if (typeof status === 'string') continue;
         if (status.serves || name > other) throw inUse(folder, status.holder, place);
-        // It saw this one, too, and is about to give way; or it was first, and is about to serve.
-        await pause(taken, GIVE_WAY_MS);
+        // The other server is about to back off or, if it did not see this one, to start serving.
+        await sleepAndBeat(lockFile, BACK_OFF_MS);
       }
     }
-    // One that was frozen and wakes now still believes for so long that it may write.
-    for (const end = machineMs() + 2 * SURE_MS; fromSilent && machineMs() < end;) await pause(taken);
-    await beat(file, taken.at, true);
-    return { ...taken, fromSilent };
+    // A frozen holder that wakes now may still trust its last heartbeat, so wait that out.
+    for (const end = machineMs() + 2 * SURE_MS; fromSilent && machineMs() < end;)
+      await sleepAndBeat(lockFile);
+    await beat(file, lockFile.at, true);
+    return { ...lockFile, fromSilent };
   } catch (error) {
     await fs.rm(file, { force: true });
     if (error instanceof StoreError || reasonOf(error) !== 'ENOENT') throw error;
@@ -159,30 +160,30 @@ export async function takeFolder(folder: string, place: Place): Promise<Taken> {
   }
 }
 
-/** Removes a server's file and leaves a mark for it, should it wake up. */
-async function takeAway(file: string): Promise<void> {
+/** Deletes another server's lock file, and marks it in case that server wakes up. */
+async function evict(file: string): Promise<void> {
   const handle = await fs.open(file, 'r+').catch(() => null);
   await fs.rm(file, { force: true });
-  await handle?.write(TAKEN, 0);
+  await handle?.write(TAKEOVER_MARK, 0);
   await handle?.close();
 }
 
-/** Waits a moment, and shows whoever looks that somebody lives here. */
-async function pause(mine: Taken, ms = LOOK_EVERY_MS): Promise<void> {
+/** Sleeps, then writes a heartbeat so that other servers see that this one is alive. */
+async function sleepAndBeat(ownLock: Taken, ms = POLL_EVERY_MS): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, ms));
-  await beat(mine.file, mine.at, false);
+  await beat(ownLock.file, ownLock.at, false);
 }
 
 /**
- * What has become of another server. Where its process number means nothing here, its file tells: it changes
- * as long as the server lives. Clocks are compared only within one machine.
+ * Determines whether another server is alive: by its PID if that is meaningful here, otherwise by whether its heartbeat
+ * changes. Clocks are compared only within one machine.
  */
 async function entryStatusOf(
   file: string,
   place: Place,
-  mine: Taken,
+  ownLock: Taken,
 ): Promise<Entry | 'dead' | 'silent' | 'gone'> {
-  const began = machineMs();
+  const startedAt = machineMs();
   let seen: string | null = null;
   for (;;) {
     const text = await readText(file);
@@ -192,14 +193,14 @@ async function entryStatusOf(
     if (running === false) return 'dead';
     if (entry !== null && (running === true || (seen !== null && seen !== text))) return entry;
     const isHere = entry?.holder.machine === place.machine;
-    const silentSince = isHere ? Math.min(began, entry.beat) : began;
-    if (machineMs() - silentSince >= (isHere ? SILENT_HERE_MS : SILENT_AWAY_MS)) return 'silent';
+    const silentSince = isHere ? Math.min(startedAt, entry.beat) : startedAt;
+    if (machineMs() - silentSince >= (isHere ? LOCAL_TIMEOUT_MS : REMOTE_TIMEOUT_MS)) return 'silent';
     seen = text;
-    await pause(mine);
+    await sleepAndBeat(ownLock);
   }
 }
 
-/** Servers of the first version kept one file for all, and their process number alone tells about them. */
+/** The first version used a single `lock` file, with a PID and no heartbeat. */
 async function removeOldLock(folder: string, place: Place): Promise<void> {
   const file = path.join(folder, 'lock');
   const text = await readText(file);
@@ -223,8 +224,8 @@ async function readText(file: string): Promise<string | null> {
 
 function inUse(folder: string, holder: Holder, place: Place): StoreError {
   const { pid, host, machine, processes, since } = holder;
-  const isNear = host === '' || (machine === place.machine && processes === place.processes);
-  const where = isNear ? '' : ` on ${host}, another container or machine${since && `, since ${since}`}`;
+  const isLocal = host === '' || (machine === place.machine && processes === place.processes);
+  const where = isLocal ? '' : ` on ${host}, another container or machine${since && `, since ${since}`}`;
   const message = `DATA_DIR: ${folder} is locked by process ${pid}${where}. Stop that server or choose another folder.`;
   return new StoreError('broken', message);
 }

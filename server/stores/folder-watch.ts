@@ -1,23 +1,23 @@
 import type { Clock } from '../clock.ts';
 import { reasonOf } from './store.ts';
 
-const LOOK_EVERY_MS = 500;
+const POLL_EVERY_MS = 500;
 
-/** Looks whether a folder can be written, also while nobody writes, and tells when that changes. */
+/** Polls whether a store is writable, even while it is idle, and reports changes. */
 export class FolderWatch {
-  readonly #look: () => Promise<void>;
+  readonly #check: () => Promise<void>;
   readonly #listeners: ((problem: string | null) => void)[] = [];
   readonly #cancel: () => void;
   #problem: string | null = null;
-  #looking = false;
+  #isChecking = false;
 
-  /** `look` throws when the folder cannot be written. */
-  constructor(look: () => Promise<void>, clock: Clock) {
-    this.#look = look;
-    this.#cancel = clock.every(LOOK_EVERY_MS, () => void this.#compare());
+  /** `check` throws if the store is not writable. */
+  constructor(check: () => Promise<void>, clock: Clock) {
+    this.#check = check;
+    this.#cancel = clock.every(POLL_EVERY_MS, () => void this.#poll());
   }
 
-  /** Tells why nothing can be written from now on, or null when it can again. */
+  /** The listener gets the reason when the store becomes unwritable, and null when it recovers. */
   onChange(listener: (problem: string | null) => void): void {
     this.#listeners.push(listener);
   }
@@ -27,12 +27,12 @@ export class FolderWatch {
     this.#listeners.length = 0;
   }
 
-  async #compare(): Promise<void> {
-    // A disk that hangs is not asked again and again.
-    if (this.#looking) return;
-    this.#looking = true;
-    const problem = await this.#look().then(() => null, reasonOf);
-    this.#looking = false;
+  async #poll(): Promise<void> {
+    // Do not pile up checks on a hung disk.
+    if (this.#isChecking) return;
+    this.#isChecking = true;
+    const problem = await this.#check().then(() => null, reasonOf);
+    this.#isChecking = false;
     if (problem === this.#problem) return;
     this.#problem = problem;
     for (const listener of this.#listeners) listener(problem);

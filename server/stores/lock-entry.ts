@@ -4,19 +4,19 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { hashSecret } from '../secrets.ts';
 
-/** Where a process runs, as far as another one can compare it with its own place. */
+/** Where a process runs. It determines whether two processes can compare PIDs and clocks. */
 export type Place = {
-  /** The running machine: processes that share it share its monotonic clock. */
+  /** Identifies the booted machine. Processes with the same value share a monotonic clock. */
   readonly machine: string;
-  /** The process namespace: a process number means something only inside it. */
+  /** The PID namespace. A PID is meaningful only within it. */
   readonly processes: string | null;
   readonly host: string;
 };
 
-const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const PositiveInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 const Holder = v.object({
-  pid: Whole,
-  /** When the process began, in ticks since the machine did; empty where the system does not say. */
+  pid: PositiveInteger,
+  /** The process's start time in clock ticks since boot; empty if unavailable. */
   started: v.string(),
   machine: v.optional(v.string(), ''),
   processes: v.nullish(v.string(), null),
@@ -26,12 +26,12 @@ const Holder = v.object({
 export type Holder = v.InferOutput<typeof Holder>;
 
 /**
- * One server at a folder, as its file tells it: who it is in the first line, and in the second whether it
- * still starts or serves already, with its last sign of life in milliseconds of the machine's clock.
+ * A parsed lock file. The first line identifies the holder. The second says whether it is starting or serving, and has
+ * its last heartbeat (`beat`) in milliseconds of the machine's monotonic clock.
  */
 export type Entry = { readonly holder: Holder; readonly serves: boolean; readonly beat: number };
 
-/** The second line always has the same length, so that a sign of life is one small write in place. */
+/** The line has a fixed length, so that a heartbeat is one small in-place write. */
 export function beatLine(serves: boolean, beat: number): string {
   return `${serves ? 'serves' : 'starts'} ${String(beat).padStart(16, '0')}\n`;
 }
@@ -48,21 +48,21 @@ export function parseEntry(text: string): Entry | null {
   }
 }
 
-/** Milliseconds that every process of this kernel counts alike, also one in another container. */
+/** Monotonic milliseconds, shared by all processes on this kernel, including those in other containers. */
 export function machineMs(): number {
   return Number(process.hrtime.bigint() / 1_000_000n);
 }
 
 export async function placeOfThis(): Promise<Place> {
   const boot = await fs.readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => null);
-  // A time namespace has a monotonic clock of its own, and then the two cannot be compared.
+  // Each time namespace has its own monotonic clock, so it counts as another machine.
   const time = await fs.readlink('/proc/self/ns/time').catch(() => '');
   const processes = await fs.readlink('/proc/self/ns/pid').catch(() => null);
   const machine = boot === null ? hashSecret(networkCards()) : `${boot.trim()} ${time}`.trim();
   return { machine, processes, host: os.hostname() };
 }
 
-/** Tells machines apart where the system has no better name: two of one host name share no card. */
+/** Identifies a machine that has no boot ID. MAC addresses distinguish machines with the same host name. */
 function networkCards(): string {
   const cards = Object.values(os.networkInterfaces()).flatMap((one) => one ?? []);
   return [os.hostname(), ...new Set(cards.map(({ mac }) => mac).sort())].join(' ');
@@ -73,7 +73,7 @@ export async function describeThis(place: Place): Promise<Holder> {
   return { pid: process.pid, started: await startOf(process.pid), ...place, since };
 }
 
-/** Whether a holder's process runs, as its number tells; null when that number means nothing here. */
+/** Whether the holder's process is running; null if its PID cannot tell. */
 export async function isRunning(holder: Holder, place: Place): Promise<boolean | null> {
   if (holder.machine !== place.machine || holder.processes !== place.processes) return null;
   try {
@@ -82,14 +82,14 @@ export async function isRunning(holder: Holder, place: Place): Promise<boolean |
     if ((error as { code?: unknown }).code === 'ESRCH') return false;
   }
   const started = await startOf(holder.pid);
-  // A number is given again: only its start tells that it is the same process.
+  // PIDs are reused, so compare the start times too.
   return started === '' || holder.started === '' ? null : started === holder.started;
 }
 
 async function startOf(pid: number): Promise<string> {
   try {
     const stat = await fs.readFile(`/proc/${pid}/stat`, 'utf8');
-    // The second field is the program's name in brackets, which may hold anything.
+    // The second field is the command name in parentheses, which may contain any character.
     return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? '';
   } catch {
     return '';
@@ -100,7 +100,7 @@ export function entryFile(folder: string, name: string): string {
   return path.join(folder, `server-${name}.lock`);
 }
 
-/** The names of all who have announced themselves at a folder. */
+/** The server names of all lock files in a folder. */
 export async function namesAt(folder: string): Promise<string[]> {
   const files = await fs.readdir(folder);
   return files.flatMap((file) => /^server-([\w-]{22})\.lock$/.exec(file)?.[1] ?? []);

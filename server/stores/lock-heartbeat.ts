@@ -4,17 +4,17 @@ import { beatLine, machineMs } from './lock-entry.ts';
 
 const BEAT_EVERY_MS = 250;
 /**
- * After a sign of life its holder may write for so long without looking again. A newcomer that takes the
- * folder from somebody silent waits for longer than this before it writes.
+ * How long after a heartbeat the holder may write without checking the lock. A server that takes over after a timeout
+ * waits longer than this before it writes.
  */
 export const SURE_MS = 750;
 
 /**
- * Beats in a thread of its own: a server that folds a large class for seconds is alive. It opens the file by
- * its name each time, so that a network file system passes the beat on, and never creates it: a file that is
- * gone was taken away by whoever took over. Plain text, since a thread starts from built and from source code.
+ * Runs in a worker thread, so that heartbeats continue while a large replay blocks the main thread. It reopens the file
+ * each time, so that network file systems propagate the write. It never creates the file, because a missing one may
+ * mean a takeover. It is a string so that it works both from source and from the bundle.
  */
-const BEATING = `
+const WORKER_SOURCE = `
 const { closeSync, openSync, writeSync } = require('node:fs');
 const { workerData } = require('node:worker_threads');
 const { file, at, every, shared } = workerData;
@@ -34,33 +34,33 @@ setInterval(() => {
 }, every);
 `;
 
-/** The signs of life of a server that holds a folder. */
+/** Keeps a folder lock alive. */
 export class LockHeartbeat {
   readonly #file: string;
   readonly #at: number;
-  /** The last sign of life, by the machine's clock and by the calendar: the first stands while a laptop sleeps. */
+  /** The last heartbeat by the monotonic clock and by the wall clock, since the former stops during a suspend. */
   readonly #last = new BigInt64Array(new SharedArrayBuffer(16));
   readonly #worker: Worker;
 
-  /** `at`: where in the file the line with the beat begins. */
+  /** `at`: the offset of the heartbeat line in the file. */
   constructor(file: string, at: number) {
     this.#file = file;
     this.#at = at;
     const workerData = { file, at, every: BEAT_EVERY_MS, shared: this.#last.buffer };
-    this.#worker = new Worker(BEATING, { eval: true, execArgv: [], workerData });
+    this.#worker = new Worker(WORKER_SOURCE, { eval: true, execArgv: [], workerData });
     this.#worker.unref();
-    // Without the thread every write looks for itself.
+    // If the thread fails, writes check the lock themselves.
     this.#worker.on('error', () => undefined);
   }
 
-  /** Whether the last sign of life is so young that nobody else can write yet. */
+  /** Whether the last heartbeat is recent enough that no other server can be writing. */
   get isFresh(): boolean {
     const [machine = 0n, wall = 0n] = [Atomics.load(this.#last, 0), Atomics.load(this.#last, 1)];
-    const slept = Math.abs(Date.now() - Number(wall));
-    return machineMs() - Number(machine) < SURE_MS && slept < SURE_MS;
+    const wallElapsedMs = Math.abs(Date.now() - Number(wall));
+    return machineMs() - Number(machine) < SURE_MS && wallElapsedMs < SURE_MS;
   }
 
-  /** Gives a sign of life now. Throws what the file system says, ENOENT when the file was taken away. */
+  /** Writes a heartbeat now. Throws file system errors: ENOENT if the lock file was deleted. */
   async beat(): Promise<void> {
     const [machine, wall] = [machineMs(), Date.now()];
     await beat(this.#file, this.#at, true);

@@ -2,35 +2,35 @@ import { ASIDE, keysOf, ownerKey, SIZES, TOUCHED } from './redis-keys.ts';
 import type { Redis } from './redis.ts';
 import { RedisScript } from './redis-script.ts';
 
-/** Who writes to a classroom. Its token is drawn anew each time that the classroom is taken. */
+/** A lease on a classroom. `token` is the fencing token, which is new for each acquisition. */
 export type Holding = { readonly classroom: string; readonly token: string };
 
 /**
- * `done`: it is as was asked; also where the same order had been carried out before and its answer was lost.
- * `not-owner`: the classroom is another's by now, or nobody's.
- * `differs`: the recording does not end where the sender left it.
- * Nothing was changed but for `done`.
+ * `done`: applied, now or by an earlier attempt whose reply was lost.
+ * `not-owner`: the sender does not hold the lease.
+ * `differs`: the stored data does not have the length that the sender expects.
+ * Only `done` changes anything.
  */
 export type Outcome = 'done' | 'not-owner' | 'differs';
 
-/** What becomes of the people when a recording is set aside. */
+/** What happens to the classroom file when a recording is set aside. */
 export type SidePlan = 'with it' | 'deleted' | 'stays';
 
 /**
- * Everything that is written for a classroom. `log` is a recording's id. Places and lengths are bytes of the whole
- * recording, times are calendar milliseconds.
+ * A write command for a classroom. `log` is a recording ID. Offsets (`place`) and lengths are bytes of the uncompressed
+ * recording, and times are Unix milliseconds. `people` means the classroom file, and `bookmark` the restart snapshot.
  */
 export type Order =
-  /** Takes the classroom if it is free, for so long. */
+  /** Acquires the lease if it is free. */
   | { readonly verb: 'take'; readonly forMs: number }
-  /** Keeps it for so long from now on. */
+  /** Renews the lease for `forMs` from now. */
   | { readonly verb: 'keep'; readonly forMs: number }
   | { readonly verb: 'leave' }
-  /** Adds bytes at the end, which must be at `place`. At 0 a recording begins. */
+  /** Appends bytes if the recording's length is `place`. At 0 it creates the recording. */
   | { readonly verb: 'append'; readonly log: string; readonly place: number; readonly bytes: Buffer }
-  /** Takes the end back, from `place` to `length`. */
+  /** Truncates the recording to `place` bytes if its length is `length`. */
   | { readonly verb: 'cut'; readonly log: string; readonly place: number; readonly length: number }
-  /** Puts a gzip member in the place of the `size` bytes that begin at `place`, where all before are packed. */
+  /** Replaces the `size` bytes at `place` with a gzip member. All earlier bytes must already be compressed. */
   | {
       readonly verb: 'pack';
       readonly log: string;
@@ -38,7 +38,7 @@ export type Order =
       readonly size: number;
       readonly bytes: Buffer;
     }
-  /** Puts a whole recording there: a gzip member with its first `size` bytes, and the rest. It counts as of `at`. */
+  /** Imports a recording: a gzip member of its first `size` bytes, and the rest. `at`: its modification time. */
   | {
       readonly verb: 'load';
       readonly log: string;
@@ -47,7 +47,7 @@ export type Order =
       readonly bytes: Buffer;
       readonly rest: Buffer;
     }
-  /** Replaces a text beside the recording. One with a lower `number` than the last one comes late, and is passed over. */
+  /** Replaces the classroom file or snapshot. A delayed write, with a lower `number` than the last, is ignored. */
   | {
       readonly verb: 'put';
       readonly log: string;
@@ -55,7 +55,10 @@ export type Order =
       readonly number: number;
       readonly bytes: Buffer;
     }
-  /** Adds bytes to the people that this owner has `put`, which must end at `place`. Numbered like `put`, so a repeated or late one is passed over. */
+  /**
+   * Appends to a classroom file that this owner has `put`, if its length is `place`. Numbered like `put`, so duplicate
+   * and delayed writes are ignored.
+   */
   | {
       readonly verb: 'extend';
       readonly log: string;
@@ -67,21 +70,21 @@ export type Order =
   | { readonly verb: 'remove'; readonly log: string; readonly people: 'deleted' | 'stays' }
   | { readonly verb: 'set-aside'; readonly log: string; readonly at: number; readonly people: SidePlan }
   | { readonly verb: 'bring-back'; readonly log: string; readonly at: number }
-  /** Deletes one that is set aside, with the people that went with it. */
+  /** Deletes a set-aside recording and the classroom file that was set aside with it. */
   | { readonly verb: 'remove-aside'; readonly log: string }
   | { readonly verb: 'renew'; readonly log: string; readonly at: number };
 
-/** Carries out what the owner of a classroom asks, and nobody else. */
+/** Fenced writes: only a classroom's lease holder can change it. */
 export interface Owned {
-  /** Throws RedisRefusal: nothing was done. Throws RedisSilence: the same order can be sent again, and tells. */
-  order(holding: Holding, order: Order): Promise<Outcome>;
-  /** The token of the process that has a classroom; null when nobody has it. */
+  /** Throws RedisRefusal if nothing was done, or RedisSilence. Orders are idempotent, so a retry is safe. */
+  order(lease: Holding, order: Order): Promise<Outcome>;
+  /** The lease holder's fencing token; null if the classroom has no owner. */
   ownerOf(classroom: string): Promise<string | null>;
 }
 
 /**
- * The owner and the place are checked in the same step as the write: a process that was frozen or cut off in between
- * cannot write into what another one has gone on with.
+ * Checks the fencing token and the offset atomically with the write, so a process that was frozen or partitioned cannot
+ * write to a recording that another has taken over.
  */
 const SCRIPT = new RedisScript(`
 local owner, text, packed, bookmark, people, people_aside, sizes, touched, aside = unpack(KEYS)
@@ -171,7 +174,7 @@ call('ZADD', touched, now[1] * 1000 + math.floor(now[2] / 1000), log)
 return 1
 `);
 
-const NOTHING = Buffer.alloc(0);
+const NO_BYTES = Buffer.alloc(0);
 
 export class RedisOwned implements Owned {
   readonly #redis: Redis;
@@ -180,18 +183,18 @@ export class RedisOwned implements Owned {
     this.#redis = redis;
   }
 
-  async order(holding: Holding, order: Order): Promise<Outcome> {
+  async order(lease: Holding, order: Order): Promise<Outcome> {
     const {
       text,
       packed,
       bookmark: snapshot,
       people,
       peopleAside,
-    } = keysOf('log' in order ? order.log : holding.classroom);
-    const own = [ownerKey(holding.classroom), text, packed, snapshot, people, peopleAside];
+    } = keysOf('log' in order ? order.log : lease.classroom);
+    const own = [ownerKey(lease.classroom), text, packed, snapshot, people, peopleAside];
     const keys = [...own, SIZES, TOUCHED, ASIDE];
     const values = valuesOf(order).map((value) => (typeof value === 'number' ? String(value) : value));
-    const reply = await SCRIPT.run(this.#redis, keys, [holding.token, order.verb, ...values]);
+    const reply = await SCRIPT.run(this.#redis, keys, [lease.token, order.verb, ...values]);
     return reply === -1 ? 'not-owner' : reply === -2 ? 'differs' : 'done';
   }
 
@@ -207,13 +210,13 @@ function valuesOf(order: Order): Values {
   switch (order.verb) {
     case 'take':
     case 'keep':
-      return ['', order.forMs, 0, '', NOTHING];
+      return ['', order.forMs, 0, '', NO_BYTES];
     case 'leave':
-      return ['', 0, 0, '', NOTHING];
+      return ['', 0, 0, '', NO_BYTES];
     case 'append':
       return [order.log, order.place, 0, '', order.bytes];
     case 'cut':
-      return [order.log, order.place, order.length, '', NOTHING];
+      return [order.log, order.place, order.length, '', NO_BYTES];
     case 'pack':
       return [order.log, order.place, order.size, '', order.bytes];
     case 'load':
@@ -223,14 +226,14 @@ function valuesOf(order: Order): Values {
     case 'extend':
       return [order.log, order.number, order.place, '', order.bytes];
     case 'remove':
-      return [order.log, 0, 0, order.people, NOTHING];
+      return [order.log, 0, 0, order.people, NO_BYTES];
     case 'set-aside':
-      return [order.log, order.at, 0, order.people, NOTHING];
+      return [order.log, order.at, 0, order.people, NO_BYTES];
     case 'bring-back':
     case 'renew':
-      return [order.log, order.at, 0, '', NOTHING];
+      return [order.log, order.at, 0, '', NO_BYTES];
     case 'drop-bookmark':
     case 'remove-aside':
-      return [order.log, 0, 0, '', NOTHING];
+      return [order.log, 0, 0, '', NO_BYTES];
   }
 }

@@ -2,13 +2,13 @@ import { readHeader, readIncrementally, type Place, type Reading } from '../../s
 import { LINE_BREAK, linesBefore } from './chain.ts';
 import type { HowToOpen, Pause } from './store.ts';
 
-/** Valid lines, and how many bytes of the recording they end after. `whole`: from the first line on. */
+/** `whole`: whether it was parsed from the first line. `valid`: the byte offset at which the valid lines end. */
 type Stored = { readonly whole: boolean; readonly reading: Reading; readonly valid: number };
 
-/** The whole recording, without a pause. */
+/** Reads the whole recording without yielding. */
 export const AT_ONCE: HowToOpen = { from: null, pause: () => Promise.resolve() };
 
-/** Reads a recording's bytes from a place on, or all of them where that place is not in it. */
+/** Parses a recording from the position `from`, or from the start if that position does not match. */
 export async function readStored(bytes: Buffer, { from, pause }: HowToOpen): Promise<Stored> {
   const rest = from === null ? null : await readFrom(bytes, from, pause);
   if (rest !== null) return rest;
@@ -17,12 +17,12 @@ export async function readStored(bytes: Buffer, { from, pause }: HowToOpen): Pro
   return { whole: true, reading, valid: Buffer.byteLength(text.slice(0, reading.length)) };
 }
 
-/** Undamaged, or cut in the middle of its last line, which nobody was ever told of. */
+/** Whether a recording can be resumed: it is intact, or only its unacknowledged last line is torn. */
 export function canGoOn(reading: Reading): boolean {
   return reading.recording !== null && (reading.damage === null || reading.damage.torn);
 }
 
-/** Null when the lines before the place do not lead there, or the lines after it are not valid. */
+/** Null if the hash chain does not lead to `from`, or the lines after it are invalid. */
 async function readFrom(bytes: Buffer, from: Place, pause: Pause): Promise<Stored | null> {
   const before = await inChunks(linesBefore(bytes, from), pause);
   const header = readHeader(bytes.toString('utf8', 0, bytes.indexOf(LINE_BREAK)));

@@ -1,6 +1,6 @@
 import type { Store } from './store.ts';
 
-/** The text of a recording as far as it is written; undefined when there is none. */
+/** The recording written so far; undefined if it does not exist. */
 export function readText(store: Pick<Store, 'read'>, id: string): Promise<string | undefined> {
   return textOf(store, id, null);
 }
@@ -18,7 +18,7 @@ async function textOf(
   return text + decoder.decode();
 }
 
-/** A header with a thousand nodes takes some 30 kB. */
+/** A header with 1,000 nodes is about 30 kB. */
 const FIRST_LINE_MAX = 256 * 1024;
 
 /** The first line of a recording; undefined when there is none. */

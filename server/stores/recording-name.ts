@@ -1,9 +1,9 @@
-/** Whether a text can be the id of a recording. */
+/** Whether a string is a valid recording ID. */
 export function isId(id: string): boolean {
   return /^[A-Za-z0-9-]{1,64}$/.test(id);
 }
 
-/** An id comes from an address that anybody can type: it must not be able to name another place. */
+/** IDs come from URLs, so they are validated to prevent path traversal. */
 export function checkedId(id: string): string {
   if (!isId(id)) throw new RangeError('invalid recording ID');
   return id;

@@ -4,17 +4,16 @@ import type { LogFile } from './file-log.ts';
 import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, StoreError } from './store.ts';
 
-/** An open file as the disk gives it. */
 export type Handle = Awaited<ReturnType<Disk['open']>>;
 
-/** Whoever keeps what belongs beside the file. */
+/** `returned` is called after a deleted file has been restored, so that related files can be restored too. */
 export type FileListener = { returned(): Promise<void>; closed(): void };
 
 const CHUNK_SIZE = 1024 * 1024;
 
 /**
- * The file of a class that goes on. Whoever deletes it, or its whole folder, takes only its name away: while it is
- * open its content is there, and comes back to its place as soon as that can be written.
+ * An open recording that survives deletion. Deleting the file or its folder only unlinks it, so its content is copied
+ * back from the open handle as soon as the path is writable.
  */
 export class RecoverableFile implements LogFile {
   readonly #disk: Disk;
@@ -48,34 +47,35 @@ export class RecoverableFile implements LogFile {
     return this.#handle.close();
   }
 
-  /** Resolves when the file is where the next start will look for it. Throws StoreError. */
+  /** Checks that the file is at its path, and restores it if it was deleted. Throws StoreError. */
   async verify(): Promise<void> {
-    const there = await inodeAt(this.#disk, this.#file);
-    if (there === this.#inode) return;
-    const ours = await this.#handle.stat().catch(() => null);
-    // Some network file systems number a file anew.
-    if (there !== null && ours?.ino === there) {
-      this.#inode = there;
+    const inodeAtPath = await inodeAt(this.#disk, this.#file);
+    if (inodeAtPath === this.#inode) return;
+    const handleStat = await this.#handle.stat().catch(() => null);
+    // Some network file systems change inode numbers.
+    if (inodeAtPath !== null && handleStat?.ino === inodeAtPath) {
+      this.#inode = inodeAtPath;
       return;
     }
-    if (there !== null) {
+    if (inodeAtPath !== null) {
       const name = path.basename(this.#file);
-      throw lost(
+      throw unwritableError(
         `${name} was replaced by another file: move that file away and the class will write its own again`,
       );
     }
-    if (ours === null) throw lost('the recording was deleted');
-    if (ours.nlink > 0) throw lost('the recording was moved, or its disk was unmounted: put it back');
+    if (handleStat === null) throw unwritableError('the recording was deleted');
+    if (handleStat.nlink > 0)
+      throw unwritableError('the recording was moved, or its disk was unmounted: put it back');
     try {
-      // Our handle is all that is left of the file: it stays open until the copy has the name.
+      // The handle is the only reference to the data, so it stays open until the copy is renamed.
       await this.#replaceWithCopy(() => Promise.resolve());
       await this.#listener.returned();
     } catch (error) {
-      throw lost(`the recording was deleted, and cannot be recreated: ${reasonOf(error)}`);
+      throw unwritableError(`the recording was deleted, and cannot be recreated: ${reasonOf(error)}`);
     }
   }
 
-  /** Puts a copy into the file's place and goes on with that. Whoever still has the old one open writes to nobody. */
+  /** Replaces the file with a copy, so that writes through another process's old handle have no effect. */
   renew(): Promise<void> {
     // Windows cannot rename over a file that is open.
     return this.#replaceWithCopy(() => this.#handle.close());
@@ -113,7 +113,7 @@ async function inodeAt(disk: Disk, file: string): Promise<number | null> {
     return (await disk.stat(file)).ino;
   } catch (error) {
     if (reasonOf(error) === 'ENOENT') return null;
-    throw lost(`the recording is not accessible: ${reasonOf(error)}`);
+    throw unwritableError(`the recording is not accessible: ${reasonOf(error)}`);
   }
 }
 
@@ -125,6 +125,6 @@ export async function writeWhole(file: LogFile, bytes: Uint8Array, at: number): 
   }
 }
 
-function lost(message: string): StoreError {
+function unwritableError(message: string): StoreError {
   return new StoreError('unwritable', message);
 }

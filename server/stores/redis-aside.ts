@@ -4,7 +4,7 @@ import type { Holding, Order, SidePlan } from './owned.ts';
 import type { RedisDeps } from './redis-log.ts';
 import type { Aside } from './store.ts';
 
-/** Recordings that stay where they are in Redis, and are in the list of those set aside. */
+/** Set-aside recordings in Redis. Their data stays in place; only the index that lists them changes. */
 export class RedisAside implements Aside {
   readonly #deps: RedisDeps;
 
@@ -17,8 +17,8 @@ export class RedisAside implements Aside {
   }
 
   async list(): Promise<{ id: string; touched: number }[]> {
-    const { reader: stored, clock } = this.#deps;
-    return readPatiently(clock, 'the list of recordings set aside', () => stored.list('aside', null));
+    const { reader, clock } = this.#deps;
+    return readPatiently(clock, 'the list of recordings set aside', () => reader.list('aside', null));
   }
 
   restore(id: string, now: number): Promise<void> {
@@ -35,23 +35,23 @@ export class RedisAside implements Aside {
 
   keep(name: string, bytes: Uint8Array): Promise<void> {
     const at = this.#deps.clock.wall();
-    return this.#as(name, async (holding) => {
+    return this.#withLease(name, async (lease) => {
       const orders: Order[] = [
         { verb: 'remove-aside', log: name },
         { verb: 'append', log: name, place: 0, bytes: Buffer.from(bytes) },
         { verb: 'set-aside', log: name, at, people: 'stays' },
       ];
-      for (const order of orders) await retryWrite(this.#deps, holding, order);
+      for (const order of orders) await retryWrite(this.#deps, lease, order);
     });
   }
 
   #order(order: Order & { readonly log: string }): Promise<void> {
-    return this.#as(order.log, (holding) => retryWrite(this.#deps, holding, order));
+    return this.#withLease(order.log, (lease) => retryWrite(this.#deps, lease, order));
   }
 
-  #as<T>(id: string, task: (holding: Holding) => Promise<T>): Promise<T> {
+  #withLease<T>(id: string, task: (lease: Holding) => Promise<T>): Promise<T> {
     const classroom = classroomOf(id);
-    const holding = this.#deps.holdingOf(classroom);
-    return holding === null ? asPassingOwner(this.#deps, classroom, task) : task(holding);
+    const lease = this.#deps.holdingOf(classroom);
+    return lease === null ? asPassingOwner(this.#deps, classroom, task) : task(lease);
   }
 }

@@ -2,9 +2,9 @@ import { classroomOf } from '../../shared/classroom/recording-id.ts';
 
 const key = (name: string) => `quorum-call:${name}`;
 
-/** Hash: how many bytes of each recording are packed. */
+/** Hash: how many bytes of each recording are stored compressed, counted before compression. */
 export const SIZES = key('sizes');
-/** Sorted set: when each recording was last written to, calendar milliseconds. One that is not here is not there. */
+/** Sorted set: each active recording's last write, in Unix milliseconds. A recording is active only if listed. */
 export const TOUCHED = key('touched');
 /** Sorted set: when each recording was set aside. */
 export const ASIDE = key('set-aside');
@@ -19,22 +19,25 @@ export function assetKey(path: string): string {
   return key(`asset:${path}`);
 }
 
-/** String that expires: the token of the process that has a classroom. */
+/** String that expires: a classroom's lease. Its value is the owner's fencing token. */
 export function ownerKey(classroom: string): string {
   return key(`owner:${classroom}`);
 }
 
-/** Where a recording is, and what belongs to it. `gunzip(packed) + text` is the recording, byte for byte. */
+/** The keys of a recording and its related data. `gunzip(packed) + text` is the recording, byte for byte. */
 export function keysOf(recording: string) {
   const classroom = classroomOf(recording);
   return {
-    /** String: what is not packed yet. */
+    /** String: the uncompressed tail. */
     text: key(`text:${recording}`),
-    /** String: gzip members one after another. */
+    /** String: concatenated gzip members. */
     packed: key(`packed:${recording}`),
-    /** Hashes: `text`, which a bookmark has packed; whose `token` put it there, and the `number` that it had among theirs. */
+    /** Hash: the restart snapshot. Fields: `text` (gzipped), the writer's fencing `token`, and the write's `number`. */
     bookmark: key(`bookmark:${recording}`),
-    /** It also has the number of `lines` that were appended to `text`, in the fields `1`, `2` and so on, and the `size` of it all. */
+    /**
+     * Hash: the classroom file. It has the same fields, with `text` uncompressed, plus the count of appended `lines`
+     * (in the fields `1`, `2` and so on) and the total `size`.
+     */
     people: key(`people:${classroom}`),
     peopleAside: key(`people-aside:${classroom}`),
   };

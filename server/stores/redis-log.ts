@@ -6,8 +6,8 @@ import type { RecordingReader } from './redis-reader.ts';
 import type { Holding, Owned } from './owned.ts';
 import { StoreError, type RecordingLog } from './store.ts';
 
-/** So much text is packed at once: a few milliseconds of work, and as small together as if it were one piece. */
-const PACK_FROM = 256 * 1024;
+/** Compress the tail at this size: it takes a few milliseconds, and compresses as well as a single stream. */
+const COMPRESS_THRESHOLD = 256 * 1024;
 
 const pack = promisify(gzip);
 
@@ -15,29 +15,29 @@ export type RedisDeps = {
   readonly owned: Owned;
   readonly reader: RecordingReader;
   readonly clock: Clock;
-  /** As whom this process writes to a class that it serves; null where it does not. */
+  /** This process's lease on a classroom; null if it is not the owner. */
   readonly holdingOf: (classroom: string) => Holding | null;
 };
 
-/** One recording in Redis, a line an entry. What Redis has answered is on its disk, so `sync` has nothing to do. */
+/** A recording in Redis. With `appendfsync always`, acknowledged writes are on disk, so `sync` does no I/O. */
 export class RedisLog implements RecordingLog {
   readonly #deps: RedisDeps;
-  readonly #holding: Holding;
+  readonly #lease: Holding;
   readonly #id: string;
   #length: number;
-  /** How much of it is packed. */
+  /** How many bytes have been compressed. */
   #packed: number;
   #packing: Promise<void> | null = null;
   #broken: string | null = null;
 
   constructor(
     deps: RedisDeps,
-    holding: Holding,
+    lease: Holding,
     id: string,
     size: { readonly length: number; readonly packed: number },
   ) {
     this.#deps = deps;
-    this.#holding = holding;
+    this.#lease = lease;
     this.#id = id;
     this.#length = size.length;
     this.#packed = size.packed;
@@ -48,18 +48,18 @@ export class RedisLog implements RecordingLog {
   }
 
   async append(lines: readonly string[]): Promise<void> {
-    this.#refuseWhenBroken();
+    this.#throwIfBroken();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     const order = { verb: 'append', log: this.#id, place: this.#length, bytes } as const;
     try {
-      await retryWrite(this.#deps, this.#holding, order);
+      await retryWrite(this.#deps, this.#lease, order);
     } catch (error) {
       if (!(error instanceof StoreError) || error.kind !== 'unwritable')
         this.#broken ??= (error as Error).message;
       throw error;
     }
     this.#length += bytes.length;
-    if (this.#length - this.#packed >= PACK_FROM) this.#packSoon();
+    if (this.#length - this.#packed >= COMPRESS_THRESHOLD) this.#packSoon();
   }
 
   sync(): Promise<void> {
@@ -79,21 +79,21 @@ export class RedisLog implements RecordingLog {
     });
   }
 
-  /** Packs what is written so far. It stays as it is where that fails: it is only larger then. */
+  /** Compresses the tail. A failure only costs memory. */
   async #pack(): Promise<void> {
     const [place, size] = [this.#packed, this.#length - this.#packed];
     try {
       const found = await this.#deps.reader.find(this.#id, null);
       if (found?.packedSize !== place || found.text.length < size) return;
       const bytes = await pack(found.text.subarray(0, size));
-      await retryWrite(this.#deps, this.#holding, { verb: 'pack', log: this.#id, place, size, bytes });
+      await retryWrite(this.#deps, this.#lease, { verb: 'pack', log: this.#id, place, size, bytes });
       this.#packed = place + size;
     } catch {
-      // The next append tells what is wrong.
+      // The next append will report the problem.
     }
   }
 
-  #refuseWhenBroken(): void {
+  #throwIfBroken(): void {
     if (this.#broken !== null) throw new StoreError('broken', this.#broken);
   }
 }

@@ -4,8 +4,8 @@ import { RedisScript } from './redis-script.ts';
 import type { StoredRecording } from './store.ts';
 
 /**
- * A recording as it was at one moment: `packedSize` bytes are packed, in `packedLength` bytes, and `textLength` follow. Of
- * these `text` has as many as were asked for.
+ * A recording at one instant: `packedSize` bytes compressed to `packedLength`, then `textLength` uncompressed bytes.
+ * `text` is the requested part of the latter.
  */
 export type RecordingBytes = {
   readonly packedSize: number;
@@ -14,18 +14,18 @@ export type RecordingBytes = {
   readonly text: Buffer;
 };
 
-/** What anybody can read, whose class it ever is. Throws RedisRefusal and RedisSilence. */
+/** Reads that need no lease. Methods throw RedisRefusal or RedisSilence. */
 export interface RecordingReader {
-  /** The newest first; all of them where `max` is null. */
+  /** Newest first. `max`: null for all. */
   list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]>;
-  /** `bytesMax`: how much of the recording is wanted, from its beginning; null for all. */
+  /** `bytesMax`: how many bytes are needed from the start of the recording; null for all. */
   find(log: string, bytesMax: number | null): Promise<RecordingBytes | null>;
-  /** Packed bytes from one place to before another. They only ever grow. */
+  /** The compressed bytes in `[from, to)`. They are append-only, so they can be read in several calls. */
   packed(log: string, from: number, to: number): Promise<Buffer>;
   beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null>;
-  /** How much of the memory that Redis may take is taken, from 0 to 1; 0 where it has no limit or denies INFO. */
+  /** The used fraction of `maxmemory`, from 0 to 1; 0 if there is no limit or INFO is denied. */
   fullness(): Promise<number>;
-  /** Another text whenever the recording or its people have changed. */
+  /** A version string that changes whenever the recording or its classroom file does. */
   stamp(log: string): Promise<string>;
 }
 
@@ -49,7 +49,7 @@ end
 return all
 `);
 
-const BESIDE = new RedisScript(`
+const READ_SIDE = new RedisScript(`
 local found = redis.call('HMGET', KEYS[1], 'text', 'lines')
 if not found[1] then return false end
 local parts = { found[1] }
@@ -61,7 +61,7 @@ export class RedisRecordingReader implements RecordingReader {
   readonly #redis: Redis;
   readonly #isAside: boolean;
 
-  /** `view`: with `aside`, the recordings and people that are set aside are read in place of the others. */
+  /** `view`: `aside` reads the set-aside recordings and classroom files instead of the active ones. */
   constructor(redis: Redis, view: 'here' | 'aside' = 'here') {
     this.#isAside = view === 'aside';
     this.#redis = redis;
@@ -103,7 +103,7 @@ export class RedisRecordingReader implements RecordingReader {
 
   async beside(log: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
     const key = keysOf(log)[what === 'people' && this.#isAside ? 'peopleAside' : what];
-    const text = await BESIDE.run(this.#redis, [key], []);
+    const text = await READ_SIDE.run(this.#redis, [key], []);
     return text === null ? null : bytesOf(text);
   }
 
@@ -112,10 +112,10 @@ export class RedisRecordingReader implements RecordingReader {
       if (error instanceof RedisRefusal && /^NOPERM|unknown command/.test(error.message)) return '';
       throw error;
     });
-    const [used, most] = ['used_memory', 'maxmemory'].map((name) =>
+    const [used, limit] = ['used_memory', 'maxmemory'].map((name) =>
       Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(memory)?.[1] ?? 0),
     );
-    return used === undefined || !most ? 0 : used / most;
+    return used === undefined || !limit ? 0 : used / limit;
   }
 
   async stamp(log: string): Promise<string> {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { RedisRefusal, type Redis, type Reply } from './redis.ts';
 
-/** A script that Redis runs as one step: nothing else happens meanwhile. */
+/** A Lua script, which Redis runs atomically. */
 export class RedisScript {
   readonly #text: string;
   readonly #digest: string;
@@ -17,7 +17,7 @@ export class RedisScript {
     try {
       return await redis.send(['EVALSHA', this.#digest, ...rest]);
     } catch (error) {
-      // A Redis that was restarted has forgotten it.
+      // Redis loses its script cache on restart.
       if (error instanceof RedisRefusal && error.message.startsWith('NOSCRIPT'))
         return redis.send(['EVAL', this.#text, ...rest]);
       throw error;

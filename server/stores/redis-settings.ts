@@ -13,7 +13,7 @@ type Facts = ReadonlyMap<string, string>;
 /** Returns a problem and its remedy, or null. */
 type Check = (facts: Facts) => string | null;
 
-/** Nothing works on such a server. The first problem is reported alone, because the later checks assume the earlier. */
+/** Hard requirements. Only the first failure is reported, because later checks assume that earlier ones passed. */
 const REQUIREMENTS: readonly Check[] = [
   (facts) =>
     modeOf(facts) === 'sentinel'
@@ -36,7 +36,7 @@ const REQUIREMENTS: readonly Check[] = [
   },
 ];
 
-/** Classes run on such a server, but a failure can lose acknowledged writes. */
+/** If these fail, classes still run, but acknowledged writes can be lost. */
 const DURABILITY: readonly Check[] = [
   (facts) =>
     facts.has('aof_enabled')
@@ -100,7 +100,7 @@ export async function checkSettings(redis: Redis, isUnchecked: boolean): Promise
   throw new ConfigError(`this Redis may lose data:\n${list}Set REDIS_UNCHECKED=yes to use it anyway.`);
 }
 
-/** The same for REDIS_URL. Throws ConfigError, StoreError. */
+/** Connects to REDIS_URL and runs `checkSettings`. Throws ConfigError or StoreError. */
 export async function checkRedis(url: string, isUnchecked: boolean): Promise<readonly string[]> {
   try {
     const redis = await connectRedis(url);

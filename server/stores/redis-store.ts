@@ -21,27 +21,27 @@ import {
   type StoredRecording,
 } from './store.ts';
 
-/** Packed bytes that are read at once: few at first, because often only the first line is wanted. */
+/** Compressed bytes per read. The first read is small, because often only the first line is needed. */
 const CHUNK_SIZE = { first: 16 * 1024, most: 4 * 1024 * 1024 };
 
-/** From here on Redis has room only for the classes that it has. */
-const FULL_FROM = 0.8;
+/** From this fraction of `maxmemory`, new classes are refused. */
+const MEMORY_THRESHOLD = 0.8;
 
 const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
 
-/** Recordings in Redis. A class is written to by the process that owns it, and read by all. */
+/** Recordings in Redis. Only a class's owner writes to it; any process can read it. */
 export class RedisStore implements Store {
   readonly aside: RedisAside;
   readonly #deps: RedisDeps;
   readonly #watch: FolderWatch;
   readonly #close: () => void;
-  /** Numbers the texts that replace each other. */
-  #puts = 0;
+  /** Sequence number for `put` and `extend`, which lets Redis ignore delayed writes. */
+  #writeNumber = 0;
 
-  /** `assure` throws when Redis cannot be written to; `close` ends the line to it. */
+  /** `verify` throws if Redis is not writable; `close` closes the connection. */
   constructor(deps: RedisDeps, line: { verify(): Promise<void>; close(): void }) {
     this.#deps = deps;
-    // A busy disk can hold Redis up for a second. Classes that wait so long need not be told.
+    // Check twice: a busy disk can stall Redis for a second, which is not worth reporting.
     this.#watch = new FolderWatch(() => line.verify().catch(() => line.verify()), deps.clock);
     this.#close = () => line.close();
     this.aside = new RedisAside(deps);
@@ -56,17 +56,17 @@ export class RedisStore implements Store {
   }
 
   async create(id: string, lines: readonly string[]): Promise<RecordingLog> {
-    const holding = this.#holdingOf(checkedId(id));
-    if (id === classroomOf(id)) await this.#demandRoom();
+    const lease = this.#requireLease(checkedId(id));
+    if (id === classroomOf(id)) await this.#checkFreeMemory();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     try {
-      await retryWrite(this.#deps, holding, { verb: 'append', log: id, place: 0, bytes });
+      await retryWrite(this.#deps, lease, { verb: 'append', log: id, place: 0, bytes });
     } catch (error) {
       if (!(error instanceof StoreError)) throw error;
       if (error.kind === 'unknown') await this.remove(id, false).catch(() => undefined);
       throw new StoreError('unwritable', `cannot create a recording: ${error.message}`);
     }
-    return new RedisLog(this.#deps, holding, id, { length: bytes.length, packed: 0 });
+    return new RedisLog(this.#deps, lease, id, { length: bytes.length, packed: 0 });
   }
 
   async open(id: string, how: HowToOpen = AT_ONCE): Promise<OpenedRecording | undefined> {
@@ -75,13 +75,13 @@ export class RedisStore implements Store {
     const bytes = Buffer.concat([await this.#unpacked(id, found), found.text]);
     const { whole, reading, valid } = await readStored(bytes, how);
     if (!canGoOn(reading) || valid < found.packedSize) return { whole, reading, bytes: valid, log: null };
-    const holding = this.#holdingOf(id);
+    const lease = this.#requireLease(id);
     const rest = bytes.subarray(valid);
     if (rest.includes(LINE_BREAK)) await this.aside.keep(`${id}-rest`, rest);
     if (rest.length > 0)
-      await retryWrite(this.#deps, holding, { verb: 'cut', log: id, place: valid, length: bytes.length });
-    const log = new RedisLog(this.#deps, holding, id, { length: valid, packed: found.packedSize });
-    // A write that was cut just before its line break left a whole line.
+      await retryWrite(this.#deps, lease, { verb: 'cut', log: id, place: valid, length: bytes.length });
+    const log = new RedisLog(this.#deps, lease, id, { length: valid, packed: found.packedSize });
+    // A write torn just before its newline left a valid line; add the newline.
     if (bytes[valid - 1] !== LINE_BREAK) await log.append(['']);
     return { whole, reading, bytes: valid, log };
   }
@@ -102,7 +102,7 @@ export class RedisStore implements Store {
   }
 
   async readSide(id: string): Promise<string | undefined> {
-    return (await this.#beside(checkedId(id), 'people'))?.toString('utf8');
+    return (await this.#readSideData(checkedId(id), 'people'))?.toString('utf8');
   }
 
   writeSide(id: string, text: string): Promise<void> {
@@ -112,17 +112,23 @@ export class RedisStore implements Store {
   async appendSide(id: string, line: string, at: number): Promise<boolean> {
     const bytes = Buffer.from(`${line}\n`);
     try {
-      await this.#order(checkedId(id), { verb: 'extend', log: id, number: ++this.#puts, place: at, bytes });
+      await this.#order(checkedId(id), {
+        verb: 'extend',
+        log: id,
+        number: ++this.#writeNumber,
+        place: at,
+        bytes,
+      });
       return true;
     } catch (error) {
-      // Redis has another text, after a failover to a replica that lagged, say.
+      // Redis has different content, for example after a failover to a lagging replica.
       if (error instanceof StoreError && error.kind === 'broken') return false;
       throw error;
     }
   }
 
   async readSnapshot(id: string): Promise<string | undefined> {
-    const packed = await this.#beside(checkedId(id), 'bookmark');
+    const packed = await this.#readSideData(checkedId(id), 'bookmark');
     return packed === null ? undefined : (await unpack(packed)).toString('utf8');
   }
 
@@ -146,10 +152,10 @@ export class RedisStore implements Store {
     return Promise.resolve();
   }
 
-  /** New classes must leave those that go on the room that they need. */
-  async #demandRoom(): Promise<void> {
+  /** Refuses a new class when Redis is nearly full, to leave memory for running classes. */
+  async #checkFreeMemory(): Promise<void> {
     const fullness = await this.#read('the memory usage of Redis', () => this.#deps.reader.fullness());
-    if (fullness < FULL_FROM) return;
+    if (fullness < MEMORY_THRESHOLD) return;
     const percent = Math.floor(100 * fullness);
     throw new StoreError(
       'unwritable',
@@ -158,23 +164,25 @@ export class RedisStore implements Store {
   }
 
   #put(id: string, what: 'people' | 'bookmark', bytes: Buffer): Promise<void> {
-    return this.#order(id, { verb: 'put', log: id, what, number: ++this.#puts, bytes });
+    return this.#order(id, { verb: 'put', log: id, what, number: ++this.#writeNumber, bytes });
   }
 
   async #order(id: string, order: Order): Promise<void> {
     const classroom = classroomOf(id);
-    const holding = this.#deps.holdingOf(classroom);
-    if (holding !== null) return retryWrite(this.#deps, holding, order);
-    return asPassingOwner(this.#deps, classroom, (passing) => retryWrite(this.#deps, passing, order));
+    const lease = this.#deps.holdingOf(classroom);
+    if (lease !== null) return retryWrite(this.#deps, lease, order);
+    return asPassingOwner(this.#deps, classroom, (temporaryLease) =>
+      retryWrite(this.#deps, temporaryLease, order),
+    );
   }
 
-  #holdingOf(id: string): Holding {
-    const holding = this.#deps.holdingOf(classroomOf(id));
-    if (holding !== null) return holding;
+  #requireLease(id: string): Holding {
+    const lease = this.#deps.holdingOf(classroomOf(id));
+    if (lease !== null) return lease;
     throw new StoreError('unwritable', 'this server does not own the class');
   }
 
-  #beside(id: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
+  #readSideData(id: string, what: 'people' | 'bookmark'): Promise<Buffer | null> {
     return this.#read(id, () => this.#deps.reader.beside(id, what));
   }
 
@@ -192,7 +200,7 @@ export class RedisStore implements Store {
     if (packedLength > 0) {
       const packed = Readable.from(this.#packed(id, packedLength));
       const unpacked = createGunzip();
-      // What fails in between ends the stream that is read here.
+      // Errors surface in the loop below, because `pipeline` destroys the stream with them.
       pipeline(packed, unpacked, () => undefined);
       for await (const chunk of unpacked) yield chunk as Buffer;
     }

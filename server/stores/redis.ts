@@ -2,55 +2,55 @@ import { isIP } from 'node:net';
 import type * as Package from 'redis';
 import { hostIn } from './redis-url.ts';
 
-/** What Redis answers; texts come as bytes. */
+/** A Redis reply. Bulk strings arrive as Buffers. */
 export type Reply = number | string | Buffer | null | readonly Reply[];
 
-/** A line to one Redis. It comes back by itself for as long as it is not closed. */
+/** A Redis connection that reconnects automatically until it is closed. */
 export interface Redis {
   /**
-   * Sends one command. Throws RedisRefusal when Redis answered with an error, and RedisSilence when it did not answer
-   * within `withinMs`: then the command may have been carried out, or still will be.
+   * Sends one command. Throws RedisRefusal on an error reply. Throws RedisSilence if there is no reply within
+   * `withinMs`; the command may then have run, or may still run.
    */
   send(command: readonly (string | Buffer)[], withinMs?: number): Promise<Reply>;
   close(): void;
 }
 
-/** Redis has refused a command, and has done nothing. The message is its own. */
+/** Redis rejected a command without running it. The message is Redis's own. */
 export class RedisRefusal extends Error {
   override readonly name = 'RedisRefusal';
 }
 
-/** Nobody knows whether a command was carried out. */
+/** There was no reply, so the command may or may not have run. */
 export class RedisSilence extends Error {
   override readonly name = 'RedisSilence';
 }
 
 const ANSWER_WITHIN_MS = 1000;
-/** A line without an answer for so long is given up for a new one: its other end may be gone without a word. */
-const SILENT_MAX_MS = 5000;
-/** Commands that wait for an answer, together. A Redis that stands still must not fill our memory. */
-const WAITING_MAX = 20_000;
+/** Reconnect after this long without a reply, because the connection may be half-open. */
+const RECONNECT_AFTER_MS = 5000;
+/** Limits pending commands, so that a stalled Redis cannot exhaust this process's memory. */
+const PENDING_MAX = 20_000;
 const CONNECT_WITHIN_MS = 2000;
 const RECONNECT_MAX_MS = 500;
 const DEMOTED = /^(READONLY|MASTERDOWN)\b/;
 
 /**
- * Connects to redis://… or rediss://…. Throws RedisRefusal when it does not let us in, and RedisSilence when nothing
- * has answered for `timeoutMs`. `answerWithinMs`: the default timeout of a command.
+ * Connects to redis://… or rediss://…. Throws RedisRefusal if Redis rejects the connection, and RedisSilence if there
+ * is no reply within `timeoutMs`. `answerWithinMs`: the default command timeout.
  */
 export async function connectRedis(
   url: string,
   timeoutMs = 10_000,
   answerWithinMs = ANSWER_WITHIN_MS,
 ): Promise<Redis> {
-  // Here and not above: it takes half a second and 25 MB, and most servers keep their recordings in a folder.
-  const line = new Line(await import('redis'), url, answerWithinMs);
+  // Imported lazily: it takes half a second and 25 MB, and most servers use the file store.
+  const connection = new RedisConnection(await import('redis'), url, answerWithinMs);
   try {
-    await line.open(timeoutMs);
-    return line;
+    await connection.open(timeoutMs);
+    return connection;
   } catch (error) {
-    line.close();
-    throw line.isRefusal(error)
+    connection.close();
+    throw connection.isRefusal(error)
       ? new RedisRefusal(error.message)
       : new RedisSilence(error instanceof Error ? error.message : String(error));
   }
@@ -58,7 +58,7 @@ export async function connectRedis(
 
 type Client = ReturnType<typeof clientOf>;
 
-/** `mayRetry`: whether a line that could not be made, or was lost, is to be made again. */
+/** `mayRetry`: whether to reconnect after a failed or lost connection. */
 function clientOf(
   { createClient, RESP_TYPES }: typeof Package,
   url: string,
@@ -70,9 +70,9 @@ function clientOf(
   const client = createClient({
     url,
     RESP: 2,
-    // What is sent later than its sender believes would follow what others have written meanwhile.
+    // A command queued while offline could arrive after newer writes by other processes.
     disableOfflineQueue: true,
-    commandsQueueMaxLength: WAITING_MAX,
+    commandsQueueMaxLength: PENDING_MAX,
     maintNotifications: 'disabled',
     commandOptions: { typeMapping: { [RESP_TYPES.BLOB_STRING]: Buffer } },
     socket: {
@@ -82,7 +82,7 @@ function clientOf(
         mayRetry(cause) ? Math.min(50 * 2 ** Math.min(retries, 10), RECONNECT_MAX_MS) : cause,
     },
   });
-  // Each command that fails says so itself. Without a listener the process would end.
+  // Failed commands report their own errors. Without a listener, the process would crash.
   client.on('error', () => undefined);
   // Not the `name` option, which fails the connection where CLIENT is blocked.
   client.on(
@@ -92,17 +92,17 @@ function clientOf(
   return client;
 }
 
-class Line implements Redis {
+class RedisConnection implements Redis {
   readonly #package: typeof Package;
   readonly #url: string;
   readonly #answerWithinMs: number;
   #client: Client;
   #isClosed = false;
-  /** When something was heard of Redis, or a new line begun. */
-  #heardAt = performance.now();
-  #renewedAt = -Infinity;
-  /** Until when a first line is tried for; a refusal ends that at once. */
-  #patientUntil = Infinity;
+  /** The time of the last reply or reconnection. */
+  #lastReplyAt = performance.now();
+  #reconnectedAt = -Infinity;
+  /** The deadline for retrying the initial connection. An error reply ends the retries at once. */
+  #connectDeadline = Infinity;
   #failure = new Error('no reply');
 
   constructor(redis: typeof Package, url: string, answerWithinMs: number) {
@@ -111,8 +111,8 @@ class Line implements Redis {
     this.#url = url;
     this.#client = clientOf(redis, url, (cause) => {
       this.#failure = cause;
-      const isFirst = this.#patientUntil !== Infinity;
-      return !isFirst || (!this.isRefusal(cause) && performance.now() < this.#patientUntil);
+      const isFirst = this.#connectDeadline !== Infinity;
+      return !isFirst || (!this.isRefusal(cause) && performance.now() < this.#connectDeadline);
     });
   }
 
@@ -121,32 +121,37 @@ class Line implements Redis {
   }
 
   async open(timeoutMs: number): Promise<void> {
-    this.#patientUntil = performance.now() + timeoutMs;
+    this.#connectDeadline = performance.now() + timeoutMs;
     const connected = this.#client.connect().catch(() => {
       throw this.#failure;
     });
-    await within(connected, timeoutMs + CONNECT_WITHIN_MS, () => this.#failure);
-    this.#patientUntil = Infinity;
+    await withTimeout(connected, timeoutMs + CONNECT_WITHIN_MS, () => this.#failure);
+    this.#connectDeadline = Infinity;
     // Redis accepts a connection without a password, and refuses only its commands.
-    await within(this.#client.ping(), CONNECT_WITHIN_MS, () => this.#failure).catch((error: unknown) => {
+    await withTimeout(this.#client.ping(), CONNECT_WITHIN_MS, () => this.#failure).catch((error: unknown) => {
       if (this.isRefusal(error) && error.message.startsWith('NOAUTH')) throw error;
     });
   }
 
   async send(command: readonly (string | Buffer)[], withinMs = this.#answerWithinMs): Promise<Reply> {
     try {
-      const answer = this.#client.sendCommand<Reply>(command);
-      const reply = await within(answer, withinMs, () => new Error(`no reply within ${withinMs} ms`));
-      this.#heardAt = performance.now();
+      const pendingReply = this.#client.sendCommand<Reply>(command);
+      const reply = await withTimeout(
+        pendingReply,
+        withinMs,
+        () => new Error(`no reply within ${withinMs} ms`),
+      );
+      this.#lastReplyAt = performance.now();
       return reply;
     } catch (error) {
       if (this.isRefusal(error)) {
-        this.#heardAt = performance.now();
+        this.#lastReplyAt = performance.now();
         // A planned failover leaves connections to the old primary open. A new one reaches its successor.
-        if (DEMOTED.test(error.message) && this.#heardAt - this.#renewedAt > RECONNECT_MAX_MS) this.#renew();
+        if (DEMOTED.test(error.message) && this.#lastReplyAt - this.#reconnectedAt > RECONNECT_MAX_MS)
+          this.#reconnect();
         throw new RedisRefusal(error.message);
       }
-      if (performance.now() - this.#heardAt > SILENT_MAX_MS) this.#renew();
+      if (performance.now() - this.#lastReplyAt > RECONNECT_AFTER_MS) this.#reconnect();
       throw new RedisSilence(error instanceof Error ? error.message : String(error));
     }
   }
@@ -156,9 +161,9 @@ class Line implements Redis {
     if (this.#client.isOpen) this.#client.destroy();
   }
 
-  #renew(): void {
+  #reconnect(): void {
     if (this.#isClosed) return;
-    this.#heardAt = this.#renewedAt = performance.now();
+    this.#lastReplyAt = this.#reconnectedAt = performance.now();
     const old = this.#client;
     this.#client = clientOf(this.#package, this.#url, () => true);
     this.#client.connect().catch(() => undefined);
@@ -166,11 +171,11 @@ class Line implements Redis {
   }
 }
 
-/** The client's own deadline ends when a command is written, and says nothing about its answer. */
-function within<T>(answer: Promise<T>, ms: number, failure: () => Error): Promise<T> {
+/** Adds a reply timeout. The client's own timeout ends once the command is written. */
+function withTimeout<T>(pendingReply: Promise<T>, ms: number, failure: () => Error): Promise<T> {
   return new Promise((resolve, reject) => {
-    // After a standstill of this process timers come first, and the answer may lie there unread: one more look at it.
+    // After a stall, timers run before I/O and the reply may be waiting, so allow one more poll phase.
     const timer = setTimeout(() => setImmediate(() => reject(failure())), ms);
-    answer.then(resolve, reject).finally(() => clearTimeout(timer));
+    pendingReply.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -5,12 +5,12 @@ import { writeWhole } from './recoverable-file.ts';
 import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, StoreError } from './store.ts';
 
-/** Lines in groups, none much larger than this: turning tens of megabytes into bytes at once would be a stall. */
+/** Approximate size of one write. Encoding tens of megabytes at once would block the event loop. */
 const CHUNK_MAX = 256 * 1024;
 
 /**
- * Writes a file anew: whoever reads it finds the old text or the new one, also after a loss of power once its folder is
- * on the disk as well. `assure` throws when this process may not write any more.
+ * Replaces a file atomically. The change survives a power failure once the caller has synced the folder. `verify`
+ * throws if this process has lost the lock.
  */
 export async function replaceFile(
   disk: Disk,
@@ -23,7 +23,7 @@ export async function replaceFile(
     try {
       const log = new FileLog(handle, 0, verify);
       for (const chunk of chunksOf(lines)) await log.append(chunk);
-      // The name must not come to stand for a file whose content is still only in memory.
+      // Sync before the rename, or a power failure could leave an incomplete file under the final name.
       await log.sync();
     } finally {
       await handle.close();
@@ -35,7 +35,7 @@ export async function replaceFile(
   }
 }
 
-/** Puts a file there as a whole, with these bytes. */
+/** Writes a file atomically. */
 export async function putFile(disk: Disk, file: string, bytes: Uint8Array): Promise<void> {
   try {
     const handle = await disk.open(temporary(file), 'w');
@@ -52,7 +52,7 @@ export async function putFile(disk: Disk, file: string, bytes: Uint8Array): Prom
   }
 }
 
-/** The name that a file has until it is whole. A crash can leave one behind. */
+/** A file's name until it is complete. A crash can leave such a file behind. */
 export function temporary(file: string): string {
   return `${file}.tmp`;
 }

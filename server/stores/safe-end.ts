@@ -3,8 +3,8 @@ import { LINE_BREAK } from './chain.ts';
 import { writeWhole, type RecoverableFile } from './recoverable-file.ts';
 
 /**
- * Makes the end of a recording safe before anything follows it: what is not valid is cut off, and the rest is on the
- * disk. `keep` is given whole lines that were cut off. Returns where the next line begins.
+ * Prepares a recording for appending: truncates the invalid tail and syncs the rest. `keep` receives the tail if it
+ * contains a complete line. Returns the new length.
  */
 export async function makeEndSafe(
   file: RecoverableFile,
@@ -14,13 +14,13 @@ export async function makeEndSafe(
 ): Promise<number> {
   const rest = bytes.subarray(valid);
   if (rest.includes(LINE_BREAK)) await keep(rest);
-  // Also where nothing is left over: a server that was frozen may have written since these bytes were read.
+  // Truncate even without a tail: a frozen server may have written since `bytes` was read.
   await file.truncate(valid);
-  // After a sync that failed, these may be in memory alone, and no later sync would save them.
-  const unproven = Math.max(0, valid - UNSYNCED_MAX);
-  await writeWhole(file, bytes.subarray(unproven, valid), unproven);
+  // After a failed fsync these bytes may be only in the page cache, marked clean, so write them again.
+  const rewriteFrom = Math.max(0, valid - UNSYNCED_MAX);
+  await writeWhole(file, bytes.subarray(rewriteFrom, valid), rewriteFrom);
   let length = valid;
-  // A write that was cut just before its line break left a whole line.
+  // A write torn just before its newline left a valid line; add the newline.
   if (bytes[valid - 1] !== LINE_BREAK) {
     await writeWhole(file, Uint8Array.of(LINE_BREAK), valid);
     length++;

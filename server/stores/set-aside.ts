@@ -5,20 +5,20 @@ import { writeWhole } from './recoverable-file.ts';
 import { renamePatiently } from './patient-rename.ts';
 import { reasonOf, type Aside } from './store.ts';
 
-/** Its name is what a person reads who looks for a class that is gone. */
+/** Named so that an operator who is looking for a missing class will find it. */
 export const SET_ASIDE_FOLDER = 'set-aside';
-const ENDING = '.jsonl';
+const EXTENSION = '.jsonl';
 
-/** Recordings set aside in a folder below the others. The time of such a file is when it was set aside. */
+/** Set-aside recordings in a subfolder. A file's modification time is when it was set aside. */
 export class SetAside implements Aside {
-  readonly #above: string;
+  readonly #dataFolder: string;
   readonly #folder: string;
   readonly #disk: Disk;
   readonly #verify: () => Promise<void>;
 
-  /** `assure` throws when this process may not write any more. */
+  /** `verify` throws if this process has lost the lock. */
   constructor(folder: string, disk: Disk, verify: () => Promise<void>) {
-    this.#above = folder;
+    this.#dataFolder = folder;
     this.#folder = path.join(folder, SET_ASIDE_FOLDER);
     this.#disk = disk;
     this.#verify = verify;
@@ -28,21 +28,25 @@ export class SetAside implements Aside {
     await this.#verify();
     const [recording, people] = filesOf(id);
     await this.#disk.mkdir(this.#folder, { recursive: true });
-    // A short cut into a class that goes on: one that is brought back is opened without.
-    await this.#disk.rm(path.join(this.#above, `${id}.bookmark`), { force: true });
-    // It goes first: a crash in between leaves a recording without people, and not people without a recording.
+    // Delete the restart snapshot: a restored class can open without it.
+    await this.#disk.rm(path.join(this.#dataFolder, `${id}.bookmark`), { force: true });
+    // The classroom file goes first, so that a crash cannot leave it behind without a recording.
     if (side === 'with it')
-      await renamePatiently(this.#disk, path.join(this.#above, people), path.join(this.#folder, people));
-    else if (side === 'deleted') await this.#disk.rm(path.join(this.#above, people), { force: true });
-    // A crash may have left names in it.
-    if (side !== 'stays') await this.#disk.rm(path.join(this.#above, `${people}.tmp`), { force: true });
-    await this.#date(path.join(this.#above, recording), now);
-    await renamePatiently(this.#disk, path.join(this.#above, recording), path.join(this.#folder, recording));
+      await renamePatiently(this.#disk, path.join(this.#dataFolder, people), path.join(this.#folder, people));
+    else if (side === 'deleted') await this.#disk.rm(path.join(this.#dataFolder, people), { force: true });
+    // A temporary file left by a crash may contain students' names.
+    if (side !== 'stays') await this.#disk.rm(path.join(this.#dataFolder, `${people}.tmp`), { force: true });
+    await this.#setModifiedTime(path.join(this.#dataFolder, recording), now);
+    await renamePatiently(
+      this.#disk,
+      path.join(this.#dataFolder, recording),
+      path.join(this.#folder, recording),
+    );
   }
 
   async keep(name: string, bytes: Uint8Array): Promise<void> {
     await this.#disk.mkdir(this.#folder, { recursive: true });
-    const handle = await this.#disk.open(path.join(this.#folder, name + ENDING), 'w');
+    const handle = await this.#disk.open(path.join(this.#folder, name + EXTENSION), 'w');
     try {
       await writeWhole(handle, bytes, 0);
     } finally {
@@ -53,9 +57,9 @@ export class SetAside implements Aside {
   async list(): Promise<{ id: string; touched: number }[]> {
     const names = await this.#disk.readdir(this.#folder).catch(unlessMissing<string[]>([]));
     const found = [];
-    for (const name of names.filter((one) => one.endsWith(ENDING))) {
+    for (const name of names.filter((one) => one.endsWith(EXTENSION))) {
       const stat = await this.#disk.stat(path.join(this.#folder, name)).catch(() => null);
-      if (stat !== null) found.push({ id: name.slice(0, -ENDING.length), touched: stat.mtimeMs });
+      if (stat !== null) found.push({ id: name.slice(0, -EXTENSION.length), touched: stat.mtimeMs });
     }
     return found;
   }
@@ -63,12 +67,14 @@ export class SetAside implements Aside {
   async restore(id: string, now: number): Promise<void> {
     await this.#verify();
     const [recording, people] = filesOf(id);
-    await this.#date(path.join(this.#folder, recording), now);
+    await this.#setModifiedTime(path.join(this.#folder, recording), now);
     for (const file of [people, recording]) {
-      // Some recordings have nobody beside them.
-      await renamePatiently(this.#disk, path.join(this.#folder, file), path.join(this.#above, file)).catch(
-        unlessMissing(undefined),
-      );
+      // Some recordings have no classroom file.
+      await renamePatiently(
+        this.#disk,
+        path.join(this.#folder, file),
+        path.join(this.#dataFolder, file),
+      ).catch(unlessMissing(undefined));
     }
     await this.#removeEmpty();
   }
@@ -81,10 +87,10 @@ export class SetAside implements Aside {
 
   async renew(id: string, now: number): Promise<void> {
     await this.#verify();
-    await this.#date(path.join(this.#above, id + ENDING), now);
+    await this.#setModifiedTime(path.join(this.#dataFolder, id + EXTENSION), now);
   }
 
-  #date(file: string, now: number): Promise<void> {
+  #setModifiedTime(file: string, now: number): Promise<void> {
     return this.#disk.utimes(file, now / 1000, now / 1000);
   }
 
@@ -93,14 +99,14 @@ export class SetAside implements Aside {
   }
 }
 
-/** For a file that need not be there. */
-function unlessMissing<T>(instead: T): (error: unknown) => T {
+/** An error handler that returns a fallback on ENOENT. */
+function unlessMissing<T>(fallback: T): (error: unknown) => T {
   return (error) => {
-    if (reasonOf(error) === 'ENOENT') return instead;
+    if (reasonOf(error) === 'ENOENT') return fallback;
     throw error;
   };
 }
 
 function filesOf(id: string): [recording: string, people: string] {
-  return [id + ENDING, `${classroomOf(id)}.people.json`];
+  return [id + EXTENSION, `${classroomOf(id)}.people.json`];
 }

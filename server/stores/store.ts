@@ -1,24 +1,23 @@
 import type { Place, Reading } from '../../shared/recording/read.ts';
 
 /**
- * Where recordings are kept. What it cannot do throws StoreError. Its rules, which every store is tested for:
+ * Storage for recordings. Failures throw StoreError. Every store is tested for these guarantees:
  *
- * S1 What an `append` acknowledged is read back after the process was killed, in order and once.
- * S2 What a `sync` acknowledged is read back after the machine lost its power.
- * S3 An `append` that failed left nothing behind: the next one follows the last good line.
- * S4 After a failed `sync` the log takes nothing more: what reached the disk is unknown, and asking again
- *    may be answered with a success that is not true.
- * S5 One process at a time writes to a recording. One that has lost it, frozen for a while say, writes nothing more.
- * S6 A side file is there as a whole, in its old or its new form, or not at all. Only a line that was being appended
- *    may be incomplete.
- * S7 A recording that is read from a place on is checked before it all the same: what is damaged there is found.
+ * S1 Acknowledged appends survive a process kill, in order and exactly once.
+ * S2 Appends covered by an acknowledged `sync` survive a power failure.
+ * S3 A failed `append` leaves nothing behind: the next one follows the last good line.
+ * S4 After a failed `sync` the log rejects all writes: what reached the disk is unknown, and a retry could falsely
+ *    report success.
+ * S5 A recording has one writer at a time. A process that has lost ownership, say while frozen, cannot write.
+ * S6 A side file (the classroom file) is replaced atomically. Only a line that was being appended may be incomplete.
+ * S7 Reading a recording from a later position still detects corruption before that position.
  */
 export interface Store {
-  /** The recordings that were written to last, the newest first; all there are without a limit. */
+  /** The most recently written recordings, newest first; all of them if no limit is given. */
   list(newestMax?: number): Promise<StoredRecording[]>;
-  /** Begins a recording. Resolves when its first lines are safe from a loss of power. */
+  /** Creates a recording. Resolves when its first lines are durable. */
   create(id: string, lines: readonly string[]): Promise<RecordingLog>;
-  /** Opens a recording to go on with it; undefined when there is none. */
+  /** Opens a recording for appending; undefined if it does not exist. */
   open(id: string, how?: HowToOpen): Promise<OpenedRecording | undefined>;
   /** The first line of a recording as text, or undefined. */
   firstLine(id: string): Promise<string | undefined>;
@@ -27,88 +26,90 @@ export interface Store {
     id: string,
     bytesMax: number | null,
   ): Promise<{ size: number; bytes: AsyncIterable<Uint8Array> } | undefined>;
-  /** What is kept beside a recording, which is not part of it: who sat where. All of one classroom have the same. */
+  /** Reads the side file: the classroom file, which all recordings of a classroom share. */
   readSide(id: string): Promise<string | undefined>;
   writeSide(id: string, text: string): Promise<void>;
   /**
-   * Adds a line to a side file that this process has written, as durably as `writeSide`. `at`: the bytes that it should have,
-   * counting a line break after each write. Returns false and writes nothing if it is missing or has another length.
+   * Appends a line to a side file that this process has written, as durably as `writeSide`. `at`: its expected length
+   * in bytes, counting a newline after each write. Returns false, without writing, if it is missing or its length
+   * differs.
    */
   appendSide(id: string, line: string, at: number): Promise<boolean>;
-  /** A short cut to the end of a recording, as text; undefined when there is none. */
+  /** The recording's restart snapshot; undefined if there is none. */
   readSnapshot(id: string): Promise<string | undefined>;
-  /** Writes the lines of a bookmark in the place of the one before, or removes it. Throws StoreError. */
+  /** Replaces the restart snapshot, or deletes it if `lines` is null. */
   writeSnapshot(id: string, lines: readonly string[] | null): Promise<void>;
-  /** Another text as soon as one of a recording's files was changed, moved or given other rights. */
+  /** A version string that changes when the recording or its side file is modified, moved or given new permissions. */
   stamp(id: string): Promise<string>;
-  /** Removes a recording and its bookmark. `withSide`: whether what is kept beside it goes as well. */
+  /** Deletes a recording and its restart snapshot and, if `withSide`, the side file. */
   remove(id: string, withSide: boolean): Promise<void>;
   readonly aside: Aside;
-  /** Tells why nothing can be written any more, also while nobody writes, and null once it can again. */
+  /** The listener gets the reason when the store becomes unwritable, even while idle, and null when it recovers. */
   onProblem?(listener: (reason: string | null) => void): void;
   close(): Promise<void>;
 }
 
 /**
- * Recordings whose time is over, until they are deleted. They are neither listed nor opened, and a person can still
- * bring them back. Times are the calendar's, in milliseconds.
+ * Expired recordings that await deletion. The store does not list or open them, but an operator can restore them. Times
+ * are Unix milliseconds.
  */
 export interface Aside {
-  /** `side`: what becomes of all that is kept beside the recording. */
+  /** Sets a recording aside. `side`: what happens to the classroom file. */
   put(id: string, side: 'with it' | 'deleted' | 'stays', now: number): Promise<void>;
-  /** `touched` is when one was set aside. */
+  /** `touched` is when the recording was set aside. */
   list(): Promise<Pick<StoredRecording, 'id' | 'touched'>[]>;
-  /** Lists one with the others again, as if it were of today. */
+  /** Makes a recording active again, with `now` as its modification time. */
   restore(id: string, now: number): Promise<void>;
   remove(id: string): Promise<void>;
-  /** Lets one that is not set aside count as of today. */
+  /** Sets an active recording's modification time, which restarts its retention period. */
   renew(id: string, now: number): Promise<void>;
-  /** Keeps bytes that were cut off a recording, for a person who looks. */
+  /** Saves bytes that were truncated from a recording, for inspection. */
   keep(name: string, bytes: Uint8Array): Promise<void>;
 }
 
 export type StoredRecording = {
   readonly id: string;
   readonly bytes: number;
-  /** When it was last written to, calendar milliseconds. */
+  /** The time of the last write, in Unix milliseconds. */
   readonly touched: number;
 };
 
-/** Awaited every few milliseconds of long work: others may have their turn. */
+/** Awaited every few milliseconds during long work, to yield to the event loop. */
 export type Pause = () => Promise<void>;
 
 export type HowToOpen = {
-  /** From where on alone the recording is read; null for the whole of it. */
+  /** The position to start parsing at; null for the beginning. */
   readonly from: Place | null;
   readonly pause: Pause;
 };
 
 export type OpenedRecording = {
-  /** Whether all of it was read, be it because the place to read from is not in it. */
+  /** Whether it was parsed from the beginning, which also happens if `from` does not match. */
   readonly whole: boolean;
-  /** What is valid in it. */
+  /** The valid part. */
   readonly reading: Reading;
-  /** How many bytes that is. */
+  /** The byte offset at which the valid part ends. */
   readonly bytes: number;
-  /** For going on; null when the recording is damaged in its middle and must stay as it is. */
+  /** Null if the recording is corrupt before its last line and must be left unchanged. */
   readonly log: RecordingLog | null;
 };
 
-/** One recording that is being written. Calls come one after another; a `sync` may run beside an `append`. */
+/** A recording open for appending. Calls must not overlap, except that a `sync` may run during an `append`. */
 export interface RecordingLog {
-  /** How many bytes it has: where the next line begins. */
+  /** In bytes; also the offset of the next line. */
   readonly length: number;
   /** Appends whole lines. Throws StoreError. */
   append(lines: readonly string[]): Promise<void>;
-  /** Makes everything appended so far safe from a loss of power. Throws StoreError. */
+  /** Makes everything appended so far durable across a power failure. Throws StoreError. */
   sync(): Promise<void>;
   close(): Promise<void>;
 }
 
 /**
- * Why nothing was written or read, in a sentence with the file and the system's word for the cause. `unwritable` and
- * `unreadable`: not now, the disk is full, say, or the file another user's; the same can be tried again. `broken`: never
- * again in this life of the process. `unknown`: it may have been written, and the recording has to be read to know.
+ * A failed read or write. The message names the file and the system's error code. Kinds:
+ * - `unwritable`, `unreadable`: can be retried, for example after a full disk or wrong permissions.
+ * - `broken`: must not be retried.
+ * - `unknown`: the write may have succeeded; only reading the recording can tell.
  */
 export class StoreError extends Error {
   override readonly name = 'StoreError';
@@ -122,7 +123,7 @@ export class StoreError extends Error {
 /** The store is down or failing over. Nothing is wrong with the class, so clients should retry shortly. */
 export class StoreUnavailable extends StoreError {}
 
-/** The operating system's word for what went wrong, without the path. */
+/** The error's code, such as ENOENT, or else its message. The code is preferred because it has no path. */
 export function reasonOf(error: unknown): string {
   const code = (error as { code?: unknown }).code;
   if (typeof code === 'string') return code;

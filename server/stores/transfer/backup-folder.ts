@@ -18,7 +18,7 @@ const ClassEntry = v.pipe(
   v.object({
     id: Id,
     code: v.nullable(v.string()),
-    /** The checksum of its people file; null if it has none. */
+    /** The checksum of the classroom file; null if there is none. */
     people: v.nullable(Checksum),
     recordings: v.array(v.object({ id: Id, sha256: Checksum })),
   }),
@@ -32,7 +32,7 @@ const NewerManifest = v.object({ format: v.pipe(v.number(), v.minValue(FORMAT + 
 export const recordingFile = (id: string): string => `${id}.jsonl`;
 export const peopleFile = (classroom: string): string => `${classroom}.people.json`;
 
-/** A backup: the files of a data folder, without bookmarks, and a manifest with their checksums. Throws StoreError. */
+/** A backup: a data folder's files without restart snapshots, and a manifest of checksums. Throws StoreError. */
 export class BackupFolder {
   readonly #folder: string;
 
@@ -40,7 +40,7 @@ export class BackupFolder {
     this.#folder = folder;
   }
 
-  /** Creates the folder for its owner alone, because it will hold students' names. An empty one may exist. */
+  /** Creates the folder with owner-only access, because it will hold students' names. An empty one may exist. */
   async create(): Promise<void> {
     const names = await fs
       .mkdir(this.#folder, { recursive: true, mode: 0o700 })

@@ -13,8 +13,8 @@ const SNAPSHOT_ATTEMPTS = 300;
 const RETRY_AFTER_MS = 50;
 
 /**
- * Copies every class, including those in use and those set aside, without taking a lock or lease. `tell`: how much is
- * done, from 0 to 1. Throws StoreError if the backup cannot be written.
+ * Copies every class, including those in use and those set aside, without taking a lock or lease. `onProgress` gets the
+ * fraction done. Throws StoreError if the backup cannot be written.
  */
 export async function backUp(
   from: Place,
@@ -54,14 +54,14 @@ export async function backUp(
   return result;
 }
 
-/** Leaves out the fragments that crash recovery has cut off recordings. */
+/** Excludes the fragments that crash recovery truncated from recordings. */
 export async function listSetAside(place: Place): Promise<Listed[]> {
   return (await place.setAside.list()).filter(({ id }) => isId(id) && !id.endsWith('-rest'));
 }
 
 /**
- * Measures the recordings between two equal readings of the people file. The result is a state that a crash could have
- * left, so a server can resume it.
+ * Measures the recordings between two identical reads of the classroom file. The result is a state that a crash could
+ * have left, so a server can resume it.
  */
 async function takeSnapshot(
   from: Place,

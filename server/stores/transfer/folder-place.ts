@@ -7,7 +7,7 @@ import { SET_ASIDE_FOLDER } from '../set-aside.ts';
 import { reasonOf, StoreError, type Store } from '../store.ts';
 import type { Place, Shelf } from './place.ts';
 
-/** For work beside a running server: reading, and adding files that do not exist. */
+/** For use while a server is running: only for reading, and for adding new files. */
 const NO_LOCK: Keeper = {
   lock: () =>
     Promise.resolve({

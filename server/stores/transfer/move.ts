@@ -14,10 +14,10 @@ export type Moved = {
   classes: number;
   recordings: number;
   bytes: number;
-  /** Classes of which the target has the same or a later state. They stay as they are. */
+  /** Classes that the target already has in the same or a later state. They are left unchanged. */
   readonly alreadyThere: string[];
   readonly failed: Failure[];
-  /** Recordings that are moved as they are, and that no server goes on with. */
+  /** Corrupt recordings. They are copied unchanged, but cannot be resumed. */
   readonly damaged: string[];
   /** Classes whose room code belongs to another class there: they can only be replayed. */
   readonly withoutCode: string[];
@@ -26,8 +26,8 @@ export type Moved = {
 const OUTDATED = 'the target has an older copy of this class; delete that copy first, or use backup';
 
 /**
- * Copies every class with its people and bookmarks to another place, byte for byte, and deletes nothing. `tell`: how much
- * is done, from 0 to 1.
+ * Copies every class, with its classroom file and restart snapshots, byte for byte. Deletes nothing. `onProgress` gets
+ * the fraction done.
  */
 export async function moveAll(
   from: Place,
@@ -49,13 +49,14 @@ export async function moveAll(
   for (const [classroom, recordings] of classes) {
     onProgress(done++ / classes.size);
     try {
-      // The first recording comes last: where it is, all of its class is.
+      // A class's first recording is copied last, so its presence means that the class is complete.
       if ((await to.active.sizeOf(recordings.at(-1)?.id ?? classroom)) !== null) {
         if (await isAhead(from, to, recordings)) moved.failed.push({ id: classroom, reason: OUTDATED });
         else moved.alreadyThere.push(classroom);
         continue;
       }
-      // Before the class, which an attempt that is broken off leaves whole or not there. It leads nowhere until then.
+      // Register the code first, so that an interruption cannot leave a complete class without it. Until the class is
+      // copied, the code leads nowhere.
       const code = people.codeIn((await from.store.readSide(classroom)) ?? '');
       const isFree = code === null || (await to.takeCode(code, classroom));
       await from.hold(classroom, () =>
@@ -80,17 +81,18 @@ async function isAhead(from: Place, to: Place, recordings: readonly Listed[]): P
 }
 
 async function moveClass(from: Store, to: Place, recordings: readonly Listed[], moved: Moved): Promise<void> {
-  const any = recordings[0]?.id ?? '';
-  const people = await from.readSide(any);
-  // The target may have continued the class and deleted its first recording: its people must not be replaced then.
-  const isBegun = (await to.active.sizeOf(any)) !== null && (await to.store.readSide(any)) !== undefined;
-  if (people !== undefined && !isBegun) await to.store.writeSide(any, withoutBreak(people));
+  const anyId = recordings[0]?.id ?? '';
+  const people = await from.readSide(anyId);
+  // The target may have continued the class and deleted its first recording; if so, keep its classroom file.
+  const hasTargetCopy =
+    (await to.active.sizeOf(anyId)) !== null && (await to.store.readSide(anyId)) !== undefined;
+  if (people !== undefined && !hasTargetCopy) await to.store.writeSide(anyId, withoutBreak(people));
   for (const { id, touched } of recordings) {
     const bytes = (await readBytes(from, id)) ?? Buffer.alloc(0);
     const { reading, valid } = await readStored(bytes, AT_ONCE);
     const snapshot = await from.readSnapshot(id);
     if (snapshot !== undefined) await to.store.writeSnapshot(id, [withoutBreak(snapshot)]);
-    // It may be left from an attempt that was broken off.
+    // An interrupted attempt may already have copied it.
     if ((await to.active.sizeOf(id)) === null) await to.put(id, bytes, valid, touched);
     if ((await readBytes(to.store, id))?.equals(bytes) !== true)
       throw new StoreError('unwritable', `the target has a different recording named ${id}`);

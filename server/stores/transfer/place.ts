@@ -10,12 +10,12 @@ export interface Shelf extends Pick<Store, 'read' | 'readSide'> {
   sizeOf(id: string): Promise<number | null>;
 }
 
-/** A folder or a Redis that classes are copied from or to. What it cannot do throws StoreError. */
+/** A folder or Redis server that classes are copied from or to. Failures throw StoreError. */
 export interface Place {
   readonly store: Store;
   readonly active: Shelf;
   readonly setAside: Shelf;
-  /** Runs a task while no server that shares this place has the class. */
+  /** Runs a task with exclusive ownership of the class. */
   hold<T>(classroom: string, task: () => Promise<T>): Promise<T>;
   /** Adds a recording atomically. Its first `valid` bytes are undamaged lines. */
   put(id: string, bytes: Buffer, valid: number, touched: number): Promise<void>;
@@ -23,7 +23,7 @@ export interface Place {
   takeCode(code: string, classroom: string): Promise<boolean>;
 }
 
-/** What copying needs to know from a people file. Both tolerate a damaged one. */
+/** Extracts what a transfer needs from a classroom file. Both methods tolerate a corrupt file. */
 export interface PeopleReader {
   codeIn(people: string): string | null;
   recordingsIn(people: string, classroom: string): readonly string[];
@@ -60,7 +60,7 @@ export async function readBytes(
   return Buffer.concat(chunks);
 }
 
-/** Stores add a line break to each text that they write. */
+/** Removes the newline that a store appends to each write. */
 export function withoutBreak(text: string): string {
   return text.endsWith('\n') ? text.slice(0, -1) : text;
 }

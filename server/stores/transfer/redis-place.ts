@@ -27,37 +27,37 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
   const redis = await connect(url);
   // Lease renewals must not queue behind an upload.
   const leases = await connect(url);
-  const close = () => [redis, leases].forEach((line) => line.close());
+  const close = () => [redis, leases].forEach((connection) => connection.close());
   try {
     if (role !== 'source') await checkSettings(redis, role === 'unchecked');
   } catch (error) {
     close();
     throw error;
   }
-  const held = new Map<string, Holding>();
+  const heldLeases = new Map<string, Holding>();
   const deps: RedisDeps = {
     owned: splitOrders(new RedisOwned(redis), new RedisOwned(leases)),
     reader: new RedisRecordingReader(redis),
     clock: realClock,
-    holdingOf: (classroom) => held.get(classroom) ?? null,
+    holdingOf: (classroom) => heldLeases.get(classroom) ?? null,
   };
   return {
     store: new RedisStore(deps, { verify: () => Promise.resolve(), close }),
     active: await shelfOf(deps),
     setAside: await shelfOf({ ...deps, reader: new RedisRecordingReader(redis, 'aside') }),
     hold: (classroom, task) =>
-      asPassingOwner(deps, classroom, async (holding) => {
-        held.set(classroom, holding);
+      asPassingOwner(deps, classroom, async (lease) => {
+        heldLeases.set(classroom, lease);
         try {
           return await task();
         } finally {
-          held.delete(classroom);
+          heldLeases.delete(classroom);
         }
       }),
     async put(id, bytes, valid, touched) {
-      const holding = deps.holdingOf(classroomOf(id));
-      if (holding === null) throw new StoreError('broken', `no lease is held for ${id}`);
-      await retryWrite(deps, holding, {
+      const lease = deps.holdingOf(classroomOf(id));
+      if (lease === null) throw new StoreError('broken', `no lease is held for ${id}`);
+      await retryWrite(deps, lease, {
         verb: 'load',
         log: id,
         at: Math.round(touched),
@@ -85,7 +85,7 @@ function connect(url: string): Promise<Redis> {
 
 function splitOrders(data: Owned, leases: Owned): Owned {
   return {
-    order: (holding, order) => ('log' in order ? data : leases).order(holding, order),
+    order: (lease, order) => ('log' in order ? data : leases).order(lease, order),
     ownerOf: (classroom) => leases.ownerOf(classroom),
   };
 }

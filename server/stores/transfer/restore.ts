@@ -10,7 +10,7 @@ import { byClass, readBytes, withoutBreak, type Failure, type PeopleReader, type
 export interface Restorable {
   readonly id: string;
   readonly code: string | null;
-  /** What the place lacks of it; null if nothing. Changes nothing. Throws StoreError. */
+  /** Plans to add what the target lacks; null if it lacks nothing. Read-only. Throws StoreError. */
   plan(): Promise<Plan | null>;
 }
 
@@ -26,7 +26,7 @@ export type Restored = {
 
 /**
  * Adds what is missing and replaces nothing that is in use, so servers may be running. Restored recordings count as
- * written today; otherwise retention would remove them again at once. `tell`: how much is done, from 0 to 1.
+ * written today; otherwise retention would remove them again at once. `onProgress` gets the fraction done.
  */
 export async function restoreAll(
   classes: readonly Restorable[],
@@ -50,7 +50,7 @@ export async function restoreAll(
       }
       result.restored.push({ id, code, recordings: plan.recordings });
     } catch (error) {
-      // Moving files out of the set-aside folder throws the system's own errors.
+      // Moving files out of the set-aside folder throws raw file system errors.
       if (!(error instanceof StoreError) && !(error instanceof Error && 'syscall' in error)) throw error;
       result.failed.push({ id, reason: error instanceof StoreError ? error.message : reasonOf(error) });
     }
@@ -117,7 +117,7 @@ async function planFromBackup(backup: BackupFolder, entry: ClassEntry, to: Place
     const bytes = await backup.read(recordingFile(id), sha256);
     if ((await readBytes(to.setAside, id))?.equals(bytes) === false) isBackupCurrent = false;
   }
-  // A set-aside copy is at least as new as any backup, but its names are gone.
+  // A set-aside copy is at least as new as any backup, but its students' names have been deleted.
   const restore = await planRestoreAside(to, entry.id, setAside);
 
   return {

@@ -1,13 +1,12 @@
 /**
- * Items by time, those of one time in the order in which they were put in. Virtual time is in whole
- * milliseconds and many things happen in the same one, so a heap of distinct times over a list for each
- * does far less work than a heap of items.
+ * A priority queue ordered by time, then by insertion. Virtual time is in whole milliseconds and many events share one,
+ * so a heap of distinct times with a bucket for each does far less work than a heap of items.
  */
 export class Calendar<T> {
-  readonly #days = new Map<number, T[]>();
-  /** A binary heap of the times in `days`, the earliest on top. */
+  readonly #buckets = new Map<number, T[]>();
+  /** A binary min-heap of the times in `#buckets`. */
   readonly #times: number[] = [];
-  /** How many items of the earliest time are taken already. */
+  /** How many items have been taken from the earliest bucket. */
   #taken = 0;
 
   /** The earliest time that has an item; undefined when there is none. */
@@ -16,38 +15,38 @@ export class Calendar<T> {
   }
 
   put(at: number, item: T): void {
-    const day = this.#days.get(at);
-    if (day !== undefined) {
-      day.push(item);
+    const bucket = this.#buckets.get(at);
+    if (bucket !== undefined) {
+      bucket.push(item);
       return;
     }
-    // A time before the one being taken would have to break into it; nothing may be put in the past.
+    // `#taken` indexes the earliest bucket, so no earlier one may appear while it is being drained.
     if (this.#taken > 0 && at < (this.#times[0] ?? 0)) throw new RangeError(`${at} is in the past`);
-    this.#days.set(at, [item]);
-    this.#rise(at);
+    this.#buckets.set(at, [item]);
+    this.#pushTime(at);
   }
 
   /** Takes the first item of the earliest time. */
   take(): T | undefined {
     const at = this.#times[0];
     if (at === undefined) return undefined;
-    const day = this.#days.get(at) ?? [];
-    const item = day[this.#taken++];
-    if (this.#taken >= day.length) {
-      this.#days.delete(at);
+    const bucket = this.#buckets.get(at) ?? [];
+    const item = bucket[this.#taken++];
+    if (this.#taken >= bucket.length) {
+      this.#buckets.delete(at);
       this.#taken = 0;
-      this.#sink();
+      this.#popTime();
     }
     return item;
   }
 
-  /** Everything in the calendar, by time. For looking and saving; it takes time. */
+  /** All items in time order. Slow: meant for inspection and saving. */
   items(): T[] {
     const times = [...this.#times].sort((a, b) => a - b);
-    return times.flatMap((at, index) => (this.#days.get(at) ?? []).slice(index === 0 ? this.#taken : 0));
+    return times.flatMap((at, index) => (this.#buckets.get(at) ?? []).slice(index === 0 ? this.#taken : 0));
   }
 
-  #rise(at: number): void {
+  #pushTime(at: number): void {
     const times = this.#times;
     let index = times.length;
     times.push(at);
@@ -61,8 +60,8 @@ export class Calendar<T> {
     times[index] = at;
   }
 
-  /** Takes the earliest time off the heap. */
-  #sink(): void {
+  /** Removes the earliest time from the heap. */
+  #popTime(): void {
     const times = this.#times;
     const last = times.pop();
     if (last === undefined || times.length === 0) return;

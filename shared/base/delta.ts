@@ -2,36 +2,35 @@ import { clone, equal, type Json } from './json.ts';
 import { copyOf, lookUp, unorderedKeysOf } from './table.ts';
 
 /**
- * The difference between two plain values, as plain data. Checkpoints of a world resemble each other: a
- * log grows at its end, a few numbers change. `keep` is no difference at all.
+ * The difference between two plain values, as plain data. Successive checkpoints are similar: a log grows at its end
+ * and a few numbers change. `keep` means no difference.
  */
 export type Delta =
   | { readonly is: 'keep' }
   | { readonly is: 'value'; readonly value: Json }
   | {
       readonly is: 'members';
-      /** Members that are new or another value altogether. */
+      /** Properties that were added or replaced. */
       readonly set?: { readonly [key: string]: Json };
       readonly change?: { readonly [key: string]: Delta };
       readonly drop?: readonly string[];
     }
   | {
       readonly is: 'items';
-      /** The new length; what lies beyond the old one is in `tail`. */
+      /** The new length. Items beyond the old length are in `tail`. */
       readonly length: number;
       readonly change?: readonly Change[];
       readonly tail?: readonly Json[];
     }
-  /** Within the change of an item: the same as in this place of the change before it. Replicas change alike. */
+  /** Inside an array item's change: the same as the previous item's change at this path. Replicas change alike. */
   | { readonly is: 'ditto' };
 
-/** How an item changed. */
 export type Change = readonly [index: number, delta: Delta];
 
 export const KEEP: Delta = { is: 'keep' };
 const DITTO: Delta = { is: 'ditto' };
 
-/** The delta that turns `before` into `after`. New parts are copied out of `after`, which may go on changing. */
+/** The delta that turns `before` into `after`. New parts are cloned, so the caller may mutate `after` later. */
 export function difference(before: unknown, after: unknown): Delta {
   if (before === after) return KEEP;
   if (Array.isArray(before) && Array.isArray(after)) return differenceOfArrays(before, after);
@@ -40,8 +39,8 @@ export function difference(before: unknown, after: unknown): Delta {
 }
 
 /**
- * `before` changed by a delta. Unchanged parts are shared with `before`, neither is modified. Throws
- * RangeError when the delta does not fit or is none, as one from a damaged or hostile file may not be.
+ * Applies a delta without modifying either argument; unchanged parts are shared with `before`. Throws RangeError if the
+ * delta is malformed or does not fit, as can happen with a damaged or hostile file.
  */
 export function patch(before: unknown, delta: Delta): unknown {
   if (!isRecord(delta)) throw new RangeError('invalid delta: expected an object');
@@ -73,18 +72,18 @@ function changeMembers(before: unknown, delta: Delta & { is: 'members' }): unkno
     if (typeof key !== 'string') throw new RangeError('invalid delta: a dropped key is not a string');
     delete after[key];
   }
-  for (const key of unorderedKeysOf(set)) after[demandName(key)] = set[key];
-  // Members that were shared go on being shared.
+  for (const key of unorderedKeysOf(set)) after[checkKey(key)] = set[key];
+  // Preserve sharing: consecutive properties with the same frozen value and delta get the same result.
   const last = { before: undefined as unknown, delta: undefined as unknown, after: undefined as unknown };
   for (const key of unorderedKeysOf(changes)) {
-    const was = lookUp(before, key);
+    const oldValue = lookUp(before, key);
     const delta = changes[key] as Delta;
-    if (last.before !== was || last.delta !== delta || !Object.isFrozen(was)) {
-      last.after = patch(was, delta);
-      last.before = was;
+    if (last.before !== oldValue || last.delta !== delta || !Object.isFrozen(oldValue)) {
+      last.after = patch(oldValue, delta);
+      last.before = oldValue;
       last.delta = delta;
     }
-    after[demandName(key)] = last.after;
+    after[checkKey(key)] = last.after;
   }
   return after;
 }
@@ -95,11 +94,11 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
   if (!Array.isArray(changes) || !Array.isArray(tail)) {
     throw new RangeError('invalid delta: malformed change or tail');
   }
-  const kept = Math.min(before.length, length);
-  if (!Number.isSafeInteger(length) || length < 0 || length !== kept + tail.length) {
+  const retained = Math.min(before.length, length);
+  if (!Number.isSafeInteger(length) || length < 0 || length !== retained + tail.length) {
     throw new RangeError('invalid delta: wrong array length');
   }
-  const after: unknown[] = before.slice(0, kept);
+  const after: unknown[] = before.slice(0, retained);
   let previous: Delta | undefined;
   for (const pair of changes as readonly unknown[]) {
     const [index, item] = Array.isArray(pair) ? (pair as [unknown, Delta]) : [];
@@ -113,7 +112,7 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
   return after;
 }
 
-function demandName(key: string): string {
+function checkKey(key: string): string {
   if (key in Object.prototype) throw new RangeError(`invalid delta: reserved key ${key}`);
   return key;
 }
@@ -124,7 +123,7 @@ function differenceOfArrays(before: readonly unknown[], after: readonly unknown[
   let previous: Delta | undefined;
   let isMoved = true;
   for (let i = 0; i < shared; i++) {
-    // Most of a long log is the very same; not even a call is spent on it.
+    // Most entries of a long log are identical objects, so skip even the call.
     if (before[i] === after[i]) continue;
     const delta = difference(before[i], after[i]);
     if (delta.is === 'keep') continue;
@@ -135,7 +134,7 @@ function differenceOfArrays(before: readonly unknown[], after: readonly unknown[
   return deltaOfItems(before, after, changes, isMoved);
 }
 
-/** The delta of an array whose items changed so. `isMoved`: none of them is the same record as before. */
+/** Builds an array's delta from its items' changes. `isMoved`: no changed item is a record modified in place. */
 export function deltaOfItems(
   before: readonly unknown[],
   after: readonly unknown[],
@@ -143,7 +142,7 @@ export function deltaOfItems(
   isMoved: boolean,
 ): Delta {
   if (change.length === 0 && before.length === after.length) return KEEP;
-  // An array whose every item moved (a queue) is shorter said anew.
+  // When most items have shifted, as in a queue, the new array is smaller than its changes.
   if (isMoved && 2 * change.length > after.length) return { is: 'value', value: clone(after as Json) };
   const tail = clone(after.slice(before.length) as Json[]);
   return {
@@ -158,21 +157,21 @@ function differenceOfRecords(before: Record<string, unknown>, after: Record<stri
   let set: Record<string, Json> | null = null;
   let change: Record<string, Delta> | null = null;
   let common = 0;
-  // Members that are one and the same shared value, as of all peers of whom nothing is known, are compared once.
+  // Consecutive properties that share one value, such as the default for unknown peers, are compared once.
   const last = { before: undefined as unknown, after: undefined as unknown, delta: KEEP };
-  // Order does not matter: a delta is a table itself.
+  // Key order does not matter: the delta is keyed by name too.
   for (const key of unorderedKeysOf(after)) {
-    const now = after[key];
-    // A member that is undefined is not there: JSON does not write it either.
-    if (now === undefined) continue;
+    const newValue = after[key];
+    // An undefined property counts as absent, as in JSON.
+    if (newValue === undefined) continue;
     const known = Object.hasOwn(before, key);
     if (known) common++;
-    const was = known ? before[key] : undefined;
-    if (was === now) continue;
-    if (last.before !== was || last.after !== now) {
-      last.delta = difference(was, now);
-      last.before = was;
-      last.after = now;
+    const oldValue = known ? before[key] : undefined;
+    if (oldValue === newValue) continue;
+    if (last.before !== oldValue || last.after !== newValue) {
+      last.delta = difference(oldValue, newValue);
+      last.before = oldValue;
+      last.after = newValue;
     }
     const { delta } = last;
     if (delta.is === 'value') (set ??= {})[key] = delta.value;
@@ -181,7 +180,7 @@ function differenceOfRecords(before: Record<string, unknown>, after: Record<stri
   return deltaOfMembers(before, after, common, set, change);
 }
 
-/** The delta of a record of which these members are new or another value, and these changed. `common`: how many both have. */
+/** Builds a record's delta from its replaced and changed properties. `common`: the number of keys in both. */
 export function deltaOfMembers(
   before: Record<string, unknown>,
   after: Record<string, unknown>,
@@ -204,21 +203,21 @@ function isMember(record: Record<string, unknown>, key: string): boolean {
   return Object.hasOwn(record, key) && record[key] !== undefined;
 }
 
-/** A delta with `ditto` wherever the previous one has the same. */
+/** Replaces the parts of a delta that equal the previous delta's with `ditto`. */
 export function abbreviate(delta: Delta, previous: Delta | undefined): Delta {
   if (previous === undefined) return delta;
   if (equal(delta, previous)) return DITTO;
   return mapChange(delta, previous, abbreviate);
 }
 
-/** A delta as it was before `abbreviate`. A `ditto` that repeats nothing stays, and `patch` refuses it. */
+/** The inverse of `abbreviate`. A `ditto` with nothing to repeat is left for `patch` to reject. */
 export function spellOut(delta: Delta, previous: Delta | undefined): Delta {
   if (previous === undefined) return delta;
   if (isRecord(delta) && delta.is === 'ditto') return previous;
   return mapChange(delta, previous, spellOut);
 }
 
-/** A delta of members with each change put through `map`, together with the same member's in the previous one. */
+/** Maps each property's change in a `members` delta, paired with the same property's change in `previous`. */
 function mapChange(delta: Delta, previous: Delta, map: typeof abbreviate): Delta {
   if (!isRecord(delta) || delta.is !== 'members' || previous.is !== 'members') return delta;
   if (!isRecord(delta.change) || previous.change === undefined) return delta;

@@ -3,35 +3,35 @@ import { mix } from './random.ts';
 import { unorderedKeysOf } from './table.ts';
 
 /**
- * A 64-bit digest of plain data, as 16 hex digits. Members of an object are added, not chained, so the
- * order in which they were inserted does not matter and nothing needs sorting. It finds disagreement
- * between two folds of a recording; against forgery there is the recording's hash chain.
+ * A 64-bit digest of plain data, as 16 hex digits. Property digests are summed, so key order does not matter and
+ * nothing needs sorting. It detects divergence between two replays; it is the recording's hash chain that detects
+ * tampering.
  */
 export function digest(value: unknown): string {
   absorb(value);
-  return text();
+  return toHex();
 }
 
-/** What `digest` makes. The value must stay as it is until then. */
+/** Incremental `digest`. The value must not change until it finishes. */
 export function* digestIncrementally(value: unknown, depth = DEPTH): Generator<void, string> {
   yield* absorbIncrementally(value, depth);
-  return text();
+  return toHex();
 }
 
-function text(): string {
+function toHex(): string {
   return (high >>> 0).toString(16).padStart(8, '0') + (low >>> 0).toString(16).padStart(8, '0');
 }
 
 let high = 0;
 let low = 0;
 
-/** What the digests of lists and records begin with, and what sets a list apart. */
+/** Initial values for array and record digests. `LIST` is mixed into the result for an array. */
 const ITEMS = 0x68bc21eb;
 const LIST = 0x02e5be93;
 const MEMBERS_HIGH = 0x1f83d9ab;
 const MEMBERS_LOW = 0x5be0cd19;
 
-/** Leaves the digest of `value` in `high` and `low`: two lanes without allocating a pair for every value. */
+/** Stores the digest of `value` in `high` and `low`, to avoid allocating a pair for every value. */
 function absorb(value: unknown): void {
   switch (typeof value) {
     case 'number':
@@ -54,18 +54,18 @@ function absorb(value: unknown): void {
   }
 }
 
-type Known = { readonly of: object; readonly high: number; readonly low: number };
+type CachedDigest = { readonly of: object; readonly high: number; readonly low: number };
 
-/** The digests of frozen data: it is frozen to the bottom, so they stay right. */
-const known = new WeakMap<object, Known>();
+/** Cached digests of frozen data. It is deeply frozen, so they never go stale. */
+const frozenDigests = new WeakMap<object, CachedDigest>();
 
-function absorbFrozen(value: object): Known {
-  let found = known.get(value);
+function absorbFrozen(value: object): CachedDigest {
+  let found = frozenDigests.get(value);
   if (found === undefined) {
     if (Array.isArray(value)) absorbArray(value);
     else absorbObject(value);
     found = { of: value, high, low };
-    known.set(value, found);
+    frozenDigests.set(value, found);
   }
   high = found.high;
   low = found.low;
@@ -91,10 +91,10 @@ function absorbString(value: string): void {
 }
 
 /**
- * The last value met at each place of an array, if it was frozen. Replicas hold the same log, entry by entry, and a
- * look at this costs far less than one at all that is known.
+ * The last frozen value seen at each array index. Replicas hold the same log entries, and this lookup is far cheaper
+ * than the WeakMap's.
  */
-const lastAt: (Known | undefined)[] = [];
+const lastAt: (CachedDigest | undefined)[] = [];
 const LAST_AT_MAX = 100_000;
 
 function absorbArray(value: readonly unknown[]): void {
@@ -116,7 +116,7 @@ function absorbArray(value: readonly unknown[]): void {
   low = b;
 }
 
-/** `absorb` with pauses. Others may make digests in them, so none lies between a result and its use. */
+/** Incremental `absorb`. Other digests overwrite `high` and `low`, so never yield between a result and its use. */
 function* absorbIncrementally(value: unknown, depth: number): Generator<void, void> {
   if (depth === 0 || typeof value !== 'object' || value === null || Object.isFrozen(value)) {
     yield;
@@ -125,7 +125,7 @@ function* absorbIncrementally(value: unknown, depth: number): Generator<void, vo
     let a = value.length;
     let b = ITEMS;
     for (const [i, item] of (value as readonly unknown[]).entries()) {
-      // What is frozen was looked at before.
+      // Frozen items are usually cached, so they need no yield.
       if (!Object.isFrozen(item)) yield;
       absorbItem(item, i);
       a = scramble(a ^ high);
@@ -151,17 +151,17 @@ function* absorbIncrementally(value: unknown, depth: number): Generator<void, vo
   }
 }
 
-function absorbItem(item: unknown, place: number): void {
+function absorbItem(item: unknown, index: number): void {
   if (typeof item !== 'object' || item === null || !Object.isFrozen(item)) absorb(item);
-  else if (place >= LAST_AT_MAX) absorbFrozen(item);
-  else lastAt[place] = absorbFrozen(item);
+  else if (index >= LAST_AT_MAX) absorbFrozen(item);
+  else lastAt[index] = absorbFrozen(item);
 }
 
 function absorbObject(value: object): void {
   const record = value as Record<string, unknown>;
   let a = MEMBERS_HIGH;
   let b = MEMBERS_LOW;
-  // Order does not matter here: the members' digests are summed.
+  // Key order does not matter: the properties' digests are summed.
   for (const key of unorderedKeysOf(record)) {
     const member = record[key];
     if (member === undefined) continue;
@@ -176,7 +176,7 @@ function absorbObject(value: object): void {
   low = scramble(b);
 }
 
-/** A member's digest, whose name has just been absorbed. */
+/** Combines a property value's digest with that of its key, which must have just been absorbed. */
 function mixedHigh(member: number): number {
   return scramble(member ^ Math.imul(high, 0x9e3779b1 | 0));
 }
@@ -185,7 +185,7 @@ function mixedLow(member: number): number {
   return scramble(member ^ Math.imul(low, 0x85ebca77 | 0));
 }
 
-/** `mix` as a signed number, which engines keep without a box. */
+/** `mix` as a signed 32-bit integer, which JavaScript engines store unboxed. */
 function scramble(value: number): number {
   return mix(value) | 0;
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 
-/** A schema's complaint as `field: what is wrong`. */
+/** Formats the first validation issue as `field: message`. */
 export function formatIssues(issues: readonly v.BaseIssue<unknown>[]): string {
   const issue = issues[0];
   if (issue === undefined) return 'is not valid';

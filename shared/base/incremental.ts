@@ -2,14 +2,14 @@ import { clone } from './json.ts';
 import { unorderedKeysOf } from './table.ts';
 
 /*
- * Long work on plain data as a generator of short pieces, so that a server can do other things between them. Most of a
- * large state lies in a few long lists near its top: an item of such a list is a piece.
+ * Long operations on plain data, written as generators that yield often so that the server stays responsive. Most of a
+ * large state is in a few long arrays near its root, so each array item is one unit of work.
  */
 
-/** Lists that are gone into lie at most so deep in a state. */
+/** The maximum nesting depth at which arrays are split into items. */
 export const DEPTH = 3;
 
-/** Does such work to its end without a pause. */
+/** Runs incremental work to completion synchronously. */
 export function atOnce<T>(work: Generator<void, T>): T {
   for (;;) {
     const { done, value } = work.next();
@@ -17,21 +17,21 @@ export function atOnce<T>(work: Generator<void, T>): T {
   }
 }
 
-/** What `clone` makes. The value must stay as it is until then. */
+/** Incremental `clone`. The value must not change until it finishes. */
 export function* cloneIncrementally<T>(value: T, depth = DEPTH): Generator<void, T> {
-  const own = depth === 0 || Object.isFrozen(value) ? clone(value) : yield* cloneParts(value, depth);
+  const cloned = depth === 0 || Object.isFrozen(value) ? clone(value) : yield* cloneParts(value, depth);
   yield;
-  return own;
+  return cloned;
 }
 
 function* cloneParts<T>(value: T, depth: number): Generator<void, T> {
   if (Array.isArray(value)) {
     const copy: unknown[] = [];
     for (const item of value as readonly unknown[]) {
-      const own = clone(item);
-      copy.push(own);
-      // What is frozen or no object at all took no time.
-      if (own !== item) yield;
+      const cloned = clone(item);
+      copy.push(cloned);
+      // Frozen items and primitives are not copied, so they need no yield.
+      if (cloned !== item) yield;
     }
     return copy as T;
   }
@@ -42,7 +42,7 @@ function* cloneParts<T>(value: T, depth: number): Generator<void, T> {
   return copy as T;
 }
 
-/** What `JSON.stringify` makes of plain data. */
+/** Incremental `JSON.stringify` for plain data. */
 export function* stringifyIncrementally(value: object, depth = 2 * DEPTH): Generator<void, string> {
   const parts: string[] = [];
   if (Array.isArray(value)) {
@@ -52,7 +52,7 @@ export function* stringifyIncrementally(value: object, depth = 2 * DEPTH): Gener
     }
     return `[${parts.join()}]`;
   }
-  // Whoever reads it takes any order.
+  // Readers accept any key order.
   for (const key of unorderedKeysOf(value)) {
     const member = (value as Record<string, unknown>)[key];
     if (member === undefined) continue;

@@ -1,9 +1,9 @@
 import { copyOf, keysOf, unorderedKeysOf } from './table.ts';
 
-/** Plain data: what replicas keep, messages carry and recordings hold. Declared with `type`, never `interface`. */
+/** Plain data, as in replica state, messages and recordings. Declare its types with `type`, never `interface`. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The one text of a value: keys sorted, no spaces. Equal values have equal texts on every machine. */
+/** Canonical JSON: sorted keys, no whitespace. Equal values give equal text on every machine. */
 export function canonical(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   let text = '';
@@ -20,19 +20,19 @@ export function canonical(value: unknown): string {
   return `{${text}}`;
 }
 
-/** True if things lie in each other more than so deep: what walks through them would run out of its stack. */
-export function isDeeper(value: unknown, most: number): boolean {
+/** Whether a value is nested more than `maxDepth` levels deep. Protects recursive code from stack overflow. */
+export function isDeeper(value: unknown, maxDepth: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  if (most === 0) return true;
+  if (maxDepth === 0) return true;
   const members = Array.isArray(value)
     ? (value as unknown[])
     : unorderedKeysOf(value).map((key) => (value as Record<string, unknown>)[key]);
-  return members.some((member) => isDeeper(member, most - 1));
+  return members.some((member) => isDeeper(member, maxDepth - 1));
 }
 
 /**
- * Freezes plain data to the bottom, and returns it: a log's entry, say, that every replica holds and nobody
- * ever changes. Copies share what is frozen, and its digest is computed once.
+ * Deeply freezes plain data and returns it, for example an immutable log entry that every replica holds. Clones share
+ * frozen data, and its digest is computed once.
  */
 export function freeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
@@ -40,7 +40,7 @@ export function freeze<T>(value: T): T {
   return Object.freeze(value);
 }
 
-/** A deep copy that shares nothing with its source that either could change. */
+/** A deep copy that shares only frozen data with its source. */
 export function clone<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   if (Array.isArray(value)) {
@@ -56,25 +56,25 @@ export function clone<T>(value: T): T {
   for (const key of keys) {
     const member = copy[key];
     if (typeof member !== 'object' || member === null) continue;
-    const own = clone(member);
-    if (own !== member) copy[key] = own;
+    const cloned = clone(member);
+    if (cloned !== member) copy[key] = cloned;
   }
   return copy as T;
 }
 
-/** The frozen item last met at each place of an array. */
+/** The last frozen item seen at each array index. */
 const frozenAt: unknown[] = [];
 const FROZEN_AT_MAX = 100_000;
 
-/** Replicas hold the same log, entry by entry: a look at the last one met costs far less than `Object.isFrozen`. */
-function isFrozenItem(item: unknown, place: number): boolean {
-  if (frozenAt[place] === item) return item !== undefined;
+/** Replicas hold the same log entries, so checking `frozenAt` first saves many slow `Object.isFrozen` calls. */
+function isFrozenItem(item: unknown, index: number): boolean {
+  if (frozenAt[index] === item) return item !== undefined;
   if (typeof item !== 'object' || item === null || !Object.isFrozen(item)) return false;
-  if (place < FROZEN_AT_MAX) frozenAt[place] = item;
+  if (index < FROZEN_AT_MAX) frozenAt[index] = item;
   return true;
 }
 
-/** True if two plain values are the same data. */
+/** Deep equality of plain data. */
 export function equal(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -14,49 +14,49 @@ import { equal, type Json } from './json.ts';
 import { DEPTH } from './incremental.ts';
 import { unorderedKeysOf } from './table.ts';
 
-/** A delta does not lead where it should. */
+/** A delta failed verification. */
 export class DeltaError extends Error {
   override readonly name = 'DeltaError';
 }
 
 /**
- * What `difference` makes, in pieces, each of them proven: `patch` comes from `before` to `after` with it. Both must stay
- * as they are until then. Throws DeltaError.
+ * Incremental `difference` that verifies each part: `patch` must turn `before` into `after`. Neither value may change
+ * until it finishes. Throws DeltaError.
  */
 export function* provenDifference(before: unknown, after: unknown, depth = DEPTH): Generator<void, Delta> {
   if (before === after) return KEEP;
-  if (depth > 0 && Array.isArray(before) && Array.isArray(after)) return yield* ofItems(before, after);
-  if (depth > 0 && isRecord(before) && isRecord(after)) return yield* ofMembers(before, after, depth - 1);
+  if (depth > 0 && Array.isArray(before) && Array.isArray(after)) return yield* arrayDelta(before, after);
+  if (depth > 0 && isRecord(before) && isRecord(after)) return yield* recordDelta(before, after, depth - 1);
   yield;
-  return proven(before, after);
+  return verifiedDelta(before, after);
 }
 
-function proven(before: unknown, after: unknown): Delta {
+function verifiedDelta(before: unknown, after: unknown): Delta {
   const delta = difference(before, after);
   const isChange = delta.is === 'members' || delta.is === 'items';
   if (isChange && difference(patch(before, delta), after).is !== 'keep') fail();
   return delta;
 }
 
-function* ofItems(before: readonly unknown[], after: readonly unknown[]): Generator<void, Delta> {
+function* arrayDelta(before: readonly unknown[], after: readonly unknown[]): Generator<void, Delta> {
   const changes: Change[] = [];
   let previous: Delta | undefined;
   let isMoved = true;
   for (let i = 0; i < Math.min(before.length, after.length); i++) {
     if (before[i] === after[i]) continue;
-    const delta = proven(before[i], after[i]);
+    const delta = verifiedDelta(before[i], after[i]);
     yield;
     if (delta.is === 'keep') continue;
     if (delta.is === 'members') isMoved = false;
-    const short = abbreviate(delta, previous);
-    if (!equal(spellOut(short, previous), delta)) fail();
-    changes.push([i, short]);
+    const abbreviated = abbreviate(delta, previous);
+    if (!equal(spellOut(abbreviated, previous), delta)) fail();
+    changes.push([i, abbreviated]);
     previous = delta;
   }
   return deltaOfItems(before, after, changes, isMoved);
 }
 
-function* ofMembers(
+function* recordDelta(
   before: Record<string, unknown>,
   after: Record<string, unknown>,
   depth: number,

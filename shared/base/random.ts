@@ -1,10 +1,10 @@
 /**
- * Chance by counting: a draw is a hash of a seed and a counter, so a stream of draws is saved as one
- * integer, and streams of different nodes and links cannot disturb each other. That independence is what
- * keeps a node's view free of traces of things it could not know.
+ * Counter-based randomness: a draw is a hash of a seed and a counter, so a stream's state is one integer, and the
+ * streams of different nodes and links are independent. That independence keeps information that a node could not know
+ * from leaking into its view.
  */
 
-/** Mixes 32 bits until every input bit reaches every output bit (Wellons 2018, "triple32"). */
+/** A 32-bit hash in which every input bit affects every output bit (Wellons 2018, "triple32"). */
 export function mix(value: number): number {
   let x = value | 0;
   x = Math.imul(x ^ (x >>> 17), 0xed5ad4bb | 0);
@@ -13,19 +13,19 @@ export function mix(value: number): number {
   return (x ^ (x >>> 14)) >>> 0;
 }
 
-/** The uint32 at `counter` of the stream that `seed` names. */
+/** The uint32 at position `counter` in the stream for `seed`. */
 export function draw(seed: number, counter: number): number {
   return mix(Math.imul(counter, 0x9e3779b9 | 0) ^ mix(seed));
 }
 
-/** A seed for a stream of its own, named by a text below a parent seed. */
+/** Derives the seed of an independent stream from a parent seed and a name. */
 export function streamSeed(seed: number, name: string): number {
   let hash = mix(seed ^ 0x51ed270b);
   for (let i = 0; i < name.length; i++) hash = mix(hash ^ name.charCodeAt(i));
   return hash;
 }
 
-/** An integer from 0 to `bound - 1` out of a uint32 draw. `bound` is small against 2^32, so the bias is too. */
+/** Maps a uint32 draw to an integer from 0 to `bound - 1`. Modulo bias is negligible for bounds far below 2^32. */
 export function below(random: number, bound: number): number {
   return random % bound;
 }

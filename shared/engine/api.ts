@@ -13,57 +13,59 @@ import type { Command, Entry, LossPolicy, Promised } from './command.ts';
 import type { Header } from './header.ts';
 
 /*
- * The one door between an engine and everything else: screens, server, judge and programs reach a run through these
- * types alone, so that a recording can be played by the engine that made it. A released engine keeps this door for ever.
- * It only grows: no member, field or command is taken away or given another meaning, and nobody asks for an engine's
- * number. A member that released engines lack is optional here, or `released.ts` adds it to them.
+ * The engine API. Screens, server, analysis and tools access a run only through these types, so that a recording can be
+ * replayed by the engine that made it. Released engines implement it forever, so it may only grow: never remove or
+ * redefine a member, field or command, and never branch on an engine's number. A member that released engines lack is
+ * optional here, or `released.ts` adds it to them.
  */
 
-/** Everything that decides a run: the kernel, and all systems, clients and workloads. */
+/** The code that determines a run: the kernel and all systems, clients and workloads. */
 export interface Engine {
   readonly number: number;
-  /** In the order in which they are offered. */
+  /** In display order. */
   readonly systems: readonly System[];
   readonly workloads: readonly Workload[];
-  /** What a header stands for. Throws HeaderError for one that this engine cannot run, or does not wholly know. */
+  /** Resolves a header. Throws HeaderError if this engine cannot run it or does not know all of its fields. */
   plan(header: Header): Plan;
   /**
-   * A fold of nothing yet, or of what `save` or a checkpoint kept. `state` stays the caller's; the parts of it that
-   * nothing changes any more are frozen, so that folds share them. Throws HeaderError.
+   * Creates a simulation, at the start or from a saved or checkpointed state. The caller still owns `state`, but its
+   * immutable parts are frozen so that simulations can share them. Throws HeaderError.
    */
   fold(header: Header, state?: State | null): Simulation;
-  /** The digest of the fold that a state was saved from. Throws for what is no state. */
+  /** The digest of the simulation that a state was saved from. Throws for an invalid state. */
   digest(state: State): string;
-  /** The same in short pieces, so that a server can do other things between them. Older engines do it in one. */
+  /** Incremental `digest`, which keeps the server responsive. Absent in older engines. */
   readonly digestInPieces?: (state: State) => Generator<void, string>;
-  /** Replaces the cluster of a class where it stands by one of another header. Throws HeaderError. */
+  /** Replaces a class's cluster, at the current time, with one built from another header. Throws HeaderError. */
   replace(old: Simulation, header: Header): Replaced;
-  /** One node alone, as a student's browser runs it; `seat` is what `World.seat` gave. Throws HeaderError and RangeError. */
+  /**
+   * Runs a single node, as a student's browser does. `seat` comes from `World.seat`. Throws HeaderError or RangeError.
+   */
   mirror(choice: Choice, seat: PackedSeat): Mirror;
 }
 
-/** What a header stands for: the parts that it names, and all settings with their defaults. */
+/** A resolved header: its system and workload, and all settings (`knobs`) with defaults filled in. */
 export type Plan = {
   readonly system: System;
   readonly workload: Workload;
   readonly knobs: Knobs;
-  /** What a message says, in one line. */
+  /** A one-line description of a message. */
   describe(body: Body): string;
 };
 
-/** The part of a header that a node alone depends on. */
+/** The header fields that are needed to run a single node. */
 export type Choice = Pick<Header, 'system' | 'stores' | 'knobs' | 'workload' | 'nodes' | 'spares'>;
 
-/** A fold as plain data, for checkpoints and for those who go on elsewhere. Only its own engine looks further into it. */
+/** A simulation as plain data, for checkpoints and for resuming elsewhere. Only its own engine reads beyond `seq`. */
 export type State = { readonly seq: number };
 
-/** A node on the wire, as plain data. Only the engine that packed it looks into it. */
+/** A serialised node, as plain data. Opaque except to the engine that packed it. */
 export type PackedSeat = object;
 
-/** A cluster that took another one's place, and how many acknowledged operations it has and has not. */
+/** The replacement simulation (`fold`), and how many acknowledged operations it did and did not reproduce. */
 export type Replaced = { readonly fold: Simulation; readonly carried: number; readonly missed: number };
 
-/** A recording played up to some point: its commands applied to the cluster and the class, in order. */
+/** A recording replayed up to some point: its commands applied in order to the cluster and the class. */
 export interface Simulation {
   readonly header: Header;
   readonly plan: Plan;
@@ -73,87 +75,91 @@ export interface Simulation {
   /** Virtual time, milliseconds. */
   readonly now: number;
   readonly class: ClassState;
-  /** All of it, to be looked at before the fold goes on: its parts are the fold's own. */
+  /** The whole state, not copied: use it before the simulation advances. */
   readonly state: State;
-  /** All of it, sharing nothing with the fold that either could change. */
+  /** A copy of the whole state that shares no mutable data with the simulation. */
   save(): State;
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   advance(until: number): void;
-  /** Why a command cannot be carried out now, naming the field; null when it can. What an engine does not know it refuses. */
+  /**
+   * Why a command cannot be applied now, naming the field; null if it can. Unknown commands and fields are rejected.
+   */
   refuse(command: Command): string | null;
-  /** Advances to the entry's time and carries its command out. It must be the next one, and not refused. */
+  /** Advances to the entry's time and applies its command. The entry must be the next one, and must pass `refuse`. */
   apply(entry: Entry): void;
-  /** Equal exactly when two folds of one engine agree. */
+  /** Equal exactly when two simulations of the same engine have the same state. */
   digest(): string;
 }
 
-/** The class beside its cluster, as its recording tells it. */
+/** The recorded state of the class, as opposed to its cluster. `held`: virtual time is paused. */
 export type ClassState = {
   readonly seats: Table<SeatState>;
   readonly held: boolean;
   readonly pacePerMille: number;
   readonly onLoss: LossPolicy;
   readonly locked: boolean;
-  /** Absent while the class has promised itself nothing. */
+  /** The class's service targets; absent until it sets some. */
   readonly promised?: Promised;
-  /** Virtual time that may have been shown to somebody. */
+  /** The latest virtual time that a screen may have shown. */
   readonly horizon: number;
   readonly ended: boolean;
 };
 
-/** Who has a node's seat, and whether a student's browser is connected. */
+/** Who occupies a node's seat, and whether the student's browser is connected. */
 export type SeatState = { readonly by: 'student' | 'bot'; readonly is: 'here' | 'away' };
 
-/** The cluster of a fold, to be looked at. Its members change as the fold goes on. */
+/** A live, read-only view of a simulation's cluster. */
 export interface World {
   /** Every machine, members and spares, in a fixed order. */
   readonly nodes: readonly NodeId[];
   readonly now: number;
   readonly groups: Readonly<Table<readonly NodeId[]>>;
   readonly faults: readonly Fault[];
-  /** Since when no link is cut; null while one is, 0 when none ever was. */
+  /** When the last network partition healed; null during one, 0 if there has been none. */
   readonly wholeSince: number | null;
   /** The history: every operation in the order of invocation. */
   readonly operations: readonly OperationRecord[];
-  /** Every time a replica said that it now leads. */
+  /** Every time a replica declared itself leader. */
   readonly leaders: readonly Leadership[];
   /** Every decision that was left to a person and has taken effect, in order. Absent before engine 7. */
   readonly moves?: readonly Move[];
   /** The decision that a node is waiting for. Absent before engine 7. */
   decision?(id: NodeId): OpenDecision | null;
-  /** The node that leads now. */
+  /** The current leader. */
   readonly leader: NodeId | null;
   readonly counts: Counts;
-  /** Told everything that happens, as it happens. Null while nobody watches. */
+  /** Called for every event as it happens; null to unsubscribe. */
   set observe(observer: Observer<[event: TimelineEvent]> | null);
-  /** Told every input of every node, in order: what seats are sent. Null while nobody listens. */
+  /** Called for every input of every node, in order. Students' browsers are sent these. Null to unsubscribe. */
   set onInput(listener: Observer<[node: NodeId, input: SeatInput]> | null);
   node(id: NodeId): NodeFacts;
-  /** How many operations were asked of a node, those among them that it takes when it goes on after a pause. */
+  /** How many operations were submitted to a node, including those queued while it is paused. */
   asked(id: NodeId): number;
   view(id: NodeId): ReplicaView;
-  /** The replica as a start would find it on the node's disk. */
+  /** The replica as a restart would recover it from the node's disk. */
   diskView(id: NodeId): ReplicaView;
-  /** Whether what replicas (or clients) at one node send to another is lost now. */
+  /** Whether the directed link is currently cut for this traffic (by default, between replicas). */
   isCut(from: NodeId, to: NodeId, traffic?: Traffic): boolean;
   quality(from: NodeId, to: NodeId): Quality;
-  /** Messages on their way, by arrival. */
+  /** Messages in flight, by arrival time. */
   flights(): readonly Flight[];
-  /** Messages that wait for a link; absent where a cut loses them. */
+  /** Messages waiting for retransmission. Absent in engines where a partition drops them. */
   waiting?(): readonly Waiting[];
   digest(): string;
-  /** The digest that a student's browser computes of the same node. */
+  /** The digest of one node, for comparison with `Mirror.digest`. */
   nodeDigest(id: NodeId): string;
-  /** A node as its student's browser begins with it. `heard`: when it heard from each peer last, virtual time. */
+  /**
+   * The initial state for a student's browser. `heard`: the virtual time at which the node last heard from each peer.
+   */
   seat(id: NodeId, heard: Table<number>): PackedSeat;
 }
 
-/** A node as everybody outside an engine may see it. */
+/** The part of a node's state that is visible outside the engine. */
 export type NodeFacts = Readonly<
   Pick<NodeState, 'id' | 'up' | 'paused' | 'hasClient' | 'clockOffset' | 'drift' | 'inputs'>
 >;
 
-/** Messages sent, delivered and lost by cause, and events in all. */
+/** Totals of events, and of messages sent, delivered and lost (by cause). */
 export type Counts = {
   readonly events: number;
   readonly sent: number;
@@ -161,7 +167,7 @@ export type Counts = {
   readonly lost: Readonly<Partial<Record<LossCause, number>>>;
 };
 
-/** One node run again from its inputs alone, away from the world. */
+/** A single node replayed from its inputs, without the rest of the cluster. */
 export interface Mirror {
   readonly plan: Plan;
   readonly now: number;
@@ -174,17 +180,17 @@ export interface Mirror {
   /** The decision that the node is waiting for, and its past ones in order. Absent before engine 7. */
   readonly decision?: OpenDecision | null;
   readonly moves?: readonly Move[];
-  /** Told what the node does, as its inputs are taken. */
+  /** Called for the node's events as it processes its inputs. */
   set observe(observer: Observer<[event: MirrorEvent]> | null);
   take(input: SeatInput): void;
-  /** Lets time pass without anything happening to the node. */
+  /** Advances virtual time without any input. */
   advance(until: number): void;
   /** Equal to the world's `nodeDigest` exactly when both nodes agree. */
   digest(): string;
 }
 
 /**
- * A function that is told something. Its type is a method's: whoever also understands what only later engines tell may
- * listen to an older one.
+ * A callback. It is declared as a method to make its parameters bivariant, so that a listener written for a later
+ * engine's events can also be attached to an older engine.
  */
 export type Observer<Args extends readonly unknown[]> = { tell(...args: Args): void }['tell'];

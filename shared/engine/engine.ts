@@ -7,7 +7,7 @@ import { ENGINE_NUMBER } from './number.ts';
 import { SeatedNode } from './seated.ts';
 import { partsOf, planOf } from './setup.ts';
 
-/** The engine in this source: what new classes run on, and what the next release keeps. */
+/** The engine built from this source. New classes run on it, and the next release archives it. */
 export const engine: Engine = {
   number: ENGINE_NUMBER,
   systems: SYSTEMS,

@@ -3,27 +3,27 @@ import { engine } from './engine.ts';
 import { HeaderError, type Header } from './header.ts';
 import { playedBy, RELEASED } from './released.ts';
 
-type Named = Pick<Header, 'engine'>;
+type HasEngine = Pick<Header, 'engine'>;
 
 /** The engine that new classes run on. */
 export const currentEngine: Engine = engine;
 
-/** The engines that are here: the current one, and the released ones that were loaded for their recordings. */
+/** The current engine, and the released engines that have been loaded. */
 const engines = new Map([[currentEngine.number, currentEngine]]);
 
-/** The released engine that has to be loaded before a recording can be played; null when nothing has. */
-export function missingEngine(header: Named): number | null {
+/** The released engine that must be loaded before a recording can be replayed; null if none is needed. */
+export function missingEngine(header: HasEngine): number | null {
   const number = playedBy(header.engine);
   return engines.has(number) || !RELEASED.includes(number) ? null : number;
 }
 
-/** Takes in a released engine that was loaded. */
+/** Registers a released engine after it has been loaded. */
 export function addEngine(found: Engine): void {
   engines.set(found.number, withOurErrors(found));
 }
 
-/** The engine that plays a recording. Throws HeaderError when there is none, or it was not loaded. */
-export function engineOf(header: Named): Engine {
+/** The engine that replays a recording. Throws HeaderError if it does not exist or has not been loaded. */
+export function engineOf(header: HasEngine): Engine {
   const found = engines.get(playedBy(header.engine));
   if (found !== undefined) return found;
   const known = [...new Set([...RELEASED, currentEngine.number])].join(', ');
@@ -32,32 +32,32 @@ export function engineOf(header: Named): Engine {
   );
 }
 
-/** What a header stands for, in its own engine. Throws HeaderError. */
+/** Resolves a header with its own engine. Throws HeaderError. */
 export function planOf(header: Header): Plan {
   return engineOf(header).plan(header);
 }
 
-/** A fold of nothing yet, or of what a checkpoint kept, in the header's own engine. Throws HeaderError. */
+/** Creates a simulation with the header's engine, at the start or from a saved state. Throws HeaderError. */
 export function createSimulation(header: Header, state: State | null = null): Simulation {
   return engineOf(header).fold(header, state);
 }
 
-/** An engine from another file throws that file's HeaderError, which `instanceof` does not know. */
+/** A released engine bundles its own HeaderError class, which fails `instanceof`, so rethrow it as ours. */
 function withOurErrors(found: Engine): Engine {
   return {
     number: found.number,
     systems: found.systems,
     workloads: found.workloads,
-    plan: (header) => translated(() => found.plan(header)),
-    fold: (header, state) => translated(() => found.fold(header, state)),
+    plan: (header) => translateErrors(() => found.plan(header)),
+    fold: (header, state) => translateErrors(() => found.fold(header, state)),
     digest: (state) => found.digest(state),
     ...(found.digestInPieces === undefined ? {} : { digestInPieces: found.digestInPieces }),
-    replace: (old, header) => translated(() => found.replace(old, header)),
-    mirror: (choice, seat) => translated(() => found.mirror(choice, seat)),
+    replace: (old, header) => translateErrors(() => found.replace(old, header)),
+    mirror: (choice, seat) => translateErrors(() => found.mirror(choice, seat)),
   };
 }
 
-function translated<T>(work: () => T): T {
+function translateErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {

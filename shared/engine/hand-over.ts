@@ -6,10 +6,10 @@ import { Simulation, type SimulationState } from './simulation.ts';
 import type { Header } from './header.ts';
 
 /**
- * Replaces the cluster of a class, where it stands, by one of another header: other system, other settings, the same
- * people. The new one has run beside it from the beginning on a healthy network and was given everything that had been
- * acknowledged, in the order of the answers. From here on it has the old one's links, and its nodes are down, paused or
- * wrong about the time where the old ones are. Throws HeaderError.
+ * Replaces a class's cluster, at the current time, with one built from another header: a different system or settings,
+ * but the same nodes. The new cluster runs from time 0 on a healthy network and is sent every acknowledged operation,
+ * in the order of completion. It then inherits the old cluster's network faults, crashes, pauses and clock skews.
+ * Throws HeaderError.
  */
 export function handOver(old: AnySimulation, header: Header): Replaced {
   const fresh = new Simulation(header);
@@ -32,10 +32,10 @@ export function handOver(old: AnySimulation, header: Header): Replaced {
   const state: SimulationState = {
     seq: before.seq,
     class: before.class,
-    world: onOldLinks(fresh.world.save(), before.world),
+    world: withOldNetwork(fresh.world.save(), before.world),
   };
   const simulation = new Simulation(header, state);
-  for (const command of conditionsOf(old))
+  for (const command of nodeFaultsOf(old))
     if (simulation.world.refuse(command) === null) simulation.world.apply(command);
   return { fold: simulation, carried, missed: acknowledged.length - carried };
 }
@@ -51,8 +51,8 @@ function requestOf({ kind, key, value, expected, to, options }: OperationRecord)
   };
 }
 
-/** Faults and groups of the old world, under their numbers; and no operation gets an id that was given before. */
-function onOldLinks(fresh: WorldState, old: WorldState): WorldState {
+/** Copies the old world's groups and faults with their IDs, and keeps operation IDs from being reused. */
+function withOldNetwork(fresh: WorldState, old: WorldState): WorldState {
   const { groups, faults, faultCount } = old.network;
   return {
     ...fresh,
@@ -65,7 +65,7 @@ function onOldLinks(fresh: WorldState, old: WorldState): WorldState {
   };
 }
 
-function conditionsOf({ header, world }: AnySimulation) {
+function nodeFaultsOf({ header, world }: AnySimulation) {
   return header.nodes.flatMap((id) => {
     const { up, paused, hasClient, clockOffset, drift } = world.node(id);
     const part = hasClient === true ? { only: 'server' as const } : {};

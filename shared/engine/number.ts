@@ -1,5 +1,5 @@
 /**
- * The number of the engine in this source: kernel, systems, clients and workloads, and all else that decides a run. It
- * stands in the header of every recording. Raised once a released engine is to run differently.
+ * The number of the engine built from this source: the kernel, systems, clients, workloads and anything else that
+ * determines a run. Every recording's header contains it. Increment it when behaviour changes after a release.
  */
 export const ENGINE_NUMBER: number = 7;

@@ -3,14 +3,14 @@ import { RELEASED, type Released } from './released/index.ts';
 
 export { RELEASED, type Released };
 
-/** The engine that plays the recordings of another one: those before the first that was released are given to it. */
+/** The engine that replays another's recordings. The first released engine also replays those of earlier engines. */
 export function playedBy(engine: number): number {
   return Math.max(engine, RELEASED[0] ?? engine);
 }
 
 /**
- * A released engine as today's code knows engines. Where the door has grown by a member that all must have, it is added
- * here to those that lack it.
+ * Adapts a released engine to the current API. When the API gains a required member, add it here for engines that lack
+ * it.
  */
 export function adopt(found: Released): Engine {
   return found;

@@ -9,29 +9,29 @@ import { definitionOf } from '../workloads/definition.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Choice, PackedSeat, Plan } from './api.ts';
 
-/** The code that the nodes of one class run on. A phone has loaded that of its own class and no other. */
+/** The code that a class's nodes run. A phone loads only the code for its own class. */
 export type NodeComponents = {
   readonly system: RunnableSystem;
   readonly workload: Workload;
   readonly driver: Driver;
 };
 
-/** What people read of a class that runs on these parts with these settings. */
+/** The plan for these components and settings. */
 export function planWith(parts: NodeComponents, knobs: Knobs): Plan {
   const { system, workload, driver } = parts;
   const { protocol } = system;
   return { system, workload, knobs, describe: (body) => describeBody({ protocol, driver }, body) };
 }
 
-/** A student's own node, run from these parts. */
+/** The mirror of a student's own node. */
 export class SeatedNode extends Mirror {
   readonly plan: Plan;
 
-  /** Throws KnobError for settings that cannot be, and RangeError for a seat of another definition. */
+  /** Throws KnobError for invalid settings, and RangeError for a seat packed with another node definition. */
   constructor(parts: NodeComponents, choice: Choice, seat: PackedSeat) {
     const knobs = resolveKnobs(parts.system, choice.knobs, membersOf(choice).length);
     const definition = definitionOf(parts.system, parts.driver, knobs, choice);
-    // A copy, because the same seat may be begun with again.
+    // Cloned because the caller may reuse the seat.
     super(definition, clone(unpackMirror(definition, seat as SeatMirror)));
     this.plan = planWith(parts, knobs);
   }

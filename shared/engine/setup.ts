@@ -21,7 +21,7 @@ import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
 import { planWith, type NodeComponents } from './seated.ts';
 
-/** What a header stands for. Throws HeaderError, also for a member that only a later engine knows. */
+/** Resolves a header. Throws HeaderError, including for a field that only a later engine knows. */
 export function planOf(header: Header): Plan {
   return planWith(...partsAndKnobs(header));
 }
@@ -48,35 +48,35 @@ function partsAndKnobs(header: Header): [NodeComponents, Knobs] {
   const parts = partsOf(header);
   const known = new Set(header.nodes);
   for (const [name, members] of groupsOf(header)) {
-    const stranger = members.find((node) => !known.has(node));
-    if (stranger !== undefined) throw new HeaderError(`groups.${name}: there is no node ${stranger}`);
+    const unknownNode = members.find((node) => !known.has(node));
+    if (unknownNode !== undefined) throw new HeaderError(`groups.${name}: there is no node ${unknownNode}`);
   }
   const spares = refuseSpares(header, parts.system);
   if (spares !== null) throw new HeaderError(`spares: ${spares}`);
   const knobs = settings(parts.system, header.knobs, header, '');
-  // Last, because the others say more plainly what is wrong.
-  const read = v.safeParse(Header, header);
-  if (!read.success) throw new HeaderError(formatIssues(read.issues));
+  // Checked last, because the checks above give clearer messages.
+  const parsed = v.safeParse(Header, header);
+  if (!parsed.success) throw new HeaderError(formatIssues(parsed.issues));
   return [parts, knobs];
 }
 
-/** The system a header names, with its further stores. */
+/** The system that a header names, combined with its additional stores. */
 function systemOf(choice: Choice): RunnableSystem {
-  const system = named('system', choice.system);
+  const system = requireSystem('system', choice.system);
   if (choice.stores === undefined) return system;
   const stores: Table<Store> = {};
   for (const name of keysOf(choice.stores)) {
     const store = lookUp(choice.stores, name);
     if (store === undefined) continue;
     const field = `stores.${name}`;
-    // Its keys are those that begin with its name and a slash: the first one ends the name.
+    // A key's store is the part before its first slash.
     if (name.includes('/')) throw new HeaderError(`${field}: a store name must not contain a slash`);
     if (lookUp(store.knobs, 'byHand') !== undefined) {
       throw new HeaderError(
         `${field}.knobs.byHand: decisions are made by hand in clusters of one store only`,
       );
     }
-    const inStore = named(`${field}.system`, store.system);
+    const inStore = requireSystem(`${field}.system`, store.system);
     stores[name] = { system: inStore, knobs: settings(inStore, store.knobs, choice, `${field}.`) };
   }
   return withStores(system, stores);
@@ -90,7 +90,7 @@ function workloadOf({ workload: id }: Choice): Workload {
   return workload;
 }
 
-function named(field: string, id: string): RunnableSystem {
+function requireSystem(field: string, id: string): RunnableSystem {
   const system = findSystem(id);
   if (system === undefined) throw new HeaderError(`${field}: there is no system ${id}; ${listOf(SYSTEMS)}`);
   return system;
@@ -100,19 +100,19 @@ function listOf(choices: readonly { readonly id: string }[]): string {
   return `choose from ${choices.map(({ id }) => id).join(', ')}`;
 }
 
-function settings(system: System, knobs: unknown, choice: Choice, place: string): Knobs {
+function settings(system: System, knobs: unknown, choice: Choice, fieldPrefix: string): Knobs {
   try {
     return resolveKnobs(system, knobs, membersOf(choice).length);
   } catch (error) {
-    if (error instanceof KnobError) throw new HeaderError(`${place}${error.message}`);
+    if (error instanceof KnobError) throw new HeaderError(`${fieldPrefix}${error.message}`);
     throw error;
   }
 }
 
 function refuseSpares(header: Header, system: System): string | null {
   const { nodes, spares = [] } = header;
-  const stranger = spares.find((node) => !nodes.includes(node));
-  if (stranger !== undefined) return `there is no node ${stranger}`;
+  const unknownNode = spares.find((node) => !nodes.includes(node));
+  if (unknownNode !== undefined) return `there is no node ${unknownNode}`;
   if (spares.length > 0 && !hasMembership(system))
     return `${system.id} does not support membership changes here`;
   return membersOf(header).length > 0 ? null : 'every node is a spare; at least one must be a member';

@@ -14,12 +14,12 @@ import type { ClassState, Plan, SeatState, State } from './api.ts';
 import type { Header } from './header.ts';
 import { planOf, setupOf } from './setup.ts';
 
-/** A fold as plain data: what a checkpoint keeps. */
+/** A simulation as plain data, as stored in a checkpoint. */
 export type SimulationState = State & { readonly world: WorldState; readonly class: ClassState };
 
 /**
- * A recording played up to some point: its commands applied to the cluster and the class in order. The
- * server, every screen, the replay and the tests all come to their state by this one way.
+ * A recording replayed up to some point: its commands applied in order to the cluster and the class. The server, every
+ * screen, the replay and the tests all compute their state with this class.
  */
 export class Simulation {
   readonly header: Header;
@@ -28,21 +28,21 @@ export class Simulation {
   #class: ClassState;
   #seq: number;
 
-  /** A fold of nothing yet, or of what a checkpoint kept. Throws HeaderError. */
+  /** Starts at time 0, or from a saved state. Throws HeaderError. */
   constructor(header: Header, state: State | null = null) {
     this.header = header;
     this.plan = planOf(header);
     const setup = setupOf(header);
     if (state === null) {
       this.world = new World(setup);
-      this.#class = openClass(header);
+      this.#class = initialClassState(header);
       this.#seq = 0;
       return;
     }
-    const { seq, world, class: people } = state as SimulationState;
+    const { seq, world, class: classState } = state as SimulationState;
     freezeShared(setup.protocol, world);
     this.world = World.load(setup, world);
-    this.#class = clone(people);
+    this.#class = clone(classState);
     this.#seq = seq;
   }
 
@@ -59,16 +59,16 @@ export class Simulation {
     return this.world.now;
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   advance(until: number): void {
     this.world.advance(until);
   }
 
-  /** Why a command cannot be carried out now, naming the field; null when it can. */
+  /** Why a command cannot be applied now, naming the field; null if it can. */
   refuse(command: Command): string | null {
-    // Whatever asks for it may be younger than this engine, which must not do a part of what it was asked.
-    const read = v.safeParse(Command, command);
-    if (!read.success) return formatIssues(read.issues);
+    // The caller may be newer than this engine. Reject unknown fields rather than apply part of a command.
+    const parsed = v.safeParse(Command, command);
+    if (!parsed.success) return formatIssues(parsed.issues);
     if (this.#class.ended) return 'the classroom has ended';
     switch (command.kind) {
       case 'seat':
@@ -91,7 +91,7 @@ export class Simulation {
     }
   }
 
-  /** Advances to the entry's time and carries its command out. It must be the next one, and not refused. */
+  /** Advances to the entry's time and applies its command. The entry must be the next one, and must pass `refuse`. */
   apply(entry: Entry): void {
     assert(entry.seq === this.#seq + 1, `entry ${entry.seq} follows entry ${this.#seq}`);
     this.world.advance(entry.at);
@@ -118,38 +118,38 @@ export class Simulation {
     return { seq: this.#seq, world: this.world.save(), class: this.#class };
   }
 
-  /** All of it, to be looked at before the fold goes on: its parts are the fold's own. */
+  /** The whole state, not copied: use it before the simulation advances. */
   get state(): SimulationState {
     return { seq: this.#seq, world: this.world.state, class: this.#class };
   }
 
-  /** A digest of everything: equal exactly when two folds agree. */
+  /** Equal exactly when two simulations have the same state. */
   digest(): string {
     return digestOf(this.state);
   }
 }
 
-/** The digest of the fold that a state was saved from. */
-export function digestOf({ seq, world, class: lesson }: SimulationState): string {
-  return digest([seq, digest(world), lesson]);
+/** The digest of the simulation that a state was saved from. */
+export function digestOf({ seq, world, class: classState }: SimulationState): string {
+  return digest([seq, digest(world), classState]);
 }
 
-/** The same in short pieces. The state must stay as it is until then. */
+/** Incremental `digestOf`. The state must not change until it finishes. */
 export function* digestOfIncrementally({
   seq,
   world,
-  class: lesson,
+  class: classState,
 }: SimulationState): Generator<void, string> {
-  return digest([seq, yield* digestIncrementally(world), lesson]);
+  return digest([seq, yield* digestIncrementally(world), classState]);
 }
 
-/** Freezes what nothing changes any more, so that folds which begin here share it instead of copying it. */
+/** Freezes the immutable parts of a state, so that simulations started from it share them instead of copying them. */
 function freezeShared(protocol: Protocol, world: WorldState): void {
   for (const record of world.ledger.operations) if (record.returned !== null) Object.freeze(record);
   for (const { node } of world.nodes) protocol.freeze?.(node.replica);
 }
 
-function openClass(header: Header): ClassState {
+function initialClassState(header: Header): ClassState {
   const seats: Table<SeatState> = {};
   for (const node of header.nodes) seats[node] = { by: 'bot', is: 'here' };
   return {

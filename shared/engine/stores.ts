@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 
-/** Settings by name, as a header has them: those that are given. */
+/** The settings that a header specifies, by name. */
 export const KnobValues = v.record(v.string(), v.union([v.number(), v.boolean(), v.string()]));
 
-/** A further store: its system, and the settings that are not to have their defaults. */
+/** An additional store: its system, and the settings that override its defaults. */
 export const StoreChoice = v.strictObject({ system: v.string(), knobs: KnobValues });
 export type StoreChoice = v.InferOutput<typeof StoreChoice>;
 
-/** Further stores by name. */
+/** Additional stores by name. */
 export const Stores = v.record(Name, StoreChoice);

@@ -7,14 +7,14 @@ export type Sha256 = (text: string) => string;
 let hash: Sha256 = (text) => bytesToHex(sha256(utf8ToBytes(text)));
 
 /**
- * Chains lines by the hash of the platform from now on. In JavaScript a checkpoint of a large class takes ten times as
- * long, and the class waits meanwhile.
+ * Switches the hash chain to the platform's native SHA-256. The JavaScript version takes ten times as long on a large
+ * class's checkpoint, and blocks the class meanwhile.
  */
 export function hashBy(platform: Sha256): void {
   hash = platform;
 }
 
-/** The chain value of a line that follows another one. */
+/** A line's chain hash, from the previous line's hash and its own content. */
 export function link(previous: string, text: string): string {
   return hash(`${previous}\n${text}`).slice(0, 32);
 }

@@ -3,23 +3,23 @@ import type { Simulation, World } from '../engine/api.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { withSupportedOptions } from '../engine/supported-options.ts';
 
-/** An entry that the changed run refused, and why. */
+/** An entry that the changed run rejected, and why. */
 export type Skipped = { readonly seq: number; readonly at: number; readonly reason: string };
 
-/** A fold of entries of which some may be refused, with the faults that each of them made. */
+/** A simulation that skips rejected entries and tracks which entry created each fault. */
 export class Run {
   readonly simulation: Simulation;
   readonly applied: Entry[];
   readonly skipped: Skipped[] = [];
-  /** The entry that made each fault, by the fault's number in this run. */
+  /** The sequence number of the entry that created each fault, by the fault's ID in this run. */
   readonly made: Map<number, number>;
   readonly #entries: readonly Entry[];
-  /** The run in which `undo` commands name their faults; null: this one. */
+  /** The run whose fault IDs `undo` commands refer to; null for this run. */
   readonly #original: Run | null;
   #next = 0;
   #events: TimelineEvent[] = [];
 
-  /** `entries`: what is still to be played, in order. What `original` has done up to here, this run has done. */
+  /** `entries`: the remaining entries, in order. This run inherits the history of `original` so far. */
   constructor(simulation: Simulation, entries: readonly Entry[], original: Run | null = null) {
     this.simulation = simulation;
     this.applied = [...(original?.applied ?? [])];
@@ -29,17 +29,17 @@ export class Run {
     simulation.world.observe = (event) => this.#events.push(event);
   }
 
-  /** Plays everything up to a time, and all entries of that time too unless it is only to come `near` it. */
-  play(until: number, isNear = false): void {
+  /** Plays up to `until`. Entries at exactly that time are applied unless `isExclusive`. */
+  play(until: number, isExclusive = false): void {
     for (let entry = this.#entries[this.#next]; entry !== undefined; entry = this.#entries[++this.#next]) {
-      if (entry.at > until || (isNear && entry.at === until)) break;
+      if (entry.at > until || (isExclusive && entry.at === until)) break;
       this.simulation.advance(entry.at);
       this.take(entry);
     }
     this.simulation.advance(until);
   }
 
-  /** Carries an entry out, or notes why it cannot be. */
+  /** Applies an entry, or records why it was rejected. */
   take(entry: Entry): void {
     const command = withSupportedOptions(this.simulation, this.#translate(entry.command));
     const reason = this.simulation.refuse(command);
@@ -48,9 +48,9 @@ export class Run {
       return;
     }
     const before = lastFault(this.simulation.world);
-    const taken = { ...entry, seq: this.simulation.seq + 1, command };
-    this.simulation.apply(taken);
-    this.applied.push(taken);
+    const renumbered = { ...entry, seq: this.simulation.seq + 1, command };
+    this.simulation.apply(renumbered);
+    this.applied.push(renumbered);
     const after = lastFault(this.simulation.world);
     if (after > before) this.made.set(after, entry.seq);
   }
@@ -66,11 +66,11 @@ export class Run {
     this.#events = [];
   }
 
-  /** Where another fault was left out, the numbers of those after it are others. */
+  /** Maps an `undo` to this run's fault IDs, which shift when an earlier fault is omitted. */
   #translate(command: Command): Command {
     if (command.kind !== 'undo' || this.#original === null) return command;
-    const maker = this.#original.made.get(command.fault);
-    const found = [...this.made].find(([, seq]) => seq === maker);
+    const creatorSeq = this.#original.made.get(command.fault);
+    const found = [...this.made].find(([, seq]) => seq === creatorSeq);
     return { ...command, fault: found?.[0] ?? Number.MAX_SAFE_INTEGER };
   }
 }

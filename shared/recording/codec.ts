@@ -7,21 +7,21 @@ import { Header } from '../engine/header.ts';
 import { link } from './chain.ts';
 
 /**
- * The version of the recording format. A reader refuses a newer one by name. Up to format 2 no checkpoint was late.
- * Format 1 had no `set` and no `ditto` in its deltas, and wrote out parts that were empty. Both are read as ever.
+ * The version of the recording format. Readers reject newer versions and still read older ones. Formats 1 and 2 have no
+ * late checkpoints. Format 1 also has no `set` or `ditto` in its deltas, and writes out empty parts.
  */
 export const FORMAT_VERSION = 3;
 
-/** The first format whose readers know late checkpoints. */
+/** The first format that allows late checkpoints. */
 export const LATE_SINCE = 3;
 
-/** A digest of the fold at a virtual time, and what changed since the checkpoint before (or the start). */
+/** The simulation's digest at a virtual time, and the delta from the previous checkpoint (or the initial state). */
 export type Checkpoint = {
-  /** The last entry before it. */
+  /** The last entry that it includes. */
   readonly seq: number;
   readonly at: number;
   readonly digest: string;
-  /** How many entries were written while it was made: they lie between its moment and its line. Absent for none. */
+  /** How many entries were written while it was being computed, and so precede its line. Absent if none. */
   readonly late?: number;
   readonly delta: Delta;
 };
@@ -32,10 +32,10 @@ export type Line =
   | ({ readonly line: 'entry' } & Entry)
   | ({ readonly line: 'checkpoint' } & Checkpoint);
 
-/** What the chain begins with. */
+/** The chain hash that precedes the first line. */
 export const CHAIN_START = '0'.repeat(32);
 
-/** A line that cannot be read. `code` is for programs; the message says what is wrong in words. */
+/** An unreadable line. `code` is for programs and the message is for people. */
 export class LineError extends Error {
   override readonly name = 'LineError';
   readonly code: 'not-json' | 'not-canonical' | 'chain' | 'schema' | 'newer';
@@ -45,9 +45,9 @@ export class LineError extends Error {
   }
 }
 
-/** How every line begins; then its chain value, and then the canonical text of its content. */
-const CHAIN_MEMBER = '{"chain":"';
-const CHAIN_END = CHAIN_MEMBER.length + CHAIN_START.length;
+/** The prefix of every line. The chain hash follows, and then the line's content. */
+const CHAIN_PREFIX = '{"chain":"';
+const CHAIN_END = CHAIN_PREFIX.length + CHAIN_START.length;
 
 const Kind = v.looseObject({ line: v.picklist(['header', 'entry', 'checkpoint']) });
 const HeaderLine = v.strictObject({ line: v.literal('header'), ...Header.entries });
@@ -58,48 +58,47 @@ const CheckpointLine = v.strictObject({
   at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   digest: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
   late: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
-  // Checked as it is applied: a schema as deep as a world would be a second world.
+  // Validated when it is applied: a full schema would have to duplicate the whole state's structure.
   delta: v.custom<Delta>((value) => typeof value === 'object' && value !== null),
 });
 
-/** A line as text, without its line break, chained to the line before it. */
+/** Encodes a line, without its line break, chained to the previous line's hash. */
 export function encodeLine(line: Line, previous: string): Encoded {
   return chained(contentOf(line), previous);
 }
 
 type Encoded = { readonly text: string; readonly chain: string };
 
-/** The text of a line without its chain value. */
+/** The text of a line without its chain hash. */
 export function contentOf(line: Line): string {
-  // A checkpoint is large, read by this program alone and checked by its digest: its members need no sorting.
+  // Checkpoints are large, internal and verified by their digest, so their keys need no sorting.
   return line.line === 'checkpoint' ? JSON.stringify(line) : canonical(line);
 }
 
-/** The same for a checkpoint whose delta is text already. */
+/** `contentOf` for a checkpoint whose delta is already serialised. */
 export function checkpointContent(checkpoint: Omit<Checkpoint, 'delta'>, delta: string): string {
   return `${JSON.stringify({ line: 'checkpoint', ...checkpoint }).slice(0, -1)},"delta":${delta}}`;
 }
 
-/** What `encodeLine` makes, out of a line's content. */
+/** `encodeLine` for content that is already serialised. */
 export function chained(content: string, previous: string): Encoded {
   const chain = link(previous, content);
-  return { text: `${CHAIN_MEMBER}${chain}",${content.slice(1)}`, chain };
+  return { text: `${CHAIN_PREFIX}${chain}",${content.slice(1)}`, chain };
 }
 
 /**
- * Reads a line. Throws LineError unless it is letter for letter what `encodeLine` wrote after `previous`: no
- * bit of a recording can change unnoticed. The chain is over the text itself, so that a long recording is
- * checked without being written anew.
+ * Decodes a line. Throws LineError unless it is exactly what `encodeLine` wrote after `previous`, so no bit of a
+ * recording can change unnoticed. The hash covers the raw text, so checking the chain needs no re-serialisation.
  */
 export function decodeLine(text: string, previous: string): { readonly line: Line; readonly chain: string } {
   const chain = chainIn(text);
   const content = `{${text.slice(CHAIN_END + 2)}`;
-  if (!text.startsWith(CHAIN_MEMBER) || text.slice(CHAIN_END, CHAIN_END + 2) !== '",') {
-    demandReadableVersion(text);
+  if (!text.startsWith(CHAIN_PREFIX) || text.slice(CHAIN_END, CHAIN_END + 2) !== '",') {
+    checkVersion(text);
     throw new LineError('schema', 'is not a line of a recording');
   }
   if (chain !== link(previous, content)) {
-    demandReadableVersion(text);
+    checkVersion(text);
     throw new LineError(
       'chain',
       'breaks the hash chain: it or the previous line was changed, or a line is missing',
@@ -108,19 +107,19 @@ export function decodeLine(text: string, previous: string): { readonly line: Lin
   const parsed = parseJson(content);
   if (!v.is(Kind, parsed)) throw new LineError('schema', 'is not a line of a recording');
   const line = parseLine(parsed);
-  // A forger can chain what this program would not write: a number -0, a member twice.
+  // A forged line can have a valid hash but non-canonical content, such as -0 or a duplicate key.
   if (line.line !== 'checkpoint' && canonical(parsed) !== content) {
     throw new LineError('not-canonical', 'is not in the form that Quorum Call writes');
   }
   return { line, chain };
 }
 
-/** The chain value that a line says it has. */
+/** The chain hash that a line claims, unverified. */
 export function chainIn(text: string): string {
-  return text.slice(CHAIN_MEMBER.length, CHAIN_END);
+  return text.slice(CHAIN_PREFIX.length, CHAIN_END);
 }
 
-/** Whether a line follows from the line before it, by that line's own word. Tells damage from a torn end. */
+/** Whether a line is valid after the given chain hash. Used to distinguish corruption from a torn write. */
 export function isIntact(text: string, previous: string): boolean {
   try {
     decodeLine(text, previous);
@@ -133,7 +132,7 @@ export function isIntact(text: string, previous: string): boolean {
 function parseLine(content: { readonly line: Line['line'] }): Line {
   switch (content.line) {
     case 'header':
-      demandReadableVersion(content);
+      checkVersion(content);
       return check(HeaderLine, content);
     case 'entry':
       return check(EntryLine, content);
@@ -142,8 +141,8 @@ function parseLine(content: { readonly line: Line['line'] }): Line {
   }
 }
 
-/** Throws for the header of a newer format, by name, even where that format is chained in another way. */
-function demandReadableVersion(header: unknown): void {
+/** Throws a specific error for the header of a newer format, even if that format computes its chain differently. */
+function checkVersion(header: unknown): void {
   const found = v.safeParse(AnyHeader, typeof header === 'string' ? tryJson(header) : header);
   if (!found.success || found.output.version <= FORMAT_VERSION) return;
   const { version } = found.output;

@@ -3,10 +3,10 @@ import { canonical } from '../base/json.ts';
 import type { TimelineEvent } from '../sim/timeline.ts';
 import type { Plan } from '../engine/api.ts';
 
-/** The first instant at which two runs differ: what happened in each, in words; null where nothing did. */
+/** The first point at which two runs differ, with a description of each run's event; null if a run had none then. */
 export type Difference = { readonly at: number; readonly was: string | null; readonly now: string | null };
 
-/** Compares what happened in two worlds in the same time, event by event. Null where nothing differs. */
+/** Compares two runs' events over the same interval. Null if they are identical. */
 export function firstDifference(
   was: readonly TimelineEvent[],
   now: readonly TimelineEvent[],
@@ -25,7 +25,6 @@ export function firstDifference(
   return null;
 }
 
-/** An event of a timeline in a few plain words. */
 function describeEvent(event: TimelineEvent, plan: Plan): string {
   switch (event.kind) {
     case 'command':

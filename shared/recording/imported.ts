@@ -3,16 +3,16 @@ import { canonical } from '../base/json.ts';
 import { chainIn, isIntact } from './codec.ts';
 import { readRecording, type Damage, type Reading } from './read.ts';
 
-/** What an editor did to a recording without changing anything that it says. */
+/** A formatting change made by an editor, which can be undone. */
 export type Repair = 'different line endings' | 'blank lines' | 'different whitespace';
 
-/** A reading of a file that somebody brings: `mended` says what was put back to how it had been written. */
+/** The result of reading a user's file. `repairs` lists the formatting changes that were undone. */
 export type ImportedRecording = Reading & { readonly repairs: readonly Repair[] };
 
 /**
- * Reads a recording that may have been opened in an editor and saved again: with the line ends of Windows, with empty
- * lines, or with other spaces in its JSON. All of that is put back, and the chain proves that nothing else was changed.
- * Where something was, the damage says what.
+ * Reads a recording that an editor may have re-saved with Windows line endings, blank lines or different JSON
+ * whitespace. These changes are undone, and the hash chain proves that nothing else changed. Otherwise `damage` says
+ * what did.
  */
 export function readImported({ text, isClean }: FileText): ImportedRecording {
   const repairs: Repair[] = [];
@@ -29,7 +29,7 @@ export function readImported({ text, isClean }: FileText): ImportedRecording {
   const reading = readRecording(plain);
   const { damage } = reading;
   if (damage === null) return { ...reading, repairs };
-  const other = reading.recording === null ? otherThanRecording(plain) : null;
+  const other = reading.recording === null ? wrongFileKind(plain) : null;
   if (other !== null) return { ...reading, damage: { ...damage, message: other, torn: false }, repairs };
   if (damage.torn) return { ...reading, repairs };
   const lines = plain.split('\n');
@@ -50,31 +50,31 @@ const EMPTY_LINE = /(?:^|\n)[ \t]*\n|\n[ \t]+$/;
 
 const ENCODING = 'is not valid UTF-8: the file was re-saved in another encoding';
 
-/** `numbers` gets, for each line that is left, the place that it had, from 1. */
+/** Fills `numbers` with the original line number (from 1) of each remaining line. */
 function withoutEmptyLines(text: string, numbers: number[]): string {
   const lines = text.split('\n');
-  const kept = lines.filter((line, index) => {
+  const nonEmpty = lines.filter((line, index) => {
     if (line.trim() === '') return false;
     numbers.push(index + 1);
     return true;
   });
-  // A last line that has no end is one that was cut short.
-  return kept.join('\n') + (lines.at(-1)?.trim() === '' ? '\n' : '');
+  // Preserve a missing final line break, which indicates a truncated line.
+  return nonEmpty.join('\n') + (lines.at(-1)?.trim() === '' ? '\n' : '');
 }
 
-/** The other files of this program that somebody may take for a recording; null for none of them. */
-function otherThanRecording(text: string): string | null {
+/** An error message if the text is a script or a history rather than a recording; otherwise null. */
+function wrongFileKind(text: string): string | null {
   if (!text.trimStart().startsWith('{')) return null;
   const head = text.slice(0, 10_000);
   if (/"steps"\s*:/.test(head)) return 'is a script, not a recording: run it with `simulate`';
   return /"op"\s*:/.test(head) ? 'is a history, not a recording: check it with `check`' : null;
 }
 
-/** A line as this program writes it, when it is JSON at all. */
+/** Restores a line's original whitespace. Invalid JSON is returned unchanged. */
 function respace(text: string): string {
   try {
     const { chain, ...content } = JSON.parse(text) as Readonly<Record<string, unknown>>;
-    // The members of a checkpoint are not sorted.
+    // A checkpoint's keys are not sorted.
     const written = content['line'] === 'checkpoint' ? JSON.stringify(content) : canonical(content);
     return `{"chain":${JSON.stringify(chain)},${written.slice(1)}`;
   } catch {
@@ -82,19 +82,19 @@ function respace(text: string): string {
   }
 }
 
-/** What was done to a line that does not follow from the one before it, as far as those around it tell. */
+/** Diagnoses a break in the hash chain from the neighbouring lines. */
 function causeOf({ line, code, message }: Damage, { recording }: Reading, lines: readonly string[]): string {
   const [own = '', next = ''] = lines.slice(line - 1);
-  // The next line vouches for this one's chain value; so its content is what was changed, or what came before it.
+  // If the next line confirms this line's hash, the change is in this line's content or before it.
   if (code !== 'chain' || !isIntact(next, chainIn(own))) return message;
   const before = recording?.entries.at(-1)?.seq ?? 0;
   const seq = seqIn(own);
   if (seq === null) return message;
-  const said = 'breaks the hash chain';
-  if (seq === before + 2) return `${said}: entry ${before + 1} is missing`;
-  if (seq > before + 2) return `${said}: entries ${before + 1} to ${seq - 1} are missing`;
-  if (seq < before) return `${said}: it belongs earlier in the file`;
-  return `${said}: it was changed, or an earlier line was removed`;
+  const prefix = 'breaks the hash chain';
+  if (seq === before + 2) return `${prefix}: entry ${before + 1} is missing`;
+  if (seq > before + 2) return `${prefix}: entries ${before + 1} to ${seq - 1} are missing`;
+  if (seq < before) return `${prefix}: it belongs earlier in the file`;
+  return `${prefix}: it was changed, or an earlier line was removed`;
 }
 
 function seqIn(text: string): number | null {

@@ -1,14 +1,14 @@
 import type { Entry } from '../engine/command.ts';
 
-/** A run is looked at this often at least, and oftener never than so many times. Virtual milliseconds. */
-const EVERY_MIN = 100;
-const LOOKS_MAX = 2000;
+/** The minimum sampling interval, in virtual milliseconds. It grows to keep periodic samples within `SAMPLES_MAX`. */
+const INTERVAL_MIN = 100;
+const SAMPLES_MAX = 2000;
 
-/** The times at which a run is looked at: at intervals, and whenever somebody did something to the cluster. */
+/** The times at which to sample a run: periodically, and at every command other than a client operation. */
 export function looksAt(entries: readonly Entry[], end: number): number[] {
-  const every = Math.max(EVERY_MIN, Math.ceil(end / LOOKS_MAX));
+  const interval = Math.max(INTERVAL_MIN, Math.ceil(end / SAMPLES_MAX));
   const times = new Set([0, end]);
-  for (let at = every; at < end; at += every) times.add(at);
+  for (let at = interval; at < end; at += interval) times.add(at);
   for (const { at, command } of entries) if (command.kind !== 'operate' && at <= end) times.add(at);
   return [...times].sort((a, b) => a - b);
 }

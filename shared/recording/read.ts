@@ -2,51 +2,53 @@ import { CHAIN_START, decodeLine, isIntact, LineError, type Line } from './codec
 import type { Header } from '../engine/header.ts';
 import type { Recording } from './recording.ts';
 
-/** What is wrong with a recording, and where: lines count from 1. */
+/** What is wrong with a recording, and where. Line numbers start at 1. */
 export type Damage = {
   readonly line: number;
   readonly code: LineError['code'] | 'order' | 'header' | 'too-large';
   readonly message: string;
   /**
-   * The file ends in the middle of a line or has a hole near its end, as when the machine stopped while writing:
-   * everything that was ever acknowledged is before it. Anything else that is wrong is corruption.
+   * A torn write: the file ends in the middle of a line or has a hole near its end, as after a power failure.
+   * Everything that was acknowledged precedes it. Any other damage is corruption.
    */
   readonly torn: boolean;
 };
 
 export type Reading = {
-  /** The valid lines from the start on; null when not even the header is valid. */
+  /** The valid prefix of the recording; null if even the header is invalid. */
   readonly recording: Recording | null;
-  /** The chain value of the last valid line: what the next line is chained to. */
+  /** The chain hash of the last valid line, which the next line must be chained to. */
   readonly chain: string;
-  /** How many characters the valid lines take, with their line breaks. */
+  /** The length of the valid prefix in characters, including line breaks. */
   readonly length: number;
   readonly damage: Damage | null;
 };
 
-/** A recording of a long lesson with 300 nodes is some 50 MB; what is far beyond is not a recording. */
+/** For scale, a recording of a long lesson with 300 nodes is about 50 MB. */
 const CHARACTERS_MAX = 256 * 1024 * 1024;
 
-/** Nobody leaves a class alone for longer, virtual milliseconds; a recording that claims so would fold for hours. */
-const SILENCE_MAX = 24 * 3_600_000;
+/**
+ * The maximum gap between lines, in virtual milliseconds. A longer one is implausible and would take hours to replay.
+ */
+const GAP_MAX = 24 * 3_600_000;
 
-/** Bytes at the end of a recording that no sync may have saved yet, at most. */
+/** The maximum number of bytes at the end of a recording that may not have been synced to disk. */
 export const UNSYNCED_MAX = 1024 * 1024;
 
 /**
- * A place in a recording: so many bytes are before it, the last entry there has this number and this virtual time at most,
- * and the next line follows from this chain value.
+ * A position in a recording: the byte offset, the last entry's sequence number, an upper bound on its virtual time, and
+ * the chain hash that the next line follows.
  */
 export type Place = Start & { readonly bytes: number; readonly chain: string };
 type Start = { readonly seq: number; readonly at: number };
 
-/** Where reading begins instead of the first line. */
+/** A position from which to resume reading. */
 export type Middle = Omit<Place, 'bytes'> & { readonly header: Header };
 
-/** Characters read between two pauses: a few milliseconds of work. */
-const PAUSE_EVERY = 512 * 1024;
+/** Characters read between yields: a few milliseconds of work. */
+const YIELD_EVERY = 512 * 1024;
 
-/** Reads a recording as far as it is valid. Never throws: what is wrong is in `damage`. */
+/** Reads the valid prefix of a recording. Never throws: errors are reported in `damage`. */
 export function readRecording(text: string): Reading {
   const reading = readIncrementally(text, null);
   for (;;) {
@@ -56,8 +58,8 @@ export function readRecording(text: string): Reading {
 }
 
 /**
- * Reads a recording, or the rest of one, and pauses every now and then, so that a server can do other things. The lines
- * of `damage` are counted as if nothing were before the rest.
+ * Reads a recording, or its remainder after `from`, yielding regularly to keep the server responsive. Line numbers in
+ * `damage` are relative to `text`.
  */
 export function* readIncrementally(text: string, from: Middle | null): Generator<void, Reading> {
   if (text.length > CHARACTERS_MAX) {
@@ -72,12 +74,12 @@ export function* readIncrementally(text: string, from: Middle | null): Generator
   let recording: Recording | null = from && { header: from.header, entries: [], checkpoints: [] };
   let chain = from?.chain ?? CHAIN_START;
   let start = 0;
-  let pauseAt = PAUSE_EVERY;
+  let yieldAt = YIELD_EVERY;
   for (let number = 1; start < text.length; number++) {
     const end = text.indexOf('\n', start);
     const lineText = end < 0 ? text.slice(start) : text.slice(start, end);
     if (end < 0 && !isIntact(lineText, chain)) {
-      // Only a write that was cut short leaves a line without its break, and then the line is a beginning.
+      // A torn write leaves a prefix of a line. A whole line plus one character is a corrupted line break.
       const torn = !isIntact(lineText.slice(0, -1), chain);
       const message = torn ? 'the file ends in the middle of this line' : 'the line break was changed';
       return { recording, chain, length: start, damage: damageAt(number, 'not-json', message, torn) };
@@ -99,8 +101,8 @@ export function* readIncrementally(text: string, from: Middle | null): Generator
       throw error;
     }
     start = end < 0 ? text.length : end + 1;
-    if (start < pauseAt) continue;
-    pauseAt = start + PAUSE_EVERY;
+    if (start < yieldAt) continue;
+    yieldAt = start + YIELD_EVERY;
     yield;
   }
   const damage = recording === null ? damageAt(1, 'header', 'the file is empty', false) : null;
@@ -118,9 +120,9 @@ export function readHeader(text: string): Header | null {
 }
 
 /**
- * Whether a part of a line never reached the disk, while a later one did, before the power went: it reads as zeros. A
- * sync saves everything before it, so nothing that was promised lies behind. A flipped bit makes a single zero at most,
- * and a hole of one byte begins or ends its line.
+ * Whether a power failure left part of a line unwritten, so that it reads as zeros, although later data reached the
+ * disk. A sync persists everything before it, so no acknowledged data follows a hole. A bit flip produces at most one
+ * zero byte, and a one-byte hole can only be at the start or end of a line.
  */
 function hasHole(line: string): boolean {
   return line.startsWith('\0') || line.endsWith('\0') || line.includes('\0\0');
@@ -130,14 +132,14 @@ function damageAt(line: number, code: Damage['code'], message: string, torn: boo
   return { line, code, message, torn };
 }
 
-/** A valid line in a place where it cannot stand. */
+/** A valid line in an invalid position. */
 class OrderError extends Error {
   readonly code = 'order';
 }
 
 const BEGINNING: Start = { seq: 0, at: 0 };
 
-/** `start`: what was before the first line of `recording`. */
+/** Appends a line after checking its order. `start`: the position before the first line of `recording`. */
 function extend(recording: Recording | null, line: Line, start: Start): Recording {
   if (line.line === 'header') {
     if (recording !== null) throw new OrderError('is a second header');
@@ -151,13 +153,13 @@ function extend(recording: Recording | null, line: Line, start: Start): Recordin
   const last = entries.at(-1 - late) ?? start;
   const at = Math.max(last.at, checkpoints.at(-1)?.at ?? 0);
   if (line.at < at) throw new OrderError(`at: goes back from ${at} to ${line.at}`);
-  if (line.at > at + SILENCE_MAX)
+  if (line.at > at + GAP_MAX)
     throw new OrderError(`at: jumps by more than 24 hours, from ${at} to ${line.at}`);
   if (line.line === 'entry') {
     const expected = last.seq + 1;
     if (line.seq !== expected) throw new OrderError(`seq: is ${line.seq}, expected ${expected}`);
     const { command } = line;
-    if (command.kind === 'horizon' && command.until > line.at + SILENCE_MAX) {
+    if (command.kind === 'horizon' && command.until > line.at + GAP_MAX) {
       throw new OrderError(`command.until: is more than 24 hours after ${line.at}`);
     }
     const { line: _, ...entry } = line;

@@ -8,25 +8,25 @@ import type { Simulation, State } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 
-/** A whole run: how it was set up, what people did, and checkpoints to find one's way quickly. */
+/** A whole run: its setup, its commands, and checkpoints for fast seeking. */
 export type Recording = {
   readonly header: Header;
   readonly entries: Entry[];
   readonly checkpoints: Checkpoint[];
 };
 
-/** How far checkpoints lie apart at least, virtual milliseconds. In a lesson a seek folds no more than this. */
+/** The minimum checkpoint interval, in virtual milliseconds. In a lesson, a seek replays no more than this. */
 export const CHECKPOINT_EVERY = 10_000;
 
 /**
- * A checkpoint looks at all that the run has grown to, which is mostly what each node knows of each operation. So many of
- * these it may look at whenever it is due, and so many more for each event folded since the last one: then checkpoints
- * take a small part of a run's time, however long it is. They lie further apart there.
+ * A checkpoint scans the whole state, whose size is roughly operations × nodes. It is taken only if that size is within
+ * a base budget plus an allowance for each event since the last checkpoint. Checkpoints therefore take a small share of
+ * the time however long the run is, at the cost of becoming less frequent.
  */
-const KNOWN_ALWAYS = 20_000;
-const KNOWN_PER_EVENT = 4;
+const SIZE_BUDGET_BASE = 20_000;
+const SIZE_BUDGET_PER_EVENT = 4;
 
-/** The end of a recording: the last virtual time that anybody may have seen. */
+/** The end of a recording: the latest virtual time that a screen may have shown. */
 export function endOf(recording: Recording): number {
   let end = Math.max(recording.entries.at(-1)?.at ?? 0, recording.checkpoints.at(-1)?.at ?? 0);
   for (let i = recording.entries.length - 1; i >= 0; i--) {
@@ -40,7 +40,6 @@ export function endOf(recording: Recording): number {
   return end;
 }
 
-/** A header as the first line of a recording. */
 export function headerLine(header: Header): Line {
   return { line: 'header', ...header };
 }
@@ -53,45 +52,45 @@ export function checkpointLine(checkpoint: Checkpoint): Line {
   return { line: 'checkpoint', ...checkpoint };
 }
 
-/** The last entry before a checkpoint's line, which may be a later one than that before its moment. */
+/** The last entry before a checkpoint's line. For a late checkpoint, this is after the last entry that it includes. */
 export function writtenAfter({ seq, late = 0 }: Checkpoint): number {
   return seq + late;
 }
 
-/** A fold as it was at a moment, for a checkpoint that takes its time. */
+/** A copy of a simulation's state, from which a checkpoint is computed incrementally. */
 export type CheckpointSource = Pick<Checkpoint, 'seq' | 'at'> & {
   readonly header: Header;
   readonly state: State;
 };
 
 /**
- * Makes the checkpoints of one fold, each as its difference from the one before. The first is the
- * difference from the world at its start, which the header alone determines.
+ * Creates a simulation's checkpoints, each as a delta from the previous one. The first is a delta from the initial
+ * state, which depends only on the header.
  */
 export class Checkpointer {
-  /** The state that the last checkpoint keeps, which nobody changes; null where none can be built on. */
+  /** The last checkpoint's state, which must not be mutated; null if there is no usable base for a delta. */
   #last: State | 'start' | null;
-  /** Events of the run up to the last attempt; 0 where another process made it. */
+  /** The run's event count at the last attempt; 0 if another process made that attempt. */
   #events = 0;
 
-  /** `last`: the state that the recording's last checkpoint keeps; null for a recording without any. */
+  /** `last`: the state of the recording's last checkpoint; null if it has none. */
   constructor(last: State | null) {
     this.#last = last ?? 'start';
   }
 
-  /** Whether the fold has gone on far enough for another one. `lastAt`: when the last one was tried, virtual time. */
+  /** `lastAt`: the virtual time of the last attempt. */
   isDue({ now, world }: Simulation, lastAt: number): boolean {
     if (now - lastAt < CHECKPOINT_EVERY) return false;
-    const known = world.operations.length * world.nodes.length;
-    return known <= KNOWN_ALWAYS + KNOWN_PER_EVENT * (world.counts.events - this.#events);
+    const stateSize = world.operations.length * world.nodes.length;
+    return stateSize <= SIZE_BUDGET_BASE + SIZE_BUDGET_PER_EVENT * (world.counts.events - this.#events);
   }
 
-  /** The checkpoint of this moment. Throws as `compare` does. */
+  /** Takes a checkpoint synchronously. Throws as `compare` does. */
   take(simulation: Simulation): Checkpoint {
     return atOnce(this.compare(atOnce(this.copy(simulation))));
   }
 
-  /** The fold as it is, in short pieces. It must not go on until then. */
+  /** Copies the state incrementally. The simulation must not advance until this finishes. */
   *copy(simulation: Simulation): Generator<void, CheckpointSource> {
     const { header, seq, now: at } = simulation;
     this.#events = simulation.world.counts.events;
@@ -99,8 +98,8 @@ export class Checkpointer {
   }
 
   /**
-   * The checkpoint of a moment, in short pieces; the fold may go on meanwhile. Throws when it cannot be made, or would
-   * lead to another state. It is to be left out then: the next one keeps its whole state, and follows from none.
+   * Computes a checkpoint incrementally; the simulation may advance meanwhile. Throws if that fails or the delta does
+   * not verify. The caller should then skip this checkpoint, and the next one will store the full state.
    */
   *compare({ header, seq, at, state }: CheckpointSource): Generator<void, Checkpoint> {
     const before = this.#last === 'start' ? createSimulation(header).save() : this.#last;
@@ -113,7 +112,7 @@ export class Checkpointer {
     return { seq, at, digest, delta };
   }
 
-  /** Lets the next checkpoint keep its whole state: what the recording has of the last one cannot be used. */
+  /** Makes the next checkpoint store the full state, because the last recorded one is unusable. */
   restart(): void {
     this.#last = null;
   }

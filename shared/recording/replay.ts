@@ -5,15 +5,15 @@ import type { Checkpoint } from './codec.ts';
 import { StateCache, type CachedState } from './state-cache.ts';
 import { endOf, type Recording } from './recording.ts';
 
-/** What one seek folds at most: an hour of 30 nodes without any checkpoint, some ten seconds of work. */
+/** The most events that one seek replays: an hour of 30 nodes without checkpoints, or about ten seconds of work. */
 const SEEK_EVENTS_MAX = 5_000_000;
-/** Virtual milliseconds folded between two looks at that. */
+/** Virtual milliseconds replayed between checks of the event limit. */
 const SLICE = 1000;
 
-/** A recording that says one thing and folds to another, from this virtual time on. */
+/** The point at which a replay diverges from the recording's checkpoints. */
 export type Disagreement = { readonly at: number; readonly seq: number; readonly message: string };
 
-/** A recording that cannot be folded on from here: an entry is refused, or the kernel stopped. */
+/** The replay cannot continue: an entry was rejected, the kernel threw, or the event limit was reached. */
 export class ReplayError extends Error {
   override readonly name = 'ReplayError';
   readonly at: number;
@@ -28,22 +28,22 @@ export class ReplayError extends Error {
 }
 
 /**
- * A recording that can be looked at anywhere. Going forward folds; going back, or far ahead, starts from
- * the nearest checkpoint. The recording may still grow: a live view is a replay whose end is not written.
+ * A seekable recording. Seeking forward replays entries; seeking back or far ahead starts from the nearest checkpoint.
+ * The recording may still grow: a live view is a replay of an unfinished recording.
  *
- * A recording may come from anybody. Its entries decide; what its checkpoints keep is a short cut, and one that leads
- * astray is passed over. Throws ReplayError where the entries themselves do not fit.
+ * Recordings are untrusted. Entries are authoritative, and checkpoints are only an optimisation, so invalid ones are
+ * skipped. Throws ReplayError if the entries themselves are invalid.
  */
 export class Replay {
   readonly recording: Recording;
   readonly states: StateCache;
   readonly #start: State | null;
   #simulation: Simulation;
-  /** Checkpoints passed so far by going forward. */
+  /** How many checkpoints the simulation has passed. */
   #passed = 0;
   #disagreement: Disagreement | null = null;
 
-  /** `start`: a later state to begin from instead of the recording's beginning, as a late watcher is given. */
+  /** `start`: a state to start from instead of the beginning, as sent to a subscriber who joins late. */
   constructor(recording: Recording, start: State | null = null) {
     this.recording = recording;
     this.states = new StateCache(recording);
@@ -51,7 +51,7 @@ export class Replay {
     this.#simulation = createSimulation(recording.header, start);
   }
 
-  /** The state at the place last sought. */
+  /** The simulation at the last seek position. */
   get simulation(): Simulation {
     return this.#simulation;
   }
@@ -60,14 +60,14 @@ export class Replay {
     return endOf(this.recording);
   }
 
-  /** The first checkpoint whose digest the fold contradicted; null as long as they agree. */
+  /** The first checkpoint whose digest differed from the replay's; null if none has. */
   get disagreement(): Disagreement | null {
     return this.#disagreement;
   }
 
   /**
-   * Brings the fold to a virtual time, or to its start when that is later. Entries at that time have taken effect.
-   * Throws ReplayError when more than `eventsMax` events would have to be folded for it.
+   * Seeks to a virtual time, or to the replay's start if that is later. Entries at exactly that time are applied.
+   * Throws ReplayError if this would replay more than `eventsMax` events.
    */
   seek(at: number, eventsMax = SEEK_EVENTS_MAX): Simulation {
     const { now } = this.#simulation;
@@ -82,7 +82,7 @@ export class Replay {
     return this.#play(at, eventsMax);
   }
 
-  /** A fold of its own at a virtual time; the place last sought stays as it is. Throws ReplayError as `seek` does. */
+  /** A separate simulation at a virtual time, leaving the seek position unchanged. Throws as `seek` does. */
   simulationAt(at: number): Simulation {
     const [simulation, passed] = [this.#simulation, this.#passed];
     this.#restart();
@@ -95,14 +95,14 @@ export class Replay {
   }
 
   /**
-   * Works out what one more checkpoint kept, before anybody seeks there. For idle moments after opening: the
-   * first seek far ahead would do it all at once. False when there is nothing left to prepare.
+   * Precomputes one more checkpoint's state. Call it when idle after loading, or the first long seek will compute them
+   * all at once. Returns false when there is nothing left to do.
    */
   prepare(): boolean {
     return this.states.prepare();
   }
 
-  /** Plays everything from where the fold stands, comparing every checkpoint on the way. */
+  /** Replays from the current position without skipping ahead, checking every checkpoint's digest on the way. */
   play(at: number): Simulation {
     return this.#play(at, Infinity);
   }
@@ -132,7 +132,7 @@ export class Replay {
     return this.recording.checkpoints[checkpoint]?.at ?? 0;
   }
 
-  /** Goes on from what a checkpoint kept. False when that cannot be used. */
+  /** Resumes from a checkpoint's state. Returns false if that fails. */
   #jump({ index, state }: CachedState, at: number, eventsMax: number): boolean {
     try {
       this.#simulation = createSimulation(this.recording.header, state);
@@ -140,7 +140,7 @@ export class Replay {
       this.#forward(at, eventsMax);
       return true;
     } catch {
-      // The entries may be at fault as well: folding from the start will tell.
+      // The entries could be at fault instead; replaying from the start will show which.
       this.states.giveUp();
       return false;
     }
@@ -153,7 +153,7 @@ export class Replay {
       const checkpoint = this.recording.checkpoints[this.#passed];
       if (checkpoint !== undefined && checkpoint.at <= at && checkpoint.seq <= this.#simulation.seq) {
         this.#passed++;
-        // Beyond its last entry a fold can stand later than an old checkpoint; then there is nothing to compare.
+        // The simulation may already be past this checkpoint, leaving nothing to compare.
         if (checkpoint.seq < this.#simulation.seq || checkpoint.at < this.#simulation.now) continue;
         this.#advance(checkpoint.at, limit);
         this.#compare(checkpoint);
@@ -165,7 +165,7 @@ export class Replay {
     this.#advance(at, limit);
   }
 
-  /** Lets time pass, until the run has had `limit` events: what comes from anybody must not take for ever. */
+  /** Advances time, but throws once the run exceeds `limit` events: an untrusted recording must not run forever. */
   #advance(until: number, limit: number): void {
     while (this.#simulation.now < until) {
       this.#simulation.advance(Math.min(until, this.#simulation.now + SLICE));

@@ -4,27 +4,27 @@ import type { State } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Recording } from './recording.ts';
 
-/** Every so many checkpoints' states are kept; those between are worked out again when they are needed. */
-const KEEP_EVERY = 6;
+/** Only every nth checkpoint's state is cached; the others are recomputed on demand. */
+const CACHE_EVERY = 6;
 
-/** A checkpoint by its place among the others, and the state it keeps. */
+/** A checkpoint's index and state. */
 export type CachedState = { readonly index: number; readonly state: State };
 
-/** A state that was worked out in order; null where that cannot be done. */
+/** The latest state computed in sequence; `state` is null if it could not be computed. */
 type Reached = { readonly index: number; readonly state: State | null };
 
 /**
- * The states that a recording's checkpoints keep, each worked out from the one before. They are a short cut and never
- * an authority: a state without the digest that its checkpoint names is passed over. The recording may still grow.
+ * The states of a recording's checkpoints, each computed from the previous one. They are never authoritative: a state
+ * that does not match its checkpoint's digest is skipped. The recording may still grow.
  */
 export class StateCache {
   readonly #recording: Recording;
-  /** The state at every so many checkpoints, from the start on, as far as they were needed. */
+  /** The state at every `CACHE_EVERY`th checkpoint, as far as computed. */
   readonly #cached: (State | null)[] = [];
   #reached: Reached | null = null;
-  /** Whether the state at a checkpoint has its digest, where that was asked. */
+  /** Memoised results of `isSound`. */
   readonly #sound = new Map<number, boolean>();
-  #isGivenUp = false;
+  #isDisabled = false;
 
   constructor(recording: Recording) {
     this.#recording = recording;
@@ -43,11 +43,11 @@ export class StateCache {
     return low - 1;
   }
 
-  /** A state to begin from at or before a time, as late as one is found that can be trusted; null for none. */
+  /** The latest valid state found at or before a time; null if there is none. */
   before(at: number): CachedState | null {
     let sound = -1;
     let unsound = this.indexBefore(at) + 1;
-    // A wrong state spoils those that are worked out from it: the last sound one is found by halves.
+    // A bad state corrupts those derived from it, so binary-search for the last valid one.
     for (let probe = unsound - 1; probe > sound; probe = (sound + unsound) >> 1) {
       if (this.isSound(probe)) sound = probe;
       else unsound = probe;
@@ -56,14 +56,14 @@ export class StateCache {
     return state === null ? null : { index: sound, state };
   }
 
-  /** The state at a checkpoint; null when there is no such checkpoint, or it keeps a wrong one. */
+  /** The state at a checkpoint; null if the checkpoint does not exist or its state is invalid. */
   soundAt(index: number): State | null {
     return index >= 0 && this.isSound(index) ? this.#stateAt(index) : null;
   }
 
-  /** Whether the state at a checkpoint can be worked out, and has the digest that the checkpoint names. */
+  /** Whether a checkpoint's state can be computed and matches its digest. */
   isSound(index: number): boolean {
-    if (this.#isGivenUp) return false;
+    if (this.#isDisabled) return false;
     let isSound = this.#sound.get(index);
     if (isSound === undefined) {
       const state = this.#stateAt(index);
@@ -75,51 +75,51 @@ export class StateCache {
     return isSound;
   }
 
-  /** The first checkpoint that was found to keep another state than it says; null when none was. */
+  /** The first checkpoint found to be invalid so far; null if none. */
   get firstUnsound(): Checkpoint | null {
     const found = [...this.#sound].filter(([, isSound]) => !isSound).map(([index]) => index);
     return this.#recording.checkpoints[Math.min(...found)] ?? null;
   }
 
-  /** Trusts none of them from now on: a forged state may have the digest of its own. */
+  /** Stops trusting all checkpoints: a forged state can come with a matching digest. */
   giveUp(): void {
-    this.#isGivenUp = true;
+    this.#isDisabled = true;
   }
 
-  /** Works out one more state, before anybody asks for it. False when there is none left. */
+  /** Precomputes one more state. Returns false if none is left or it cannot be computed. */
   prepare(): boolean {
     const next = (this.#reached?.index ?? -1) + 1;
-    if (this.#isGivenUp || next >= this.#recording.checkpoints.length) return false;
-    return this.#reach(next).state !== null;
+    if (this.#isDisabled || next >= this.#recording.checkpoints.length) return false;
+    return this.#computeUpTo(next).state !== null;
   }
 
-  /** The state at a checkpoint, worked out from the nearest one before it that is kept. */
+  /** The state at a checkpoint, computed from the nearest cached state before it. */
   #stateAt(index: number): State | null {
-    const reached = this.#reach(index);
+    const reached = this.#computeUpTo(index);
     if (reached.index === index) return reached.state;
-    const place = Math.floor(index / KEEP_EVERY);
-    let state = this.#cached[place] ?? null;
-    for (let i = place * KEEP_EVERY + 1; i <= index; i++) state = this.#patched(state, i);
+    const cacheIndex = Math.floor(index / CACHE_EVERY);
+    let state = this.#cached[cacheIndex] ?? null;
+    for (let i = cacheIndex * CACHE_EVERY + 1; i <= index; i++) state = this.#patched(state, i);
     return state;
   }
 
-  /** Works out states in order up to a checkpoint at least. */
-  #reach(index: number): Reached {
+  /** Computes states in sequence, at least up to `index`. */
+  #computeUpTo(index: number): Reached {
     let reached =
-      this.#reached ?? this.#keep(0, this.#patched(createSimulation(this.#recording.header).save(), 0));
+      this.#reached ?? this.#store(0, this.#patched(createSimulation(this.#recording.header).save(), 0));
     while (reached.index < index) {
       const next = reached.index + 1;
-      reached = this.#keep(next, this.#patched(reached.state, next));
+      reached = this.#store(next, this.#patched(reached.state, next));
     }
     return reached;
   }
 
-  #keep(index: number, state: State | null): Reached {
-    if (index % KEEP_EVERY === 0) this.#cached.push(state);
+  #store(index: number, state: State | null): Reached {
+    if (index % CACHE_EVERY === 0) this.#cached.push(state);
     return (this.#reached = { index, state });
   }
 
-  /** The state after a checkpoint's change. One that keeps the whole state needs none before it. */
+  /** Applies a checkpoint's delta. One that stores the full state needs no previous state. */
   #patched(before: State | null, index: number): State | null {
     const delta = this.#recording.checkpoints[index]?.delta;
     if (delta === undefined || (before === null && delta.is !== 'value')) return null;

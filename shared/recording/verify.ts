@@ -2,29 +2,28 @@ import { HeaderError } from '../engine/header.ts';
 import { Replay, ReplayError } from './replay.ts';
 import { writtenAfter, type Recording } from './recording.ts';
 
-/** The first thing in a recording that does not agree with its fold: its line, counted from 1, and what is wrong. */
+/** The first mismatch between a recording and its replay. Line numbers start at 1. */
 export type Finding = { readonly line: number; readonly at: number; readonly message: string };
 
 /**
- * Folds a whole recording and compares everything it claims: that every command could be carried out, the
- * digest of every checkpoint, and that the state a checkpoint keeps is the one that the fold comes to.
- * Null when all agrees. The chain is checked as the recording is read.
+ * Replays a whole recording and checks that every command is accepted, and that every checkpoint's digest and stored
+ * state match the replay. Returns null if so. The hash chain is checked earlier, when the recording is read.
  */
 export function verifyRecording(recording: Recording): Finding | null {
   try {
-    const played = new Replay(recording);
-    const sought = new Replay(recording);
+    const sequential = new Replay(recording);
+    const seeking = new Replay(recording);
     for (const [index, checkpoint] of recording.checkpoints.entries()) {
       const { at } = checkpoint;
       const line = 2 + writtenAfter(checkpoint) + index;
-      const expected = played.play(at).digest();
-      if (played.disagreement !== null) return { line, at, message: played.disagreement.message };
-      const found = sought.seek(at).digest();
-      if (found !== expected || !sought.states.isSound(index)) {
+      const expected = sequential.play(at).digest();
+      if (sequential.disagreement !== null) return { line, at, message: sequential.disagreement.message };
+      const found = seeking.seek(at).digest();
+      if (found !== expected || !seeking.states.isSound(index)) {
         return { line, at, message: "the checkpoint's state does not match the run" };
       }
     }
-    played.play(played.end);
+    sequential.play(sequential.end);
     return null;
   } catch (error) {
     if (error instanceof ReplayError) {

@@ -9,16 +9,16 @@ import { looksAt } from './looks.ts';
 import type { Recording } from './recording.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 
-/** What is to be different in another run of the same class. Entries are named by their sequence numbers. */
+/** The changes for a what-if run. Entries are identified by sequence number. */
 export type Change = {
-  /** From when on, virtual milliseconds: before it the runs are one. */
+  /** When the runs diverge, in virtual milliseconds. */
   readonly from: number;
-  /** Another system, with these settings; without settings it has its defaults. */
+  /** A different system, and its settings (`knobs`). Without settings it uses its defaults. */
   readonly system?: string;
   readonly knobs?: Header['knobs'];
-  /** Those before `from` end there. */
+  /** Entries to omit. A fault that started before `from` ends at `from` instead. */
   readonly without: readonly number[];
-  /** Only those from `from` on, and to no earlier time. */
+  /** Entries to reschedule. Applies only to entries at or after `from`, which cannot move before it. */
   readonly moved: readonly { readonly seq: number; readonly at: number }[];
 };
 
@@ -26,36 +26,35 @@ export const NO_CHANGE: Change = { from: 0, without: [], moved: [] };
 
 export type OtherRun = {
   /**
-   * The changed run as a recording of its own: the entries that took effect, numbered anew. Null where the cluster was
-   * replaced on the way: a recording has one system from beginning to end.
+   * The changed run as a recording: the entries that were applied, renumbered. Null if the cluster was replaced
+   * mid-run, because a recording has a single system.
    */
   readonly recording: Recording | null;
   /** The changed run at its end. */
   readonly simulation: Simulation;
-  /** All operations of the changed run: before `from` those of the original. */
+  /** All operations of the changed run, including the original's before `from`. */
   readonly operations: readonly OperationRecord[];
   readonly skipped: readonly Skipped[];
   readonly difference: Difference | null;
-  /** What a cluster that replaced the first one was given of it; null where none did. */
+  /** How many acknowledged operations the replacement cluster did and did not reproduce; null without a replacement. */
   readonly handedOver: { readonly carried: number; readonly missed: number } | null;
 };
 
-/** Told while a what-if is played: how far it got, from 0 to 1, and how the changed run stands. */
+/** Callbacks during a what-if run: `progress` from 0 to 1, and `look` with the simulation at each sample time. */
 export interface Looker {
   progress?(share: number): void;
   look?(simulation: Simulation): void;
 }
 
 /**
- * Plays a recording again with something changed from some time on, beside the original. What people asked is asked
- * again at the same times, up to `end`; what the changed run refuses is left out and listed. Throws HeaderError for
- * settings that cannot be.
+ * Replays a recording with a change, alongside the original. Commands are resubmitted at their original times, up to
+ * `end`; those that the changed run rejects are skipped and listed. Throws HeaderError for invalid settings.
  */
 export function whatIf(
   recording: Pick<Recording, 'header' | 'entries'>,
   end: number,
   change: Change,
-  looker: Looker = {},
+  listener: Looker = {},
 ): OtherRun {
   const entries = changedEntries(recording, change);
   const original = new Run(createSimulation(recording.header), recording.entries);
@@ -66,7 +65,7 @@ export function whatIf(
       original.play(change.from, true);
       branch = branchOff(original, recording, change, entries);
     }
-    // The changed run asks which entry made a fault, so that the original one goes ahead.
+    // The original goes first, because the changed run looks up which of its entries created each fault.
     original.play(at);
     branch?.run.play(at);
     if (branch !== null && difference === null) {
@@ -75,8 +74,8 @@ export function whatIf(
       difference = firstDifference(was, now, original.simulation.plan, run.simulation.plan);
       if (difference !== null) [original, run].forEach((each) => each.stopWatching());
     }
-    looker.look?.((branch?.run ?? original).simulation);
-    looker.progress?.(end === 0 ? 1 : at / end);
+    listener.look?.((branch?.run ?? original).simulation);
+    listener.progress?.(end === 0 ? 1 : at / end);
   }
   const { run, before, handedOver } = branch ?? { run: original, before: null, handedOver: null };
   const { header } = run.simulation;
@@ -91,7 +90,10 @@ export function whatIf(
   };
 }
 
-/** Where the changed run leaves the original. `before`: the operations of a cluster that was replaced, and how many were repeated. */
+/**
+ * The changed run after it diverges. `before`: the replaced cluster's operations, and how many were resubmitted to its
+ * replacement.
+ */
 type Branch = {
   readonly run: Run;
   readonly before: { readonly operations: readonly OperationRecord[]; readonly count: number } | null;
@@ -104,7 +106,7 @@ function branchOff(
   change: Change,
   entries: readonly Entry[],
 ): Branch {
-  // A world that begins has its first instant still before it, and one that goes on has it behind.
+  // Discard the events that the changed run will not repeat. From time 0 it starts afresh, and repeats them all.
   if (change.from > 0) original.takeEvents();
   const changed = changedHeader(header, change);
   const isReplaced = change.from > 0 && (change.system !== undefined || change.knobs !== undefined);
@@ -128,7 +130,7 @@ function branchOff(
   };
 }
 
-/** What ends a fault that stands; null where nothing stands any more. */
+/** The command that ends the fault an entry started; null if there is no such fault to end. */
 function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command | null {
   switch (command.kind) {
     case 'crash':
@@ -138,7 +140,7 @@ function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command
     case 'skew':
       return { kind: 'skew', node: command.node, offset: 0 };
     default: {
-      const fault = [...made].find(([, maker]) => maker === seq)?.[0];
+      const fault = [...made].find(([, creatorSeq]) => creatorSeq === seq)?.[0];
       return simulation.world.faults.some(({ id }) => id === fault) && fault !== undefined
         ? { kind: 'undo', fault }
         : null;
@@ -147,24 +149,24 @@ function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command
 }
 
 function changedHeader(header: Header, { system = header.system, knobs }: Change): Header {
-  const kept = system === header.system ? header.knobs : {};
-  const changed = { ...header, system, knobs: knobs ?? kept };
+  const inheritedKnobs = system === header.system ? header.knobs : {};
+  const changed = { ...header, system, knobs: knobs ?? inheritedKnobs };
   const chosen = engineOf(header).systems.find(({ id }) => id === system);
-  // Whose members they would be is not said by a node's name where there are several stores.
+  // With several stores, a node's name does not say which store it would join.
   const hasMembers = header.stores === undefined && chosen !== undefined && hasMembership(chosen);
   if (header.spares === undefined || hasMembers) return changed;
-  // Where nobody can join, all machines are members from the start.
+  // Without membership changes, every machine is a member from the start.
   const { spares: _, ...without } = changed;
   return without;
 }
 
-/** What the changed run has still to play where it leaves the original. */
+/** The entries that the changed run plays after it diverges. */
 function changedEntries(
   { entries }: Pick<Recording, 'header' | 'entries'>,
   { from, without, moved }: Change,
 ): Entry[] {
   const times = new Map(moved.map(({ seq, at }) => [seq, Math.max(from, at)]));
-  const left = entries.filter(({ seq, at }) => at >= from && !without.includes(seq));
-  const placed = left.map((entry) => ({ ...entry, at: times.get(entry.seq) ?? entry.at }));
-  return placed.sort((a, b) => a.at - b.at || a.seq - b.seq);
+  const remaining = entries.filter(({ seq, at }) => at >= from && !without.includes(seq));
+  const rescheduled = remaining.map((entry) => ({ ...entry, at: times.get(entry.seq) ?? entry.at }));
+  return rescheduled.sort((a, b) => a.at - b.at || a.seq - b.seq);
 }

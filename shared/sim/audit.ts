@@ -6,15 +6,16 @@ import type { StepEnvironment, Effects, Input, Protocol, Shape } from './protoco
 let every = 0;
 
 /**
- * Lets the kernel look at the disk itself at one input in `inputs` of each node; 0, as at first, at none. A replica that
- * changes its disk and does not say so would tell others what a real crash makes untrue. The kernel's crash leaves the
- * change, so nothing else would show it. A look costs more than most steps: tests ask for it, classes do not.
+ * Audits each node's durable state on one input in every `inputs`; 0, the default, disables this. It catches a replica
+ * that changes durable state without reporting a save, and so could announce something that a real crash would lose.
+ * Simulated crashes keep such changes, so nothing else reveals the bug. An audit costs more than most steps, so only
+ * tests enable it.
  */
 export function auditDisks(inputs: number): void {
   every = inputs;
 }
 
-/** One step of a node's replica, audited if it is its turn. */
+/** Runs one step of a node's replica, with an audit if one is due. */
 export function step(
   protocol: Protocol,
   node: NodeState,

@@ -11,7 +11,7 @@ const DECISION_TIMER = '#decision';
 /** With more inputs than this waiting, a node follows the rule until it has caught up. */
 const QUEUE_MAX = 200;
 
-/** The decision that a node is waiting for. A paused node cannot be asked. */
+/** The decision that a node is waiting for; null while the node is paused. */
 export function openDecisionOf({ deciding, paused }: NodeState): OpenDecision | null {
   return paused ? null : (deciding?.open ?? null);
 }
@@ -75,7 +75,7 @@ export class ByHandStep {
     const choose = (decision: Decision): string => {
       if (this.#definition.byHand?.includes(decision.kind) !== true) return decision.rule;
       const answer = answers[used++];
-      // Its facts may be parts of the state, which the step goes on changing.
+      // Cloned because its facts may alias state that the step is still mutating.
       if (answer === undefined) unanswered.push(clone(decision));
       return answer ?? decision.rule;
     };
@@ -100,7 +100,7 @@ export class ByHandStep {
   #emit(output: Output<Shape>): void {
     this.#outputs.push(output);
     if (output.kind === 'halt') this.#queue = [];
-    // A timer that fired while the node was deciding no longer counts once it is reset.
+    // Resetting or cancelling a timer discards an expiry that was queued during the decision.
     if (output.kind === 'set-timer' || output.kind === 'cancel-timer') {
       this.#queue = this.#queue.filter(({ input }) => input.kind !== 'timer' || input.timer !== output.timer);
     }

@@ -12,14 +12,14 @@ import type { ClusterState, Slot } from './state.ts';
 import type { SeatInput, TimelineEvent } from './timeline.ts';
 import { Transport } from './transport.ts';
 
-/** The most inputs that a paused node holds back; beyond it messages are lost, as in a full socket buffer. */
+/** The maximum backlog of a paused node. Further messages are dropped, as with a full socket buffer. */
 const BACKLOG_MAX = 10_000;
 
-/** The most events in one virtual millisecond: every node tells every other a few things, and as much again. */
+/** The event limit for one virtual millisecond: a base, plus ample room for a few messages on every link. */
 const INSTANT_EVENTS = 100_000;
 const INSTANT_EVENTS_PER_LINK = 20;
 
-/** The nodes of a world and everything that passes between them: inputs in, messages and timers out. */
+/** A world's nodes and its event loop: delivers their inputs, and routes their messages and timers. */
 export class Cluster {
   readonly setup: Setup;
   readonly network: Network;
@@ -30,10 +30,10 @@ export class Cluster {
   readonly #index: ReadonlyMap<NodeId, number>;
   readonly #seeds: readonly number[];
   readonly #host: NodeHost;
-  /** Events so far at the virtual time that it is. */
+  /** Events processed so far in the current virtual millisecond. */
   #instantEvents = 0;
-  /** The place of the node that takes an input: whatever is done now, it does. */
-  #acting = 0;
+  /** The index of the node that is processing an input. Host calls act on its behalf. */
+  #activeIndex = 0;
   /** While a node catches up after a pause: the timers it has set or cancelled since. */
   #changedTimers: Set<string> | null = null;
   now = 0;
@@ -67,7 +67,7 @@ export class Cluster {
     return this.#slotAt(this.indexOf(id));
   }
 
-  /** Lets one thing from the agenda happen. */
+  /** Processes one event from the event queue. */
   run(item: QueuedEvent): void {
     this.#countInstant(item.at);
     this.now = item.at;
@@ -87,20 +87,20 @@ export class Cluster {
     }
   }
 
-  /** Gives a node an input, or keeps it for when the node goes on. */
+  /** Delivers an input to a node, or queues it while the node is paused. */
   deliver(slot: Slot, input: NodeInput): void {
     const { paused, hasClient } = slot.node;
     if (paused && !(hasClient === true && isForClient(input))) slot.backlog.push(input);
     else this.input(slot, input);
   }
 
-  /** Gives a node an input now, whatever its state. */
+  /** Delivers an input immediately, even to a paused node. */
   input(slot: Slot, input: NodeInput): void {
     const node = slot.node;
     const random = draw(this.#seeds[slot.index] ?? 0, drawsOf(node) + 1);
     this.onInput?.(node.id, { at: this.now, random, input });
     const wasUp = node.up;
-    this.#acting = slot.index;
+    this.#activeIndex = slot.index;
     takeInput(this.setup, node, input, this.now, random, this.#host);
     if (wasUp === node.up) return;
     if (node.up) this.transport.started(slot.index, this.now);
@@ -110,15 +110,15 @@ export class Cluster {
     }
   }
 
-  /** Ends a node, or its server alone. Operations that somebody asked while it was frozen must not vanish from the history. */
+  /** Crashes a node, or only its server. Operations queued while it was paused must still appear in the history. */
   crash(slot: Slot, how: Crash): void {
     const hadServer = slot.node.up;
     this.#wake(slot, { kind: 'crash', ...how });
-    // Its client had outlived the server, and had connections of its own.
+    // The client outlived the server and had its own connections.
     if (!hadServer) this.#resetAll(slot);
   }
 
-  /** Carries out a command that concerns links. */
+  /** Applies a network command. */
   applyToLinks(command: NetworkCommand, leader: () => NodeId | null): void {
     const up = this.slots.filter(({ node }) => node.up).map(({ index }) => index);
     this.transport.changeLinks(() => this.network.apply(command, this.now, leader), up, this.now);
@@ -128,7 +128,7 @@ export class Cluster {
     this.#wake(slot, { kind: 'resume' });
   }
 
-  /** The cluster as plain data, sharing its parts. */
+  /** The cluster as plain data, not copied. */
   save(): ClusterState {
     return {
       now: this.now,
@@ -140,7 +140,7 @@ export class Cluster {
     };
   }
 
-  /** Takes over `state` as its own. */
+  /** Takes ownership of `state`. */
   load(state: ClusterState): void {
     this.now = state.now;
     state.nodes.forEach(({ node, backlog }, index) => {
@@ -155,17 +155,19 @@ export class Cluster {
     this.ledger.load(state.ledger);
   }
 
-  /** Ends a pause: whatever has waited is taken now, by those who are there. */
+  /** Ends a pause and delivers the backlog to the processes that are still running. */
   #wake(slot: Slot, end: NodeInput): void {
     const changed = new Set<string>();
     this.#changedTimers = changed;
     this.input(slot, end);
-    const backlog = [0, 1, 2].flatMap((turn) => slot.backlog.filter((input) => this.#turnOf(input) === turn));
+    const backlog = [0, 1, 2].flatMap((priority) =>
+      slot.backlog.filter((input) => this.#priorityOf(input) === priority),
+    );
     slot.backlog = [];
     for (const input of backlog) {
-      // It went off during the pause; then what had arrived before it replaced or cancelled it.
+      // The timer fired during the pause, but an earlier input in the backlog has since reset or cancelled it.
       if (input.kind === 'timer' && changed.has(timerKey(input.owner, input.timer))) continue;
-      // The server may have crashed, or give up over what had arrived: then the rest meets nobody.
+      // The server may have crashed, or halted on an earlier input; its remaining inputs are then dropped.
       const { up, hasClient } = slot.node;
       if (up || input.kind === 'operation' || (hasClient === true && concernsClient(input))) {
         this.input(slot, input);
@@ -174,7 +176,7 @@ export class Cluster {
     this.#changedTimers = null;
   }
 
-  /** Time must pass: timers of no length and links of no delay could go on for ever in one instant. */
+  /** Detects livelock: zero-length timers and zero-delay links could keep virtual time from advancing. */
   #countInstant(at: number): void {
     if (at !== this.now) this.#instantEvents = 0;
     const max = INSTANT_EVENTS + INSTANT_EVENTS_PER_LINK * this.slots.length ** 2;
@@ -201,8 +203,8 @@ export class Cluster {
   }
 
   /**
-   * Lets `to` know that the process at `from` is gone: its operating system answers for it. The node itself
-   * sends nothing, so its own count stays; `cause` numbers the draws, and is nothing that `to` could not know.
+   * Sends `to` a connection reset from the operating system of the dead process at `from`. The node's own message
+   * counter does not change. `cause` selects the random draws, and reveals nothing that `to` could not know.
    */
   #reset(from: number, to: number, cause: number): void {
     const part = this.#slotAt(from).node.hasClient === true ? { only: 'server' as const } : {};
@@ -217,23 +219,23 @@ export class Cluster {
   #createHost(): NodeHost {
     return {
       send: (_, to, number, body) =>
-        this.transport.send(this.#acting, this.indexOf(to), number, body, this.now),
+        this.transport.send(this.#activeIndex, this.indexOf(to), number, body, this.now),
       keep: (node, id, request) => {
         const body = { kind: 'request', id, request } as const;
-        this.#slotAt(this.#acting).backlog.push({ kind: 'arrival', from: node.id, number: 0, body });
+        this.#slotAt(this.#activeIndex).backlog.push({ kind: 'arrival', from: node.id, number: 0, body });
       },
-      close: (_, to, lane) => this.transport.close(this.#acting, this.indexOf(to), lane, this.now),
+      close: (_, to, lane) => this.transport.close(this.#activeIndex, this.indexOf(to), lane, this.now),
       setTimer: (node, owner, timer, after) => {
         if (!Number.isSafeInteger(after) || after < 0)
           impossible(`${node.id} sets timer ${timer} to ${after}`);
         this.#changedTimers?.add(timerKey(owner, timer));
-        this.eventQueue.setTimer(this.#acting, owner, timer, this.now + after);
+        this.eventQueue.setTimer(this.#activeIndex, owner, timer, this.now + after);
       },
       cancelTimer: (_, owner, timer) => {
         this.#changedTimers?.add(timerKey(owner, timer));
-        this.eventQueue.cancelTimer(this.#acting, owner, timer);
+        this.eventQueue.cancelTimer(this.#activeIndex, owner, timer);
       },
-      cancelAllTimers: (_, owner) => this.eventQueue.cancelAllTimers(this.#acting, owner),
+      cancelAllTimers: (_, owner) => this.eventQueue.cancelAllTimers(this.#activeIndex, owner),
       mark: (node, mark) => {
         this.ledger.mark(node.id, mark, this.now);
         this.observe?.({ kind: 'mark', at: this.now, node: node.id, mark });
@@ -250,10 +252,11 @@ export class Cluster {
   }
 
   /**
-   * The order in which a server that wakes takes what has waited, as a paused leader of etcd was measured to: the news of
-   * its peers, then the requests that they pass on, then its own clients'. It has been replaced, and passes them on.
+   * The order in which a resumed server processes its backlog, as measured on a paused etcd leader: peers' messages,
+   * then requests that peers forwarded, then its own clients' requests. So it learns that it was deposed, and forwards
+   * the requests.
    */
-  #turnOf(input: NodeInput): 0 | 1 | 2 {
+  #priorityOf(input: NodeInput): 0 | 1 | 2 {
     if (input.kind === 'operation') return 2;
     if (input.kind !== 'arrival') return 0;
     const { body } = input;
@@ -271,7 +274,7 @@ function isForClient(input: NodeInput): boolean {
   return input.kind === 'operation' || (input.kind === 'arrival' && input.body.kind === 'reply');
 }
 
-/** The same, and what its server would hear of as well. */
+/** Like `isForClient`, but also includes connection resets, which the server receives too. */
 function concernsClient(input: NodeInput): boolean {
   return isForClient(input) || (input.kind === 'arrival' && reachesClient(input.body));
 }
@@ -280,7 +283,7 @@ function reachesClient({ kind }: Body): boolean {
   return kind === 'reply' || kind === 'disconnected';
 }
 
-/** False for what an operating system says of a process that is gone: it is not answered. */
+/** False for resets and closes, which come from the operating system and must not trigger another reset. */
 function isFromProcess(body: Body): boolean {
   return body.kind !== 'disconnected' && body.kind !== 'closed';
 }

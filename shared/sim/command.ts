@@ -3,7 +3,7 @@ import { DecisionId } from './decision.ts';
 import { Name, Request } from './operation.ts';
 import { ShapeName } from './shapes.ts';
 
-/** A set of nodes: by the name of a group (whoever is in it at the time), or one by one. */
+/** A set of nodes: a group, which follows changes to its membership, or an explicit list. */
 export const Side = v.union([
   v.strictObject({ group: Name }),
   v.strictObject({ nodes: v.pipe(v.array(Name), v.minLength(1), v.maxLength(1000)) }),
@@ -12,14 +12,14 @@ export type Side = v.InferOutput<typeof Side>;
 
 const MILLION = 1_000_000;
 const Milliseconds = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(600_000));
-/** A share in parts per million: the kernel has no fractions. */
+/** A share in parts per million, because the kernel uses only integers. */
 const PerMillion = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MILLION));
 
-/** Messages between nodes: clients' requests and the answers to them, or what replicas tell each other. */
+/** The kind of message: clients' requests and replies, or messages between replicas. */
 export const Traffic = v.picklist(['clients', 'replicas']);
 export type Traffic = v.InferOutput<typeof Traffic>;
 
-/** A cut that comes and goes: down for so long, then up for so long, again and again. Milliseconds. */
+/** A flapping link: alternately down and up for these durations, in milliseconds. */
 export const Flap = v.strictObject({
   down: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(600_000)),
   up: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(600_000)),
@@ -28,19 +28,20 @@ export type Flap = v.InferOutput<typeof Flap>;
 
 const Offset = v.pipe(v.number(), v.safeInteger(), v.minValue(-86_400_000), v.maxValue(86_400_000));
 
-/** A pause or a crash of the server's process alone, as by SIGSTOP and SIGKILL: clients on its machine go on. */
+/** Pauses or crashes only the server process, like SIGSTOP or SIGKILL. Clients on its machine keep running. */
 export const StoppedPart = v.literal('server');
 export type StoppedPart = v.InferOutput<typeof StoppedPart>;
 
-/**
- * Everything that can be asked of a cluster. Everything a run does beyond its seed is one of these, at a virtual time.
- */
+/** Every command that a cluster accepts. The setup and these commands, with their virtual times, determine a run. */
 export const ClusterCommand = v.variant('kind', [
-  /** A person at a node asks an operation of the system. */
+  /** Submits an operation through a node's client. */
   v.strictObject({ kind: v.literal('operate'), node: Name, operation: Request }),
   /** A person makes the decision that a node has open. */
   v.strictObject({ kind: v.literal('decide'), node: Name, decision: DecisionId, option: Name }),
-  /** Cuts the links from one set of nodes to another; both directions unless one way. A firewall cuts one kind. */
+  /**
+   * Cuts the links between two sets of nodes, in both directions unless `oneWay`. With `traffic`, blocks only that kind
+   * of message, like a firewall.
+   */
   v.strictObject({
     kind: v.literal('cut'),
     from: Side,
@@ -49,13 +50,13 @@ export const ClusterCommand = v.variant('kind', [
     traffic: v.optional(Traffic),
     flap: v.optional(Flap),
   }),
-  /** Cuts the whole cluster, or these nodes of it, into a shape. */
+  /** Partitions the cluster, or the given nodes, into a predefined shape. */
   v.strictObject({
     kind: v.literal('shape'),
     shape: ShapeName,
-    /** For the shape `sides`: how many; 3 unless given. */
+    /** The number of sides for the shape `sides`. Default: 3. */
     sides: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(2), v.maxValue(26))),
-    /** In this order: the first ones are the minority, the bridge, the hub. */
+    /** Order matters: the first nodes are the minority, the bridge or the hub. */
     nodes: v.optional(v.pipe(v.array(Name), v.minLength(2), v.maxLength(1000))),
     flap: v.optional(Flap),
   }),
@@ -65,14 +66,14 @@ export const ClusterCommand = v.variant('kind', [
     pairs: v.pipe(v.array(v.tuple([Name, Name])), v.minLength(1), v.maxLength(10_000)),
     flap: v.optional(Flap),
   }),
-  /** Brings links up again: all of them, or those between two sets. Delays and losses stay. */
+  /** Restores all cut links, or those between two sets. Delay and loss settings remain. */
   v.strictObject({
     kind: v.literal('heal'),
     between: v.nullable(v.strictObject({ from: Side, to: Side, oneWay: v.boolean() })),
   }),
-  /** Takes back one fault of the network, whatever came after it. */
+  /** Removes one network fault and leaves later ones in place. */
   v.strictObject({ kind: v.literal('undo'), fault: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
-  /** Cuts one node from all others, both ways. `leader` is whoever leads when the command takes effect. */
+  /** Cuts a node off from all others, in both directions. `leader` means the leader when the command is applied. */
   v.strictObject({ kind: v.literal('isolate'), node: Name }),
   /** Sets the quality of links: delay and jitter in milliseconds, loss and duplication per million. */
   v.strictObject({
@@ -85,7 +86,7 @@ export const ClusterCommand = v.variant('kind', [
     loss: v.optional(PerMillion),
     duplication: v.optional(PerMillion),
   }),
-  /** Stops a node. Its disk is there at the restart, or lost. */
+  /** Stops a node. Its disk either survives until the restart or is lost. */
   v.strictObject({
     kind: v.literal('crash'),
     node: Name,
@@ -93,26 +94,26 @@ export const ClusterCommand = v.variant('kind', [
     only: v.optional(StoppedPart),
   }),
   v.strictObject({ kind: v.literal('restart'), node: Name }),
-  /** Freezes a node with its state, like a long garbage collection: what arrives waits. */
+  /** Freezes a node, like a long garbage collection pause. Its inputs are queued. */
   v.strictObject({ kind: v.literal('pause'), node: Name, only: v.optional(StoppedPart) }),
   v.strictObject({ kind: v.literal('resume'), node: Name }),
-  /** Sets a node's clock this far from true time; with drift it goes on gaining so much, per million. */
+  /** Sets a node's clock offset from true time, in milliseconds, and optionally its drift, in parts per million. */
   v.strictObject({
     kind: v.literal('skew'),
     node: Name,
     offset: Offset,
     drift: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(-500_000), v.maxValue(MILLION))),
   }),
-  /** Moves a node's clock by so much, once. */
+  /** Steps a node's clock once, in milliseconds. */
   v.strictObject({ kind: v.literal('jump'), node: Name, by: Offset }),
-  /** Fires a node's election timer now, which otherwise goes off at a random moment. */
+  /** Fires a node's election timer now instead of at its random deadline. */
   v.strictObject({ kind: v.literal('timeout'), node: Name }),
-  /** Makes or replaces a named set of nodes. */
+  /** Creates or replaces a named set of nodes. */
   v.strictObject({ kind: v.literal('group'), name: Name, nodes: v.pipe(v.array(Name), v.maxLength(1000)) }),
-  /** Takes a node out of every group and into this one, which is made if need be. */
+  /** Moves a node out of all its groups and into this one, which is created if necessary. */
   v.strictObject({ kind: v.literal('move'), node: Name, group: Name }),
 ]);
 export type ClusterCommand = v.InferOutput<typeof ClusterCommand>;
 
-/** The name that `isolate` takes for whoever leads at that moment. */
+/** The name that `isolate` accepts for the current leader. */
 export const LEADER = 'leader';

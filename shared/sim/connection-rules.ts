@@ -2,9 +2,9 @@ import type { Body } from './node.ts';
 import type { Setup } from './setup.ts';
 import type { Stalled } from './streams.ts';
 
-/** The rules of the connections between replicas, as a system's protocol gives them. Times in virtual milliseconds. */
+/** A protocol's rules for the connections between its replicas. Times are in virtual milliseconds. */
 export class ConnectionRules {
-  /** How many connections there are between each two replicas. */
+  /** The number of connections between each pair of replicas. */
   readonly lanes: number;
   readonly #streams: Setup['protocol']['streams'];
   readonly #knobs: object;
@@ -15,18 +15,18 @@ export class ConnectionRules {
     this.#knobs = knobs;
   }
 
-  /** The connection that carries a message; null for a message that stands alone. */
+  /** The connection that carries a message; null for a connectionless message. */
   laneOf(body: Body): number | null {
     return body.kind === 'message' ? (this.#streams?.lane(body.message, this.#knobs) ?? null) : null;
   }
 
-  /** True if a message says all that the one before it said. */
+  /** Whether a message supersedes the earlier one. */
   repeats(body: Body, earlier: Body): boolean {
     if (body.kind !== 'message' || earlier.kind !== 'message') return false;
     return this.#streams?.repeats?.(body.message, earlier.message) === true;
   }
 
-  /** The age from which on a message is not taken any more. */
+  /** The age at which a message expires. */
   lifetimeOf(body: Body): number {
     if (body.kind !== 'message') return Infinity;
     return this.#streams?.lifetime?.(body.message, this.#knobs) ?? Infinity;
@@ -36,18 +36,18 @@ export class ConnectionRules {
     return this.#streams?.rule?.(lane)?.oneWay === true;
   }
 
-  /** When the operating system gives a connection up that nothing is acknowledged on. */
+  /** When the operating system times out a connection that gets no acknowledgements. */
   givenUpAt({ lane, since, isNew }: Stalled): number {
     const rule = this.#streams?.rule?.(lane);
     return rule === undefined ? Infinity : since + (isNew ? rule.opensWithin : rule.silentFor);
   }
 
-  /** True if programs write to idle connections. */
+  /** Whether idle connections carry keepalives. */
   get hasBeat(): boolean {
     return this.#streams?.beat !== undefined;
   }
 
-  /** When they write to an idle one next; null if they never do. */
+  /** The time of a lane's next keepalive; null if it has none. */
   beatAfter(now: number, lane: number): number | null {
     const beat = this.#streams?.beat?.(lane);
     if (beat === undefined) return null;

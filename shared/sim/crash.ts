@@ -3,8 +3,8 @@ import { clone } from '../base/json.ts';
 import type { Crash, NodeDefinition, NodeHost, NodeState } from './node.ts';
 
 /**
- * Ends a node's processes, whether a person stopped them or the server gave up. Its disk is kept, or lost with them. With
- * `only` the server's alone, if its client is one that outlives it.
+ * Ends a node's processes, after a `crash` command or a halt. The disk is kept or lost. With `only`, the client keeps
+ * running if its driver has `outlivesServer`.
  */
 export function crash(
   definition: NodeDefinition,

@@ -11,7 +11,7 @@ export const DecisionId = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 export type Decision = {
   /** `serve`, `vote`: one of the system's `decisions`. */
   readonly kind: string;
-  /** Tells it from the node's other decisions of the same kind. */
+  /** Distinguishes it from the node's other decisions of the same kind. */
   readonly about: string;
   readonly options: readonly string[];
   /** The option that the protocol takes by itself. */
@@ -22,7 +22,7 @@ export type Decision = {
 
 /** The decision that a node is waiting for. */
 export type OpenDecision = Decision & {
-  /** Its name in a `decide` command. */
+  /** Identifies it in a `decide` command. */
   readonly id: string;
   /** When it closes, in true virtual time whatever the node's clock says. A choice must come before that. */
   readonly due: number;

@@ -1,7 +1,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { Body, NodeDefinition } from './node.ts';
 
-/** A message in one line, whoever it passes between. */
+/** A one-line description of any message, whether between replicas or to or from a client. */
 export function describeBody(
   { protocol, driver }: Pick<NodeDefinition, 'protocol' | 'driver'>,
   body: Body,

@@ -16,13 +16,13 @@ export type DriverInput<D extends DriverShape> =
   | { readonly kind: 'reply'; readonly from: NodeId; readonly id: number; readonly reply: D['reply'] }
   | { readonly kind: 'timer'; readonly timer: D['timer'] }
   /**
-   * The process at that node is gone. `refused`: the number of a request to the own node that nobody took, since its server
-   * is down.
+   * The server process at `from` died. `refused`: the ID of a request to the local server that was refused because the
+   * server is down.
    */
   | { readonly kind: 'disconnected'; readonly from: NodeId; readonly refused?: number };
 
 export type DriverOutput<D extends DriverShape> =
-  /** Asks the replica of a node. To the driver's own node it takes no time; to another it crosses the link. */
+  /** Sends a request to a replica: instantly to the driver's own node, otherwise over the network. */
   | { readonly kind: 'request'; readonly to: NodeId; readonly id: number; readonly request: D['request'] }
   /** Ends an operation. */
   | { readonly kind: 'finish'; readonly id: string; readonly outcome: Outcome }
@@ -30,20 +30,20 @@ export type DriverOutput<D extends DriverShape> =
   | { readonly kind: 'cancel-timer'; readonly timer: D['timer'] };
 
 /**
- * The client library of a system, simulated at the node where a student sits: whom it asks, how long it
- * waits, what it retries, which error it reports. It keeps nothing across a crash of its node.
+ * A system's client library, simulated at a student's node. It decides which replica to contact, how long to wait, what
+ * to retry and which error to report. It loses its state when its node crashes.
  */
 export interface Driver<D extends DriverShape = DriverShape> {
   init(config: Config<D['knobs']>): D['state'];
   step(state: D['state'], input: DriverInput<D>, env: StepEnvironment): DriverOutput<D>[];
   /**
-   * True for a client that goes on when the server of its own node is killed: it is told `disconnected` then, and again for
-   * each request that nobody takes. Any other one ends with the server.
+   * Whether the client keeps running when its local server is killed. It then gets a `disconnected` input, and another
+   * for each refused request. Other clients die with the server.
    */
   readonly outlivesServer?: boolean;
-  /** The literal error of an operation asked of a node that is down: certainly not done. */
+  /** The literal error for an operation submitted to a node that is down. The operation had no effect. */
   readonly refused: (node: NodeId) => string;
-  /** The literal error of an operation under way when its node crashed: outcome unknown. */
+  /** The literal error for an operation in progress when its node crashed. The outcome is unknown. */
   readonly interrupted: string;
   describeRequest(request: D['request']): string;
   describeReply(reply: D['reply']): string;

@@ -2,7 +2,7 @@ import { Calendar } from '../base/calendar.ts';
 import { unreachable } from '../base/assert.ts';
 import type { Body, Owner } from './node.ts';
 
-/** A message arrives. Nodes by index, to keep it small. */
+/** A message arrives. Nodes are identified by index to keep events small. */
 export type Delivery = {
   readonly kind: 'deliver';
   readonly at: number;
@@ -13,7 +13,7 @@ export type Delivery = {
   readonly body: Body;
 };
 
-/** A timer goes off, unless it was set again or cancelled since. */
+/** A timer fires, unless it has since been reset or cancelled. */
 export type Alarm = {
   readonly kind: 'timer';
   readonly at: number;
@@ -22,7 +22,7 @@ export type Alarm = {
   readonly timer: string;
 };
 
-/** A stream that stands still is tried again, unless it has been since. Nodes by index. */
+/** A stalled stream retransmits, unless it has since been rescheduled or ended. Nodes are identified by index. */
 export type Retry = {
   readonly kind: 'retry';
   readonly at: number;
@@ -33,17 +33,16 @@ export type Retry = {
 
 export type QueuedEvent = Delivery | Alarm | Retry;
 
-/** The agenda as plain data, in its one order. */
+/** The event queue as plain data, in processing order. */
 export type EventQueueState = readonly QueuedEvent[];
 
 /**
- * All that will happen in a world, by virtual time and then in the order in which it was decided. A timer
- * that is replaced or cancelled stays in the calendar and is passed over when its time comes: taking it
- * out would cost more.
+ * A world's future events, ordered by virtual time and then by creation. Reset and cancelled timers are deleted lazily,
+ * when they come due, because that is cheaper than removing them.
  */
 export class EventQueue {
   #calendar = new Calendar<QueuedEvent>();
-  /** For each node the running timers of replica and driver by name: the alarm that counts. */
+  /** The current alarm of each running timer, by node, owner and name. */
   readonly #running: readonly Readonly<Record<Owner, Map<string, Alarm>>>[];
 
   constructor(nodes: number) {
@@ -68,13 +67,13 @@ export class EventQueue {
     this.#running[node]?.[owner].delete(timer);
   }
 
-  /** `owner`: of the replica or the driver alone. */
+  /** `owner`: cancel only the replica's or only the driver's timers. */
   cancelAllTimers(node: number, owner?: Owner): void {
     if (owner !== 'driver') this.#running[node]?.replica.clear();
     if (owner !== 'replica') this.#running[node]?.driver.clear();
   }
 
-  /** Takes the next thing due at or before `until` off the agenda. */
+  /** Removes and returns the next event that is due at or before `until`. */
   next(until: number): QueuedEvent | undefined {
     for (let at = this.#calendar.next; at !== undefined && at <= until; at = this.#calendar.next) {
       const item = this.#calendar.take();
@@ -94,7 +93,7 @@ export class EventQueue {
     return undefined;
   }
 
-  /** Messages on their way, by arrival. */
+  /** Messages in flight, by arrival time. */
   deliveries(): Delivery[] {
     return this.#calendar.items().filter((item) => item.kind === 'deliver');
   }
@@ -117,7 +116,7 @@ export class EventQueue {
   }
 }
 
-/** Names a timer among those of one node. */
+/** A key that is unique among one node's timers. */
 export function timerKey(owner: Owner, timer: string): string {
   return owner === 'replica' ? `r ${timer}` : `d ${timer}`;
 }

@@ -5,7 +5,7 @@ import { LEADER, type ClusterCommand, type Flap, type Side, type Traffic } from 
 import type { NodeId } from './operation.ts';
 import { pairsOfShape, type ShapeName } from './shapes.ts';
 
-/** How well links carry messages. Times in milliseconds, shares per million. */
+/** Link quality. Delay and jitter are in milliseconds, loss and duplication in parts per million. */
 export type Quality = {
   readonly delay: number;
   readonly jitter: number;
@@ -16,15 +16,15 @@ export type Quality = {
 /** Links from one set of nodes to another, in both directions unless `oneWay`. */
 export type Links = { readonly from: Side; readonly to: Side; readonly oneWay: boolean };
 
-/** Commands about links and groups, as against those about one node. */
+/** Commands that affect links or groups rather than a node's state. */
 export type NetworkCommand = Extract<
   ClusterCommand,
   { kind: 'cut' | 'isolate' | 'shape' | 'sever' | 'link' | 'heal' | 'undo' | 'group' | 'move' }
 >;
 
 /**
- * The commands that take links down. `healed`: links of it that were brought up since. With `flap` it comes and goes,
- * counted from `since`; with `traffic` it stops one kind of message only.
+ * A fault that takes links down. `healed`: those of its links that have since been restored. With `flap` it is
+ * intermittent, starting at `since`; with `traffic` it blocks only one kind of message.
  */
 export type Cut = {
   readonly id: number;
@@ -43,7 +43,7 @@ export type Cut = {
   | { readonly kind: 'sever'; readonly pairs: readonly (readonly [from: NodeId, to: NodeId])[] }
 );
 
-/** Something done to the network that stands until it is undone or healed. Ids count from 1. */
+/** A network fault, active until it is undone or healed. IDs start at 1. */
 export type Fault =
   | Cut
   | { readonly id: number; readonly kind: 'link'; readonly links: Links; readonly quality: Partial<Quality> };
@@ -56,8 +56,8 @@ export type FaultsState = {
 };
 
 /**
- * The groups, and the faults that stand. Faults are kept as people made them, because a cut between groups
- * follows whoever is in the groups; which links each of them concerns is worked out when it is asked.
+ * The groups and active faults. Faults are stored as they were specified and resolved to links on demand, because a cut
+ * between groups follows changes to their membership.
  */
 export class Faults {
   readonly #nodes: readonly NodeId[];
@@ -80,7 +80,7 @@ export class Faults {
     return this.#active;
   }
 
-  /** Carries out a command that concerns links or groups. `leader` is who leads now, if anybody does. */
+  /** `leader` returns the current leader, if any. */
   apply(command: NetworkCommand, now: number, leader: () => NodeId | null): void {
     switch (command.kind) {
       case 'cut':
@@ -109,13 +109,13 @@ export class Faults {
     }
   }
 
-  /** The directed links that a cut takes down, each as from × nodes + to. */
+  /** The directed links that a cut takes down, each encoded as from × node count + to. */
   linksCutBy(cut: Cut): number[] {
     const healed = new Set(cut.healed.flatMap((links) => this.resolve(links)));
-    return this.#linksMeant(cut).filter((link) => !healed.has(link));
+    return this.#linksTargetedBy(cut).filter((link) => !healed.has(link));
   }
 
-  /** The directed links meant, each once. */
+  /** Expands `links` to distinct directed links. */
   resolve(links: Links): number[] {
     const from = this.#members(links.from);
     const to = this.#members(links.to);
@@ -151,7 +151,7 @@ export class Faults {
         return;
       case 'isolate': {
         const node = command.node === LEADER ? leader() : command.node;
-        // Nobody may lead at the moment a script names; then there is nobody to isolate.
+        // There may be no leader at this moment, and so nothing to isolate.
         if (node !== null) this.#add((id) => ({ id, kind: 'isolate', node, healed: [], ...how }));
         return;
       }
@@ -172,7 +172,7 @@ export class Faults {
     this.#active.push(make(++this.#count));
   }
 
-  /** Sets the quality of links. An earlier setting of the very same links is replaced, not added to. */
+  /** Sets link quality. An earlier fault on exactly the same links is merged into the new one. */
   #change(links: Links, quality: Partial<Quality>): void {
     const isEarlier = (fault: Fault): fault is Fault & { kind: 'link' } =>
       fault.kind === 'link' && equal(fault.links, links);
@@ -181,7 +181,7 @@ export class Faults {
     this.#add((id) => ({ id, kind: 'link', links, quality: { ...earlier, ...quality } }));
   }
 
-  /** Brings links up: all, or those given, whichever faults had cut them. */
+  /** Restores all links, or the given ones, regardless of which faults cut them. */
   #heal(links: Links | null): void {
     this.#active = this.#active.flatMap((fault): Fault[] => {
       if (fault.kind === 'link') return [fault];
@@ -200,7 +200,7 @@ export class Faults {
     this.#groups = groups;
   }
 
-  #linksMeant(cut: Cut): number[] {
+  #linksTargetedBy(cut: Cut): number[] {
     switch (cut.kind) {
       case 'cut':
         return this.resolve(cut.links);
@@ -239,7 +239,7 @@ function linksOf({ from, to, oneWay }: Links): Links {
   return { from, to, oneWay };
 }
 
-/** The qualities a command names; the others stay as they are. */
+/** Only the fields that the command sets, so that the others keep their values. */
 function qualityOf(command: NetworkCommand & { kind: 'link' }): Partial<Quality> {
   const { delay, jitter, loss, duplication } = command;
   return {

@@ -5,10 +5,10 @@ import type { NodeId, Operation, OperationRecord, Outcome } from './operation.ts
 import type { Mark } from './protocol.ts';
 import type { LossCause } from './timeline.ts';
 
-/** Messages sent, delivered and lost by cause, and events in all. Sent = delivered + lost + in flight. */
+/** Totals of events and messages. Sent = delivered + lost + in flight. */
 export type Counts = { events: number; sent: number; delivered: number; lost: Record<LossCause, number> };
 
-/** A replica said that it now leads. */
+/** A replica declared itself leader. */
 export type Leadership = { readonly at: number; readonly node: NodeId; readonly term: number | null };
 
 /** The ledger as plain data. */
@@ -20,7 +20,7 @@ export type LedgerState = {
   readonly moves?: readonly Move[];
 };
 
-/** The notes of a run: its history of operations, who led when, and what became of its messages. */
+/** The log of a run: its operation history, leader changes, decisions and message counts. */
 export class Ledger {
   #operations: OperationRecord[] = [];
   #open = new Map<string, OperationRecord>();
@@ -82,7 +82,7 @@ export class Ledger {
     record.class = outcome.class;
     if (outcome.class === 'ok') record.result = outcome.result;
     else record.error = outcome.error;
-    // Nothing about it changes any more: copies of the world share it.
+    // The record is final, so copies of the world can share it.
     Object.freeze(record);
   }
 

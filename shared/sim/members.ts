@@ -1,9 +1,9 @@
 import type { NodeId } from './operation.ts';
 
-/** Every node of a run, and those that run and do not belong to the cluster at the beginning; none unless given. */
+/** All nodes of a run. `spares` are those that run but are not initially members. Default: none. */
 type Nodes = { readonly nodes: readonly NodeId[]; readonly spares?: readonly NodeId[] | undefined };
 
-/** The nodes that belong to the cluster at the beginning. */
+/** The cluster's initial members. */
 export function membersOf({ nodes, spares = [] }: Nodes): readonly NodeId[] {
   return spares.length === 0 ? nodes : nodes.filter((node) => !spares.includes(node));
 }

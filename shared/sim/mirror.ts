@@ -9,7 +9,7 @@ import type { ReplicaView } from './protocol.ts';
 import { Ledger, type LedgerState } from './ledger.ts';
 import type { MirrorEvent, SeatInput } from './timeline.ts';
 
-/** A mirror as plain data: what a student's browser is given to begin with. */
+/** A mirror as plain data: the initial state of a student's browser. */
 export type MirrorState = {
   readonly node: NodeState;
   readonly now: number;
@@ -19,8 +19,8 @@ export type MirrorState = {
 };
 
 /**
- * One node run again from its inputs alone, away from the world: what a student's browser does. It can show
- * what the node knows and nothing else, because nothing else ever reaches it.
+ * A single node replayed from its inputs, as in a student's browser. It receives nothing else, so it can show only what
+ * the node knows.
  */
 export class Mirror {
   readonly #definition: NodeDefinition;
@@ -30,10 +30,10 @@ export class Mirror {
   readonly #host: NodeHost;
   #now: number;
 
-  /** Called with what the node does, as its inputs are taken. */
+  /** Called for the node's events as it processes its inputs. */
   observe: ((event: MirrorEvent) => void) | null = null;
 
-  /** Takes over `state` as its own. */
+  /** Takes ownership of `state`. */
   constructor(definition: NodeDefinition, state: MirrorState) {
     this.#definition = definition;
     this.#node = state.node;
@@ -84,12 +84,12 @@ export class Mirror {
     takeInput(this.#definition, this.#node, input, at, random, this.#host);
   }
 
-  /** Lets time pass without anything happening to the node. */
+  /** Advances virtual time without any input. */
   advance(until: number): void {
     this.#now = Math.max(this.#now, until);
   }
 
-  /** The digest that the server computes of the same node. */
+  /** Comparable with the server's `World.nodeDigest`. */
   digest(): string {
     return digest(this.#node);
   }
@@ -101,10 +101,10 @@ export class Mirror {
   #createHost(): NodeHost {
     return {
       send: (_, to, number, body) => this.observe?.({ kind: 'sent', at: this.#now, to, number, body }),
-      // What waits for a paused node arrives as an input, too.
+      // A request queued for a paused server arrives later as an input.
       keep: () => undefined,
       close: () => undefined,
-      // Time and timers belong to the world: a timer that goes off arrives as an input.
+      // The world runs the timers; one that fires arrives as an input.
       setTimer: () => undefined,
       cancelTimer: () => undefined,
       cancelAllTimers: () => undefined,

@@ -11,29 +11,29 @@ import {
 } from './faults.ts';
 import type { NodeId } from './operation.ts';
 
-/** The network as plain data. `busy`: for links with messages under way, when the last of them arrives. */
+/** The network as plain data. `busy`: the last arrival time on each link that has messages in flight. */
 export type NetworkState = FaultsState & {
   readonly busy: readonly (readonly [link: number, until: number])[];
 };
 
-/** The fate of a message: lost, or one arrival time for each copy. */
+/** The outcome of sending a message: why it was lost, or an arrival time for each copy. */
 export type Delivery = 'cut' | 'loss' | readonly number[];
 
-/** A cut that comes and goes, or that stops one kind of message only. */
+/** A cut that flaps, or that blocks only one kind of message. */
 type PartialCut = { readonly cut: Cut; readonly links: ReadonlySet<number> };
 
-/** All directed links of a cluster: the state of each is derived whenever faults or groups change. */
+/** A cluster's directed links. Their state is recomputed whenever faults or groups change. */
 export class Network {
   readonly #size: number;
   readonly #base: Quality;
   readonly #seed: number;
   readonly #ordered: boolean;
   readonly #faults: Faults;
-  /** For each link, how many lasting cuts of all traffic concern it. */
+  /** For each link, the number of cuts that block all of its traffic continuously. */
   readonly #cuts: Uint16Array;
   #partialCuts: PartialCut[] = [];
-  /** True while nothing is cut at all. */
-  #isWhole = true;
+  /** True while there are no cuts. */
+  #hasNoCuts = true;
   #quality: Map<number, Quality> = new Map();
   readonly #busyUntil: Float64Array;
 
@@ -61,29 +61,29 @@ export class Network {
     return this.#faults.active;
   }
 
-  /** True if any link at all is cut, be it now and then. */
+  /** Whether any link is cut, even intermittently. */
   get isPartitioned(): boolean {
     return this.#faults.active.some(
       (fault) => fault.kind !== 'link' && this.#faults.linksCutBy(fault).length > 0,
     );
   }
 
-  /** True if two nodes certainly reach each other: the quick answer for nearly every message. */
+  /** Fast path for most messages: true if two nodes can certainly reach each other. False is inconclusive. */
   isOpen(one: number, other: number): boolean {
-    if (this.#isWhole) return true;
+    if (this.#hasNoCuts) return true;
     if (this.#partialCuts.length > 0) return false;
     return this.#cuts[one * this.#size + other] === 0 && this.#cuts[other * this.#size + one] === 0;
   }
 
-  /** True if a link lets none of this kind of message through at this time. */
+  /** Whether a link blocks this kind of traffic at this time. */
   isCut(from: number, to: number, traffic: Traffic, now: number): boolean {
     const link = from * this.#size + to;
     if (this.#cuts[link] !== 0) return true;
     if (this.#partialCuts.length === 0) return false;
-    return this.#partialCuts.some(({ cut, links }) => links.has(link) && stops(cut, traffic, now));
+    return this.#partialCuts.some(({ cut, links }) => links.has(link) && blocks(cut, traffic, now));
   }
 
-  /** True if what replicas say gets through between two nodes both ways. */
+  /** Whether replica traffic passes between two nodes in both directions. */
   isWhole(one: number, other: number, now: number): boolean {
     return !this.isCut(one, other, 'replicas', now) && !this.isCut(other, one, 'replicas', now);
   }
@@ -99,8 +99,8 @@ export class Network {
   }
 
   /**
-   * Decides what becomes of message `number` of node `from`, sent now. The draws depend on sender, receiver
-   * and number alone: what else goes on in the cluster cannot show in when a message arrives.
+   * Decides whether and when message `number` of node `from` arrives. The random draws depend only on sender, receiver
+   * and number, so the arrival time reveals nothing about events elsewhere.
    */
   send(from: number, to: number, number: number, traffic: Traffic, now: number): Delivery {
     if (this.isCut(from, to, traffic, now)) return 'cut';
@@ -114,20 +114,20 @@ export class Network {
     return [first, this.#arrival(link, quality, draw(seed, 4 * number + 3), now)];
   }
 
-  /** True if a link loses a message that is sent again by chance. Each `attempt`, from 1, has a draw of its own. */
+  /** Whether a retransmission is lost at random. Each `attempt`, counted from 1, has its own draw. */
   loses(from: number, to: number, number: number, attempt: number): boolean {
     const { loss } = this.quality(from, to);
     if (loss === 0) return false;
     return draw(mix(this.#seedOf(from * this.#size + to) ^ attempt), 4 * number) % 1_000_000 < loss;
   }
 
-  /** When a message arrives that is sent again now and not lost. */
+  /** The arrival time of a message that is successfully retransmitted now. */
   arrival(from: number, to: number, number: number, now: number): number {
     const link = from * this.#size + to;
     return this.#arrival(link, this.quality(from, to), draw(this.#seedOf(link), 4 * number + 1), now);
   }
 
-  /** Carries out a command that concerns links or groups. `leader` is who leads now, if anybody does. */
+  /** `leader` returns the current leader, if any. */
   apply(command: NetworkCommand, now: number, leader: () => NodeId | null): void {
     this.#faults.apply(command, now, leader);
     this.#derive();
@@ -155,7 +155,7 @@ export class Network {
   #arrival(link: number, quality: Quality, random: number, now: number): number {
     const at = now + quality.delay + (quality.jitter === 0 ? 0 : random % (quality.jitter + 1));
     if (!this.#ordered) return at;
-    // A stream delivers in order: what was sent later waits for what was sent before.
+    // A stream delivers in order, so a message cannot overtake an earlier one.
     const arrival = Math.max(at, this.#busyUntil[link] ?? 0);
     this.#busyUntil[link] = arrival;
     return arrival;
@@ -179,11 +179,11 @@ export class Network {
         for (const link of links) this.#cuts[link] = (this.#cuts[link] ?? 0) + 1;
       }
     }
-    this.#isWhole = this.#faults.active.every(({ kind }) => kind === 'link');
+    this.#hasNoCuts = this.#faults.active.every(({ kind }) => kind === 'link');
   }
 }
 
-function stops({ traffic: stopped, flap }: Cut, traffic: Traffic, now: number): boolean {
+function blocks({ traffic: stopped, flap }: Cut, traffic: Traffic, now: number): boolean {
   if (stopped !== undefined && stopped !== traffic) return false;
   return flap === undefined || (now - flap.since) % (flap.down + flap.up) < flap.down;
 }

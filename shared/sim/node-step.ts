@@ -15,12 +15,13 @@ import {
 import type { NodeId } from './operation.ts';
 import type { StepEnvironment, Input, Shape } from './protocol.ts';
 
-/** Request ids carry the incarnation that asked, so that an answer to a crashed process reaches nobody. */
+/** Request IDs encode the client's incarnation, so that replies to a crashed process are ignored. */
 const IDS_PER_INCARNATION = 1_000_000;
 
 /**
- * One input's work at one node. Replica and driver of the same node talk to each other without loss of time; their
- * words wait until the outputs already decided are carried out, so that messages leave in the order decided.
+ * Processes one input at one node. The node's replica and driver communicate instantly, but their messages to each
+ * other are deferred until the current outputs have been handled, so that messages leave in the order they were
+ * produced.
  */
 export class NodeStep {
   readonly #definition: NodeDefinition;
@@ -30,8 +31,8 @@ export class NodeStep {
   readonly #random: number;
   readonly #host: NodeHost;
   #steps = 0;
-  #local: (() => void)[] | null = null;
-  /** The replica has given up: nothing more happens in this turn, and its process ends with it. */
+  #deferred: (() => void)[] | null = null;
+  /** The replica has halted: the rest of this step is skipped, and then its process crashes. */
   #halted = false;
 
   constructor(definition: NodeDefinition, node: NodeState, at: number, random: number, host: NodeHost) {
@@ -68,7 +69,7 @@ export class NodeStep {
           host.cancelTimer(node, 'replica', output.timer);
           break;
         case 'reply':
-          if (output.to === node.id) this.#later(() => this.reply(node.id, output.id, output.reply));
+          if (output.to === node.id) this.#defer(() => this.reply(node.id, output.id, output.reply));
           else host.send(node, output.to, ++node.sent, { kind: 'reply', id: output.id, reply: output.reply });
           break;
         case 'mark':
@@ -87,10 +88,11 @@ export class NodeStep {
     }
   }
 
-  /** Hands a reply to the driver, unless an earlier incarnation asked. */
+  /** Passes a reply to the driver, unless an earlier incarnation sent the request. */
   reply(from: NodeId, id: number, reply: object): void {
-    const asked = id - this.#clientIncarnation * IDS_PER_INCARNATION;
-    if (asked >= 0 && asked < IDS_PER_INCARNATION) this.driver({ kind: 'reply', from, id: asked, reply });
+    const driverId = id - this.#clientIncarnation * IDS_PER_INCARNATION;
+    if (driverId >= 0 && driverId < IDS_PER_INCARNATION)
+      this.driver({ kind: 'reply', from, id: driverId, reply });
   }
 
   driver(input: DriverInput<DriverShape>): void {
@@ -108,8 +110,8 @@ export class NodeStep {
             host.send(node, output.to, ++node.sent, { kind: 'request', id, request });
           else if (node.paused) host.keep(node, id, request);
           else if (node.up) {
-            this.#later(() => this.replica({ kind: 'request', from: node.id, id, request }));
-          } else this.#later(() => this.driver({ kind: 'disconnected', from: node.id, refused: output.id }));
+            this.#defer(() => this.replica({ kind: 'request', from: node.id, id, request }));
+          } else this.#defer(() => this.driver({ kind: 'disconnected', from: node.id, refused: output.id }));
           break;
         }
         case 'finish': {
@@ -131,22 +133,22 @@ export class NodeStep {
     }
   }
 
-  /** Carries out what replica and driver said to each other until both are silent. */
+  /** Delivers messages between the replica and the driver until none are left. */
   settle(): void {
-    const local = this.#local;
-    if (local !== null) {
-      for (let i = 0; i < local.length; i++) {
+    const deferred = this.#deferred;
+    if (deferred !== null) {
+      for (let i = 0; i < deferred.length; i++) {
         assert(i < 1000, `${this.#node.id}: replica and driver talk to each other without end`);
-        local[i]?.();
+        deferred[i]?.();
       }
-      this.#local = null;
+      this.#deferred = null;
     }
     if (!this.#halted) return;
     this.#halted = false;
     this.crash({ disk: 'kept', only: 'server' });
   }
 
-  /** Ends the node's processes. A client that outlives its server learns of it at once: they share a machine. */
+  /** Crashes the node. A client that outlives its server is notified immediately, since they share a machine. */
   crash(how: Crash): void {
     const node = this.#node;
     crash(this.#definition, node, how, this.#host);
@@ -159,9 +161,9 @@ export class NodeStep {
     return this.#node.clientIncarnation ?? this.#node.incarnation;
   }
 
-  #later(work: () => void): void {
-    if (this.#local === null) this.#local = [work];
-    else this.#local.push(work);
+  #defer(work: () => void): void {
+    if (this.#deferred === null) this.#deferred = [work];
+    else this.#deferred.push(work);
   }
 
   #environment(): StepEnvironment {

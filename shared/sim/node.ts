@@ -11,45 +11,45 @@ export interface NodeDefinition {
   readonly driver: Driver;
   readonly knobs: object;
   readonly nodes: readonly NodeId[];
-  /** Those of the nodes that run and do not belong to the cluster at the beginning; none unless given. */
+  /** The nodes that run but are not initially cluster members. Default: none. */
   readonly spares?: readonly NodeId[];
   /** The kinds of decision that people make in place of the protocol's rule; none unless given. */
   readonly byHand?: readonly string[];
 }
 
-/** The setup that a replica and a driver of this definition are told when they start. */
+/** The configuration that a replica and a driver get at startup. */
 export function configOf(definition: NodeDefinition, self: NodeId, incarnation: number): Config<object> {
   const { nodes, knobs } = definition;
   return { self, nodes, members: membersOf(definition), knobs, incarnation };
 }
 
 /**
- * One simulated machine: a replica and the client driver of the person who sits there. This is all that a
- * student's browser needs to run its own node, and nothing in it tells of other nodes' doings.
+ * One simulated machine: a replica and its user's client driver. This is all that a student's browser needs to run its
+ * node, and it reveals nothing that the node could not know.
  */
 export type NodeState = {
   readonly id: NodeId;
   up: boolean;
   paused: boolean;
-  /** True while only the server is paused or down: its clients go on. */
+  /** True while only the server is paused or down, and its client is still running. */
   hasClient?: true;
-  /** How often the node has been started. */
+  /** How many times the node has been started. */
   incarnation: number;
   /** The incarnation with which the client was started; absent unless it has outlived a server. */
   clientIncarnation?: number;
-  /** The node's clock minus true time, milliseconds; with a drift, as it was when that began. */
+  /** The node's clock minus true time, in milliseconds. With drift, this is the offset at `drift.since`. */
   clockOffset: number;
-  /** How much the clock gains per million, since when by true time. Absent while it keeps time. */
+  /** The clock's drift in parts per million, and the true time at which it started. Absent without drift. */
   drift?: { readonly perMillion: number; readonly since: number };
-  /** Inputs taken; numbers the node's draws. */
+  /** The number of inputs processed, which indexes the node's random draws. */
   inputs: number;
-  /** Those of them that were a person's choices; absent while there were none. */
+  /** How many of those inputs were a person's choices; absent if none. */
   choices?: number;
   /** Present while the replica waits for a decision. */
   deciding?: PendingDecision;
-  /** Messages sent; numbers them. */
+  /** The number of messages sent, which is also the last message's number. */
   sent: number;
-  /** Operations invoked; numbers them. */
+  /** The number of operations invoked, from which their IDs are derived. */
   operations: number;
   /** Operations without an outcome yet. */
   pending: string[];
@@ -59,7 +59,7 @@ export type NodeState = {
   durable: unknown;
 };
 
-/** An input with its draw. */
+/** An input with its random number. */
 export type Queued = { readonly input: Input<Shape>; readonly random: number };
 
 /** A replica that is stopped at a decision. */
@@ -78,17 +78,17 @@ export type Body =
   | { readonly kind: 'message'; readonly message: object }
   | { readonly kind: 'request'; readonly id: number; readonly request: object }
   | { readonly kind: 'reply'; readonly id: number; readonly reply: object }
-  /** `only`: the server's process is gone, and its node's clients keep their connections. */
+  /** `only`: just the server process died, and the node's clients keep their connections. */
   | { readonly kind: 'disconnected'; readonly only?: StoppedPart }
   | { readonly kind: 'closed'; readonly lane: number };
 
 /** The owner of a timer. */
 export type Owner = 'replica' | 'driver';
 
-/** The extent of a crash: the node with its disk or without, or its server alone. */
+/** The extent of a crash: whether the disk survives, and whether only the server dies. */
 export type Crash = { readonly disk: 'kept' | 'lost'; readonly only?: StoppedPart };
 
-/** Everything that can happen to a node. With its time and draw, this is all its behaviour depends on. */
+/** Everything that can happen to a node. Its behaviour depends only on these, with their times and random numbers. */
 export type NodeInput =
   | { readonly kind: 'start' }
   | { readonly kind: 'arrival'; readonly from: NodeId; readonly number: number; readonly body: Body }
@@ -101,23 +101,23 @@ export type NodeInput =
   | { readonly kind: 'skew'; readonly offset: number; readonly drift?: number }
   | { readonly kind: 'jump'; readonly by: number };
 
-/** Carries out what a node does: the world on the server, a notebook in a student's browser. */
+/** Handles a node's outputs. The cluster executes them; a mirror in a student's browser only records them. */
 export interface NodeHost {
   /** `number` counts the node's messages from 1. */
   send(node: NodeState, to: NodeId, number: number, body: Body): void;
-  /** Keeps what a client asks of a paused server, until it goes on. */
+  /** Queues a client's request until its paused local server resumes. */
   keep(node: NodeState, id: number, request: object): void;
   close(node: NodeState, to: NodeId, lane: number): void;
   setTimer(node: NodeState, owner: Owner, timer: string, after: number): void;
   cancelTimer(node: NodeState, owner: Owner, timer: string): void;
-  /** `owner`: of the replica or the driver alone. */
+  /** `owner`: cancel only the replica's or only the driver's timers. */
   cancelAllTimers(node: NodeState, owner?: Owner): void;
   mark(node: NodeState, mark: Mark): void;
   invoked(node: NodeState, operation: Operation): void;
   finished(node: NodeState, id: string, outcome: Outcome): void;
 }
 
-/** The node's inputs that have used a draw. A choice uses none, so agreeing with the rule changes nothing. */
+/** How many of the node's inputs consumed a random draw. Choices do not, so agreeing with the rule changes nothing. */
 export function drawsOf({ inputs, choices }: NodeState): number {
   return choices === undefined ? inputs : inputs - choices;
 }
@@ -128,7 +128,7 @@ export function clockOffsetOf({ clockOffset, drift }: NodeState, at: number): nu
   return clockOffset + Math.trunc(((at - drift.since) * drift.perMillion) / MILLION);
 }
 
-/** How long a time by the node's own clock is in true time: a fast clock's seconds are short. */
+/** Converts a duration on the node's clock to true time. A fast clock shortens it. */
 export function trueDuration({ drift }: NodeState, after: number): number {
   return drift === undefined ? after : Math.trunc((after * MILLION) / (MILLION + drift.perMillion));
 }

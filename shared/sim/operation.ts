@@ -9,9 +9,7 @@ export const Name = v.pipe(
   v.check((text) => isName(text), 'must be a name of 1 to 48 letters, digits, spaces or . _ : / - { }'),
 );
 
-/**
- * The values that people store: short texts, whole numbers, truth values. Floats would not be equal on every machine.
- */
+/** Storable values: short strings, integers, booleans and null. Floats could differ between machines. */
 export const Value = v.union([
   v.pipe(v.string(), v.maxLength(200)),
   v.pipe(v.number(), v.safeInteger()),
@@ -24,16 +22,15 @@ export type Value = v.InferOutput<typeof Value>;
 export const OptionValue = v.union([Value, v.record(Name, Value)]);
 export type OptionValue = v.InferOutput<typeof OptionValue>;
 
-/** Option names belong to the system (`consistency`, `w` …); each system says which it has. */
+/** Each system defines its own option names (`consistency`, `w` …). */
 export const Options = v.record(Name, OptionValue);
 export type Options = v.InferOutput<typeof Options>;
 
 /**
- * Everything people can ask. First what stores do to one key: `cas` writes `value` if the key holds `expected`
- * (null: nothing), `add` and `remove` change one item of a set, `increment` a counter, `append` a list. Then what a
- * workload's application does with several of those. Last what an administrator's tool asks: that the node which the
- * key names becomes a member of the cluster, is none any more, or leads it; that a key's shard goes to the node that
- * `to` names.
+ * All operation kinds. First, a store's single-key operations: `cas` writes `value` if the key holds `expected` (null:
+ * absent), `add` and `remove` change a set, `increment` a counter and `append` a list. Next, the workloads' application
+ * operations, which are built from those. Last, administration: the node named by the key joins, leaves or becomes
+ * leader, or the key's shard moves to the node named by `to`.
  */
 export const OPERATION_KINDS = [
   'read',
@@ -62,24 +59,23 @@ export const OPERATION_KINDS = [
 ] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
 
-/** True if it changes who belongs to the cluster rather than what is stored. */
 export function isMembershipChange(kind: OperationKind): kind is 'join' | 'leave' {
   return kind === 'join' || kind === 'leave';
 }
 
-/** True if its key is the name of a node. */
+/** Whether the operation's key is a node name. */
 export function isAboutNode(kind: OperationKind): kind is 'join' | 'leave' | 'lead' {
   return isMembershipChange(kind) || kind === 'lead';
 }
 
-/** True if an administrator's tool asks it, and it is no part of what happens to the data. */
+/** Whether the operation comes from an admin tool, and so is not part of the data's history. */
 export function isAdministration(kind: OperationKind): boolean {
   return isAboutNode(kind) || kind === 'reshard';
 }
 
 type Field = 'value' | 'expected' | 'to';
 
-/** The fields that each operation carries besides its key: those that it must, and those that it may. */
+/** Each operation's required (`must`) and optional (`may`) fields, besides its key. */
 export const OPERATION_FIELDS: Readonly<
   Record<OperationKind, { readonly must: readonly Field[]; readonly may: readonly Field[] }>
 > = {
@@ -108,23 +104,23 @@ export const OPERATION_FIELDS: Readonly<
   reshard: { must: ['to'], may: [] },
 };
 
-/** An operation as a person asks it of a system. */
+/** An operation as a user submits it. */
 export const Request = v.strictObject({
   kind: v.picklist(OPERATION_KINDS),
   key: Name,
   value: v.optional(Value),
-  /** The value that a `cas` demands to find under the key. */
+  /** The value that a `cas` expects the key to hold. */
   expected: v.optional(Value),
-  /** The other key of a `transfer`: where the money goes. The node of a `reshard`: who is to have the shard. */
+  /** The destination: a key for `transfer`, a node for `reshard`. */
   to: v.optional(Name),
   options: v.optional(Options),
 });
 export type OperationRequest = v.InferOutput<typeof Request>;
 
-/** An operation under way: the request and its id, unique in the run: the node's name and its own count. */
+/** An operation in progress: the request and an ID that is unique in the run. */
 export type Operation = OperationRequest & { readonly id: string };
 
-/** The id of what a node was asked as its `count`-th operation, from 1. */
+/** The ID of a node's `count`th operation, counted from 1. */
 export function operationId(node: NodeId, count: number): string {
   return `${node}-${count}`;
 }
@@ -138,10 +134,10 @@ export type Outcome =
   | { readonly class: 'ok'; readonly result: Result }
   | { readonly class: 'fail' | 'info'; readonly error: string };
 
-/** A value as stores keep it: one, or the items of a set or list. */
+/** A stored value: a scalar, or the items of a set or list. */
 export type Stored = Value | readonly Value[];
 
-/** The answer of an operation. A read's concurrent values are all in `values`. */
+/** The result of a successful operation. For a read, `values` holds all concurrent values. */
 export type Result = {
   readonly value?: Stored;
   readonly values?: readonly Stored[];
@@ -149,22 +145,22 @@ export type Result = {
   readonly conflicts?: readonly string[];
   readonly version?: string;
   readonly revision?: number;
-  /** For a conditional write: true if it took place. When not, `value` is what was found. */
+  /** For a conditional write: whether it was applied. If not, `value` is the value that was found. */
   readonly applied?: boolean;
   /** HTTP status where the real client shows one: 201, 202. */
   readonly status?: number;
-  /** For a lock: the number that grows with every holder, for the resource to check. */
+  /** For a lock: the fencing token, which increases with every holder and which the resource checks. */
   readonly token?: number;
-  /** For a write with Redis's WAIT: how many replicas had it in time. */
+  /** For a write with Redis's WAIT: how many replicas acknowledged it in time. */
   readonly replicas?: number;
 };
 
-/** The operations that a history is made of. */
+/** The operations that make up a history: all except administration. */
 export function dataOperations(operations: readonly OperationRecord[]): readonly OperationRecord[] {
   return operations.filter(({ kind }) => !isAdministration(kind));
 }
 
-/** One operation of the history. `returned` is null while nothing has come back. Times in virtual milliseconds. */
+/** One operation in the history. `returned` is null while it is pending. Times are in virtual milliseconds. */
 export type OperationRecord = {
   readonly id: string;
   readonly node: NodeId;

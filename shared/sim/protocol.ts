@@ -5,7 +5,7 @@ import type { NodeId, Value } from './operation.ts';
 
 /** The types of one protocol, gathered so that everything else has a single parameter. All are plain data. */
 export interface Shape {
-  /** The system's settings: heartbeat, quorum sizes … Integers, booleans and short texts. */
+  /** The system's settings, such as heartbeat interval and quorum sizes: integers, booleans and short strings. */
   readonly knobs: object;
   readonly state: object;
   /** The part of the state that survives a crash. */
@@ -18,31 +18,31 @@ export interface Shape {
   readonly reply: object;
 }
 
-/** The setup that a replica or driver is told once, when it starts. */
+/** The configuration that a replica or driver gets at startup. */
 export interface Config<Knobs> {
   readonly self: NodeId;
-  /** Every node of the cluster in a fixed order, this one among them. */
+  /** Every node, including this one, in a fixed order. */
   readonly nodes: readonly NodeId[];
-  /** Those that are members at the beginning of the run, in the same order. The others are spare machines. */
+  /** The initial members, in the same order. The other nodes are spares. */
   readonly members: readonly NodeId[];
   readonly knobs: Knobs;
-  /** How often this node has been started, from 1. Ids that carry it are not used again after a crash. */
+  /** How many times this node has been started, from 1. IDs that include it are not reused after a crash. */
   readonly incarnation: number;
 }
 
 export type Input<P extends Shape> =
-  /** First boot, or a restart: the only thing known is what was saved. */
+  /** First boot or a restart. Only durable state has survived. */
   | { readonly kind: 'start' }
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: P['message'] }
   | { readonly kind: 'timer'; readonly timer: P['timer'] }
-  /** A driver asks. `from` is the node the driver runs at, often this one. */
+  /** A client request. `from` is the driver's node, often this one. */
   | { readonly kind: 'request'; readonly from: NodeId; readonly id: number; readonly request: P['request'] }
   /**
-   * The connection to that node was reset: its process died. With `only` that was its server, and clients there keep their
-   * connections. Only with `connections`.
+   * The connection was reset because the peer's process died. With `only`, just its server died, and its clients keep
+   * their connections. Requires `connections`.
    */
   | { readonly kind: 'disconnected'; readonly from: NodeId; readonly only?: StoppedPart }
-  /** That node, or its operating system, has closed one connection between replicas. Only with `streams`. */
+  /** The peer or its operating system closed a connection between replicas. Requires `streams`. */
   | { readonly kind: 'closed'; readonly from: NodeId; readonly lane: number };
 
 export type Output<P extends Shape> =
@@ -51,23 +51,23 @@ export type Output<P extends Shape> =
   | { readonly kind: 'cancel-timer'; readonly timer: P['timer'] }
   | { readonly kind: 'reply'; readonly to: NodeId; readonly id: number; readonly reply: P['reply'] }
   | { readonly kind: 'mark'; readonly mark: Mark }
-  /** Closes a connection: what waits in it is lost, and the other end is told. The next message opens another. */
+  /** Closes a connection: its queued messages are lost and the peer is notified. The next message reconnects. */
   | { readonly kind: 'close'; readonly to: NodeId; readonly lane: number }
-  /** The process gives up, as real ones do when their disk contradicts what others tell: it crashes. */
+  /** The process aborts, as real ones do when their disk contradicts their peers. This counts as a crash. */
   | { readonly kind: 'halt'; readonly reason: string };
 
 /** The effects of a step, apart from the state that it has changed. */
 export interface Effects<P extends Shape> {
   /**
-   * True if the durable part of the state has changed. It is on disk before any of the outputs is carried out, so no
-   * replica can tell what a crash would make untrue.
+   * Whether the durable state changed. It reaches the disk before any output is executed, so a replica never announces
+   * something that a crash could undo.
    */
   readonly saves: boolean;
-  /** In the order in which they are carried out. */
+  /** In execution order. */
   readonly outputs: readonly Output<P>[];
 }
 
-/** A moment worth showing: an election, a commit, a conflict. `text` is one plain line. */
+/** An event worth showing, such as an election, commit or conflict. `text` is one line of plain text. */
 export type Mark = {
   readonly name: MarkName;
   /** The term or epoch it belongs to, where the protocol has one. */
@@ -78,12 +78,12 @@ export type Mark = {
 };
 
 export type MarkName =
-  /** This replica now leads (its group, its shard); it came into or left another role. */
+  /** This replica became leader (of its group or shard); it entered or left another role. */
   | 'leader'
   | 'role'
-  /** The members are others now. */
+  /** The membership changed. */
   | 'members'
-  /** The process gives up. */
+  /** The process aborted. */
   | 'halt'
   | 'commit'
   /** An unacknowledged suffix of a log was dropped; acknowledged writes were discarded. */
@@ -97,12 +97,12 @@ export type MarkName =
   /** A failure detector changed its mind about a peer. */
   | 'suspect'
   | 'trust'
-  /** A shard has another owner. */
+  /** A shard has a new owner. */
   | 'failover'
-  /** A session or lease was granted, or ran out. */
+  /** A session or lease was granted; it expired. */
   | 'lease'
   | 'expire'
-  /** A transaction is prepared, or was given up. */
+  /** A transaction was prepared; it was aborted. */
   | 'prepare'
   | 'abort'
   /** A decision that was left to a person has taken effect. */
@@ -118,20 +118,20 @@ export interface StepEnvironment {
   readonly choose?: ((decision: Decision) => string) | undefined;
 }
 
-/** A replica as it looks from outside, in the words every screen uses. */
+/** A replica's externally visible state, in terms that all screens share. */
 export type ReplicaView = {
   /**
-   * `leader`, `follower`, `pre-candidate`, `candidate`; `replica` where all are alike; `spare` where this node is no
-   * member of the cluster, not yet or not any more.
+   * `leader`, `follower`, `pre-candidate` or `candidate`; `replica` in a leaderless system; `spare` for a node that has
+   * not joined the cluster or has left it.
    */
   readonly role: string;
   readonly term: number | null;
-  /** The node that this replica takes for the leader; null where unknown or where there is none. */
+  /** The leader according to this replica; null if it is unknown or there is none. */
   readonly leader: NodeId | null;
   readonly data: Table<DataView>;
-  /** Further facts, each a label and a short text: commit index, hints held … */
+  /** Other details as label and short text, such as the commit index or stored hints. */
   readonly facts: readonly (readonly [label: string, text: string])[];
-  /** The nodes that this replica takes for the members, where members come and go. */
+  /** The membership according to this replica, in systems where it can change. */
   readonly members?: MembersView;
   /** The latest writes in its log, oldest first, where the system shows them. */
   readonly log?: readonly LogView[];
@@ -139,7 +139,7 @@ export type ReplicaView = {
   readonly parts?: Table<ReplicaView>;
 };
 
-/** How many entries at the end of a log a view looks at, and how many writes among them it shows. */
+/** How many trailing log entries a view scans, and how many writes among them it shows. */
 export const LOG_VIEW = { entries: 40, writes: 4 };
 
 /** A write in a replica's log. A null value deletes. */
@@ -149,60 +149,62 @@ export type LogView = {
   readonly state: 'committed' | 'uncommitted' | 'rolled-back';
 };
 
-/** The members of a cluster, as one replica has it. */
+/** The cluster's membership according to one replica. */
 export type MembersView = {
-  /** The members of the higher version are the later ones of two replicas' lists: a log index, an epoch, a count. */
+  /** Orders membership lists, higher being newer: a log index, epoch or counter. */
   readonly version: number;
-  /** Those that count to a quorum, where there are quorums of all members. */
+  /** The members that count towards a quorum, in systems with cluster-wide quorums. */
   readonly voters: readonly NodeId[];
 };
 
 /** The data under one key at one replica. More than one value: concurrent siblings. */
 export type DataView = {
   readonly values: readonly (Value | readonly Value[])[];
-  /** One short text: `rev 5`, `n1:2 n3:1`. */
+  /** A short label, such as `rev 5` or `n1:2 n3:1`. */
   readonly version: string;
 };
 
-/** The rules of one of the connections, where they are not those of a plain socket. Times in milliseconds. */
+/** Rules for a connection that does not behave like a default socket. Times are in milliseconds. */
 export type LaneRule = {
-  /** Each end has one of its own to talk over: closing it leaves the other's as it is. */
+  /** Each direction has its own connection, so closing one leaves the other open. */
   readonly oneWay: boolean;
-  /** The operating system gives it up after so long without an acknowledgement (TCP_USER_TIMEOUT). */
+  /** The operating system closes it after this long without an acknowledgement (TCP_USER_TIMEOUT). */
   readonly silentFor: number;
-  /** The same while it is only being made. */
+  /** The timeout for establishing the connection. */
   readonly opensWithin: number;
 };
 
 /**
- * Programs write something to each connection so often, so that TCP notices a cut though nobody has anything to say. In
- * milliseconds, and from a cluster's start.
+ * A keepalive schedule: periodic writes that let TCP notice a partition on an idle connection. In milliseconds from the
+ * cluster's start.
  */
 export type ConnectionBeat = { readonly first: number; readonly every: number };
 
-/** The TCP connections between each two replicas. What is sent into a cut waits in them, and comes after the heal. */
+/** The TCP connections between each pair of replicas. Messages sent during a partition arrive after it heals. */
 export interface StreamsOf<P extends Shape> {
-  /** How many there are; each carries both ways, and lives and ends apart from the others. */
+  /** The number of connections. Each is bidirectional and opens and closes independently. */
   readonly lanes: number;
-  /** The most messages that wait in one; 100 unless given. A protocol that cannot bear a gap needs room for all. */
+  /** The maximum queue length per connection. Default: 100. A protocol that cannot tolerate gaps needs room for all. */
   readonly waitingMax?: number;
-  /** The one that carries a message, from 0; null for a message that stands alone, and is lost by a cut. */
+  /** The connection that carries a message, from 0; null for a connectionless message, which a partition drops. */
   lane(message: P['message'], knobs: P['knobs']): number | null;
-  /** True if a message says all that the one before it said, and takes its place while both wait. */
+  /** Whether a message supersedes the previous one, and so replaces it if both are queued. */
   repeats?(message: P['message'], earlier: P['message']): boolean;
-  /** The age, in milliseconds, from which on its receiver does not take a message any more. Absent: it always does. */
+  /** The age in milliseconds at which the receiver discards a message. Absent: messages never expire. */
   lifetime?(message: P['message'], knobs: P['knobs']): number;
-  /** Absent: what replicas say to each other is all that goes over a connection. */
+  /** Absent: connections have no keepalives. */
   beat?(lane: number): ConnectionBeat | undefined;
-  /** Absent: connections live until a replica closes them, and that ends both ways. */
+  /** Absent: a connection lasts until a replica closes it, which closes both directions. */
   rule?(lane: number): LaneRule | undefined;
-  /** True if a replica passes a client's request on with it. One that was paused takes it after the news of its peers. */
+  /**
+   * Whether a message forwards a client's request. A resumed replica processes these after its peers' other messages.
+   */
   asks?(message: P['message']): boolean;
 }
 
 /**
- * A replica's algorithm. `step` is deterministic: no clock, no chance but the ambient; it changes only
- * `state`, in place, and treats inputs as frozen. State, messages, requests and replies are plain data.
+ * A replica's algorithm. `step` is deterministic: time and randomness come only from `env`. It mutates only `state`, in
+ * place, and treats inputs as frozen. State, messages, requests and replies are plain data.
  */
 export interface Protocol<P extends Shape = Shape> {
   readonly name: string;
@@ -210,18 +212,20 @@ export interface Protocol<P extends Shape = Shape> {
   readonly channel: 'stream' | 'datagram';
   /** True if replicas and drivers learn at once that a peer's process died (its sockets are reset). */
   readonly connections: boolean;
-  /** Absent where each message stands alone, and a cut loses it. */
+  /** Absent if all messages are connectionless, so that a partition drops them. */
   readonly streams?: StreamsOf<P>;
-  /** The timer that the command `timeout` fires, where a person can start an election. */
+  /** The timer that the `timeout` command fires, in systems where a user can trigger an election. */
   readonly electionTimer?: P['timer'];
-  /** The state before `start`: fresh when `durable` is null, recovered otherwise. `durable` may be kept. */
+  /**
+   * The state before `start`: fresh if `durable` is null, otherwise recovered. It may keep references into `durable`.
+   */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
   step(state: P['state'], input: Input<P>, env: StepEnvironment): Effects<P>;
-  /** True if a step with this input may reach `choose`. Only such a step can be stopped, at the cost of copying the state. */
+  /** Whether a step with this input may call `choose`. Only such steps can be suspended, which costs a state copy. */
   mayDecide?(state: P['state'], input: Input<P>): boolean;
-  /** The part of the state that is on disk, and left by a crash. A step that changes it says `saves`. */
+  /** The state on disk, which survives a crash. A step that changes it must set `saves`. */
   durable(state: P['state']): P['durable'];
-  /** Freezes what a state read from text holds and never changes, a log's entries say: copies then share it. */
+  /** Freezes the immutable parts of a deserialised state, such as log entries, so that copies share them. */
   freeze?(state: P['state']): void;
   view(state: P['state']): ReplicaView;
   describeMessage(message: P['message']): string;

@@ -9,7 +9,7 @@ import { unreachable } from '../base/assert.ts';
 import type { Table } from '../base/table.ts';
 
 /** The facts that a command is checked against. */
-interface Situation {
+interface CommandContext {
   readonly setup: {
     readonly nodes: readonly NodeId[];
     readonly protocol: Pick<Protocol, 'name' | 'electionTimer'>;
@@ -20,8 +20,8 @@ interface Situation {
   node(id: NodeId): { readonly up: boolean; readonly paused: boolean; readonly hasClient?: true };
 }
 
-/** Why a command cannot be carried out, naming field and value; null when it can. */
-export function refuse(world: Situation, command: ClusterCommand): string | null {
+/** Why a command cannot be applied, naming the field and value; null if it can. */
+export function refuse(world: CommandContext, command: ClusterCommand): string | null {
   switch (command.kind) {
     case 'operate':
       return unknownNode(world, 'node', command.node) ?? refuseOperation(world, command.operation);
@@ -32,14 +32,15 @@ export function refuse(world: Situation, command: ClusterCommand): string | null
       return unknownSide(world, 'from', command.from) ?? unknownSide(world, 'to', command.to);
     case 'shape': {
       const nodes = command.nodes ?? world.setup.nodes;
-      const twice = nodes.find((node, index) => nodes.indexOf(node) !== index);
-      if (twice !== undefined) return `nodes: ${twice} is named twice`;
+      const duplicate = nodes.find((node, index) => nodes.indexOf(node) !== index);
+      if (duplicate !== undefined) return `nodes: ${duplicate} is named twice`;
       const shape = refuseShape(command.shape, nodes.length, command.sides ?? 3);
       return unknownAmong(world, 'nodes', nodes) ?? (shape === null ? null : `shape: ${shape}`);
     }
     case 'sever': {
-      const alone = command.pairs.find(([from, to]) => from === to);
-      if (alone !== undefined) return `pairs: a node has no link to itself, and ${alone[0]} is named twice`;
+      const selfLink = command.pairs.find(([from, to]) => from === to);
+      if (selfLink !== undefined)
+        return `pairs: a node has no link to itself, and ${selfLink[0]} is named twice`;
       return unknownAmong(world, 'pairs', command.pairs.flat());
     }
     case 'heal':
@@ -82,15 +83,13 @@ export function refuse(world: Situation, command: ClusterCommand): string | null
   }
 }
 
-/**
- * Only nodes that belong to the cluster can be asked; everything else that an operation names is the system's to judge.
- */
-function refuseOperation(world: Situation, { kind, key }: OperationRequest): string | null {
+/** Checks only that a key which names a node refers to an existing one. The system validates the rest. */
+function refuseOperation(world: CommandContext, { kind, key }: OperationRequest): string | null {
   return isAboutNode(kind) ? unknownNode(world, 'key', key) : null;
 }
 
 function refuseChoice(
-  world: Situation,
+  world: CommandContext,
   { node, decision, option }: ClusterCommand & { kind: 'decide' },
 ): string | null {
   if (!isUp(world, node)) return `node: ${node} is down`;
@@ -104,30 +103,33 @@ function refuseChoice(
   return open.options.includes(option) ? null : `option: ${option} is not one of ${open.options.join(', ')}`;
 }
 
-/** Where the server alone is down, the rest of the machine can still crash. */
-function refuseCrash(world: Situation, { node, only }: ClusterCommand & { kind: 'crash' }): string | null {
+/** If only the server is down, the rest of the machine can still crash. */
+function refuseCrash(
+  world: CommandContext,
+  { node, only }: ClusterCommand & { kind: 'crash' },
+): string | null {
   const { up, hasClient } = world.node(node);
   return up || (hasClient === true && only === undefined) ? null : `node: ${node} is down already`;
 }
 
-function refuseTimeout(world: Situation, node: NodeId): string | null {
+function refuseTimeout(world: CommandContext, node: NodeId): string | null {
   const { name, electionTimer } = world.setup.protocol;
   if (electionTimer === undefined) return `node: ${name} has no election timer to fire`;
   if (!isUp(world, node)) return `node: ${node} is down`;
   return world.node(node).paused ? `node: ${node} is paused` : null;
 }
 
-function refusePause(world: Situation, node: NodeId): string | null {
+function refusePause(world: CommandContext, node: NodeId): string | null {
   if (!isUp(world, node)) return `node: ${node} is down`;
   return world.node(node).paused ? `node: ${node} is paused already` : null;
 }
 
-function unknownSide(world: Situation, field: string, side: Side): string | null {
+function unknownSide(world: CommandContext, field: string, side: Side): string | null {
   if ('nodes' in side) return unknownAmong(world, field, side.nodes);
   return lookUp(world.groups, side.group) === undefined ? `${field}: there is no group ${side.group}` : null;
 }
 
-function unknownAmong(world: Situation, field: string, nodes: readonly NodeId[]): string | null {
+function unknownAmong(world: CommandContext, field: string, nodes: readonly NodeId[]): string | null {
   for (const node of nodes) {
     const refusal = unknownNode(world, field, node);
     if (refusal !== null) return refusal;
@@ -135,10 +137,10 @@ function unknownAmong(world: Situation, field: string, nodes: readonly NodeId[])
   return null;
 }
 
-function unknownNode(world: Situation, field: string, node: NodeId): string | null {
+function unknownNode(world: CommandContext, field: string, node: NodeId): string | null {
   return world.setup.nodes.includes(node) ? null : `${field}: there is no node ${node}`;
 }
 
-function isUp(world: Situation, node: NodeId): boolean {
+function isUp(world: CommandContext, node: NodeId): boolean {
   return world.node(node).up;
 }

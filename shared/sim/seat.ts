@@ -4,9 +4,8 @@ import { createNode, type NodeDefinition, type NodeState } from './node.ts';
 import type { NodeId } from './operation.ts';
 
 /**
- * A student's own node on the wire. The state of a node grows with the class, and nearly all of it is as it was before
- * anything happened, which a browser can make by itself: sent is the difference from a node of the same definition that
- * was never started.
+ * A student's node as sent to their browser. A node's state grows with the cluster but mostly keeps its initial values,
+ * which the browser can compute itself, so only the delta from a never-started node is sent.
  */
 export type SeatMirror = Omit<MirrorState, 'node'> & { readonly id: NodeId; readonly node: Delta };
 
@@ -14,7 +13,7 @@ export function packMirror(definition: NodeDefinition, { node, ...rest }: Mirror
   return { ...rest, id: node.id, node: difference(createNode(definition, node.id), node) };
 }
 
-/** The mirror that was packed. Throws RangeError when it was made from another definition. */
+/** Throws RangeError if the mirror was packed with another node definition. */
 export function unpackMirror(definition: NodeDefinition, { id, node, ...rest }: SeatMirror): MirrorState {
   return { ...rest, node: patch(createNode(definition, id), node) as NodeState };
 }

@@ -4,7 +4,7 @@ import type { NetworkState } from './network.ts';
 import type { NodeInput, NodeState } from './node.ts';
 import type { StreamsState } from './streams.ts';
 
-/** A node with what the world keeps for it and the node itself must not see. */
+/** A node, plus kernel state that the node must not see. */
 export type Slot = {
   node: NodeState;
   readonly index: number;
@@ -12,7 +12,7 @@ export type Slot = {
   backlog: NodeInput[];
 };
 
-/** Nodes, links and all that is under way, as plain data. */
+/** Nodes, links and everything in flight, as plain data. `agenda` is the event queue. */
 export type ClusterState = {
   readonly now: number;
   readonly nodes: readonly { readonly node: NodeState; readonly backlog: readonly NodeInput[] }[];

@@ -1,43 +1,43 @@
 import type { Delivery } from './event-queue.ts';
 
-/** The first pause of a stream that stood: Linux' least timeout of 0.2 s, and the way there and back. Milliseconds. */
-const FIRST_PAUSE_MS = 210;
-/** The first pause of one that is only being made: Linux' initial timeout (RFC 6298). Milliseconds. */
-const OPENING_PAUSE_MS = 1000;
-/** No pause between two attempts is longer (Linux' TCP_RTO_MAX). Milliseconds. */
-const PAUSE_MAX_MS = 120_000;
-/** The most messages that wait in one stream, unless told otherwise; beyond it they are lost, as in a full send buffer. */
+/** The first retransmission timeout: Linux's minimum of 200 ms plus a round trip. */
+const FIRST_RTO_MS = 210;
+/** The first retransmission timeout while connecting: Linux's initial value (RFC 6298). */
+const CONNECT_RTO_MS = 1000;
+/** The maximum retransmission timeout (Linux's TCP_RTO_MAX). */
+const RTO_MAX_MS = 120_000;
+/** The default maximum queue length of a stream. Further messages are lost, as with a full send buffer. */
 const WAITING_MAX = 100;
 
 /**
- * One direction of a TCP connection whose messages are not acknowledged. A lane tells the connections between two nodes
- * apart. Nodes by index.
+ * One direction of a TCP connection with unacknowledged messages. `lane` distinguishes the connections between two
+ * nodes, which are identified by index.
  */
 export type Stalled = {
   readonly from: number;
   readonly to: number;
   readonly lane: number;
-  /** When the first message without an acknowledgement was sent. */
+  /** When the first unacknowledged message was sent. */
   readonly since: number;
-  /** When the first one is sent again. */
+  /** The time of the next retransmission. */
   retryAt: number;
-  /** How often that was tried. */
+  /** The number of failed retransmissions. */
   attempts: number;
-  /** True while the connection is only being made. */
+  /** True while the connection is being established. */
   readonly isNew: boolean;
-  /** True if the other end has closed it: this one finds out when it sends again. */
+  /** True if the peer has closed the connection. This end finds out when it retransmits. */
   isDead: boolean;
-  /** The messages that wait, by number. */
+  /** The queued messages, ordered by number. */
   readonly waiting: Delivery[];
 };
 
-/** All streams as plain data. `closed`: those whose next message opens a new connection, as [from, to, lane]. */
+/** All streams as plain data. `closed`: those whose next message opens a new connection. */
 export type StreamsState = {
   readonly stalled: readonly Stalled[];
   readonly closed: readonly (readonly [from: number, to: number, lane: number])[];
 };
 
-/** The streams between the nodes of a cluster. One that flows needs no record here. */
+/** The TCP streams between a cluster's nodes. Only stalled and closed ones have a record. */
 export class Streams {
   readonly #nodes: number;
   readonly #waitingMax: number;
@@ -52,7 +52,7 @@ export class Streams {
     this.#records = new Uint8Array(nodes * nodes);
   }
 
-  /** True if every stream from one node to another flows: the quick answer for nearly every message. */
+  /** Fast path for most messages: true if no stream on this link is stalled or closed. */
   flow(from: number, to: number): boolean {
     return this.#records[from * this.#nodes + to] === 0;
   }
@@ -61,12 +61,12 @@ export class Streams {
     return this.#stalled.get(this.#key(from, to, lane));
   }
 
-  /** A message sent at `since` is not acknowledged: from now on others wait for it. */
+  /** Stalls a stream because a message sent at `since` is unacknowledged. Later messages queue behind it. */
   stall(from: number, to: number, lane: number, since: number, now: number): Stalled {
     const key = this.#key(from, to, lane);
     const isNew = this.#closed.delete(key);
     if (!isNew) this.#count(from, to, 1);
-    const retryAt = Math.max(now, since + (isNew ? OPENING_PAUSE_MS : FIRST_PAUSE_MS));
+    const retryAt = Math.max(now, since + (isNew ? CONNECT_RTO_MS : FIRST_RTO_MS));
     const stalled: Stalled = {
       from,
       to,
@@ -82,41 +82,41 @@ export class Streams {
     return stalled;
   }
 
-  /** Takes a message in at its place. Returns one that is lost by that, for the stream holds no more. */
+  /** Queues a message in order. If the queue is full, returns the message, which is lost. */
   hold(stalled: Stalled, delivery: Delivery): Delivery | null {
     const { waiting } = stalled;
     if (waiting.length >= this.#waitingMax) return delivery;
-    let place = waiting.length;
-    while (place > 0 && (waiting[place - 1]?.number ?? 0) > delivery.number) place--;
-    waiting.splice(place, 0, delivery);
+    let index = waiting.length;
+    while (index > 0 && (waiting[index - 1]?.number ?? 0) > delivery.number) index--;
+    waiting.splice(index, 0, delivery);
     return null;
   }
 
-  /** An attempt has failed: the next pause is as long as all the waiting before it, but ends by `latest`. */
+  /** Exponential backoff after a failed attempt: waits as long again as it has so far, but not beyond `latest`. */
   postpone(stalled: Stalled, now: number, latest: number): void {
     stalled.attempts++;
-    const waited = now - stalled.since + (stalled.isNew ? OPENING_PAUSE_MS : 0);
-    stalled.retryAt = Math.min(now + Math.min(PAUSE_MAX_MS, waited), latest);
+    const waited = now - stalled.since + (stalled.isNew ? CONNECT_RTO_MS : 0);
+    stalled.retryAt = Math.min(now + Math.min(RTO_MAX_MS, waited), latest);
   }
 
-  /** The stream flows again, or is no more. */
+  /** Forgets a stall, because the stream has recovered or closed. */
   end({ from, to, lane }: Stalled): void {
     if (this.#stalled.delete(this.#key(from, to, lane))) this.#count(from, to, -1);
   }
 
-  /** True if the next message opens a new connection: from now on it stands. */
+  /** Reopens a closed stream. Returns false if it was not closed. */
   opens(from: number, to: number, lane: number): boolean {
     if (!this.#closed.delete(this.#key(from, to, lane))) return false;
     this.#count(from, to, -1);
     return true;
   }
 
-  /** True if a node has closed its connection to another, and has said nothing since. */
+  /** Whether a node has closed its connection to another and not reopened it. */
   isClosed(from: number, to: number, lane: number): boolean {
     return this.#closed.has(this.#key(from, to, lane));
   }
 
-  /** Notes that the next message from one node to another opens a new connection. */
+  /** Marks a stream as closed, so that its next message opens a new connection. */
   close(from: number, to: number, lane: number): void {
     const key = this.#key(from, to, lane);
     if (this.#closed.has(key)) return;
@@ -124,7 +124,7 @@ export class Streams {
     this.#count(from, to, 1);
   }
 
-  /** The streams that stand still, from the one that stalled first. */
+  /** The stalled streams, in the order they stalled. */
   get stalled(): readonly Stalled[] {
     return [...this.#stalled.values()];
   }

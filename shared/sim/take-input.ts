@@ -11,7 +11,7 @@ import {
 import { operationId, type NodeId, type Operation, type OperationRequest } from './operation.ts';
 import { NodeStep } from './node-step.ts';
 
-/** Lets a node take one input. `at` is true virtual time, `random` the input's draw. */
+/** Processes one input at a node. `at` is true virtual time, and `random` is the input's random number. */
 export function takeInput(
   definition: NodeDefinition,
   node: NodeState,
@@ -29,10 +29,10 @@ export function takeInput(
       arrive(new NodeStep(definition, node, at, random, host), input.from, input.body);
       return;
     case 'timer': {
-      const turn = new NodeStep(definition, node, at, random, host);
-      if (input.owner === 'replica') turn.replica({ kind: 'timer', timer: input.timer });
-      else turn.driver({ kind: 'timer', timer: input.timer });
-      turn.settle();
+      const step = new NodeStep(definition, node, at, random, host);
+      if (input.owner === 'replica') step.replica({ kind: 'timer', timer: input.timer });
+      else step.driver({ kind: 'timer', timer: input.timer });
+      step.settle();
       return;
     }
     case 'operation':
@@ -82,10 +82,10 @@ function start(
   node.replica = definition.protocol.init(config, node.durable);
   if (!hasClient) node.driver = definition.driver.init(config);
   node.durable = null;
-  const turn = new NodeStep(definition, node, at, random, host);
-  turn.replica({ kind: 'start' });
-  if (!hasClient) turn.driver({ kind: 'start' });
-  turn.settle();
+  const step = new NodeStep(definition, node, at, random, host);
+  step.replica({ kind: 'start' });
+  if (!hasClient) step.driver({ kind: 'start' });
+  step.settle();
 }
 
 function operate(
@@ -103,32 +103,32 @@ function operate(
     return;
   }
   node.pending.push(operation.id);
-  const turn = new NodeStep(definition, node, at, random, host);
-  turn.driver({ kind: 'operation', operation });
-  turn.settle();
+  const step = new NodeStep(definition, node, at, random, host);
+  step.driver({ kind: 'operation', operation });
+  step.settle();
 }
 
-function arrive(turn: NodeStep, from: NodeId, body: Body): void {
+function arrive(step: NodeStep, from: NodeId, body: Body): void {
   switch (body.kind) {
     case 'message':
-      turn.replica({ kind: 'message', from, message: body.message });
+      step.replica({ kind: 'message', from, message: body.message });
       break;
     case 'request':
-      turn.replica({ kind: 'request', from, id: body.id, request: body.request });
+      step.replica({ kind: 'request', from, id: body.id, request: body.request });
       break;
     case 'reply':
-      turn.reply(from, body.id, body.reply);
+      step.reply(from, body.id, body.reply);
       break;
     case 'disconnected':
-      if (turn.hasServer) turn.replica({ ...body, from });
-      turn.driver({ kind: 'disconnected', from });
+      if (step.hasServer) step.replica({ ...body, from });
+      step.driver({ kind: 'disconnected', from });
       break;
     case 'closed':
-      // Clients have connections of their own.
-      turn.replica({ kind: 'closed', from, lane: body.lane });
+      // The driver is not notified: clients have their own connections.
+      step.replica({ kind: 'closed', from, lane: body.lane });
       break;
     default:
       unreachable(body);
   }
-  turn.settle();
+  step.settle();
 }

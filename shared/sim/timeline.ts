@@ -4,13 +4,13 @@ import type { NodeId, Operation, Outcome } from './operation.ts';
 import type { Mark } from './protocol.ts';
 
 /**
- * Why a message did not arrive. `overflow`: a paused node's inbox was full, or too many waited for a link. `closed`: one
- * end closed the connection in which it waited. `expired`: it had waited for so long that its receiver did not take it.
+ * Why a message did not arrive. `overflow`: a paused node's backlog or a stream's queue was full, or a newer message
+ * superseded it. `closed`: its connection closed while it was queued. `expired`: it was queued beyond its lifetime.
  */
 export type LossCause = 'cut' | 'loss' | 'down' | 'overflow' | 'closed' | 'expired';
 export const LOSS_CAUSES: readonly LossCause[] = ['cut', 'loss', 'down', 'overflow', 'closed', 'expired'];
 
-/** A message on its way: who sent it when, its number among the sender's messages, and when it arrives. */
+/** A message in flight. `number` counts the sender's messages, and `at` is the arrival time. */
 export type Flight = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -18,11 +18,11 @@ export type Flight = {
   readonly sentAt: number;
   readonly at: number;
   readonly body: Body;
-  /** It waits at its sender for a link, and is tried again at `at`. */
+  /** The message is queued at its sender, and `at` is the next retransmission. */
   readonly waits?: true;
 };
 
-/** Messages that wait at one node for its link to another, and when they are sent again. */
+/** Messages queued at one node for retransmission to another. */
 export type Waiting = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -31,15 +31,15 @@ export type Waiting = {
   readonly retryAt: number;
 };
 
-/** What a fold can be watched by: everything that happens, in order, each with its virtual time. */
+/** The events that a simulation's observer receives, in order, each with its virtual time. */
 export type TimelineEvent =
   | { readonly kind: 'command'; readonly at: number; readonly command: ClusterCommand }
   | { readonly kind: 'sent'; readonly at: number; readonly flight: Flight }
   | { readonly kind: 'delivered'; readonly at: number; readonly flight: Flight }
   | { readonly kind: 'lost'; readonly at: number; readonly flight: Flight; readonly cause: LossCause }
-  /** A message waits at its sender, since its link is cut or loses it. */
+  /** A message is queued at its sender, because of a partition or packet loss. */
   | { readonly kind: 'waits'; readonly at: number; readonly flight: Flight }
-  /** One that waited is on its way again, and arrives at its flight's `at`. */
+  /** A queued message was retransmitted, and arrives at `flight.at`. */
   | { readonly kind: 'resent'; readonly at: number; readonly flight: Flight }
   | { readonly kind: 'mark'; readonly at: number; readonly node: NodeId; readonly mark: Mark }
   | { readonly kind: 'invoked'; readonly at: number; readonly node: NodeId; readonly operation: Operation }
@@ -51,10 +51,10 @@ export type TimelineEvent =
       readonly outcome: Outcome;
     };
 
-/** One input of one node with its time and draw: a line of the stream that a seat is sent. */
+/** A node's input with its time and random number, as streamed to a student's browser. */
 export type SeatInput = { readonly at: number; readonly random: number; readonly input: NodeInput };
 
-/** What a node did and met, as its student sees it go by. */
+/** An event at a student's own node. */
 export type MirrorEvent =
   | {
       readonly kind: 'sent';

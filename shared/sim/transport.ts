@@ -9,8 +9,9 @@ import { Streams, type Stalled, type StreamsState } from './streams.ts';
 import type { Flight, LossCause, TimelineEvent, Waiting } from './timeline.ts';
 
 /**
- * The way of messages between nodes, which it names by their place. Replicas talk over TCP connections: a cut delays
- * what they say, and loses it only if one of them closes the connection. Clients' requests and datagrams are lost.
+ * Carries messages between nodes, which are identified by index. Replicas use TCP connections, so a partition delays
+ * their messages, and drops them only if the connection closes or its queue overflows, or they expire. It always drops
+ * client requests and datagrams.
  */
 export class Transport {
   readonly #setup: Setup;
@@ -35,25 +36,29 @@ export class Transport {
     const flows = this.#streams.flow(from, to) && this.#network.isOpen(from, to);
     if (!flows) {
       const lane = this.#rules.laneOf(body);
-      if (lane !== null && !this.#admits(from, to, lane, now)) {
-        this.#hold(this.#stall(from, to, lane, now, now), this.#leave(from, to, number, body, now, now), now);
+      if (lane !== null && !this.#canSendNow(from, to, lane, now)) {
+        this.#enqueue(
+          this.#stall(from, to, lane, now, now),
+          this.#recordSent(from, to, number, body, now, now),
+          now,
+        );
         return;
       }
     }
     const arrivals = this.#network.send(from, to, number, trafficOf(body), now);
     if (typeof arrivals === 'string') {
-      const delivery = this.#leave(from, to, number, body, now, now);
+      const delivery = this.#recordSent(from, to, number, body, now, now);
       const lane = this.#rules.laneOf(body);
       if (lane === null) this.lose(delivery, arrivals, now);
-      else this.#hold(this.#stall(from, to, lane, now, now), delivery, now);
+      else this.#enqueue(this.#stall(from, to, lane, now, now), delivery, now);
       return;
     }
-    // TCP sorts out what the network has doubled.
+    // TCP discards duplicates.
     const copies = arrivals.length > 1 && this.#rules.laneOf(body) !== null ? arrivals.slice(0, 1) : arrivals;
-    for (const at of copies) this.#eventQueue.deliver(this.#leave(from, to, number, body, now, at));
+    for (const at of copies) this.#eventQueue.deliver(this.#recordSent(from, to, number, body, now, at));
   }
 
-  /** True if a message that is due comes through; false if the network has it, or has lost it. */
+  /** Whether a message that is due can be delivered. If not, it is queued for retransmission or lost. */
   arrives(delivery: Delivery, now: number): boolean {
     const { from, to, body } = delivery;
     const isCut = this.#network.isCut(from, to, trafficOf(body), now);
@@ -63,14 +68,14 @@ export class Transport {
       if (isCut) this.lose(delivery, 'cut', now);
       return !isCut;
     }
-    // TCP hands over in order: what was sent before it may still wait.
+    // TCP delivers in order, and an earlier message may still be queued.
     const first = this.#streams.find(from, to, lane)?.waiting[0];
     if (!isCut && (first === undefined || first.number > delivery.number)) return true;
-    this.#hold(this.#stall(from, to, lane, delivery.sentAt, now), delivery, now);
+    this.#enqueue(this.#stall(from, to, lane, delivery.sentAt, now), delivery, now);
     return false;
   }
 
-  /** The first message that waits is sent again. When it comes through, all others follow it. */
+  /** Retransmits the first queued message. If it gets through, the rest follow. */
   retry({ at, from, to, lane }: Retry): void {
     const stalled = this.#streams.find(from, to, lane);
     if (stalled?.retryAt !== at) return;
@@ -105,8 +110,8 @@ export class Transport {
   }
 
   /**
-   * Lets something happen to links. Where it cuts one between two nodes that are `up`, the next beat of each connection
-   * over it is lost, so that attempts begin with that at the latest.
+   * Applies a change to the links. If it cuts a link between two `up` nodes, each connection's next keepalive is lost,
+   * so retransmissions start from then at the latest.
    */
   changeLinks(change: () => void, up: readonly number[], now: number): void {
     const whole = this.#rules.hasBeat ? this.#network.wholeLinks(up, now) : [];
@@ -120,26 +125,28 @@ export class Transport {
     }
   }
 
-  /** A replica closes its connection to another: what waits in it is lost, and the other one is told as soon as it can be. */
+  /**
+   * A replica closes a connection. Its queued messages are lost, and the peer is notified as soon as it is reachable.
+   */
   close(node: number, peer: number, lane: number, now: number): void {
     const own = this.#streams.find(node, peer, lane);
     if (own !== undefined) this.#drop(own, now);
     this.#streams.close(node, peer, lane);
-    if (!this.#rules.isOneWay(lane)) this.#hangUp(node, peer, lane, now);
+    if (!this.#rules.isOneWay(lane)) this.#closeAtPeer(node, peer, lane, now);
   }
 
-  /** A process has died, and its connections with it. */
+  /** Closes the connections of a process that has died. */
   ended(node: number, now: number): void {
     if (this.#rules.lanes === 0) return;
     for (const stalled of this.#streams.stalled) if (stalled.from === node) this.#drop(stalled, now);
     for (let peer = 0; peer < this.#setup.nodes.length; peer++) {
-      // Where the link is whole, its operating system answers for it at once.
+      // Over a healthy link, the operating system resets the connection immediately.
       if (peer === node || this.#network.isWhole(node, peer, now)) continue;
-      for (let lane = 0; lane < this.#rules.lanes; lane++) this.#hangUp(node, peer, lane, now);
+      for (let lane = 0; lane < this.#rules.lanes; lane++) this.#closeAtPeer(node, peer, lane, now);
     }
   }
 
-  /** A process has been started and connects to all others: connections to the one before it are over. */
+  /** A restarted process connects to its peers, which ends their connections to its previous incarnation. */
   started(node: number, now: number): void {
     for (const stalled of this.#streams.stalled) {
       if (stalled.to !== node || !stalled.isDead || !this.#network.isWhole(node, stalled.from, now)) continue;
@@ -158,7 +165,7 @@ export class Transport {
     if (this.observe !== null) this.observe({ kind: 'delivered', at: now, flight: this.#flight(delivery) });
   }
 
-  /** Messages on their way, by arrival, and then those that wait for their stream. */
+  /** Messages in flight by arrival time, followed by those queued for retransmission. */
   flights(): Flight[] {
     const waiting = this.#streams.stalled.flatMap((stalled) =>
       stalled.waiting.map((delivery) => ({
@@ -190,8 +197,8 @@ export class Transport {
     this.#streams.load(state);
   }
 
-  /** A message leaves its node. `at`: when it arrives, if it does. */
-  #leave(from: number, to: number, number: number, body: Body, now: number, at: number): Delivery {
+  /** Records that a message was sent. `at`: its arrival time, unless it is lost. */
+  #recordSent(from: number, to: number, number: number, body: Body, now: number, at: number): Delivery {
     const delivery: Delivery = { kind: 'deliver', at, from, to, number, sentAt: now, body };
     this.#ledger.counts.sent++;
     if (this.observe !== null) this.observe({ kind: 'sent', at: now, flight: this.#flight(delivery) });
@@ -199,10 +206,10 @@ export class Transport {
   }
 
   /**
-   * True if a message may go out now, false if it has to wait for others or for the link. Where only acknowledgements
-   * are lost, messages go through until the first of them is sent again; then the sender holds back.
+   * Whether a message can be sent now rather than queued. If only acknowledgements are being lost, messages get through
+   * until the first retransmission; after that the sender queues them.
    */
-  #admits(from: number, to: number, lane: number, now: number): boolean {
+  #canSendNow(from: number, to: number, lane: number, now: number): boolean {
     const stalled = this.#streams.find(from, to, lane);
     const isCut = this.#network.isCut(from, to, 'replicas', now);
     if (stalled !== undefined && stalled.since <= now) {
@@ -220,7 +227,7 @@ export class Transport {
     const known = this.#streams.find(from, to, lane);
     if (known !== undefined) {
       if (known.since <= Math.max(since, now)) return known;
-      // It was to begin with a beat, and a message comes before that: nothing waits in it yet.
+      // The stall was due to start at a future keepalive, but this message comes first. Its queue is still empty.
       this.#streams.end(known);
     }
     const stalled = this.#streams.stall(from, to, lane, since, now);
@@ -232,7 +239,7 @@ export class Transport {
     this.#eventQueue.retry({ kind: 'retry', at: retryAt, from, to, lane });
   }
 
-  #hold(stalled: Stalled, delivery: Delivery, now: number): void {
+  #enqueue(stalled: Stalled, delivery: Delivery, now: number): void {
     const last = stalled.waiting.length > 1 ? stalled.waiting.at(-1) : undefined;
     if (last !== undefined && this.#rules.repeats(delivery.body, last.body)) {
       stalled.waiting.pop();
@@ -243,7 +250,10 @@ export class Transport {
     else if (this.observe !== null) this.observe({ kind: 'waits', at: now, flight: this.#flight(delivery) });
   }
 
-  /** A new connection carries both ways: what the other end wanted to send follows, what it sent into the old one is lost. */
+  /**
+   * A new connection is bidirectional: the peer's messages that await a connection are sent, and those queued on the
+   * old connection are lost.
+   */
   #opened(from: number, to: number, lane: number, now: number): void {
     if (this.#rules.isOneWay(lane)) return;
     const back = this.#streams.find(to, from, lane);
@@ -257,10 +267,10 @@ export class Transport {
     }
   }
 
-  /** The other end of a connection that is closed hears of it: at once, or when the link lets it. */
-  #hangUp(node: number, peer: number, lane: number, now: number): void {
+  /** Notifies the peer that a connection has closed: immediately, or once the link allows. */
+  #closeAtPeer(node: number, peer: number, lane: number, now: number): void {
     const theirs = this.#streams.find(peer, node, lane);
-    // Two ends that both connect anew would end each other's attempts for ever; and one that has closed it knows.
+    // Two reconnecting ends would abort each other's attempts forever, and an end that has closed already knows.
     if (theirs?.isNew === true || this.#streams.isClosed(peer, node, lane)) return;
     if (theirs === undefined && this.#network.isWhole(node, peer, now))
       this.#notifyClosed(node, peer, lane, now);

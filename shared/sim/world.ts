@@ -25,7 +25,7 @@ export class World {
   readonly #cluster: Cluster;
   #wholeSince: number | null = 0;
 
-  /** A world whose nodes have just been started, or one that goes on from what `save` kept. */
+  /** Starts all nodes, or resumes from a saved state. */
   constructor(setup: Setup, state: WorldState | null = null) {
     this.#cluster = new Cluster(setup);
     if (state === null) {
@@ -36,7 +36,7 @@ export class World {
     }
   }
 
-  /** The world that `save` kept. It goes on exactly as the saved one would have. */
+  /** Restores a saved world, which then behaves exactly as the original would have. */
   static load(setup: Setup, state: WorldState): World {
     return new World(setup, state);
   }
@@ -55,12 +55,12 @@ export class World {
     return this.#cluster.now;
   }
 
-  /** Called with everything that happens, as it happens. Null while nobody watches. */
+  /** Called for every event as it happens; null to unsubscribe. */
   set observe(observer: ((event: TimelineEvent) => void) | null) {
     this.#cluster.observe = observer;
   }
 
-  /** Called with every input of every node, in order: what seats are sent. Null while nobody listens. */
+  /** Called for every input of every node, in order. Students' browsers are sent these. Null to unsubscribe. */
   set onInput(listener: ((node: NodeId, input: SeatInput) => void) | null) {
     this.#cluster.onInput = listener;
   }
@@ -73,7 +73,7 @@ export class World {
     return this.#cluster.network.faults;
   }
 
-  /** Since when no link is cut; null while one is, 0 when none ever was. */
+  /** When the last network partition healed; null during one, 0 if there has been none. */
   get wholeSince(): number | null {
     return this.#wholeSince;
   }
@@ -83,7 +83,7 @@ export class World {
     return this.#cluster.ledger.operations;
   }
 
-  /** Every time a replica said that it now leads. */
+  /** Every time a replica declared itself leader. */
   get leaders(): readonly Leadership[] {
     return this.#cluster.ledger.leaders;
   }
@@ -101,7 +101,7 @@ export class World {
     return this.#cluster.slot(id).node;
   }
 
-  /** How many operations were asked of a node, those among them that it takes when it goes on after a pause. */
+  /** How many operations were submitted to a node, including those queued while it is paused. */
   asked(id: NodeId): number {
     const { node, backlog } = this.#cluster.slot(id);
     return node.operations + backlog.filter(({ kind }) => kind === 'operation').length;
@@ -116,14 +116,14 @@ export class World {
     return this.setup.protocol.view(this.#cluster.slot(id).node.replica);
   }
 
-  /** The replica as a start would find it on the node's disk, whose memory is gone. */
+  /** The replica as a restart would recover it from the node's disk. */
   diskView(id: NodeId): ReplicaView {
     const { durable, incarnation } = this.node(id);
     const { protocol } = this.setup;
     return protocol.view(protocol.init(configOf(this.setup, id, incarnation + 1), clone(durable)));
   }
 
-  /** The node that leads now: of those that say so and run, the one of the highest term. */
+  /** The current leader: of the running nodes that claim to lead, the one with the highest term. */
   get leader(): NodeId | null {
     let best: { id: NodeId; term: number } | null = null;
     for (const { node } of this.#cluster.slots) {
@@ -136,7 +136,7 @@ export class World {
     return best?.id ?? null;
   }
 
-  /** Whether what replicas (or clients) at one node send to another is lost now. */
+  /** Whether the directed link is currently cut for this traffic. */
   isCut(from: NodeId, to: NodeId, traffic: Traffic = 'replicas'): boolean {
     const { network, now } = this.#cluster;
     return network.isCut(this.#cluster.indexOf(from), this.#cluster.indexOf(to), traffic, now);
@@ -146,17 +146,17 @@ export class World {
     return this.#cluster.network.quality(this.#cluster.indexOf(from), this.#cluster.indexOf(to));
   }
 
-  /** Messages on their way, by arrival, and then those that wait for a link. */
+  /** Messages in flight by arrival time, followed by those queued for retransmission. */
   flights(): Flight[] {
     return this.#cluster.transport.flights();
   }
 
-  /** Messages that wait for a link, by link and connection. */
+  /** Messages queued for retransmission, by link and connection. */
   waiting(): Waiting[] {
     return this.#cluster.transport.waiting();
   }
 
-  /** Lets everything happen up to and including the virtual time `until`. */
+  /** Processes all events up to and including virtual time `until`. */
   advance(until: number): void {
     const cluster = this.#cluster;
     assert(until >= cluster.now, `time would go back from ${cluster.now} to ${until}`);
@@ -170,19 +170,19 @@ export class World {
     cluster.now = until;
   }
 
-  /** Lets the next event happen, whenever it is due. False when nothing is left. */
+  /** Advances to the next event and processes it. Returns false if there is none. */
   stepEvent(): boolean {
     const item = this.#cluster.eventQueue.next(Number.MAX_SAFE_INTEGER);
     if (item !== undefined) this.#cluster.run(item);
     return item !== undefined;
   }
 
-  /** Why a command cannot be carried out now, naming the field; null when it can. */
+  /** Why a command cannot be applied now, naming the field; null if it can. */
   refuse(command: ClusterCommand): string | null {
     return refuse(this, command);
   }
 
-  /** Carries out a command now. It must not be one that `refuse` refuses. */
+  /** Applies a command now. It must pass `refuse`. */
   apply(command: ClusterCommand): void {
     const refusal = this.refuse(command);
     assert(refusal === null, `a refused command is applied: ${refusal ?? ''}`);
@@ -235,24 +235,24 @@ export class World {
     }
   }
 
-  /** The whole world as plain data, sharing nothing with it. */
+  /** A copy of the whole state that shares no mutable data with the world. */
   save(): WorldState {
     return clone(this.state);
   }
 
-  /** The whole world as plain data, to be looked at before it goes on: its parts are the world's own. */
+  /** The whole state, not copied: use it before the world advances. */
   get state(): WorldState {
     return { ...this.#cluster.save(), wholeSince: this.#wholeSince };
   }
 
-  /** A digest of the whole world: equal exactly when two folds agree. */
+  /** Equal exactly when two worlds have the same state. */
   digest(): string {
     return digest(this.state);
   }
 
   /**
-   * A node as its own student's browser begins with it: nothing in it tells of what others did. `heard`: when it heard
-   * from each peer last.
+   * The initial state for a student's browser, with nothing that the node could not know. `heard`: when the node last
+   * heard from each peer.
    */
   seat(id: NodeId, heard: Table<number>): SeatMirror {
     const moves = this.moves.filter((move) => move.node === id);
@@ -263,7 +263,7 @@ export class World {
       ledger: {
         operations: this.operations.filter((operation) => operation.node === id),
         ...(moves.length === 0 ? {} : { moves }),
-        // Counts and leaders of the whole cluster are nobody's here.
+        // A node cannot know the cluster-wide leader history or counts.
         leaders: [],
         counts: {
           events: 0,
@@ -275,7 +275,7 @@ export class World {
     });
   }
 
-  /** A digest of one node, as the browser that runs it computes its own. */
+  /** The digest of one node, for comparison with `Mirror.digest`. */
   nodeDigest(id: NodeId): string {
     return digest(this.#cluster.slot(id).node);
   }

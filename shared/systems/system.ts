@@ -6,14 +6,14 @@ import type { Protocol, ReplicaView } from '../sim/protocol.ts';
 import type { DecisionKind } from './decisions.ts';
 import type { OperationOption } from './options.ts';
 
-/** One setting of a system: what a teacher may turn, with the real default and where it is documented. */
+/** A system setting that a teacher can change, with the real system's default and its source. */
 export type Knob = {
   readonly name: string;
   /** One sentence on what it changes. */
   readonly text: string;
   /** Where the default is documented. */
   readonly source: string;
-  /** Forms leave it out, because no lesson turns on it. Scripts and programs may set it. */
+  /** Hidden from forms because no lesson depends on it. Scripts and programs can still set it. */
   readonly forScripts?: true;
 } & (
   | {
@@ -27,16 +27,16 @@ export type Knob = {
   | { readonly kind: 'choice'; readonly default: string; readonly choices: readonly string[] }
 );
 
-/** The settings of a run, by knob name; every knob of the system is present, and `byHand` while it is on. */
+/** A run's settings by name. Includes every setting of the system, and `byHand` if it is on. */
 export type Knobs = Table<number | boolean | string>;
 
 /** A literal error of the real client. */
 export type ErrorEntry = { readonly error: string; readonly when: string; readonly class: 'fail' | 'info' };
 
-/** One running node of a side, as the judge of that side sees it. */
+/** A running node on one side of a partition, as passed to `System.judge`. */
 export type SideMember = { readonly node: NodeId; readonly view: ReplicaView };
 
-/** What a side of the cluster can do, in one word for the wall and one sentence for the ear. */
+/** What one side of a partition can do: a one-word state for the wall, and a full sentence. */
 export type SideStatus = {
   readonly state: 'quorum' | 'electing' | 'no-quorum' | 'serving' | 'partly' | 'down';
   readonly leader: NodeId | null;
@@ -46,67 +46,67 @@ export type SideStatus = {
 /** What clients on a side can do with one key. */
 export type KeyService = 'read-write' | 'read' | 'write' | 'none';
 
-/** How a system decides, which the start page sorts by: a majority, any replica, or the one owner of a key. */
+/** Who accepts a write: a majority, any replica or the key's owner. The start page groups systems by this. */
 export type Family = 'majority' | 'any' | 'owner' | 'textbook';
 
-/** A system that a class can choose, as people read it: its settings, its options, its literal errors, its judge. */
+/** A system that a class can choose: its description, settings (`knobs`), options, errors and availability rules. */
 export interface System {
-  /** As its file is named. */
+  /** The same as its file name. */
   readonly id: string;
   readonly family: Family;
   readonly title: string;
   /** One sentence for the person who chooses. */
   readonly summary: string;
-  /** The usual label, always shown as "usually called …"; and what PACELC says. */
+  /** The customary CAP label, always shown as "usually called …", and the PACELC classification. */
   readonly label: string;
   readonly pacelc: string;
   readonly knobs: readonly Knob[];
   /** The decisions that the setting `byHand` can leave to people, each with one sentence. */
   readonly decisions?: readonly { readonly kind: DecisionKind; readonly text: string }[];
-  /** The operations its driver carries out. An application makes the others from these. */
+  /** The operations that its driver supports. Workloads emulate the others with these. */
   readonly kinds: readonly OperationKind[];
   readonly options: readonly OperationOption[];
   readonly errors: readonly ErrorEntry[];
   readonly hasLeader: boolean;
-  /** Why these knobs cannot go together with so many nodes, naming the knob; null when they can. */
+  /** Why these settings are invalid for this number of nodes, naming the setting; null if they are valid. */
   refuseKnobs(knobs: Knobs, nodes: number): string | null;
   /**
-   * What running nodes that can talk to each other are able to do together. `nodes`: the members at the beginning;
-   * where members come and go, the views tell who they are now.
+   * What a set of running, mutually reachable nodes can do. `nodes`: the initial members. If membership can change, the
+   * views hold the current members.
    */
   judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus;
-  /** Where availability is by key or shard: what clients among `members` can do with this key. */
+  /** For systems with per-key or per-shard availability: what clients among `members` can do with this key. */
   judgeKey?(key: string, members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): KeyService;
   /**
-   * Where keys have places of their own: the nodes that keep a key, in the order in which they are asked when all
-   * are up. Null: here they have none.
+   * The nodes that store a key, in the order they are contacted when all are up. Null if keys are not assigned to
+   * particular nodes.
    */
   placement?(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] | null;
-  /** The nodes of which a majority decides, where not every node has a vote. */
+  /** The voting nodes, in systems where not every node votes. */
   voters?(nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[];
-  /** Parts that the real system has by itself, such as Regions; fewer than two where it has none. */
+  /** The system's own sites, such as Regions; fewer than two if it has none. */
   sites?(nodes: readonly NodeId[], knobs: Knobs): readonly (readonly NodeId[])[];
-  /** In a cluster with several stores: the system that has a key. */
+  /** In a cluster with several stores: the system that serves a key. */
   systemFor?(key: string): System;
 }
 
-/** A system with the code that runs it: its protocol, and the client of whoever sits at a node. */
+/** A system with the code that runs it: its protocol and its client driver. */
 export interface RunnableSystem extends System {
   readonly protocol: Protocol;
   readonly driver: Driver;
 }
 
-/** The system that has a key: the whole one, unless there are several stores. */
+/** The system that serves a key: `system` itself, unless it has several stores. */
 export function systemFor(system: System, key: string): System {
   return system.systemFor?.(key) ?? system;
 }
 
-/** Whether its members come and go: its driver carries out `join` and `leave`. */
+/** Whether the system supports membership changes (`join` and `leave`). */
 export function hasMembership({ kinds }: Pick<System, 'kinds'>): boolean {
   return kinds.some(isMembershipChange);
 }
 
-/** The nodes that count to a quorum, as the latest configuration that one of these members knows has it. */
+/** The voters in the latest configuration that any of these members knows. */
 export function latestVoters(members: readonly SideMember[], initial: readonly NodeId[]): readonly NodeId[] {
   let latest = members[0]?.view.members;
   for (const { view } of members) {
@@ -115,12 +115,12 @@ export function latestVoters(members: readonly SideMember[], initial: readonly N
   return latest?.voters ?? initial;
 }
 
-/** Settings that a system refused; the message names the field and what would be right. */
+/** Invalid settings. The message names the field and the valid values. */
 export class KnobError extends Error {
   override readonly name = 'KnobError';
 }
 
-/** Completes given settings with defaults. Throws KnobError naming an unknown or wrong setting. */
+/** Fills in defaults. Throws KnobError, naming the setting, if one is unknown or invalid. */
 export function resolveKnobs(system: System, given: unknown, nodes: number): Knobs {
   const record = v.safeParse(v.record(v.string(), v.unknown()), given ?? {});
   if (!record.success) throw new KnobError('knobs: must be an object of settings');
@@ -148,7 +148,7 @@ export function kindsByHand(knobs: Readonly<Knobs>): string[] {
   return typeof kinds === 'string' ? kinds.split(' ') : [];
 }
 
-/** `byHand` is true for all of a system's decisions, false for none, or a text that lists their kinds. */
+/** `byHand` is true for all of a system's decisions, false for none, or a string that lists their kinds. */
 function checkByHand({ id, decisions = [] }: System, value: unknown): string[] {
   if (value === false) return [];
   const kinds: string[] = decisions.map(({ kind }) => kind);

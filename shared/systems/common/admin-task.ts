@@ -2,47 +2,47 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 
 /**
- * An order of an administrator for a node that is to join or to leave, which takes it a while. The tool asks again
- * until it hears how that ended, and gives up when nobody answers: then as TCP would.
+ * A long-running admin command that makes a node join or leave. The tool polls until it learns the outcome, and times
+ * out as TCP would if the node does not answer.
  */
 export type AdminTask = {
   readonly operation: Operation;
   readonly to: NodeId;
-  /** The request's number: the same every time it is asked. */
+  /** The request ID, which is the same for every poll. */
   readonly request: number;
-  /** When the node was last heard of, and whether it ever was. */
+  /** When the node last answered, and whether it ever has. */
   heardAt: number;
   isHeard: boolean;
 };
 
-/** Errands under way, by the id of their operation. */
+/** Tasks in progress, by operation ID. */
 export type AdminTasks = Table<AdminTask>;
 
-/** The error when the machine was lost on the way. */
+/** The error when the connection is lost during a task. */
 export const BROKEN_PIPE = 'client_loop: send disconnect: Broken pipe';
 
-/** How often a tool looks, and after how long without an answer it gives up (Linux tcp_syn_retries). Milliseconds. */
+/** The polling interval, and the timeout without an answer (Linux tcp_syn_retries), in milliseconds. */
 export const ADMIN_POLL_MS = 1000;
-const SILENCE_MAX = 127_000;
+const TIMEOUT_MS = 127_000;
 
-/** The errand that an answer is for. */
+/** The task that a reply belongs to. */
 export function adminTaskOf<E extends AdminTask>(tasks: Table<E> = {}, request: number): E | undefined {
   return keysOf(tasks)
     .map((id) => lookUp(tasks, id))
     .find((task) => task?.request === request);
 }
 
-/** The errand whose timer it is: `errand-` and the id of the operation. */
+/** The task that a timer belongs to. Timer names are `errand-` followed by the operation ID. */
 export function adminTaskAt<E extends AdminTask>(tasks: Table<E> = {}, timer: string): E | undefined {
   return lookUp(tasks, timer.slice('errand-'.length));
 }
 
-/** True if nobody has answered for so long that there is no hope. */
+/** Whether the task has timed out. */
 export function isHopeless({ heardAt }: AdminTask, now: number): boolean {
-  return now - heardAt >= SILENCE_MAX;
+  return now - heardAt >= TIMEOUT_MS;
 }
 
-/** The error when nobody answers: the machine cannot be reached, or was lost on the way. */
+/** The outcome after a timeout: the machine was never reached, or the connection was lost during the task. */
 export function silenceOf({ to, isHeard }: AdminTask): { class: 'fail' | 'info'; error: string } {
   if (isHeard) return { class: 'info', error: BROKEN_PIPE };
   return { class: 'fail', error: `ssh: connect to host ${to} port 22: Connection timed out` };

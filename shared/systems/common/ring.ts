@@ -2,20 +2,20 @@ import { streamSeed } from '../../base/random.ts';
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * Consistent hashing (DeCandia et al. 2007 §4.2, §4.3): nodes and keys lie on a ring of 2^32 positions; a key
- * belongs to the first N distinct nodes clockwise from it, its preference list. Each node lies there several
- * times, so that nodes share the keys more evenly, and when one joins it takes a little from each.
+ * Consistent hashing (DeCandia et al. 2007 §4.2, §4.3): nodes and keys map to a ring of 2^32 positions. A key's
+ * preference list is the first N distinct nodes clockwise from it. Each node has several tokens (virtual nodes), so
+ * that keys are spread more evenly and a joining node takes a few from each of the others.
  */
 export function placement(key: string, nodes: readonly NodeId[], n: number): NodeId[] {
   return firstOf(walk(key, nodes), n);
 }
 
-/** Where a key lies on the ring, a uint32. */
+/** A key's position on the ring, a uint32. */
 export function positionOf(key: string): number {
   return streamSeed(KEY_SEED, key);
 }
 
-/** Every node once, in the order in which the ring is met clockwise from the key. */
+/** Every node once, in clockwise order from the key. */
 export function walk(key: string, nodes: readonly NodeId[]): Generator<NodeId> {
   return walkFrom(ringOf(nodes), positionOf(key));
 }
@@ -26,21 +26,21 @@ export function rangesOf(nodes: readonly NodeId[], n: number): NodeId[][] {
   return ring.map(({ position }) => firstOf(walkFrom(ring, position), n));
 }
 
-/** The node at each place of the ring, in its order: the ranges of keys that end there are its partitions. */
+/** The owner of each token, in ring order. A partition is the key range that ends at a token. */
 export function partitionsOf(nodes: readonly NodeId[]): NodeId[] {
   return ringOf(nodes).map(({ node }) => node);
 }
 
-/** In which of these partitions a key lies, from 0. */
+/** The index of a key's partition in `partitionsOf`. */
 export function partitionOf(key: string, nodes: readonly NodeId[]): number {
   const ring = ringOf(nodes);
   return firstAt(ring, positionOf(key)) % ring.length;
 }
 
-/** A part of the ring whose owners change, and who they were and will be. */
+/** A range's owners before and after a membership change. */
 export type Move = { readonly before: readonly NodeId[]; readonly after: readonly NodeId[] };
 
-/** The ranges that change hands when one list of nodes takes the place of another. */
+/** The ranges that gain an owner when the membership changes. */
 export function movesOf(before: readonly NodeId[], after: readonly NodeId[], n: number): Move[] {
   const tokens = [...ringOf(before), ...ringOf(after)].map(({ position }) => position);
   const moves = [...new Set(tokens)].map((position) => ({
@@ -50,16 +50,16 @@ export function movesOf(before: readonly NodeId[], after: readonly NodeId[], n: 
   return moves.filter((move) => move.after.some((node) => !move.before.includes(node)));
 }
 
-function firstOf(walked: Generator<NodeId>, n: number): NodeId[] {
+function firstOf(clockwise: Generator<NodeId>, n: number): NodeId[] {
   const owners: NodeId[] = [];
-  for (const node of walked) {
+  for (const node of clockwise) {
     owners.push(node);
     if (owners.length === n) break;
   }
   return owners;
 }
 
-/** How often each node lies on the ring. The paper leaves the number to the machine's capacity. */
+/** Tokens per node. The paper makes this depend on the machine's capacity. */
 const TOKENS = 8;
 const KEY_SEED = 0x6b657973;
 const RING_SEED = 0x72696e67;
@@ -90,9 +90,9 @@ function firstAt(ring: Ring, position: number): number {
 }
 
 /**
- * Rings already worked out. They are a pure function of the nodes and would be most of a replica's state; so
- * replicas keep the list of nodes only. The lists of one cluster are one object until it is loaded from a
- * checkpoint, when each replica has its own equal one: hence the second look by content.
+ * Cached rings. A ring is a pure function of the node list and would be most of a replica's state, so replicas store
+ * only the list. They share one list object until they are loaded from a checkpoint, when each gets an equal copy;
+ * hence the second lookup, by content.
  */
 const ringsByList = new WeakMap<readonly NodeId[], Ring>();
 let latest: { readonly names: string; readonly ring: Ring } = { names: '', ring: [] };

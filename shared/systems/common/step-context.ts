@@ -4,29 +4,29 @@ import type { DecisionKind, FactsOf, OptionOf } from '../decisions.ts';
 import type { StepEnvironment, Effects, Input, MarkName, Output, Shape } from '../../sim/protocol.ts';
 
 /**
- * One turn of a replica: it takes an input, changes its state, and notes here what is to be done, which is what its
- * `step` returns. A protocol that needs more within a turn has a `Turn` of its own, which adds to this one.
+ * The context of one replica step. Handlers mutate its state and collect the effects that `step` returns. A protocol
+ * that needs more can extend it with its own `StepContext`.
  */
 export interface StepContextOf<P extends Shape> extends StepEnvironment, Effects<P> {
   readonly state: P['state'];
   readonly outputs: Output<P>[];
-  /** Set by `save`, at any point of the turn. */
+  /** Set by `save` at any point in the step. */
   saves: boolean;
 }
 
-/** A protocol's answer to each kind of input. One that it has no handler for is nothing to it. */
+/** A protocol's handler for each kind of input. Inputs without a handler are ignored. */
 export interface Handlers<P extends Shape, T extends StepContextOf<P>> {
   start?(ctx: T): void;
   message?(ctx: T, from: NodeId, message: P['message']): void;
   timer?(ctx: T, timer: P['timer']): void;
   request?(ctx: T, from: NodeId, id: number, request: P['request']): void;
-  /** Only with `connections`. */
+  /** Requires `connections`. */
   disconnected?(ctx: T, from: NodeId, only?: 'server'): void;
-  /** Only with `streams`. */
+  /** Requires `streams`. */
   closed?(ctx: T, from: NodeId, lane: number): void;
 }
 
-/** Hands an input to its handler. A process that starts writes its disk: it may be a new one, or an empty one. */
+/** Dispatches an input to its handler. Starting always counts as a save, because the disk may be new or empty. */
 export function take<P extends Shape, T extends StepContextOf<P>>(
   ctx: T,
   input: Input<P>,
@@ -57,12 +57,12 @@ export function take<P extends Shape, T extends StepContextOf<P>>(
   }
 }
 
-/** Notes that the durable part of the state has changed: it is on disk before anybody hears of anything in this turn. */
+/** Marks the durable state as changed. It reaches the disk before any of this step's outputs are executed. */
 export function save<P extends Shape>(ctx: StepContextOf<P>): void {
   ctx.saves = true;
 }
 
-/** The rest of a turn whose process gives up, as real ones do when their disk contradicts what others tell. */
+/** Discards the step's outputs and aborts the process, as real ones do when their disk contradicts their peers. */
 export function giveUp<P extends Shape>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
   return { saves, outputs: [{ kind: 'halt', reason }] };
 }
@@ -80,7 +80,7 @@ export function reply<P extends Shape>(
   ctx.outputs.push({ kind: 'reply', to, id, reply: answer });
 }
 
-/** Closes a connection to another replica: what waits in it is lost. */
+/** Closes a connection to another replica. Its queued messages are lost. */
 export function close<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, lane = 0): void {
   ctx.outputs.push({ kind: 'close', to, lane });
 }
@@ -96,8 +96,8 @@ export function mark<P extends Shape>(
 }
 
 /**
- * A branch that a person may take in place of the rule. `describe` is called only in runs with decisions by hand; the
- * protocol's turn must carry the ambient's `choose`.
+ * A branch that a person may take in place of the rule. `describe` is called only in runs with decisions by hand. The
+ * protocol's step context must include the environment's `choose`.
  */
 export function choose<K extends DecisionKind>(
   ctx: StepEnvironment,

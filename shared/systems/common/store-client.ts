@@ -2,7 +2,7 @@ import { impossible } from '../../base/assert.ts';
 import type { Operation, Result, Stored } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
-/** The command with which a client carries out an operation. */
+/** The store command that implements an operation. */
 export function commandOf({ kind, key, value = null, expected = null }: Operation): Command {
   switch (kind) {
     case 'read':
@@ -26,7 +26,7 @@ export function commandOf({ kind, key, value = null, expected = null }: Operatio
   }
 }
 
-/** The part of a command's answer that a client hands on. */
+/** The part of a command's reply that the client returns. */
 export function resultOf(
   { kind }: Operation,
   { value, applied }: { readonly value: Stored; readonly applied: boolean },

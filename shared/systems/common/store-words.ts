@@ -3,7 +3,7 @@ import { canonical } from '../../base/json.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
-/** How a store's commands and values are put into words, wherever they are shown. */
+/** Describes a store command, for every screen that shows one. */
 export function describeCommand(command: Command): string {
   const { kind, key } = command;
   switch (kind) {
@@ -29,7 +29,7 @@ export function describeStored(value: Stored): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 
-/** Errors for a command that does not go with what is under its key. */
+/** Errors for a command that does not match the type of its key's value. */
 export const STORE_ERRORS = {
   'wrong type': 'the key holds another kind of value',
   'not an integer': 'the value is not a whole number',

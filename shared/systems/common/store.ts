@@ -2,19 +2,19 @@ import { unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { Stored, Value } from '../../sim/operation.ts';
 
-/** The content of a key: a single value, a set or a list. Never changed: a write puts another in its place. */
+/** A key's content: a single value, a set or a list. Immutable: a write replaces it. */
 export type Entry =
   | { readonly type: 'string'; readonly value: Value }
   | { readonly type: 'set' | 'list'; readonly items: readonly Value[] };
 
-/** The things that stores do to one key. `get` reads whatever is there; `cas` compares and sets in one step. */
+/** Single-key store commands. `get` reads any type, and `cas` is an atomic compare-and-set. */
 export type Command =
   | { readonly kind: 'get' | 'del'; readonly key: string }
   | { readonly kind: 'set' | 'sadd' | 'srem' | 'rpush'; readonly key: string; readonly value: Value }
   | { readonly kind: 'incrby'; readonly key: string; readonly by: number }
   | { readonly kind: 'cas'; readonly key: string; readonly expected: Value; readonly value: Value };
 
-/** The effect of a command on its key: `entry` is what is there afterwards, undefined where it changes nothing. */
+/** A command's effect on its key. `entry` is the new content: null if deleted, undefined if unchanged. */
 export type Effect =
   | { readonly kind: 'error'; readonly reason: 'wrong type' | 'not an integer' }
   | {
@@ -28,7 +28,7 @@ export function isWrite(command: Command): boolean {
   return command.kind !== 'get';
 }
 
-/** Works out a command against the data, which it leaves as it is. */
+/** Computes a command's effect without modifying the data. */
 export function execute(data: Readonly<Table<Entry>>, command: Command): Effect {
   const found = lookUp(data, command.key);
   switch (command.kind) {
@@ -64,7 +64,7 @@ function done(value: Stored, entry: Entry | null | undefined): Effect {
   return { kind: 'done', value, applied: true, entry };
 }
 
-/** A set or list without items is no key any more. */
+/** Removing the last item deletes the key. */
 function changeItems(found: Entry | undefined, kind: 'sadd' | 'srem' | 'rpush', value: Value): Effect {
   const type = kind === 'rpush' ? 'list' : 'set';
   if (found !== undefined && found.type !== type) return { kind: 'error', reason: 'wrong type' };
@@ -84,7 +84,7 @@ function increment(found: Entry | undefined, by: number): Effect {
   return done(value, { type: 'string', value });
 }
 
-/** A whole number, also one that is kept as a text; null for everything else. */
+/** Parses an integer, which may be stored as a string; null for anything else. */
 export function integerOf(value: Value): number | null {
   if (typeof value === 'number') return value;
   return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : null;

@@ -22,7 +22,7 @@
         return show('home', {}, (await import('../pages/home/Home.svelte')).default);
       case 'join': {
         const code = route.code;
-        // One key for all codes: a code that is typed at the door must not empty the form beside it.
+        // One key for all codes, so that typing a code on the join page does not clear the rest of the form.
         return show('join', { code }, (await import('../pages/student/join/JoinPage.svelte')).default);
       }
       case 'screen': {

@@ -7,7 +7,7 @@ import { reloadWhenOutdated } from '../net/outdated.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
 
-/** Begins a page: its look, its address, and what it shows. */
+/** Starts a page: sets up its theme and address, and mounts its component. */
 export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
   const target = document.getElementById('app');
   theme.start();

@@ -33,7 +33,7 @@ type CutKind = {
   | { readonly kind: 'sever'; readonly pairs: readonly (readonly [NodeId, NodeId])[] }
 );
 
-/** A fault that stands, and the command that takes it back. */
+/** A fault that is in effect, and the command that undoes it. */
 export type ActiveFault = {
   /** Names the fault as long as it stands. */
   readonly key: string;
@@ -44,13 +44,13 @@ export type ActiveFault = {
 };
 
 /**
- * The faults that stand, in the order in which they were made. A fold knows what stands but not who made it,
- * so that is looked up among the entries, once for each fault.
+ * The active faults, oldest first. The simulation does not know who caused a fault, so that is looked up in the
+ * recording's entries, once per fault.
  */
 export class FaultList {
   #made = new Map<string, Entry | null>();
 
-  /** The faults of this fold. `entries`: the recording as far as this browser has it. */
+  /** The simulation's active faults. `entries`: as much of the recording as this browser has. */
   read(simulation: Simulation, entries: readonly Entry[]): ActiveFault[] {
     const found = [...networkFaults(simulation), ...nodeFaults(simulation)];
     const made = new Map<string, Entry | null>();
@@ -157,7 +157,7 @@ function makes({ command }: Entry, what: FaultKind): boolean {
     case 'cut':
       return what.kind === 'cut' && equal(linksOf(command), what.links);
     case 'isolate':
-      // One that says `leader` isolated whoever led then, which only the fold of that time knew.
+      // `leader` meant whichever node led at the time, which only the simulation at that time knew.
       return what.kind === 'isolate' && (command.node === what.node || command.node === 'leader');
     case 'shape':
       return what.kind === 'shape' && command.shape === what.shape;

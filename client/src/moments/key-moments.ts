@@ -8,7 +8,7 @@ import { turningWords as words } from '../text/moments.ts';
 import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';
 
-/** How a moment is marked on the scrubber; null: listed, but not marked. */
+/** How a key moment is marked on the scrubber. Null: listed, but not marked. */
 export type KeyMomentSign =
   | 'cut'
   | 'heal'
@@ -25,7 +25,7 @@ export type KeyMomentSign =
   | 'converged'
   | null;
 
-/** Something worth going to in a run. */
+/** A point in a run that is worth jumping to. */
 export type KeyMoment = {
   readonly at: number;
   readonly sign: KeyMomentSign;
@@ -36,7 +36,7 @@ export type KeyMoment = {
 /** A time during which a student's real browser was lost. */
 export type Absence = { readonly node: NodeId; readonly from: number; readonly until: number };
 
-/** The deeds of people, in the order they happened. Seats, horizons and operations have lists of their own. */
+/** People's actions, in chronological order. Seats, horizons and operations have their own lists. */
 export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
   return entries.flatMap(({ at, command, ref }): KeyMoment[] => {
     // A lesson fast-forwards by itself, which is nobody's doing.

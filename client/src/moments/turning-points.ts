@@ -11,8 +11,8 @@ const NODES = 20;
 const DIVERGED_MS = 1000;
 
 /**
- * Finds the turns of a run that are no single event: when a side loses its quorum, when both sides accept
- * writes, when replicas go apart for good, and when they agree again. Show it the fold as it goes on.
+ * Finds turning points that are not single events: a side loses its quorum, both sides accept writes, replicas diverge
+ * for good, or they converge again. Pass it the simulation as it advances.
  */
 export class TurningPoints {
   #next = 0;

@@ -32,7 +32,7 @@ type DecisionWords<Option extends string> = {
   readonly title: string;
   readonly facts: readonly KnownFact[];
   readonly options: Readonly<Record<Option, OptionWords>>;
-  /** Follows a deed: `after hearing from 2 of 5 nodes`. */
+  /** Follows a past-tense phrase: `after hearing from 2 of 5 nodes`. */
   readonly knowing: string;
 };
 

@@ -1,4 +1,4 @@
-/** The words of a classroom's door. */
+/** The text of the join page. */
 export const join = {
   title: 'Join a classroom',
   code: 'Room code',

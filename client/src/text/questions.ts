@@ -5,7 +5,7 @@ import type { DecidingRequest } from '../../../shared/teaching/deciding-request.
 import { operationText, optionsText } from './operations.ts';
 import { counted } from './format.ts';
 
-/** The question that a class is asked, as the server tells it. */
+/** A question to the class, as the server sends it. */
 export type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 
 /** The words of questions, the same on phone, wall and console. */

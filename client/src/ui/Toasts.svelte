@@ -5,7 +5,7 @@
   import Icon from './Icon.svelte';
   import { x } from './icons.ts';
 
-  /** Where short news appears. The live region has said it already; these are for eyes and hands. */
+  /** Shows toasts for sighted users. The live region has already announced them. */
 </script>
 
 <section class="toasts" aria-label={common.notifications}>
@@ -41,7 +41,7 @@
     padding-bottom: calc(var(--space-3) + env(safe-area-inset-bottom));
     pointer-events: none;
   }
-  /* On a phone the bottom is where things are done: news must not lie over it. */
+  /* On a phone the controls are at the bottom, and toasts must not cover them. */
   @media (max-width: 52rem) {
     .toasts {
       inset: 3.5rem 0 auto;

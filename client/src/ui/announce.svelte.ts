@@ -1,4 +1,4 @@
-/** A text for the live region. The number makes the same words news again. */
+/** A text for the live region. The number lets the same text be announced again. */
 type Announcement = { readonly number: number; readonly text: string };
 
 class Announcements {

@@ -7,7 +7,7 @@ export function everyFrame(callback: (realNow: number) => void): () => void {
   return () => cancelAnimationFrame(frame);
 }
 
-/** How often screens are told of what moves: faster nobody reads, slower looks broken. Real milliseconds. */
+/** How often screens update, in real milliseconds. Faster is unreadable, and slower looks broken. */
 export const UPDATE_EVERY_MS = 100;
 /** Work a frame may take before the rest waits for the next one. */
 export const WORK_MS = 9;

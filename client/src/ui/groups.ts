@@ -1,4 +1,4 @@
-/** How a group is told apart: hue, shape and letter together, because a hue alone reaches not everybody. */
+/** A group's hue, shape and letter. Not everyone can tell groups apart by hue alone. */
 export type GroupStyle = {
   /** For the attribute `data-group`, which sets --group, --group-on, --group-line and --group-tint. */
   readonly hue: Hue;
@@ -22,9 +22,8 @@ const SHAPES: Readonly<Record<Hue, Shape>> = {
 };
 
 /**
- * The look of a group, from its name alone: a student's browser knows no other group's name, and must
- * still show what the wall shows. The numbers are chosen so that names which go together, such as left and
- * right, look different.
+ * A group's style depends on its name alone: a student's browser knows no other group's name, but must match the wall.
+ * The constants are chosen so that common pairs, such as left and right, look different.
  */
 export function groupStyle(name: string): GroupStyle {
   const first = name.trim().toLowerCase();

@@ -11,7 +11,7 @@ export function keepInMemory(code: string): void {
   soloCode = code;
 }
 
-/** A text that this browser remembers under a name; null where it remembers nothing or may not. */
+/** The stored text, or null if there is none or storage is forbidden. */
 export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'): string | null {
   if (isInMemory(name, scope)) return memory.get(name) ?? null;
   try {
@@ -22,8 +22,8 @@ export function readStorage(name: string, scope: 'browser' | 'tab' = 'browser'):
 }
 
 /**
- * Remembers a text, or forgets it with null. Browsers may forbid storage altogether: then the page works
- * until it is closed, which is better than not at all.
+ * Stores a text, or removes it if null. Errors are ignored: in a browser that forbids storage, the page still works
+ * until it is closed.
  */
 export function writeStorage(name: string, text: string | null, scope: 'browser' | 'tab' = 'browser'): void {
   if (isInMemory(name, scope)) return void memory.set(name, text);
@@ -35,7 +35,7 @@ export function writeStorage(name: string, text: string | null, scope: 'browser'
   }
 }
 
-/** Everything this browser remembers under names that begin so. */
+/** All stored entries whose names start with `prefix`. */
 export function listStorage(prefix: string): { readonly name: string; readonly text: string }[] {
   try {
     return Object.keys(localStorage)

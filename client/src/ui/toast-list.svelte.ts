@@ -12,7 +12,7 @@ const SHOWN_MS = 6000;
 const ACTION_MS = 10_000;
 const MANY = 3;
 
-/** Short news in a corner, which go by themselves. News that must not be missed belong on the page instead. */
+/** Short notifications that disappear by themselves. Anything that must not be missed belongs on the page instead. */
 class Toasts {
   #count = 0;
   #list = $state.raw<readonly Toast[]>([]);

@@ -7,7 +7,7 @@
   import { startOf } from './events.ts';
   import type { Scene } from './scene.ts';
 
-  /** The chosen thing, or the one pointed at, in words; and the actions on it. */
+  /** Describes the selected or hovered item, and offers its actions. */
   type Props = {
     readonly diagram: Diagram;
     readonly scene: Scene;

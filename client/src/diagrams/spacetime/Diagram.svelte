@@ -76,7 +76,7 @@
       <div class="scroller">
         <div class="sheet" style:height={`${rows.height}px`}>
           <RowHeads {diagram} {rows} />
-          <!-- The diagram is one thing to operate, with keys of its own; the table says the same in words. -->
+          <!-- The diagram is a single widget with its own keys. The table gives the same content as text. -->
           <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
           <div
             class="stage"

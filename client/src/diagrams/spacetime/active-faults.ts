@@ -3,7 +3,7 @@ import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
 import type { Span, SpanWhat } from './chunk.ts';
 
-/** Follows what stands in a world: faults, nodes that are down or paused, and who can reach whom. */
+/** Tracks a world's faults, the nodes that are down or paused, and which nodes can reach each other. */
 export class ActiveFaults {
   #open = new Map<string, { readonly from: number; readonly what: SpanWhat }>();
   #spans: Span[] = [];

@@ -8,13 +8,13 @@ import type { Source } from './source.ts';
 
 /** Beyond so many events, the chunks furthest from where people look are forgotten. */
 const EVENTS_MAX = 400_000;
-/** Virtual milliseconds folded between two looks at the time left. */
+/** Virtual milliseconds replayed between two checks of the time budget. */
 const SLICE = 20;
 
 /**
- * The timeline of a recording, folded as far as somebody wants to see it: `want` a window, then let it `work`
- * in the idle part of each frame. Going back starts from the nearest checkpoint. It keeps a bounded number of
- * events, those around the window; a window with more than that is not filled, and says so (`isOverfull`).
+ * The timeline of a recording, replayed on demand: `want` a window, then let it `work` in the idle part of each frame.
+ * Going back starts from the nearest checkpoint. It keeps a bounded number of events around the window; a window with
+ * more than that is left unfilled and sets `isOverfull`.
  */
 export class Chronicle implements Source {
   readonly begin = 0;
@@ -115,7 +115,7 @@ export class Chronicle implements Source {
     this.#replay.seek(start);
   }
 
-  /** The last beginning of a chunk that can be reached from a checkpoint without folding much. */
+  /** The latest chunk start that needs only a short replay from a checkpoint. */
   #startBefore(target: number): number {
     let start = 0;
     for (const { at } of this.#replay.recording.checkpoints) {

@@ -4,7 +4,7 @@ import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
 import type { MessageStyle } from '../stage/cluster/message-style.ts';
 
-/** The timeline is kept in pieces of this length. Virtual milliseconds. */
+/** The length of a timeline chunk, in virtual milliseconds. */
 export const CHUNK_MS = 1000;
 
 /**

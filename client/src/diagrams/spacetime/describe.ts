@@ -38,7 +38,7 @@ export class Teller {
     return what.text === '' ? words.mark(what.name) : `${words.mark(what.name)}: ${what.text}`;
   }
 
-  /** A thing in one line, with its times. */
+  /** Describes an item in one line, with its times. */
   item(item: DiagramItem): string {
     switch (item.kind) {
       case 'message':
@@ -55,7 +55,7 @@ export class Teller {
     }
   }
 
-  /** One event of a thing, as the table has it beside its time and node. */
+  /** Describes one event of an item, for the table row that shows its time and node. */
   event({ item, isEnd }: DiagramEvent): string {
     switch (item.kind) {
       case 'message': {

@@ -18,7 +18,7 @@ const BEYOND = 0.02;
 const BEYOND_MIN = 2000;
 /** The drawing is made of tiles that reach over the ends of the view: a share of its length. */
 const AROUND = 0.35;
-/** To say what led to a chosen event that is out of sight, so much beyond the view is folded. */
+/** How far beyond the view to replay, to find the causes of a selected event that is out of sight. */
 const CONE_REACH = 60_000;
 
 /** A space-time diagram of a run: what is in view, what was chosen, and what is stressed. */
@@ -36,7 +36,7 @@ export class Diagram {
   hidden: ReadonlySet<NodeId> = $state.raw(new Set());
   chosen: DiagramItem | null = $state.raw(null);
   hovered: DiagramItem | null = $state.raw(null);
-  /** The heap of messages that is pointed at. */
+  /** The hovered message bin. */
   bin: MessageBin | null = $state.raw(null);
   /** Which of its events the keyboard stands at, where somebody chose by keyboard. */
   stand: (Pick<DiagramEvent, 'place'> & { readonly node: number }) | null = null;
@@ -115,7 +115,7 @@ export class Diagram {
     this.failure = this.#source.failure;
   }
 
-  /** The time to zoom around: that of the chosen thing, or the replay's moment, where it is in view. */
+  /** The time to zoom around: that of the selected item, or the replay's position, if it is in view. */
   around(at: number): number | undefined {
     const { from, until } = this.view;
     const times = this.chosen === null ? [at] : [startOf(this.chosen), at];
@@ -160,7 +160,7 @@ export class Diagram {
     this.#stress = 'cone';
   }
 
-  /** Stresses the messages of the operation that the chosen thing belongs to. */
+  /** Highlights the messages of the selected item's operation. */
   followOperation(): void {
     this.#stress = 'operation';
   }

@@ -2,13 +2,13 @@ import type { Bar } from './bars.ts';
 import { sideOf, type Cone } from './causality.ts';
 import type { Message, Sign } from './chunk.ts';
 
-/** Something in the diagram that can be chosen. */
+/** Anything in the diagram that can be selected. */
 export type DiagramItem = Message | Sign | Bar;
 
-/** How strongly a thing is drawn. `past` and `future`: of the chosen event. */
+/** How strongly an item is drawn. `past` and `future` are relative to the selected event. */
 export type Strength = 'plain' | 'strong' | 'past' | 'future' | 'faint';
 
-/** The things that people want to see among all others. */
+/** Which items to highlight. */
 export type Emphasis =
   | { readonly kind: 'none' }
   | { readonly kind: 'cone'; readonly of: Message | Sign; readonly cone: Cone }
@@ -37,7 +37,7 @@ export function strengthOf(item: DiagramItem, emphasis: Emphasis): Strength {
   }
 }
 
-/** The operation that a thing is, or is part of. */
+/** The operation that an item represents or belongs to. */
 export function operationOf(item: DiagramItem): string | null {
   if (item.kind === 'operation') return item.operation.id;
   return item.kind === 'message' ? item.operation : null;

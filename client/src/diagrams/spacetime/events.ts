@@ -3,17 +3,17 @@ import { PLACES_PER_MS, type Chunk, type Message } from './chunk.ts';
 import type { DiagramItem } from './emphasis.ts';
 import type { View } from './view.ts';
 
-/** One event: something at one node (or at the whole cluster: null) at one instant. */
+/** An instant at one node, or in the whole cluster if the node is null. */
 export type DiagramEvent = {
   readonly at: number;
   readonly place: number;
   readonly node: number | null;
   readonly item: DiagramItem;
-  /** True for the second event of a thing that has two: a message arrives, an operation ends. */
+  /** True for the second of an item's two events: a message's arrival or an operation's end. */
   readonly isEnd: boolean;
 };
 
-/** All events of a view in the order in which they happened: what the diagram shows, as a list. */
+/** The events that a view shows, in chronological order. */
 export function eventsOf(
   chunks: readonly Chunk[],
   bars: readonly Bar[],
@@ -31,7 +31,7 @@ export function eventsOf(
     .sort((a, b) => a.place - b.place);
 }
 
-/** When a thing begins, virtual milliseconds. */
+/** An item's start time, in virtual milliseconds. */
 export function startOf(item: DiagramItem): number {
   if (item.kind === 'operation') return item.operation.invoked;
   return item.kind === 'message' ? item.sentAt : item.at;

@@ -9,10 +9,7 @@ import { timeOf } from './view.ts';
 const SIGN_REACH = 9;
 const ARROW_REACH = 6;
 
-/**
- * The thing drawn at a place of a canvas whose lines are scrolled so far, the smallest first; null where there
- * is none.
- */
+/** The item at a canvas position, allowing for scrolling. The smallest item wins; null if there is none. */
 export function itemAt(scene: Scene, x: number, onCanvas: number, scrolled: number): DiagramItem | null {
   const y = onCanvas + scrolled;
   const sign = nearest(scene.signs, SIGN_REACH, (drawn) => {
@@ -31,7 +28,7 @@ export function itemAt(scene: Scene, x: number, onCanvas: number, scrolled: numb
   return nearest(arrowsIn(scene), ARROW_REACH, (arrow) => distance(arrow, x, y))?.message ?? null;
 }
 
-/** The heap at a place of the canvas; null where messages are drawn as arrows or where none ended. */
+/** The bin at a canvas position. Null where messages are drawn as arrows or none ended. */
 export function binUnder(scene: Scene, x: number, onCanvas: number, scrolled: number): MessageBin | null {
   const at = timeOf(x, scene.view, scene.width);
   const y = onCanvas + scrolled;

@@ -31,7 +31,7 @@ export class LivePast implements Source {
     this.#eventsMax = eventsMax;
   }
 
-  /** From when on everything is known; earlier things were let go, or happened before this page watched. */
+  /** The time from which the history is complete. Earlier events were discarded, or predate this page. */
   get begin(): number {
     return this.#chunks[0]?.from ?? this.end;
   }

@@ -7,8 +7,8 @@ type BinKind = MessageStyle | 'lost';
 export const BIN_KINDS: readonly BinKind[] = ['lost', ...MESSAGE_STYLES];
 
 /**
- * Messages too many to be told apart, counted: each once, where it arrived or, when it was lost, where it came from,
- * at the time of its end. `slots` of equal length follow each other from `from` on.
+ * Counts of messages that are too dense to draw. Each is counted once, at its end time: at its receiver, or at its
+ * sender if it was lost. There are `slots` consecutive slots of equal length, starting at `from`.
  */
 export type MessageBins = {
   readonly from: number;
@@ -16,12 +16,12 @@ export type MessageBins = {
   readonly slots: number;
   /** By slot, line and kind. */
   readonly counts: Uint32Array;
-  /** All in all, and the highest heap. */
+  /** The total count, and that of the tallest bin. */
   readonly total: number;
   readonly most: number;
 };
 
-/** One heap: a line in one slot. */
+/** The messages of one line in one time slot. */
 export type MessageBin = {
   readonly row: number;
   readonly from: number;
@@ -30,7 +30,7 @@ export type MessageBin = {
   readonly total: number;
 };
 
-/** Counts the messages that ended after `from` and not after the end of the last slot, between two lines that are shown. */
+/** Counts the messages between two visible lines that ended after `from` and by the end of the last slot. */
 export function binMessages(
   messages: readonly Message[],
   rows: Rows,
@@ -66,7 +66,7 @@ export function binMessages(
   };
 }
 
-/** The heap of a line at a time; null where there is none. */
+/** A line's bin at the given time, or null. */
 export function binAt(
   { from, slotMs, slots, counts }: MessageBins,
   rows: Rows,

@@ -51,7 +51,7 @@ export function paintSigns(
   context.globalAlpha = 1;
 }
 
-/** The deeds of people to the whole cluster: lines across all nodes. */
+/** Draws actions on the whole cluster as lines across all nodes. */
 export function paintInstants(
   context: CanvasRenderingContext2D,
   scene: Scene,

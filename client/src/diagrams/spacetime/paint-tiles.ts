@@ -18,7 +18,7 @@ type Painted = {
 
 const painted = new WeakMap<Tile, Painted>();
 
-/** The share of a line's room that the highest heap takes. */
+/** The fraction of a line's height that the tallest bin fills. */
 const HIGHEST = 0.8;
 const FAINT = 0.3;
 
@@ -77,7 +77,7 @@ function isSame(one: PaintOptions['emphasis'], other: PaintOptions['emphasis']):
   return one === other || (one.kind === 'none' && other.kind === 'none');
 }
 
-/** Heaps stand on their line, what was lost at the bottom, then by kind. */
+/** Draws each bin as a stacked bar on its line: lost messages at the bottom, then the others by kind. */
 function paintBins(
   context: CanvasRenderingContext2D,
   { slots, counts }: MessageBins,

@@ -21,7 +21,7 @@ export type Palette = {
   readonly font: string;
 };
 
-/** How a scene is painted: its colours, the things that are stressed, and the one that was chosen. */
+/** A scene's colours, its highlighted items and the selected item. */
 export type PaintOptions = {
   readonly palette: Palette;
   readonly emphasis: Emphasis;

@@ -16,7 +16,7 @@ export type Scene = {
   readonly width: number;
   readonly rows: Rows;
   readonly tiles: readonly Tile[];
-  /** How many messages the highest heap can stand for. */
+  /** The message count of a full-height bin. */
   readonly scale: number;
   /** Messages of the window that have a line at both ends. */
   readonly messages: number;

@@ -2,7 +2,7 @@ import { unreachable } from '../../../../shared/base/assert.ts';
 import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { Sign } from './chunk.ts';
 
-/** How a sign is drawn, by what it tells: few kinds, each with a form of its own. */
+/** How a sign is drawn. There are few styles, so that each can have its own shape. */
 export type SignStyle = 'leader' | 'role' | 'commit' | 'conflict' | 'merge' | 'given-up' | 'note' | 'person';
 
 /** The outlines of signs on a field from -6 to 6. Those in `HOLLOW` are not filled. */

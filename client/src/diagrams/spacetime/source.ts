@@ -1,7 +1,7 @@
 import type { Bars } from './bars.ts';
 import type { Chunk } from './chunk.ts';
 
-/** Where a diagram has its run from: a recording that is folded where somebody looks, or a class that goes on. */
+/** Supplies a diagram's run: either a recording that is replayed on demand, or a live class. */
 export interface Source {
   /** The part of the run that can be shown: from when, and until when. Virtual milliseconds. */
   readonly begin: number;

@@ -8,9 +8,9 @@ import type { View } from './view.ts';
 import { Barriers } from './barriers.ts';
 
 /**
- * A piece of the drawing, of equal length in time and always at the same places, so that it is worked out and painted
- * once however the window moves over it. Its messages are arrows. Where those are too many, heartbeats are counted in
- * heaps, and where the others still are, everything is.
+ * A section of the drawing. Tiles have equal durations and fixed boundaries, so each is laid out and painted once
+ * however the window moves. Messages are drawn as arrows. If there are too many, heartbeats are counted in bins; if
+ * there are still too many, all messages are.
  */
 export type Tile = {
   readonly view: View;
@@ -27,7 +27,7 @@ export type Tile = {
 export const TILE_WIDTH = 160;
 /** More arrows than this in one tile nobody can tell apart. */
 export const ARROWS_MAX = 140;
-/** A heap is so wide. Pixels. */
+/** The width of a bin, in pixels. */
 const SLOT_WIDTH = 4;
 /** Heads and crosses reach so far over the end of an arrow. Pixels. */
 const MARGIN = 14;
@@ -40,7 +40,7 @@ type Shelf = { readonly msPerPixel: number; readonly tiles: Map<number, Tile>; s
 /** One shelf for each arrangement of lines: another zoom begins a new one. */
 const shelves = new WeakMap<Rows, Shelf>();
 
-/** The tiles of a window, and how many messages the highest heap stands for: a power of two, the same for all tiles. */
+/** The tiles of a window, and the message count of a full-height bin: a power of two that all tiles share. */
 export function tilesOf(
   chunks: readonly Chunk[],
   rows: Rows,
@@ -93,7 +93,7 @@ function isGood({ chunks, open }: Tile, own: readonly Chunk[]): boolean {
   return chunks.length === own.length && chunks.every((chunk, index) => chunk === own[index]);
 }
 
-/** `like`: the tile before one that time has not filled yet, which must not change its manner when it has. */
+/** `like`: for a tile that is still filling, the previous tile, so that it does not switch to bins as it fills. */
 function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, like?: Tile): Tile {
   const margin = ((view.until - view.from) / TILE_WIDTH) * MARGIN;
   const touches = (message: Message): boolean =>

@@ -18,7 +18,7 @@
     readonly end: number;
     /** Goes to a moment; null where the view is live. */
     readonly onseek: ((at: number) => void) | null;
-    /** Promises something; null where what was promised stays as it was. */
+    /** Sets the service targets. Null if they cannot be changed. */
     readonly onpromise: ((targets: ServiceTargets) => void) | null;
     /** Content at the top, and content after the scorecard. */
     readonly first?: Snippet;

@@ -4,10 +4,10 @@
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
 
-  /** The promises of a class to itself, made beforehand, and whether they were kept. */
+  /** The service targets that a class sets in advance, and whether they were met. */
   type Props = {
     readonly analysis: Analysis;
-    /** Null where what was promised stays as it was. */
+    /** Null if the targets cannot be changed. */
     readonly onpromise: ((targets: ServiceTargets) => void) | null;
   };
   let { analysis, onpromise }: Props = $props();

@@ -23,7 +23,7 @@
     /** The moment looked at, virtual milliseconds, and the turning points of the run. */
     readonly at: number;
     readonly moments: readonly KeyMoment[];
-    /** The run as it stood at a time; null where it cannot be folded so far. */
+    /** The simulation at a given time, or null if the recording cannot be replayed that far. */
     readonly simulationAt: (at: number) => Simulation | null;
   };
   let { analysis, script, at, moments, simulationAt }: Props = $props();

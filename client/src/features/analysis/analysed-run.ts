@@ -13,7 +13,7 @@ import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 /** A recording without its checkpoints: all that decides a run, and how long it went on, virtual milliseconds. */
 export type Script = Pick<Recording, 'header' | 'entries'> & { readonly until: number };
 
-/** A judged run with what it was judged by. */
+/** The analysis of a run, with the inputs that it was based on. */
 export type AnalysisResult = {
   readonly judgement: RunJudgement;
   readonly operations: readonly OperationRecord[];

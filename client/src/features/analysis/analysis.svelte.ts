@@ -13,7 +13,7 @@ export interface Bench {
   end(): void;
 }
 
-/** A run's judge: the verdicts so far, and the work under way. The work is done in a worker. */
+/** The verdicts on a run so far, and the progress of its analysis, which runs in a worker. */
 export class Analysis {
   analysed: AnalysisResult | null = $state.raw(null);
   other: OtherRun | null = $state.raw(null);
@@ -21,7 +21,7 @@ export class Analysis {
   /** The order under way, and how much of it is done, 0 to 1; null while the judge rests. */
   work: { readonly kind: Order['kind']; readonly share: number } | null = $state.raw(null);
   failure: string | null = $state(null);
-  /** The promises of the class, by which it is judged. */
+  /** The service targets against which the run is judged. */
   targets: ServiceTargets = $state.raw(NOTHING_PROMISED);
 
   readonly #open: () => Bench;

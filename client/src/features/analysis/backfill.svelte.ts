@@ -5,8 +5,8 @@ import { openWorker, type Bench } from './analysis.svelte.ts';
 import type { Recalled } from './orders.ts';
 
 /**
- * The part of a class that this page did not see, because it came late or was away: the recording so far is
- * fetched, read and folded from its beginning in a thread of its own.
+ * Loads the part of a class that this page missed by joining late or being offline. The recording so far is fetched,
+ * parsed and replayed from the start in a worker.
  */
 export class Backfill {
   recalled: Recalled | null = $state.raw(null);
@@ -67,7 +67,7 @@ export class Backfill {
   }
 }
 
-/** How the cluster stood: recalled up to where the page began to watch, then as it saw it. */
+/** Joins the backfilled intervals, up to when the page started watching, with those that it observed itself. */
 export function joinIntervals(
   recalled: readonly StableInterval[],
   seen: readonly StableInterval[],

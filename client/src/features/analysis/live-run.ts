@@ -15,13 +15,13 @@ import {
 } from '../../../../shared/analysis/judge.ts';
 import { verdictReasons } from './verdict-words.ts';
 
-/** News of a class since the last time. `at`: the place of an operation among all of the class. */
+/** What changed in a class since the last update. `at`: an operation's index among all of the class's operations. */
 export type LiveUpdate = Omit<AnalysedRun, 'operations' | 'intervals'> & {
   /** The class is told from its beginning: everything known before is void. */
   readonly isResync: boolean;
   /** Operations that were asked, or that have ended. */
   readonly operations: readonly { readonly at: number; readonly operation: OperationRecord }[];
-  /** The stretches from a place on: the last one of before may have gone on. */
+  /** The intervals from index `from` on. The last one of the previous update may have grown. */
   readonly intervals: { readonly from: number; readonly of: readonly StableInterval[] };
 };
 

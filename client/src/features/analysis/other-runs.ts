@@ -76,7 +76,7 @@ export function playOther(
   return { ...other, bots: { asked: asked.bots, original: { ...original, judgement } } };
 }
 
-/** Plays a run under one system after the other, all asked the same. `tell` is given each row. */
+/** Runs the same requests on each system in turn, and passes each result to `onRow`. */
 export function compare(
   recorded: Script,
   systems: readonly { readonly id: string; readonly title: string }[],

@@ -27,7 +27,7 @@ const WORKLOADS_BY_HAND: Readonly<Record<string, string | undefined>> = {
   'two-phase-commit': 'bank',
 };
 
-/** The form of a cluster, or of two side by side, while it is filled in. */
+/** The state of the setup form, for one cluster or two side by side. */
 export class SetupDraft {
   readonly offer: Offer;
   first: Chosen = $state.raw({ system: '', knobs: {} });

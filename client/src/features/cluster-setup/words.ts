@@ -1,7 +1,7 @@
 import type { Family } from '../../../../shared/systems/system.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
 
-/** Words of the form that a cluster is opened with. */
+/** The text of the cluster setup form. */
 export const setupWords = {
   system: 'System',
   families: {

@@ -26,10 +26,13 @@ const HEIGHT_MIN = 260;
 const HEIGHT_MAX = 900;
 /** Pixels of the picture for each pixel of the page, so that it is sharp in print. */
 const DENSITY = 2;
-/** Real milliseconds of folding before the page has its turn. */
+/** Real milliseconds of replay before yielding to the page. */
 const WORK_MS = 40;
 
-/** Draws a part of a run as it is drawn on the screen, on white paper. Null where the run cannot be folded so far. */
+/**
+ * Draws part of a run as it appears on screen, on a white background. Null if the recording cannot be replayed that
+ * far.
+ */
 export async function drawStill({ source, view, groups, nodes, delay }: StillOf): Promise<Still | null> {
   source.want(view.from, view.until);
   while (!source.isWhole) {

@@ -6,7 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 
-  /** The student's way in: the code; the name is asked for at the classroom's own door. */
+  /** Students enter only the code here. The classroom's join page asks for their name. */
   let code = $state('');
   let wrong = $state(false);
 

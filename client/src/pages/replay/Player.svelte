@@ -21,7 +21,7 @@
   import { isAnalysisTab, type AnalysisTab, type Tab } from './tab.ts';
   import Transport from './Transport.svelte';
 
-  /** A recording on its desk: the picture, the line of time, and what happened or what one node knew of it. */
+  /** The replay player: the cluster, the timeline, and either what happened or what one node knew of it. */
   type Props = {
     readonly run: ReplayRun;
     readonly lesson: RecordedLesson | null;

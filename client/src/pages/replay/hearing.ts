@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
 
-/** To say when a node last heard of its peers, at least that much of the past is folded. Virtual milliseconds. */
+/** The minimum history to replay to know when a node last heard from its peers, in virtual milliseconds. */
 const RUN_UP_MS = 5000;
 const RUN_UP_MAX_MS = 40_000;
 
@@ -30,7 +30,7 @@ export class Hearing {
   }
 }
 
-/** From where to listen so that enough is known at a moment: a checkpoint, because there the fold is at hand. */
+/** Where to start listening to know enough at a given time. It is a checkpoint, whose state is readily available. */
 export function startOfRunUp(checkpoints: readonly { readonly at: number }[], target: number): number {
   const start = checkpoints.findLast(({ at }) => at <= target - RUN_UP_MS)?.at ?? 0;
   return Math.max(start, target - RUN_UP_MAX_MS, 0);

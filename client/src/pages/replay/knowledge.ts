@@ -20,7 +20,7 @@ export type Knowledge = {
   readonly networkView: NetworkView;
 };
 
-/** News younger than this is fresh. Virtual milliseconds. */
+/** Information younger than this counts as fresh, in virtual milliseconds. */
 const FRESH_MS = 1500;
 
 /** A node's knowledge of the cluster that `truth` shows, by the messages it heard. */

@@ -75,7 +75,7 @@ export class ReplayRun {
     return this.#replay.simulation;
   }
 
-  /** The run as it stood at a time, without going there; null where it cannot be folded so far. */
+  /** The simulation at a given time, without seeking there. Null if the recording cannot be replayed that far. */
   simulationAt(at: number): Simulation | null {
     try {
       return this.#replay.simulationAt(this.#clamp(at));
@@ -212,7 +212,7 @@ export class ReplayRun {
     return cameThere;
   }
 
-  /** Folds on. A recording may come from anybody: where it cannot be folded further that is shown. */
+  /** Advances the replay. Recordings are untrusted, so a failure to replay is shown to the user. */
   #attempt(replay: () => void): boolean {
     try {
       replay();

@@ -5,8 +5,8 @@ import type { Recording } from '../../../../shared/recording/recording.ts';
 const BEFORE = 2000;
 
 /**
- * Where a replay opens, virtual milliseconds: shortly before the first fault, or else the first request. Before that a class
- * joins, and a viewer would look at a picture in which nothing happens.
+ * Where a replay opens, in virtual milliseconds: shortly before the first fault, or else the first request. Before that
+ * the class is still joining, and there is nothing to see.
  */
 export function startTimeOf({ entries }: Pick<Recording, 'entries'>): number {
   const first =

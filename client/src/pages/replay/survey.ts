@@ -8,8 +8,8 @@ const SLICE = 50;
 const FOUND_MAX = 2000;
 
 /**
- * Folds a whole recording in the background, in small pieces: compares every digest on the way and collects
- * what only a fold can tell, such as conflicts.
+ * Replays a whole recording incrementally in the background. It verifies every digest, and collects what only a replay
+ * reveals, such as conflicts.
  */
 export class Survey {
   readonly #replay: Replay;

@@ -1,4 +1,4 @@
-/** What the judge has to say, in parts that people look for by name. */
+/** The tabs that show the analysis. */
 export type AnalysisTab = 'judge' | 'what-if' | 'compare' | 'report';
 
 /** The panels of the player's sidebar. */

@@ -6,7 +6,7 @@ import type { SeenOperation } from './reasons.ts';
 import type { StudentState } from './student-state.svelte.ts';
 import { announce } from '../../ui/announce.svelte.ts';
 
-/** A role that is gone again within this time is an election under way, not news. Real milliseconds. */
+/** A role that lasts less than this is part of an election and is not announced. Real milliseconds. */
 const SETTLED_MS = 700;
 /** Longer than the nodes behind one cut need to fall silent one after the other. Real milliseconds. */
 const SILENCE_MS = 2000;
@@ -33,7 +33,7 @@ export function announceNode(student: StudentState): void {
     if (seat.nodeView === null) return;
     const { id: node, operations } = seat.nodeView;
     const ended = operations.filter(({ returned }) => returned !== null);
-    // Operations that ended before somebody sat here are no news.
+    // Don't announce operations that ended before the student took this seat.
     const announcements = ended.filter(({ id }) => node === announced.node && !announced.ended.has(id));
     announced.node = node;
     announced.ended = new Set(ended.map(({ id }) => id));

@@ -12,8 +12,8 @@ export type KeyValues = {
 };
 
 /**
- * The node's data, and what its student has last read of keys kept elsewhere: concurrent values have to be
- * merged by somebody, who may sit at any node.
+ * The node's data, plus the student's latest reads of keys stored elsewhere. Concurrent values have to be merged by a
+ * student, who may be at any node.
  */
 export function keyValuesOf(nodeView: Pick<OwnNodeView, 'view' | 'operations'>): KeyValues[] {
   const { data } = nodeView.view;

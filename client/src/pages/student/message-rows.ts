@@ -15,7 +15,7 @@ export type MessageRow = {
 };
 
 const ROWS_MAX = 24;
-/** The same words after so much silence are news. Virtual milliseconds. */
+/** A repeated message is shown as new after this much silence, in virtual milliseconds. */
 const NEWS_AFTER = 5000;
 
 /** The messages that came and went at one node, and the node's own marks: the latest rows, newest first. */

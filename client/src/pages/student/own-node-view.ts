@@ -8,7 +8,7 @@ import type { Contacts, Peer } from './contacts.ts';
 import { Reasons, type SeenOperation } from './reasons.ts';
 import type { MessageRow, MessageRows } from './message-rows.ts';
 
-/** The node as its student sees it: a picture of one moment, made anew after every frame. */
+/** A snapshot of the node as its student sees it, rebuilt after every frame. */
 export type OwnNodeView = {
   readonly id: NodeId;
   /** The virtual time of the picture. */
@@ -34,7 +34,7 @@ export type Watched = {
   readonly reasons: Reasons;
 };
 
-/** A node as it stands in its mirror. */
+/** Builds the view from the node's mirror. */
 export function ownNodeViewOf(
   mirror: Mirror,
   nodes: readonly NodeId[],

@@ -4,7 +4,7 @@ import type { Connection } from '../../net/connection.ts';
 import { ownNodeViewOf, type OwnNodeView } from './own-node-view.ts';
 import { loadRunner } from './parts.ts';
 
-/** The moment of the past that the instructor has everybody look at, through this node's own eyes. */
+/** This node's own view of the past moment that the instructor is showing to the class. */
 export class PastNodeView {
   /** Virtual milliseconds, and the node as it was then; null: the present is shown. */
   shown: { readonly at: number; readonly nodeView: OwnNodeView } | null = $state.raw(null);

@@ -5,7 +5,7 @@ import { newRequestId } from '../../net/request-id.ts';
 import { sendWithRetry } from '../../net/send-with-retry.ts';
 import { SyncState } from '../../net/sync-state.svelte.ts';
 
-/** Something that was asked and that the node has not taken yet, or that was refused. */
+/** A request that the node has not accepted yet, or that was refused. */
 export type PendingRequest = {
   readonly ref: string;
   readonly request: OperationRequest;
@@ -27,9 +27,9 @@ type Open = {
 };
 
 /**
- * Operations that this page has asked of its node. Each ask has a reference of its own: when the answer is lost with the connection
- * it is asked again under the same one, and happens once. The classroom says which operation a reference became, so
- * that two people who ask the same each see their own outcome, however long the node takes.
+ * The requests that this page has sent to its node. Each has a request ID: if the reply is lost with the connection,
+ * the request is resent under the same ID and takes effect once. The classroom reports which operation an ID became, so
+ * two students who send the same request each see their own outcome, however long the node takes.
  */
 export class PendingRequests {
   #list = $state.raw<readonly PendingRequest[]>([]);
@@ -54,7 +54,7 @@ export class PendingRequests {
     return this.#list;
   }
 
-  /** Asks for an operation. The promise ends with its record once it has an outcome, or null if it never ran. */
+  /** Sends a request. Resolves to its operation once that has an outcome, or to null if it never ran. */
   perform(request: OperationRequest): Promise<OperationRecord | null> {
     const ref = newRequestId();
     this.#list = [...this.#list, { ref, request, recorded: false, refused: null }];
@@ -64,7 +64,7 @@ export class PendingRequests {
     });
   }
 
-  /** Asks for what a button says. A finger that slips, or has no patience with a slow line, buys and pays once. */
+  /** Sends a button's request. A double tap, by accident or on a slow connection, buys and pays only once. */
   press(request: OperationRequest): void {
     const text = JSON.stringify(request);
     const at = performance.now();
@@ -97,7 +97,7 @@ export class PendingRequests {
     this.#list = [...this.#list, { ref, request, recorded: true, refused: null }];
   }
 
-  /** The classroom has recorded an ask as this operation of the node. */
+  /** The classroom has recorded a request as this operation of the node. */
   becomes(ref: string, operation: string): void {
     const open = this.#open.get(ref);
     if (open === undefined) return;

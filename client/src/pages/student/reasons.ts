@@ -28,7 +28,7 @@ export class Reasons {
   readonly #startedAt: number;
   #ended: ReadonlyMap<string, string> = new Map();
 
-  /** `begun`: operations that had ended by then were not watched. Virtual time. */
+  /** `startedAt`: a virtual time. Operations that had ended by then were not observed. */
   constructor(startedAt: number) {
     this.#startedAt = startedAt;
   }

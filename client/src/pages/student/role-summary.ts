@@ -8,7 +8,7 @@ import { keyValuesOf } from './key-values.ts';
 /** Silence that a person should notice, virtual milliseconds: members of a MongoDB replica set speak every 2 s. */
 export const SILENT_MS = 3000;
 
-/** One sentence on where the node stands, from what the node itself can know. */
+/** One sentence about the node's role, based only on what the node itself can know. */
 export function roleSummary(nodeView: OwnNodeView, now: number): string {
   const { view, peers, system, id } = nodeView;
   if (!nodeView.up) return t.standing.down;

@@ -7,12 +7,12 @@ type StoredRequest = v.InferOutput<typeof StoredRequests>['asks'][number];
 
 const NAME = 'asks';
 
-/** Keeps in this tab what was asked of a node and has not happened: phones load a page anew that was long out of sight. */
+/** Stores pending requests for this tab, because phones reload a page that has been in the background for long. */
 export function storeRequests(place: string, requests: readonly StoredRequest[]): void {
   writeStorage(NAME, requests.length === 0 ? null : JSON.stringify({ place, asks: requests }), 'tab');
 }
 
-/** The asks that were kept, unless they are of another node or of another life of the server. */
+/** The stored requests, unless they belong to another node or an earlier run of the server. */
 export function readStoredRequests(place: string): readonly StoredRequest[] {
   try {
     const stored = v.safeParse(StoredRequests, JSON.parse(readStorage(NAME, 'tab') ?? ''));

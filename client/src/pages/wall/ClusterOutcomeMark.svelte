@@ -3,7 +3,7 @@
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { SIGNS, type ClusterOutcome } from './headline-style.ts';
 
-  /** A cluster's fate as a shape, which says the same as its colour. `size`: any length of CSS. */
+  /** A cluster's outcome as a shape that means the same as its colour. `size`: any CSS length. */
   type Props = {
     readonly outcome: ClusterOutcome;
     readonly headline?: Headline | 'cut' | undefined;

@@ -26,7 +26,7 @@
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
   const networkView = $derived(live?.pastView?.networkView ?? live?.networkView ?? null);
-  /** Read anew with each judgement of the situation: the fold itself advances in place. */
+  /** The simulation is mutated in place, so this is recomputed whenever the situation is. */
   const seen = $derived.by(() => {
     const situation = live?.pastView?.situation ?? live?.situation ?? null;
     const simulation = live?.pastView?.simulation ?? live?.simulation ?? null;

@@ -37,7 +37,7 @@
   };
   let { live, simulation, code, url, address, isNew, textMin, place }: Props = $props();
 
-  /** So many questions have room under what a bloc holds, by the number of blocs. */
+  /** How many requests fit under a side group's values, indexed by the number of side groups. */
   const REQUEST_LINES = [3, 4, 2, 1, 1];
   let view = $state<ViewChoice | null>(null);
   const moment = $derived(live.pastView);
@@ -51,7 +51,7 @@
     return simulation.class;
   });
   const system = $derived(simulation.plan.system);
-  /** Read anew with each judgement of the situation: the fold itself advances in place. */
+  /** The simulation is mutated in place, so this is recomputed whenever the situation is. */
   const data = $derived.by(() => {
     void situation;
     const shown = moment?.simulation ?? simulation;

@@ -12,7 +12,7 @@ const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-
 /** Clusters that nobody can write to now. */
 const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 
-/** What some clusters have in common, as a part of a sentence. */
+/** An outcome that several clusters share, as part of a sentence. */
 export type OutcomeGroup = {
   readonly outcome: ClusterOutcome;
   readonly subject: string;
@@ -45,7 +45,7 @@ export function toneOf(outcome: ClusterOutcome): Tone | null {
   }
 }
 
-/** The fate in a word or two, with its number, for a small picture. */
+/** The outcome in a word or two, with its count, for a thumbnail. */
 export function outcomeText(cluster: ActClusterSummary): string {
   const { summary } = cluster;
   const outcome = clusterOutcomeOf(cluster);

@@ -1,8 +1,8 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 
 /**
- * What a wall says of one cluster among many: how its writes have ended where that tells something, the worst first,
- * and else how it stands now.
+ * The wall's label for one of many clusters: how its writes ended if that is informative, worst first, or else its
+ * current state.
  */
 export type ClusterOutcome =
   'lost' | 'conflicts' | 'split-brain' | 'fail' | 'info' | 'no-quorum' | 'ok' | 'ready' | 'unseen';

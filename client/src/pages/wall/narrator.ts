@@ -5,7 +5,7 @@ import { writeAvailabilityOf } from './write-availability.ts';
 import type { SituationView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
-/** A standing that lasts less is on its way to another: a vote, a message that comes late. Virtual milliseconds. */
+/** A state that lasts less than this is transient, as during a vote or a late message. Virtual milliseconds. */
 const SETTLED_MS = 1500;
 
 /** Tells people who hear the wall what those who see it notice: each cut, heal and change of who can write, once. */
@@ -15,7 +15,7 @@ export class Narrator {
   #next = '';
   #since = 0;
 
-  /** The sentences that are news now. The first look is where listening begins. `now`: virtual time. */
+  /** The sentences to announce now. The first call only sets the baseline. `now`: virtual time. */
   read(situation: SituationView, groups: readonly GroupView[], now: number): string[] {
     const sides = inOrder(situation.sides, groups);
     const names = sides.map((side) => sideName(side, groups, sides));

@@ -7,7 +7,7 @@ export function pauseOf({
   now,
   entries,
 }: Pick<LiveCluster, 'simulation' | 'now' | 'entries'>): string | null {
-  // The fold advances in place, and a choice adds an entry without moving the time.
+  // The simulation is mutated in place, and a choice adds an entry without advancing time.
   void entries;
   if (simulation === null) return null;
   const awaited = simulation.world.nodes.flatMap((node) => {

@@ -5,7 +5,7 @@ import { formatList } from '../../text/lists.ts';
 import type { SideView } from './stranded.ts';
 import { wallWords as words } from './words.ts';
 
-/** Nodes of one group that are on the same side: the wall says of each bloc what it holds and what it can do. */
+/** The nodes of one group that are on the same side. The wall shows what they hold and what they can do. */
 export type SideGroup = {
   readonly name: string;
   /** The groups that it has nodes of, for their shapes and hues. */
@@ -21,8 +21,8 @@ const SIDE_GROUPS_MAX = 4;
 const NAME_MAX = 16;
 
 /**
- * The cluster in few parts, in the order of the picture. Groups keep their places while links are cut along them, so
- * that nothing jumps; many groups are put together by side.
+ * Divides the cluster into a few side groups, in the diagram's order. Groups keep their places when a partition runs
+ * between them, so that nothing jumps. If there are many groups, they are merged by side.
  */
 export function sideGroupsOf(
   groups: readonly GroupView[],

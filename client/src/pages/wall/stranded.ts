@@ -2,7 +2,7 @@ import type { SideReport, Situation } from '../../../../shared/analysis/situatio
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { wallWords as words } from './words.ts';
 
-/** A side, or the part of one whose nodes do not hear its leader. */
+/** A side, or the part of one whose nodes cannot hear its leader. */
 export type SideView = SideReport & { readonly isStranded?: true };
 export type SituationView = Omit<Situation, 'sides'> & { readonly sides: readonly SideView[] };
 

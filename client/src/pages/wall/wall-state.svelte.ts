@@ -104,7 +104,7 @@ export class Wall {
     void this.#first.socket.request('look', { cluster });
   }
 
-  /** Sees to what follows from the news: the end of the lobby, and a second socket for a second picture. To be called whenever there are any. */
+  /** Call after every update. Ends the lobby, and opens a second socket when the wall shows a second cluster. */
   notice(): void {
     if (!this.#hasStarted && this.#hasActStarted()) {
       this.#hasStarted = true;

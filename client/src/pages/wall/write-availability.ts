@@ -12,7 +12,7 @@ import { wallWords as words } from './words.ts';
 /** What a side can do about writes. */
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
-/** The first answer that the last row wants: who can write. Each part has the colour of what it says. */
+/** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
 export type WriteAvailability = {
   readonly parts: readonly { readonly text: string; readonly tone: Tone }[];
   /** The sign beside it. */
@@ -50,7 +50,7 @@ export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStr
   }
 }
 
-/** Says who can write. A part of the room that is cut off from those who can is never left out. */
+/** Says who can write. Nodes that are cut off from those that can are always mentioned. */
 export function writeAvailabilityOf(
   situation: SituationView,
   groups: readonly GroupView[],

@@ -14,10 +14,10 @@ type Tap = {
 };
 export type MadeMove = SeenDecision & { readonly option: string };
 
-/** `late`: the tap came after the decision was over. `missed`: it went without a tap. */
+/** `late`: the tap came after the decision had closed. `missed`: it closed without a tap. */
 export type DecisionProblem = 'late' | 'missed';
 
-/** A student's taps on decisions, and what became of the latest. */
+/** Sends a student's decisions, and tracks the outcome of the latest. */
 export class DecisionSender {
   /** The moves that the server has accepted from this page, newest first. */
   moves: readonly MadeMove[] = $state.raw([]);

@@ -15,7 +15,7 @@
   import Page from '../../../ui/Page.svelte';
   import JoinCard from './JoinCard.svelte';
 
-  /** `/j` and `/j/CODE`: the door, and behind it the student's own node. */
+  /** `/j` and `/j/CODE`: the join form, then the student's own node. */
   let { code }: { readonly code: string | null } = $props();
 
   const loadGone = () => retryLoad(async () => (await import('./Gone.svelte')).default);
@@ -68,7 +68,7 @@
       router.go(pathOf({ name: 'join', code: wanted }) + location.search, 'replace');
     }
     const current = student;
-    // Somebody who comes back through the door with a code has a seat already.
+    // A student who returns to the join page with a code already has a seat.
     if (current.phase === 'door') {
       const answer = await current.join(name.trim() === '' ? null : name);
       // Somebody who waited for a free node has gone to another classroom.

@@ -21,28 +21,28 @@ import { listenOn, socketTransport } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
 import { TickScheduler } from './tick-scheduler.ts';
 
-/** Everything a server is made of that touches the world outside. */
+/** The server's dependencies on the outside world. */
 export interface AppDeps {
   readonly config: Config;
   readonly clock: Clock;
   readonly log: Log;
   readonly store: Store;
-  /** With whom the classes are shared; nobody where it is missing. */
+  /** Set when classes are shared with other processes. */
   readonly sharing?: Sharing | null;
-  /** The folder of the project: the built pages are below it. */
+  /** The project folder, which contains the built pages. */
   readonly root: string;
-  /** Pages from their sources, rebuilt as they change. */
+  /** Serves pages from source, rebuilding them on change. */
   readonly dev?: boolean;
-  /** Tells the networks of this machine; a test has it tell of others. */
+  /** Lists this machine's networks. Tests replace it. */
   readonly look?: Look;
-  /** The handler of each event; a test puts one in that fails. */
+  /** The event handlers. Tests substitute one that fails. */
   readonly handlers?: Handlers;
 }
 
 export interface App {
   readonly http: Server;
   readonly registry: Registry;
-  /** Begins to listen; resolves to the port. */
+  /** Resolves to the port. */
   listen(): Promise<number>;
   /** Where this server can be reached. */
   addresses(): string[];
@@ -50,14 +50,14 @@ export interface App {
   close(): Promise<void>;
 }
 
-/** A join storm of a thousand must not be turned away by the operating system; its own default is 511. */
+/** The operating system must not reject a thousand simultaneous joins, and the default backlog is 511. */
 const BACKLOG = 2048;
 /** A lecture of 1,000 browsers, each with six connections for its page and one for its class. */
 const CONNECTIONS_MAX = 10_000;
-/** Time for browsers to take their last word. */
+/** Time for browsers to receive the final event. */
 const GOODBYE_MS = 1000;
 
-/** Wires a server. Nothing listens yet. */
+/** Wires up a server without starting to listen. */
 export async function createApp(deps: AppDeps): Promise<App> {
   const { config, clock, log, store, sharing = null } = deps;
   const metrics = createMetrics();
@@ -98,7 +98,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
   });
   const { registry, guard, signIn, library } = service;
   metrics.watch(registry);
-  // It protects the classes that run; where there is none, a slow machine may still open one.
+  // Protects running classes. If there are none, even a slow machine may open one.
   const overload = () =>
     metrics.loopLag() > config.LAG_MAX_MS && registry.classrooms.some(({ act }) => act.connected > 0)
       ? 'the server is at its limit: try again later'
@@ -169,7 +169,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     async close() {
       network.close();
       await service.drain();
-      // A browser that does not answer a WebSocket's goodbye would hold the end up for half a minute.
+      // A browser that ignores the WebSocket close handshake would delay shutdown by half a minute.
       const cancel = clock.after(GOODBYE_MS, () => lines.forEach((line) => line.destroy()));
       ownerRouter?.close();
       await service.close();

@@ -1,20 +1,20 @@
 import { renderUnicodeCompact } from 'uqr';
 import { isLoopback } from './network/urls.ts';
 
-/** Facts that the person who started the server has to know. */
+/** What the startup banner shows. */
 export interface Started {
-  /** Where it can be reached, the best first. */
+  /** The server's addresses, best first. */
   readonly addresses: readonly string[];
   readonly port: number;
-  /** Where recordings are kept. */
+  /** Where recordings are stored. */
   readonly where: string;
   /** Whether INSTRUCTOR_PASSWORD is set. */
   readonly hasPassword: boolean;
-  /** True at a terminal, which shows colours; false where it goes into a file. */
+  /** False if output is redirected to a file, which cannot show colours. */
   readonly isTerminal: boolean;
 }
 
-/** Tells where to open a classroom, where students come in, and where the recordings are. */
+/** Says where to open a classroom, where students join, and where recordings are stored. */
 export function banner({ addresses, port, where, hasPassword, isTerminal }: Started): string {
   const [first = `http://localhost:${port}`] = addresses;
   const open = addresses.find(isLoopback) ?? first;
@@ -46,13 +46,13 @@ export function banner({ addresses, port, where, hasPassword, isTerminal }: Star
 }
 
 /**
- * A code of characters that are as light as the terminal's text. A scanner needs dark on light, so at a terminal black
- * and white are said: its own colours may be the other way round.
+ * Draws a QR code in block characters. Scanners need dark on light, so on a terminal black and white are set
+ * explicitly: its own colours may be the reverse.
  */
 function qrCode(text: string, isTerminal: boolean): string {
   const code = renderUnicodeCompact(text, { border: 2 });
   if (!isTerminal) return code;
-  // The 256 colours, because themes give others to the first sixteen.
+  // Uses the 256-colour palette, because themes redefine the first sixteen.
   const paint = (line: string) => `\x1b[38;5;231;48;5;16m${line}\x1b[0m`;
   return code.split('\n').map(paint).join('\n');
 }

@@ -4,13 +4,13 @@ const HOUR_MS = 3600 * 1000;
 const DAY_MS = 24 * HOUR_MS;
 
 /**
- * How far the machine's date can be believed. One without a battery starts in another year, one that keeps local
- * time is hours off, and both are set right at some later moment.
+ * Decides whether the machine's date can be trusted. One without a battery boots in the wrong year, one that keeps
+ * local time is hours off, and both are corrected at some later point.
  */
 export class Calendar {
   readonly #clock: Clock;
   readonly #startedAt: number;
-  /** Since when the date has gone on without a jump, and how far it was from the clock that only goes forward. */
+  /** Since when the date has run without a jump, and its offset from the monotonic clock. */
   #steadySince: number;
   #apart: number;
 
@@ -22,9 +22,8 @@ export class Calendar {
   }
 
   /**
-   * True if the date may be wrong, as the times tell at which files were written: the newest from before this
-   * start should lie less than `withinMs` back, and none in the future. A date that has gone on for a day is
-   * believed all the same.
+   * True if file modification times suggest that the date is wrong: the newest from before this start should be less
+   * than `withinMs` old, and none should be in the future. A date that has run steadily for a day is trusted anyway.
    */
   isDoubtful(written: readonly number[], withinMs: number): boolean {
     const [now, wall] = [this.#clock.now(), this.#clock.wall()];

@@ -1,12 +1,12 @@
-/** Time, and what waits for it. Everything takes it as a part, so that a test can let an hour pass at once. */
+/** Time and timers. It is injected everywhere, so that a test can skip an hour at once. */
 export interface Clock {
-  /** Milliseconds that only ever go forward, also when somebody sets the machine's clock. */
+  /** Monotonic milliseconds, unaffected by changes to the machine's clock. */
   now(): number;
-  /** The calendar's time in milliseconds: a label, on which nothing depends. */
+  /** Wall-clock milliseconds. Only a label: nothing depends on it. */
   wall(): number;
-  /** Does something once; the function returned calls it off. */
+  /** Runs a task once. Returns a function that cancels it. */
   after(ms: number, task: () => void): () => void;
-  /** Does something again and again; the function returned ends it. */
+  /** Runs a task periodically. Returns a function that stops it. */
   every(ms: number, task: () => void): () => void;
 }
 
@@ -27,7 +27,7 @@ export function sleep(clock: Clock, ms: number): Promise<void> {
   return new Promise((resolve) => clock.after(ms, resolve));
 }
 
-/** A calendar time as recordings write it. */
+/** A wall-clock time in the format of recordings. */
 export function isoTime(wall: number): string {
   return new Date(wall).toISOString();
 }

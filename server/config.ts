@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { redisUrlFault } from './stores/redis-url.ts';
 
-/** A setting that is wrong; the message names its key and what would be right. */
+/** An invalid setting. The message names the key and the valid values. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-/** A whole number as an environment variable has it: `64 kb`, `1e3` or nothing at all must not become a limit. */
+/** An integer in an environment variable. `64 kb`, `1e3` or an empty string must not become a limit. */
 function Whole(fallback: number, min: number, max: number) {
   return v.pipe(
     v.optional(v.string(), String(fallback)),
@@ -26,7 +26,7 @@ const Address = v.pipe(
   v.transform((text) => originOf(text) ?? text),
 );
 
-/** An address with a path, if need be, but without a slash at its end. */
+/** A URL with an optional path and no trailing slash. */
 const Place = v.pipe(
   v.string(),
   v.check((text) => placeOf(text) !== null, 'must be a URL such as https://class.example'),
@@ -36,13 +36,13 @@ const Place = v.pipe(
 const Environment = v.object({
   /** 0 takes a free port and prints it. */
   PORT: Whole(3000, 0, 65_535),
-  /** Where to listen. Without it everywhere, by IPv4 and IPv6: students come over the LAN. */
+  /** The address to listen on. By default all, IPv4 and IPv6, because students connect over the LAN. */
   HOST: v.optional(v.pipe(v.string(), v.regex(/^[A-Za-z0-9.:_-]+$/, 'must be a host name or an IP address'))),
   DATA_DIR: v.pipe(
     v.optional(v.string(), './data'),
     v.check((path) => !path.includes('://'), 'must be a folder; use REDIS_URL for Redis'),
   ),
-  /** Where recordings and people are kept in the place of a folder, and shared with other processes. */
+  /** Stores recordings and people in Redis instead of a folder, shared with other processes. */
   REDIS_URL: v.optional(
     v.pipe(
       v.string(),
@@ -52,13 +52,13 @@ const Environment = v.object({
       ),
     ),
   ),
-  /** Goes on with a Redis whose settings do not keep what classes are promised. */
+  /** Accepts a Redis whose settings do not provide the guarantees that classes need. */
   REDIS_UNCHECKED: v.optional(v.picklist(['yes', 'no'], 'must be yes or no'), 'no'),
-  /** Where other processes reach this one; without it the address that Redis sees, with PORT. */
+  /** Where other processes reach this one. Defaults to the address that Redis sees, with PORT. */
   PEER_ADDRESS: v.optional(
     v.pipe(v.string(), v.regex(/^([\w.-]+|\[[\da-f:]+\])(:\d{1,5})?$/i, 'must be HOST or HOST:PORT')),
   ),
-  /** Lets instructors kill the process that has their class, to show that the class goes on elsewhere. */
+  /** Lets instructors kill the process that owns their class, to demonstrate failover. */
   KILLABLE: v.optional(v.picklist(['yes', 'no'], 'must be yes or no'), 'no'),
   /** Needed to open classes, list recordings and read metrics; see docs/operating/access.md. */
   INSTRUCTOR_PASSWORD: v.optional(
@@ -74,7 +74,7 @@ const Environment = v.object({
     ),
     'warn',
   ),
-  /** Where students reach this server when it stands behind another one; else the LAN addresses are shown. */
+  /** Where students reach this server behind a proxy. Without it, the LAN addresses are shown. */
   PUBLIC_URL: v.optional(Place),
   /** Other origins whose pages may connect. The server's own pages always may. */
   ALLOWED_ORIGINS: v.pipe(
@@ -87,36 +87,36 @@ const Environment = v.object({
     ),
     v.array(Address),
   ),
-  /** How many proxies in front add to X-Forwarded-For; 0 believes the header of nobody. */
+  /** How many proxies append to X-Forwarded-For. With 0, the header is ignored. */
   TRUSTED_PROXIES: Whole(0, 0, 10),
-  /** Larger clusters fold slower than a laptop can show them at real pace. */
+  /** A laptop cannot simulate larger clusters in real time. */
   MAX_NODES: Whole(300, 1, 1000),
-  /** In all clusters of a class together. Small clusters cost far less per node than one large one. */
+  /** The total over all clusters of a class. Small clusters cost far less per node than one large one. */
   MAX_CLASS_NODES: Whole(1200, 1, 2000),
   /** Classrooms in memory at once; each holds a world. */
   MAX_CLASSROOMS: Whole(200, 1, 10_000),
-  /** A school is one address: generous, against scripts only. */
+  /** A whole school shares one address, so the limit is generous and only stops scripts. */
   CREATE_PER_HOUR: Whole(60, 1, 1_000_000),
   /** Wrong room codes a minute from one address before it has to wait. */
   FAILED_CODES_PER_MINUTE: Whole(30, 1, 1_000_000),
-  /** No further classroom is opened while the 99th percentile of the event loop's lateness is beyond this. */
+  /** No new classroom opens while the 99th percentile of event loop lag exceeds this. */
   LAG_MAX_MS: Whole(500, 50, 600_000),
   /** How long recordings are kept; 0 deletes them when they are an hour old. */
   RETENTION_DAYS: Whole(30, 0, 365),
   /** The longest that an instructor may choose to keep a class. */
   RETENTION_MAX_DAYS: Whole(180, 0, 3650),
-  /** With the time-out below: how soon a browser that went without a word counts as gone. */
+  /** Together with the timeout below, determines how soon a silent browser counts as disconnected. */
   PING_INTERVAL_MS: Whole(10_000, 50, 60_000),
   PING_TIMEOUT_MS: Whole(10_000, 50, 60_000),
-  /** A reload takes a second or two: nobody should see it. */
+  /** A reload takes a second or two and should go unnoticed. */
   AWAY_AFTER_MS: Whole(2000, 0, 600_000),
-  /** How long a lost browser's seat is kept when it had not yet said that it stored its token. */
+  /** How long a disconnected browser's seat is reserved if it has not confirmed storing its token. */
   UNCONFIRMED_AFTER_MS: Whole(30_000, 0, 600_000),
-  /** Further time until a lost browser's node is paused or crashed, where the class has it so. */
+  /** Additional time until a disconnected browser's node is paused or crashed, if the class is set to do so. */
   LOSS_AFTER_MS: Whole(5000, 0, 600_000),
-  /** Time stands when nobody has been there for so long: an idle recording must not grow. */
+  /** Time pauses after this long with nobody connected, so that an idle recording does not grow. */
   IDLE_AFTER_MS: Whole(60_000, 0, 86_400_000),
-  /** A classroom that nobody has looked at for so long leaves memory; its code brings it back. */
+  /** A classroom is unloaded after this long without visitors. Using its code reloads it. */
   UNLOAD_AFTER_MS: Whole(600_000, 0, 86_400_000),
 });
 
@@ -142,7 +142,7 @@ export function readConfig(environment: Readonly<Record<string, string | undefin
   throw new ConfigError(`${String(issue.path?.[0].key)}: ${issue.message}`);
 }
 
-/** What a proxy maps to this server: without a query and the like, which no page could have. */
+/** The base URL that a proxy maps to this server. Null if invalid, or if it has a query, fragment or user name. */
 function placeOf(text: string): string | null {
   const origin = originOf(text);
   if (origin === null) return null;

@@ -7,13 +7,13 @@ import { adopt, type Released } from '../shared/engine/released.ts';
 /** Where the files of released engines register themselves. */
 const shelf = globalThis as { quorumCallEngines?: Readonly<Record<number, Released>> };
 
-/** Sees to it that a recording can be played here: loads its engine unless that is the program's own. */
+/** Loads the engine that a recording needs, unless it is the built-in one. */
 export async function loadEngine(header: Pick<Header, 'engine'>): Promise<void> {
   const missing = missingEngine(header);
   if (missing !== null) addEngine(await readEngine(missing));
 }
 
-/** A released engine from its file. Throws when there is none. */
+/** Loads a released engine from its file. Throws if there is none. */
 export async function readEngine(number: number): Promise<Engine> {
   await platform.importEngine(number);
   const found = shelf.quorumCallEngines?.[number];

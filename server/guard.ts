@@ -49,15 +49,15 @@ export class CodeGuard {
   }
 }
 
-/** Where browsers are whose requests came by another process of ours. */
+/** The browser addresses of requests that a peer process forwarded. */
 const addresses = new WeakMap<IncomingMessage, string>();
 
-/** Has a request count as one from this address, which another process of ours has seen. */
+/** Attributes a request to the address that a peer process saw. */
 export function believe(request: IncomingMessage, address: string): void {
   addresses.set(request, address);
 }
 
-/** Where a request came from, as seen by the outermost proxy that is ours. Kept in memory only, never written. */
+/** A request's source address, as seen by the outermost trusted proxy. Kept in memory only, never written. */
 export function addressOf(request: IncomingMessage, trustedProxies: number): string {
   const known = addresses.get(request);
   if (known !== undefined) return known;

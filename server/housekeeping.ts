@@ -4,12 +4,12 @@ import { Retention, type RetentionDeps } from './retention.ts';
 
 const HOUR_MS = 3600 * 1000;
 const SWEEP_EVERY_MS = 30_000;
-/** A disk that goes on failing is not asked more often. */
+/** The minimum interval between retries on a failing disk. */
 const REOPEN_EVERY_MS = 5000;
-/** Browsers of a class that was going on must be back first: one with people is not old, whatever the date. */
+/** Lets browsers reconnect first: a class with people in it has not expired, whatever the date. */
 const RETURN_MS = 10_000;
 
-/** Work that nobody asks for and that must be done: idle classrooms leave memory, old recordings the disk. */
+/** Periodic cleanup: unloads idle classrooms and removes expired recordings. */
 export class Housekeeping {
   readonly #deps: RetentionDeps;
   readonly #retention: Retention;

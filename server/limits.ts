@@ -1,4 +1,4 @@
-/** So many at once, and so many a second after that. */
+/** Allows a burst, then a steady rate per second. */
 export class TokenBucket {
   readonly #perMs: number;
   readonly #burst: number;
@@ -12,7 +12,7 @@ export class TokenBucket {
     this.#filledAt = now;
   }
 
-  /** Takes one, if there is one. */
+  /** Takes a token if one is available. */
   take(now: number): boolean {
     this.#fill(now);
     if (this.#level < 1) return false;
@@ -20,13 +20,13 @@ export class TokenBucket {
     return true;
   }
 
-  /** True if one could be taken. */
+  /** Whether a token is available. */
   has(now: number): boolean {
     this.#fill(now);
     return this.#level >= 1;
   }
 
-  /** True if it is as if it had never been used. */
+  /** A full bucket is equivalent to a new one. */
   isFull(now: number): boolean {
     this.#fill(now);
     return this.#level >= this.#burst;
@@ -38,7 +38,7 @@ export class TokenBucket {
   }
 }
 
-/** A bucket for each key, and an end to their number: whoever comes with ever new keys gains nothing. */
+/** One bucket per key. Their number is bounded, so using ever new keys gains nothing. */
 export class KeyedBuckets {
   readonly #buckets = new Map<string, TokenBucket>();
   readonly #perSecond: number;
@@ -63,7 +63,7 @@ export class KeyedBuckets {
     return this.#buckets.get(key)?.has(now) ?? true;
   }
 
-  /** Forgets the keys that are as good as new. */
+  /** Drops the buckets that are full. */
   sweep(now: number): void {
     for (const [key, bucket] of this.#buckets) if (bucket.isFull(now)) this.#buckets.delete(key);
   }

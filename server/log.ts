@@ -1,12 +1,12 @@
 import type { Logger } from 'pino';
 
 /**
- * The server's own journal: one JSON line an event, to standard error. No line carries a name, a token, a
- * secret, a payload or an address of anybody: what is never written needs no protection and no deletion.
+ * The server log: one JSON line per event, on standard error. No line contains a name, token, secret, payload or client
+ * address, so the log needs no protection or deletion.
  */
 export type Log = Pick<Logger, 'debug' | 'info' | 'warn' | 'error' | 'fatal'>;
 
-/** An error without anything that a person typed: its class, its code and where it came from. */
+/** An error's class, code and origin, without anything that a person typed. */
 export function describeError(error: unknown): { error: string; code?: string; stack?: string } {
   if (!(error instanceof Error)) return { error: typeof error };
   const code = (error as { code?: unknown }).code;

@@ -13,7 +13,7 @@ import { checkRedis } from './stores/redis-settings.ts';
 import { describeRedis } from './stores/redis-url.ts';
 import { StoreError } from './stores/store.ts';
 
-/** Later than this, what is still open is left to the operating system. */
+/** After this long, the process exits and leaves the rest to the operating system. */
 const DRAIN_MAX_MS = 9000;
 
 try {
@@ -28,8 +28,8 @@ async function start(): Promise<void> {
   setFlagsFromString('--heap-growing-percent=40');
   const config = readConfig(process.env);
   const log = createLog(config.LOG_LEVEL);
-  // One classroom's fault stops that classroom. An error that reaches this place leaves the process in an unknown
-  // state, in which it must not write: a supervisor starts it again, and every class goes on from its recording.
+  // An error in one classroom stops only that classroom. One that gets here leaves the process in an unknown state, in
+  // which it must not write. A supervisor restarts it, and every class resumes from its recording.
   process.on('uncaughtException', (error) => die(log.fatal.bind(log), error));
   process.on('unhandledRejection', (error) => die(log.fatal.bind(log), error));
   const folder = path.resolve(config.DATA_DIR);
@@ -46,10 +46,10 @@ async function start(): Promise<void> {
   const app = await createApp({ config, clock: realClock, log, ...storage, root: projectRoot(), dev });
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => stop(app));
   process.on('SIGHUP', () => {
-    // A terminal that was closed or an SSH line that broke must not end a class. Windows ends the process soon after.
+    // A closed terminal or a dropped SSH connection must not end a class. Windows kills the process soon after.
     if (process.platform === 'win32') stop(app);
   });
-  // Writing to a closed terminal fails, and there is nobody to tell.
+  // Writing to a closed terminal fails, and there is nowhere to report that.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const port = await app.listen();
   const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';
@@ -60,7 +60,7 @@ async function start(): Promise<void> {
 
 let stopping = false;
 
-/** Writes everything down, tells the browsers to come back, and ends. A second signal changes nothing. */
+/** Flushes everything, tells browsers to reconnect, and exits. A second signal is ignored. */
 function stop(app: App): void {
   if (stopping) return;
   stopping = true;

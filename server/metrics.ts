@@ -8,12 +8,12 @@ import type { SocketGauge } from './sockets/gauge.ts';
 export interface ServerMetrics {
   readonly classroom: ClusterGauge;
   readonly gauge: SocketGauge;
-  /** The 99th percentile of how late timers were in the last seconds, milliseconds. */
+  /** The 99th percentile of recent timer delay, in milliseconds. */
   loopLag(): number;
   watch(registry: Registry): void;
-  /** Shows who owns the classes that several processes share. */
+  /** Adds metrics on the ownership of shared classes. */
   watchOwners(owners: SharedOwners): void;
-  /** Shows one more figure, read whenever somebody looks. */
+  /** Adds a gauge that is read on each scrape. */
   show(name: string, help: string, read: () => number): void;
   text(): Promise<string>;
   close(): void;
@@ -21,7 +21,7 @@ export interface ServerMetrics {
 
 const SECONDS = [0.0001, 0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5];
 
-/** Measures of a running server, in Prometheus's form. No label names a person or a classroom. */
+/** Prometheus metrics. No label identifies a person or a classroom. */
 export function createMetrics(): ServerMetrics {
   const metrics = new Metrics();
   const registers = [metrics];

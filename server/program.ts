@@ -3,14 +3,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * Names this very program: a digest of its files, as they were when it started. Another one may fold differently, so it
- * must not go on from a state that this one kept.
+ * A digest of the program's files at startup. Another build may replay differently, so it must not resume from a state
+ * that this one saved.
  */
 export function programDigest(): string {
   return digestOf(programFolders());
 }
 
-/** The built server is one folder, with its parts below it. Its source lies in two. */
+/** The built server is a single folder tree. Its source is in two. */
 function programFolders(): string[] {
   const here = import.meta.dirname;
   if (import.meta.filename.endsWith('.ts')) return [here, path.join(path.dirname(here), 'shared')];

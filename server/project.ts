@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** The folder of the project, where package.json is: the built server runs from `dist/server`, its source from `server`. */
+/** The folder that contains package.json. The built server runs from `dist/server`, its source from `server`. */
 export function projectRoot(): string {
   let folder = import.meta.dirname;
   while (!existsSync(path.join(folder, 'package.json'))) {
@@ -12,7 +12,7 @@ export function projectRoot(): string {
   return folder;
 }
 
-/** The version of the program, as its package says. */
+/** The version in package.json. */
 export function productVersion(): string {
   const text = readFileSync(path.join(projectRoot(), 'package.json'), 'utf8');
   return (JSON.parse(text) as { readonly version: string }).version;

@@ -9,7 +9,7 @@ import { describeError, type Log } from './log.ts';
 import type { StoredRecording } from './stores/store.ts';
 
 const DAY_MS = 24 * 3600 * 1000;
-/** How long a recording can be brought back after its time was over. */
+/** How long an expired recording can still be restored. */
 const SET_ASIDE_DAYS = 7;
 
 export interface RetentionDeps {
@@ -20,8 +20,8 @@ export interface RetentionDeps {
 }
 
 /**
- * Ends the time of old recordings. Only the date tells how old one is, and a machine may start with a wrong one: so
- * recordings are set aside first, and none is while the date is in doubt. Their names go at once.
+ * Expires old recordings. Their age depends on the machine's date, which may be wrong at boot. So they are set aside
+ * before deletion, and none is set aside while the date is in doubt. People's names are removed at once.
  */
 export class Retention {
   readonly #deps: RetentionDeps;
@@ -39,7 +39,7 @@ export class Retention {
     const { store } = registry;
     const now = clock.wall();
     if (days === 0) {
-      // Chosen for privacy: no way back and no doubt may lengthen the hour that was promised.
+      // This setting is chosen for privacy, so neither setting aside nor a doubtful date may extend the hour.
       const deleted = await this.#takeExpired(now, (id, isLast) => store.remove(id, isLast));
       for (const { id } of await store.aside.list()) await store.aside.remove(id);
       if (deleted > 0) log.warn({ recordings: deleted }, 'deleted recordings older than an hour');
@@ -79,7 +79,7 @@ export class Retention {
           if (error instanceof Draining) throw error;
           // Another server has the class open.
           if (error instanceof ServedElsewhere) break;
-          // One file that cannot be removed must not keep the others.
+          // One file that cannot be removed must not block the others.
           log.error({ recording: id, ...describeError(error) }, 'cannot remove an expired recording');
         }
       }
@@ -103,7 +103,7 @@ export class Retention {
     }
   }
 
-  /** Recordings that were written to before they were opened, by a date that was wrong, count as of today. */
+  /** A recording last written before it was opened had a wrong date, and counts as written today. */
   async #renew(stored: readonly StoredRecording[], now: number): Promise<void> {
     const { registry, log } = this.#deps;
     let count = 0;
@@ -120,7 +120,7 @@ export class Retention {
   async #setAside(id: string, isLast: boolean, now: number): Promise<void> {
     const { store } = this.#deps.registry;
     const people = await ClassroomFile.load(store, id);
-    // Its class can still go on when it is brought back, but nobody's name is kept for longer.
+    // The class can still resume if restored, but names are not kept any longer.
     await people?.change(withoutNames);
     await store.aside.put(id, isLast ? (people === null ? 'deleted' : 'with it') : 'stays', now);
   }
@@ -130,7 +130,7 @@ export class Retention {
     let [deleted, back] = [0, 0];
     for (const { id, touched } of await registry.store.aside.list()) {
       if (touched > now + DAY_MS) {
-        // Only a wrong date can have set it aside tomorrow.
+        // A set-aside time in the future can only come from a wrong date.
         await registry.store.aside.restore(id, now);
         back++;
       } else if (touched < now - SET_ASIDE_DAYS * DAY_MS) {
@@ -149,7 +149,7 @@ function withoutNames(list: ClassroomState): ClassroomState {
   return { ...list, students: new Map(students) };
 }
 
-/** The day on which a recording was opened, calendar milliseconds; null where its id does not say. */
+/** The day a recording was opened, in wall-clock milliseconds. Null if its ID has no date. */
 function openedOn(recording: string): number | null {
   const day = Date.parse(recording.slice(0, 10));
   return Number.isNaN(day) ? null : day;

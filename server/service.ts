@@ -24,17 +24,17 @@ export interface ServiceDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly store: Store;
-  /** Null for a server that has its classes for itself. */
+  /** Null if this server does not share its classes. */
   readonly sharing: Sharing | null;
   readonly classroomGauge: ClusterGauge;
   readonly gauge: SocketGauge;
   readonly handlers: Handlers;
   readonly transport: Transport;
-  /** Where students come in with a code. */
+  /** The URLs at which students join with a code. */
   readonly joinUrls: ClassroomDeps['joinUrls'];
 }
 
-/** A server without its pages: the classes, everybody who is connected to them, and what keeps them in order. */
+/** A server without its pages: the classes, their connections, and housekeeping. */
 export interface Service {
   readonly registry: Registry;
   readonly guard: CodeGuard;
@@ -42,11 +42,11 @@ export interface Service {
   readonly library: LessonLibrary;
   /** Why recordings cannot be written at present; null when they can. */
   readonly problem: string | null;
-  /** Why none at all can be written, whose class it ever is. */
+  /** Why no recording can be written, whatever its class. */
   readonly storeProblem: string | null;
-  /** Begins to look for the classes that are there, and to tidy up now and then. */
+  /** Starts discovering existing classes, and periodic housekeeping. */
   start(): void;
-  /** Writes everything down, and sends everybody away to come back later. */
+  /** Flushes everything and tells everyone to reconnect later. */
   drain(): Promise<void>;
   /** Closes the sockets; the store stays open. */
   close(): Promise<void>;
@@ -90,7 +90,7 @@ export function createService(deps: ServiceDeps): Service {
     problem = reason;
     if (reason === null) log.warn('recordings can be written again');
     else log.error({ reason }, 'recordings cannot be written');
-    // A class that is held writes nothing by which it would notice.
+    // A paused class writes nothing, so it would not notice by itself.
     if (reason !== null)
       for (const { sequencer } of registry.classrooms.flatMap(({ act }) => act.clusters))
         sequencer.cannotRecord(reason);

@@ -29,7 +29,7 @@ const USAGE = usageOf(MANUAL);
 /** Virtual time between two words on how far it is, milliseconds. */
 const SLICE = 10_000;
 
-/** Folds a recording and prints how the run went, or checks the recording line by line. */
+/** Replays a recording and prints the outcome, or checks the recording line by line. */
 await runProgram(MANUAL, async (args, onProgress) => {
   const { file, at, verify, ...history } = readArguments(args);
   checkFormat(history);

@@ -3,7 +3,7 @@ import { formatRoomCode, type RoomCode } from '../../shared/classroom/room-code.
 import { reachable, type Surroundings } from './cards.ts';
 import { hostOf, isLoopback } from './urls.ts';
 
-/** What decides under which addresses a server can be reached. */
+/** The settings that determine the server's addresses. */
 export interface NetworkSettings {
   /** Where it listens; undefined for everywhere. */
   readonly host: string | undefined;

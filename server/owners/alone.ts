@@ -1,6 +1,6 @@
 import type { Owners } from './owners.ts';
 
-/** For a folder, which one process locks as a whole: every class in it is that process's. */
+/** For a folder store: one process locks the whole folder, and so owns every class in it. */
 export const alone: Owners = {
   take: () => Promise.resolve(true),
   leave: () => Promise.resolve(),

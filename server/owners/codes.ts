@@ -1,17 +1,17 @@
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
 
-/** `lastUsed`: when it was last written to, calendar milliseconds; infinite where nobody can tell, or it is being used. */
+/** `lastUsed`: the last write, in wall-clock milliseconds. Infinite if unknown, or if the class is in use. */
 export type Known = { readonly id: string; readonly lastUsed: number };
 
-/** Which class a room code stands for. Rejects with StoreError where that cannot be known now. */
+/** Maps room codes to classes. Rejects with StoreError if the store is unavailable. */
 export interface Codes {
-  /** Draws a code that stands for nothing yet, and has it stand for a class from this moment on. */
+  /** Draws an unused code and assigns it to a class. */
   take(id: string): Promise<RoomCode>;
   find(code: RoomCode): Promise<Known | undefined>;
-  /** A class was opened by this code. */
+  /** Records that a class was opened with this code. */
   add(code: RoomCode, id: string): void;
-  /** The class is there no more. */
+  /** Forgets a class that no longer exists. */
   remove(id: string): void;
-  /** Finds the codes of the classes that are there. */
+  /** Loads the codes of existing classes. */
   read(): Promise<void>;
 }

@@ -1,7 +1,7 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 
-/** How a request names the class that it is about. */
+/** How a request identifies its class. */
 export type Named = { readonly code: RoomCode } | { readonly id: string };
 
 const CLASSROOM = /^\/api\/classrooms\/([^/]+)/;

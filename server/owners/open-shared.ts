@@ -22,7 +22,7 @@ export async function openShared(
   clock: Clock,
   log: Log,
 ): Promise<{ store: Store; sharing: Sharing }> {
-  // Leases have a line of their own: a long recording on the other must not hold them up.
+  // Leases get their own connection, so that a long recording cannot delay them.
   const [line, leases] = await Promise.all([connect(url), connect(url)]);
   const owners = new RedisOwners(new RedisOwned(leases), clock, thisMachine(log));
   const assets = new RedisAssets(line, clock);
@@ -41,7 +41,7 @@ export async function openShared(
       },
     },
   );
-  // Two that run one after the other at the same port are two.
+  // Distinguishes successive processes on the same port.
   const run = randomBytes(2).toString('hex');
   let name = run;
   const sharing: Sharing = {

@@ -8,46 +8,46 @@ import { nameIn, type Named } from './named.ts';
 import { MISDIRECTED, PASSED_ON, Pipes, type Outcome, type Passed } from './proxy.ts';
 import { peekBody } from './peek-body.ts';
 
-/** Longest body that a request about a class can have: a lesson of one's own. */
+/** The largest body of a request about a class: a custom lesson. */
 const BODY_MAX = 131_072;
-/** So long a request waits for a class whose owner does not answer: by then another process may have it. */
+/** How long a request waits for an unresponsive owner. By then another process can take over. */
 const TIMEOUT_MS = 6000;
 const AGAIN_AFTER_MS = 100;
-/** Codes that are remembered with their classes. A code never stands for another one. */
+/** The size of the code-to-class cache. Codes are never reassigned. */
 const CODES_MAX = 10_000;
-/** Lines that end without a word, before the browser is told to try again. */
+/** How many connections may close without a response before the browser is told to retry. */
 const CUTS_MAX = 3;
-/** An owner that was found stays one for so long without another look: it says so when it is not. */
+/** How long an owner is cached. A stale entry is harmless, because a former owner rejects the request. */
 const FRESH_MS = 1000;
-/** Whether the owners that are passed on to are still owners is looked at as often as they say that they are. */
+/** Owners that are forwarded to are rechecked as often as they renew their leases. */
 const CHECK_EVERY_MS = 1000;
 
 export interface OwnerRouterDeps {
   readonly owners: SharedOwners;
   readonly clock: Clock;
   readonly trustedProxies: number;
-  /** The class that a code stands for; undefined when it stands for nothing. Throws StoreError. */
+  /** The class with this code, or undefined. Throws StoreError. */
   readonly idOf: (code: RoomCode) => Promise<string | undefined>;
   /** Whether this process serves the class now. */
   readonly isOpen: (id: string) => boolean;
-  /** Has this process serve a class that nobody has, if it can. */
+  /** Tries to serve an unowned class in this process. */
   readonly open: (code: RoomCode) => Promise<unknown>;
 }
 
 type Target = Omit<Passed, 'request'>;
 
-/** How a request is handled: here, or by the owner; and what is said when neither can be. */
+/** The ways to handle a request: locally, by forwarding to the owner, or by reporting that neither is possible. */
 type Way = {
   readonly here: () => void;
   readonly pass: (to: Target) => Promise<Outcome>;
   readonly refuse: (status: number) => void;
-  /** Whether the browser waits no more. */
+  /** Whether the browser has stopped waiting. */
   readonly isGone: () => boolean;
 };
 
 /**
- * Stands before everything that a server answers, and passes what concerns the class of another process on to it. One
- * hop at most: what was passed on is answered here, or told to be misdirected.
+ * Sees every request first, and forwards those for another process's class to that process. There is at most one hop: a
+ * forwarded request is either handled here or rejected as misdirected.
  */
 export class OwnerRouter {
   readonly #deps: OwnerRouterDeps;
@@ -71,7 +71,7 @@ export class OwnerRouter {
     this.#cancelChecks = deps.clock.every(CHECK_EVERY_MS, () => void this.#check());
   }
 
-  /** Requests and connections that are passed on now. */
+  /** The number of requests and connections being forwarded. */
   get passing(): number {
     return this.#pipes.size;
   }
@@ -89,12 +89,12 @@ export class OwnerRouter {
       if (typeof passedFor === 'string') return await this.#receive(request, named, passedFor, way);
       await this.#direct(request, named, way);
     } catch {
-      // What keeps us from knowing the owner keeps the class from being opened, and is told from there.
+      // The same failure will stop the class from opening here, and is reported then.
       way.here();
     }
   }
 
-  /** Another process says that the class is ours. */
+  /** Handles a request that another process forwarded to this one as the owner. */
   async #receive(request: IncomingMessage, named: Named, passedFor: string, way: Way): Promise<void> {
     const [nonce = '', browser = ''] = passedFor.split(' ');
     const id = await this.#idOf(named);
@@ -125,14 +125,14 @@ export class OwnerRouter {
       if (outcome === 'refused') refusals++;
       // Twice, because a server that has just started may not listen yet.
       if (outcome === 'misdirected' || refusals >= 2) await owners.dismiss(id, owner);
-      // What may have been done is not asked for twice.
+      // Don't repeat a request that may have taken effect.
       if (outcome === 'cut' && (request.method !== 'GET' || ++cuts === CUTS_MAX)) break;
       await sleep(clock, AGAIN_AFTER_MS);
     }
     way.refuse(503);
   }
 
-  /** A browser that polls asks several times a second: Redis is not to be asked each time. */
+  /** Cached, because a polling browser sends several requests a second. */
   async #idOf(named: Named): Promise<string | undefined> {
     if ('id' in named) return named.id;
     const id = this.#ids.get(named.code) ?? (await this.#deps.idOf(named.code));
@@ -151,12 +151,12 @@ export class OwnerRouter {
     return owner;
   }
 
-  /** Closes the lines to owners that are none any more: behind one that is frozen, browsers would wait for ever. */
+  /** Closes connections to former owners. Browsers would wait forever on a frozen one. */
   async #check(): Promise<void> {
     const { owners, clock } = this.#deps;
     for (const [id, { at }] of this.#found) if (clock.now() - at >= FRESH_MS) this.#found.delete(id);
     const looks = [...this.#pipes.owners.values()].map(async ({ id, owner }) => {
-      // While nobody can tell, it may still be the owner.
+      // If the lookup fails, assume that the owner is unchanged.
       const now = await owners.find(id).catch(() => owner);
       if (now?.nonce !== owner.nonce) this.#pipes.cut(owner.nonce);
     });
@@ -185,7 +185,7 @@ export class OwnerRouter {
   }
 
   #upgradeWay(request: IncomingMessage, line: Socket, head: Buffer, here: () => void): Way {
-    // Nobody else listens yet, and an error that nobody hears ends the process.
+    // There is no other listener yet, and an unhandled error would crash the process.
     line.on('error', () => undefined);
     return {
       here,

@@ -1,49 +1,49 @@
 import type { Codes } from './codes.ts';
 
 /**
- * Which process serves a class: its *owner*. There is one at a time, and only it writes to the class's recordings, its
- * people and its bookmarks. Classes are named by their id, which is that of their first recording.
+ * Tracks which process serves a class: its *owner*. A class has one owner at a time, and only the owner writes its
+ * recordings, people and restart snapshots. A class's ID is that of its first recording.
  */
 export interface Owners {
-  /** Makes this process the owner, unless another is. True when it is now, or was before. Throws StoreError. */
+  /** Acquires a class unless another process owns it. True if this process now owns it. Throws StoreError. */
   take(id: string): Promise<boolean>;
-  /** Lets any process have the class, once everything of it is written. Nothing when it is not this one's. */
+  /** Releases a class, once all its data is written. Does nothing if this process is not the owner. */
   leave(id: string): Promise<void>;
-  /** Whether this process surely has the class at this moment. Otherwise it must not show anything of it. */
+  /** Whether this process certainly owns the class right now. If not, it must not show any of it. */
   holds(id: string): boolean;
 }
 
-/** A process that has a class. Each taking of a class has a nonce of its own, which nobody outside can know. */
+/** The process that owns a class. Each acquisition gets a new nonce, which outsiders cannot know. */
 export type Owner = {
-  /** Where other processes reach it: a host and its port. */
+  /** The host and port at which other processes reach it. */
   readonly address: string;
   readonly nonce: string;
 };
 
-/** `cut-off`: Redis could not be told in time that the class is still here. `replaced`: another process has it. */
+/** `cut-off`: the lease could not be renewed in time. `replaced`: another process owns the class. */
 export type Loss = 'cut-off' | 'replaced';
 
-/** Told what becomes of the classes that this process has. */
+/** Notified of changes to this process's ownership of classes. */
 export interface OwnersListener {
   taken(): void;
   lost(why: Loss): void;
   dismissed(): void;
-  /** Nothing may be written to the class any more. Told again and again until it is left. */
+  /** Nothing more may be written to the class. Called repeatedly until it is released. */
   mustLeave(id: string): void;
 }
 
-/** Owners among several processes, each of which people may reach first. */
+/** Ownership among several processes, any of which a browser may reach first. */
 export interface SharedOwners extends Owners {
-  /** The other process that has a class; null when this one has it, or nobody. Throws StoreError. */
+  /** The other process that owns a class. Null if this one does, or none. Throws StoreError. */
   find(id: string): Promise<Owner | null>;
-  /** Whether this process has taken the class under that nonce. */
+  /** Whether this process acquired the class with that nonce. */
   isOwn(id: string, nonce: string): boolean;
-  /** Ends the ownership of a process that is not there any more, before its time is over. */
+  /** Revokes a dead process's ownership before its lease expires. */
   dismiss(id: string, owner: Owner): Promise<void>;
   listen(listener: OwnersListener): void;
-  /** How many classes this process has. */
+  /** How many classes this process owns. */
   readonly size: number;
-  /** How long ago the last one of them was said to be here, milliseconds; 0 without any. */
+  /** Milliseconds since the oldest lease was renewed, or 0 if there is none. */
   readonly ageMs: number;
 }
 
@@ -54,13 +54,13 @@ export interface SharedAssets {
   find(path: string): Promise<Buffer | null>;
 }
 
-/** What processes have in common that serve the same classes. */
+/** What processes that serve the same classes share. */
 export type Sharing = {
   readonly owners: SharedOwners;
   readonly codes: Codes;
   readonly assets: SharedAssets;
-  /** Names this process among them, for people who look after it. */
+  /** Identifies this process to operators. */
   readonly name: string;
-  /** The server listens at this port: from now on it can have classes. Throws when others could not reach it. */
+  /** Call once the server listens on `port`; it can then own classes. Throws if other processes cannot reach it. */
   start(port: number): Promise<void>;
 };

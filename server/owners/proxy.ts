@@ -2,35 +2,35 @@ import { request as httpRequest, type IncomingMessage, type ServerResponse } fro
 import { connect, type Socket } from 'node:net';
 import type { Owner } from './owners.ts';
 
-/** Names the taking of the class that a request is passed on for, and the address of its browser. */
+/** The header of a forwarded request that identifies the lease acquisition and the browser's address. */
 export const PASSED_ON = 'quorum-call-for';
-/** What a process answers that does not have the class by that taking. */
+/** The status from a process that does not own the class under that acquisition. */
 export const MISDIRECTED = 421;
 
 /**
- * `passed`: the owner answers. Nothing was done where it was `refused` (nobody listens there), `unreachable` (nobody
- * says so either) or `misdirected` (whoever listens there does not have the class). `cut`: the line ended before a word,
- * and nobody knows what the owner has done.
+ * `passed`: the owner is responding. The request had no effect if `refused` (nothing listens there), `unreachable` (the
+ * connection attempt got no answer) or `misdirected` (that process does not own the class). `cut`: the connection
+ * closed before any response, so the effect is unknown.
  */
 export type Outcome = 'passed' | 'refused' | 'unreachable' | 'misdirected' | 'cut';
 
 const CONNECT_WITHIN_MS = 1000;
-/** They hold for one line between two machines, and our own lines are others. */
+/** These headers apply to a single connection and must not be forwarded. */
 const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'transfer-encoding', 'te', 'trailer', PASSED_ON]);
 
-/** A request as it is passed on. */
+/** A request to forward. */
 export type Passed = {
   readonly request: IncomingMessage;
-  /** The class, and who has it. */
+  /** The class's ID. */
   readonly id: string;
   readonly owner: Owner;
-  /** Its address. */
+  /** The browser's address. */
   readonly browser: string;
 };
 
 type Line = { readonly id: string; readonly owner: Owner; readonly cut: () => void };
 
-/** Lines between browsers that came here and the owners of their classes. */
+/** Proxies connections from browsers to the owners of their classes. */
 export class Pipes {
   readonly #lines = new Set<Line>();
 
@@ -38,17 +38,17 @@ export class Pipes {
     return this.#lines.size;
   }
 
-  /** The classes that something is passed on for now, each once, with the owner to whom. */
+  /** The classes that traffic is being forwarded for, each once, with its owner. */
   get owners(): ReadonlyMap<Owner['nonce'], Pick<Line, 'id' | 'owner'>> {
     return new Map([...this.#lines].map((line) => [line.owner.nonce, line]));
   }
 
-  /** Closes every line to an owner: it has the class no more, or says nothing. */
+  /** Closes every connection to an owner that has lost the class or is unresponsive. */
   cut(nonce: string): void {
     for (const { owner, cut } of [...this.#lines]) if (owner.nonce === nonce) cut();
   }
 
-  /** Passes on a request whose body was read. */
+  /** Forwards a request whose body has been read. */
   request(passed: Passed, body: Buffer, response: ServerResponse): Promise<Outcome> {
     const { request, owner, browser } = passed;
     const headers = [...endToEnd(request.rawHeaders), PASSED_ON, `${owner.nonce} ${browser}`];
@@ -77,7 +77,7 @@ export class Pipes {
         }
         response.writeHead(answer.statusCode ?? 502, answer.statusMessage, endToEnd(answer.rawHeaders));
         answer.pipe(response);
-        // Half an answer must not look like a whole one.
+        // A truncated response must not look complete.
         answer.once('error', () => response.destroy());
         resolve('passed');
       });
@@ -87,13 +87,13 @@ export class Pipes {
         done();
         resolve(isConnected ? 'cut' : 'unreachable');
       });
-      // A browser that stops to wait for news is not to be waited for there either.
+      // If the browser abandons a long poll, abort the forwarded request too.
       response.once('close', () => asked.destroy());
       asked.end(body);
     });
   }
 
-  /** Passes on a line that is to become a WebSocket, byte by byte. `head`: what has come after the request. */
+  /** Forwards a WebSocket upgrade as raw bytes. `head`: the bytes received after the request. */
   upgrade(passed: Passed, line: Socket, head: Buffer): Promise<Outcome> {
     const { request, owner, browser } = passed;
     return new Promise((resolve) => {
@@ -134,7 +134,7 @@ export class Pipes {
     });
   }
 
-  /** Keeps a line until the function returned is called. */
+  /** Tracks a connection until the returned function is called. */
   #note(line: Line): () => void {
     this.#lines.add(line);
     return () => this.#lines.delete(line);
@@ -145,7 +145,7 @@ function failureOf(error: Error): Outcome {
   return (error as { code?: unknown }).code === 'ECONNREFUSED' ? 'refused' : 'unreachable';
 }
 
-/** The start of a request as it came, but for who passes it on. */
+/** The original request line and headers, with the forwarding header set. */
 function headOf({ method, url, rawHeaders }: IncomingMessage, passedFor: string): string {
   const lines = [`${method} ${url} HTTP/1.1`];
   for (let i = 0; i < rawHeaders.length; i += 2) {

@@ -8,8 +8,8 @@ import type { Redis, Reply } from '../stores/redis.ts';
 import type { Store } from '../stores/store.ts';
 
 /**
- * Room codes for several processes. A code stays taken when its class is gone: it never leads anybody into another one,
- * and a class that is brought back has it still. Whether there is such a class, its people tell.
+ * Room codes shared by several processes. A code stays reserved after its class is deleted, so it never leads to
+ * another class, and a restored class keeps it. The list of people shows whether the class exists.
  */
 export class RedisCodes implements Codes {
   readonly #redis: Redis;
@@ -23,7 +23,7 @@ export class RedisCodes implements Codes {
   async take(id: string): Promise<RoomCode> {
     for (;;) {
       const code = drawRoomCode(drawBelow);
-      // In one step, so that two processes cannot give out the same one.
+      // Atomic, so that two processes cannot issue the same code.
       if ((await this.#request(['HSETNX', CODES, code, id])) === 1) return code;
       // The answer to the first attempt may have been lost.
       if (String(await this.#request(['HGET', CODES, code])) === id) return code;
@@ -38,11 +38,11 @@ export class RedisCodes implements Codes {
   }
 
   add(): void {
-    // Every class that can be opened was found by its code.
+    // Nothing to do: a class that can be opened was found by its code.
   }
 
   remove(): void {
-    // Its people are gone, and so it is found no more.
+    // Nothing to do: without its list of people, the class is no longer found.
   }
 
   read(): Promise<void> {

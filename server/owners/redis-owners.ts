@@ -5,10 +5,13 @@ import { storeErrorOf } from '../stores/redis-retry.ts';
 import { StoreUnavailable } from '../stores/store.ts';
 import type { Loss, Owner, OwnersListener, SharedOwners } from './owners.ts';
 
-/** So long a class is a process's after it last said so. After a crash nobody else can have it sooner, unless it is dismissed. */
+/**
+ * How long a lease lasts after its last renewal. After a crash, no other process can take over sooner unless it
+ * dismisses the owner.
+ */
 export const LEASE_MS = 4000;
 const RENEW_EVERY_MS = 1000;
-/** A taking that Redis does not answer is asked for again, so often. */
+/** How many times to attempt an acquisition that Redis does not answer. */
 const TAKES_MAX = 3;
 const AGAIN_AFTER_MS = 100;
 
@@ -25,14 +28,14 @@ export type Machine = {
 type Lease = {
   readonly holding: Holding;
   readonly nonce: string;
-  /** When the last order was sent that Redis has answered with a yes; null before the first, and while it is left. */
+  /** When the last command that Redis confirmed was sent. Null before the first, and during release. */
   renewedAt: number | null;
   loss: Loss | null;
 };
 
 /**
- * Owners by leases in Redis. A lease only serves that a class goes on when its process is gone. That two processes never
- * write to one class is seen to by its token, which Redis compares with each write.
+ * Ownership by leases in Redis. The lease only lets a class resume after its process dies. What prevents two writers is
+ * the fencing token, which Redis checks on every write.
  */
 export class RedisOwners implements SharedOwners {
   readonly #owned: Owned;
@@ -56,7 +59,7 @@ export class RedisOwners implements SharedOwners {
     this.#listeners = [...this.#listeners, listener];
   }
 
-  /** From now on other processes reach this one there. Before that no class can be taken. */
+  /** Sets the address at which other processes reach this one. No class can be acquired before that. */
   standAt(address: string): void {
     this.#address = address;
   }
@@ -65,12 +68,10 @@ export class RedisOwners implements SharedOwners {
     return this.#address;
   }
 
-  /** How many classes this process has. */
   get size(): number {
     return [...this.#leases.keys()].filter((id) => this.holds(id)).length;
   }
 
-  /** How long ago the oldest lease was kept, milliseconds; 0 without any. */
   get ageMs(): number {
     const now = this.#clock.now();
     return Math.max(
@@ -79,19 +80,22 @@ export class RedisOwners implements SharedOwners {
     );
   }
 
-  /** As whom this process writes to a class; null where it has not taken it. Also after a loss: Redis then refuses it. */
+  /**
+   * The credentials for writing to a class, or null if it was not acquired. Still set after a loss, when Redis rejects
+   * them.
+   */
   holdingOf(id: string): Holding | null {
     return this.#leases.get(id)?.holding ?? null;
   }
 
   async take(id: string): Promise<boolean> {
-    // One that was lost is taken anew when all that was going on here has ended.
+    // A lost lease can be reacquired only after all local work on the class has ended.
     if (this.#leases.has(id)) return this.holds(id);
     if (this.#address === null) throw new StoreUnavailable('unwritable', 'the server is still starting');
     // Inside the nonce, which earlier versions treat as opaque.
     const nonce = `${randomBytes(16).toString('hex')}.${this.#machine.id}`;
     const holding = { classroom: id, token: `${this.#address} ${nonce}` };
-    // Known before Redis knows: others may read it there and ask us before the answer is back.
+    // Recorded first: other processes may read the lease from Redis and forward here before its reply arrives.
     const lease: Lease = { holding, nonce, renewedAt: null, loss: null };
     this.#leases.set(id, lease);
     try {
@@ -109,7 +113,7 @@ export class RedisOwners implements SharedOwners {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     lease.renewedAt = null;
-    // Unanswered, it ends by itself.
+    // If this fails, the lease expires by itself.
     await this.#owned.order(lease.holding, { verb: 'leave' }).catch(() => undefined);
     this.#leases.delete(id);
   }
@@ -117,7 +121,7 @@ export class RedisOwners implements SharedOwners {
   holds(id: string): boolean {
     const lease = this.#leases.get(id);
     if (lease === undefined || lease.renewedAt === null || lease.loss !== null) return false;
-    // By the clock, and not by a timer: after a standstill of the whole process other events come first.
+    // Checks the clock instead of using a timer: after the process has stalled, other events run before the timer.
     return this.#clock.now() - lease.renewedAt < LEASE_MS;
   }
 
@@ -131,7 +135,7 @@ export class RedisOwners implements SharedOwners {
       throw storeErrorOf('unreadable', 'cannot look up the owner of the class', error);
     });
     const [address = '', nonce = ''] = (token ?? '').split(' ');
-    // Somebody who only tidies up has no address, and is gone at once.
+    // A process that only does maintenance has no address, and releases the class at once.
     const isReachable = address !== '' && address !== '-' && !this.isOwn(id, nonce);
     return isReachable ? { address, nonce } : null;
   }
@@ -143,11 +147,11 @@ export class RedisOwners implements SharedOwners {
       return this.#machine.onMisadvertised(address);
     const now = this.#clock.now();
     for (const [other, at] of this.#dismissed) if (now - at >= LEASE_MS) this.#dismissed.delete(other);
-    // Two processes that reach Redis, and not each other, would take the class from each other for ever.
+    // Otherwise two processes that reach Redis but not each other would take the class from each other forever.
     if (this.#dismissed.has(id)) return;
     const holding = { classroom: id, token: `${address} ${nonce}` };
     const outcome = await this.#owned.order(holding, { verb: 'leave' }).catch(() => null);
-    // Else it was the owner no more.
+    // It had already lost the class.
     if (outcome !== 'done') return;
     this.#dismissed.set(id, now);
     for (const listener of this.#listeners) listener.dismissed();
@@ -172,7 +176,7 @@ export class RedisOwners implements SharedOwners {
     }
   }
 
-  /** All orders go out together, and their answers come back together. */
+  /** All renewals are pipelined. */
   #renew(): void {
     for (const [id, lease] of this.#leases) {
       if (lease.renewedAt === null) continue;
@@ -191,7 +195,7 @@ export class RedisOwners implements SharedOwners {
     const sentAt = this.#clock.now();
     const order = { verb: 'keep', forMs: LEASE_MS } as const;
     const outcome = await this.#owned.order(lease.holding, order).catch(() => null);
-    // No answer, or it was left meanwhile.
+    // No reply, or the class was released meanwhile.
     if (outcome === null || lease.renewedAt === null || lease.loss !== null) return;
     if (outcome === 'done') lease.renewedAt = Math.max(lease.renewedAt, sentAt);
     else this.#lose(id, lease, 'replaced');

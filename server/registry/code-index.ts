@@ -5,15 +5,15 @@ import type { Store, StoredRecording } from '../stores/store.ts';
 import type { Codes, Known } from '../owners/codes.ts';
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 
-/** Side files that are looked into for a code: the newest of a server that was never cleared. */
+/** How many side files are searched for codes, newest first, on a server that is never cleaned up. */
 const READ_MAX = 2000;
 const READ_AT_ONCE = 16;
-/** Recordings that no code leads to are looked at up to here: a folder may hold thousands that are only to be replayed. */
+/** How many recordings without a code are examined. A folder may hold thousands that are only for replay. */
 const CODELESS_MAX = 20;
 
 /**
- * Which recording a room code stands for. Read from the disk once, the class that was used last first: nobody of a class
- * that goes on waits until all have been read.
+ * Maps room codes to recordings. Read from disk once, most recently used first, so that a running class need not wait
+ * for the whole scan.
  */
 export class CodeIndex implements Codes {
   readonly #store: Store;
@@ -21,15 +21,15 @@ export class CodeIndex implements Codes {
   readonly #known = new Map<RoomCode, Known>();
   #reading: Promise<void> | null = null;
   #isRead = false;
-  /** Recordings whose people are missing or could not be read: somebody may put them back, or give the right to. */
+  /** Recordings whose list of people is missing or unreadable. An operator may restore it or fix its permissions. */
   readonly #codeless = new Set<StoredRecording>();
   /** Classes that need no second look when the store is scanned for restored ones. */
   readonly #seen = new Set<string>();
   #rescan: Promise<void> | null = null;
-  /** Those who wait for one more to be read. */
+  /** Callbacks waiting for the next side file to be read. */
   #waiting: (() => void)[] = [];
 
-  /** `onWithoutCode`: told of a recording whose people cannot be read, the newest first. */
+  /** `onWithoutCode`: called for each recording whose list of people is unreadable, newest first. */
   constructor(store: Store, onWithoutCode: (id: string) => Promise<unknown>) {
     this.#store = store;
     this.#onWithoutCode = onWithoutCode;
@@ -64,7 +64,7 @@ export class CodeIndex implements Codes {
     return code;
   }
 
-  /** Resolves when every code is known. Rejects when the store cannot be read; then it can be asked again. */
+  /** Resolves when every code is known. Rejects if the store is unreadable, and can then be retried. */
   read(): Promise<void> {
     this.#reading ??= this.#read().catch((error: unknown) => {
       this.#reading = null;
@@ -95,7 +95,7 @@ export class CodeIndex implements Codes {
     }
     const queue = [...newest.values()].slice(0, READ_MAX).values();
     const withoutCode: string[] = [];
-    // All take from the same queue.
+    // The readers share one queue.
     const readSome = async () => {
       for (const recording of queue) if (!(await this.#readOne(recording))) withoutCode.push(recording.id);
     };
@@ -113,7 +113,7 @@ export class CodeIndex implements Codes {
     }
     this.#codeless.delete(recording);
     this.#seen.add(id);
-    // Of two with the same code, as of a copy made by hand, the one counts that was used last.
+    // If two share a code, as after a manual copy, the most recently used wins.
     if ((this.#known.get(code)?.lastUsed ?? -Infinity) < touched)
       this.#known.set(code, { id, lastUsed: touched });
     for (const goOn of this.#waiting.splice(0)) goOn();

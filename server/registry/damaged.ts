@@ -11,28 +11,28 @@ import {
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 
-/** Why a recording cannot be gone on with, and how many bytes of it are valid; null for all. */
+/** Why a recording cannot resume, and how many of its bytes are valid (null: all). */
 export type Damaged = {
   readonly bytes: number | null;
   readonly message: string;
   readonly obstacle: ResumeError;
 };
 
-/** Recordings that are remembered, so that people are told why and a download gives what is valid. */
+/** How many damaged recordings are remembered, to explain the failure and to limit downloads to the valid part. */
 const REMEMBERED_MAX = 1000;
 
-/** The command that ends a class, in its line. Nothing that people type reads like it: their quotes are escaped. */
+/** The command that ends a class, as recorded. User input cannot match, because its quotes are escaped. */
 const END = '"command":{"kind":"end"}';
-/** An entry that a person made, or that came later. Those that a class is opened with are all at 0, and nobody's. */
+/** Matches an entry made by a person or after time 0. Setup entries are all at time 0 and have no request ID. */
 const USED = /"at":[1-9]\d*,"command"|"line":"entry","ref":"/;
-/** Longer than either, so that one is found that lies across two parts. */
+/** Longer than either pattern, so that a match across two chunks is found. */
 const OVERLAP = 64;
 
-/** Recordings that cannot be gone on with. Each is named in the log once, and stays as it is. */
+/** Recordings that cannot resume. Each is logged once and left unchanged. */
 export class DamagedRecordings {
   readonly #store: Store;
   readonly #log: Log;
-  /** `stamp`: of its files, as they were found. */
+  /** `stamp`: identifies the state of the files when the damage was found. */
   readonly #known = new Map<string, Damaged & { readonly stamp: string }>();
 
   constructor(store: Store, log: Log) {
@@ -44,7 +44,7 @@ export class DamagedRecordings {
     return this.#known.get(id);
   }
 
-  /** Whether another attempt would be in vain: its files are what they were, and it was not the disk that failed. */
+  /** Whether a retry is pointless: the files are unchanged, and the cause was not a disk error. */
   async isLasting(id: string): Promise<boolean> {
     const known = this.#known.get(id);
     if (known === undefined || known.obstacle.kind === 'unwritable') return false;
@@ -64,7 +64,7 @@ export class DamagedRecordings {
     this.#known.delete(id);
   }
 
-  /** The people beside a recording; null when they cannot be read. `isClass`: a code has led to it before. */
+  /** A recording's list of people, or null if unreadable. `isClass`: a code has led to the recording before. */
   async loadPeople(id: string, isClass: boolean): Promise<StoredClassroom | null> {
     try {
       const people = await StoredClassroom.load(this.#store, id);
@@ -82,7 +82,7 @@ export class DamagedRecordings {
     return null;
   }
 
-  /** Whether people may come back to a recording: it is of a class, which has begun and has not ended. */
+  /** Whether the recording belongs to a class that has started and not ended, so people may return to it. */
   async #isUnfinished(id: string): Promise<boolean> {
     const header = readHeader((await this.#store.firstLine(id)) ?? '');
     if (header === null || header.opened === null) return false;
@@ -99,7 +99,7 @@ export class DamagedRecordings {
     return hasStarted;
   }
 
-  /** Opens a recording to go on with it; undefined when there is none, or when the disk does not let it be opened. */
+  /** Opens a recording to resume it. Undefined if it does not exist or the disk fails. */
   async open(id: string, how: HowToOpen): Promise<OpenedRecording | undefined> {
     try {
       const found = await this.#store.open(id, how);
@@ -111,7 +111,7 @@ export class DamagedRecordings {
     }
   }
 
-  /** The disk failed, or its rights are wrong. Either may be mended at any time. */
+  /** Records a disk or permission error, which may be fixed at any time. */
   async addFailure(id: string, error: unknown): Promise<void> {
     if (!(error instanceof StoreError) || error instanceof StoreUnavailable) throw error;
     await this.add(id, { bytes: null, message: error.message, obstacle: { kind: 'unwritable' } });

@@ -1,4 +1,4 @@
-/** One task at a time for each name: who comes later waits until those before are done, whether they failed or not. */
+/** Runs one task at a time per key. A task waits until the earlier ones have finished or failed. */
 export class KeyedMutex {
   readonly #last = new Map<string, Promise<unknown>>();
 
@@ -14,7 +14,7 @@ export class KeyedMutex {
     return turn;
   }
 
-  /** Resolves when every turn that was taken so far is over. */
+  /** Resolves when all tasks queued so far have finished. */
   async over(): Promise<void> {
     await Promise.all(this.#last.values());
   }

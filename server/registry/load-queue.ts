@@ -1,16 +1,16 @@
 import type { Clock } from '../clock.ts';
 import type { Pause } from '../stores/store.ts';
 
-/** Each holds a recording in memory while it is opened. */
+/** Each load holds a recording in memory. */
 const AT_ONCE_MAX = 4;
-/** Work between two turns of everybody else, milliseconds. */
+/** Milliseconds of work before yielding to the event loop. */
 const SLICE_MS = 20;
 
 type Waiting = { readonly lastUsed: number; readonly start: () => void };
 
 /**
- * Opens classes a slice at a time, so that those that are open already go on. After a restart many are asked for at
- * once: the one that was used last comes first, and a few at a time take turns, so that a slow one does not hold up all.
+ * Loads classes in time slices, so that open classes keep running. After a restart many are requested at once: the most
+ * recently used goes first, and a few are interleaved so that a slow one does not block the rest.
  */
 export class LoadQueue {
   readonly #clock: Clock;
@@ -23,7 +23,7 @@ export class LoadQueue {
     this.#clock = clock;
   }
 
-  /** Does `work` when it is its turn. `lastUsed`: calendar milliseconds. */
+  /** Queues `work`. `lastUsed`: wall-clock milliseconds. */
   async do<T>(lastUsed: number, work: (pause: Pause) => Promise<T>): Promise<T> {
     if (this.#underWay >= AT_ONCE_MAX) {
       await new Promise<void>((start) => this.#waiting.push({ lastUsed, start }));
@@ -35,7 +35,7 @@ export class LoadQueue {
     }
   }
 
-  /** Gives the place of the one that is done to the next. */
+  /** Hands a finished load's slot to the next. */
   #next(): void {
     const next = this.#waiting.sort((a, b) => b.lastUsed - a.lastUsed).shift();
     if (next === undefined) this.#underWay--;
@@ -54,7 +54,7 @@ export class LoadQueue {
     };
   }
 
-  /** Lets one go on after everything else that waits has been served. */
+  /** Resumes one load after other pending events have been handled. */
   #turn(): void {
     if (this.#isTurning) return;
     this.#isTurning = true;

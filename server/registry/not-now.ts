@@ -1,14 +1,14 @@
-/** Nothing more fits into memory. */
+/** No more classrooms fit in memory. */
 export class TooManyClassrooms extends Error {
   override readonly name = 'TooManyClassrooms';
 }
 
-/** Whoever asks again in a moment is answered. */
+/** A temporary failure: a retry in a moment will succeed. */
 export class RetryableError extends Error {
   override readonly name: string = 'RetryableError';
 }
 
-/** The server is about to stop: its classrooms are opened by the next one. */
+/** The server is shutting down. The next one will open its classrooms. */
 export class Draining extends RetryableError {
   override readonly name = 'Draining';
   constructor() {
@@ -16,7 +16,7 @@ export class Draining extends RetryableError {
   }
 }
 
-/** Another process took the class a moment ago. */
+/** Another process has just acquired the class. */
 export class ServedElsewhere extends RetryableError {
   override readonly name = 'ServedElsewhere';
   constructor() {

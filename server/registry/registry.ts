@@ -21,16 +21,16 @@ import { Background } from '../clusters/background.ts';
 import { Reopener } from './reopener.ts';
 import { KeyedMutex } from './keyed-mutex.ts';
 
-/** Browsers come back within this time, not all at once: to a server that has to start first, or to one that is there. */
+/** Reconnections are spread over this time: longer if the server must restart first than if another is running. */
 const RETURN_MS = { alone: 3000, shared: 300 };
 
 export type RegistrySettings = { readonly roomsMax: number; readonly unloadAfterMs: number };
 
 /**
- * Every classroom of this server: made, found by its code, brought back from the disk, and let go when idle.
+ * This server's classrooms: creates them, finds them by code, loads them from disk and unloads them when idle.
  *
- * A class is opened, closed and removed in turns, so that nobody opens what another classroom still writes to a slow
- * disk; and by its owner alone.
+ * Only a class's owner opens, closes or removes it, and does so under a mutex, so that a class is never opened while a
+ * previous instance is still writing to a slow disk.
  */
 export class Registry {
   readonly store: Store;
@@ -46,7 +46,7 @@ export class Registry {
   readonly #mutex = new KeyedMutex();
   #isDraining = false;
   readonly #isShared: boolean;
-  /** When a browser that is sent away comes back, milliseconds from now. */
+  /** Milliseconds until a disconnected browser reconnects. */
   readonly #spread = () => drawBelow(this.#isShared ? RETURN_MS.shared : RETURN_MS.alone);
 
   constructor(store: Store, parts: ClassroomDeps, settings: RegistrySettings, sharing: Sharing | null) {
@@ -61,7 +61,7 @@ export class Registry {
     this.#reopener = new Reopener(store, this.damaged, parts.log);
   }
 
-  /** Whether it opens classes no more. */
+  /** Whether it has stopped opening classes. */
   get isDraining(): boolean {
     return this.#isDraining;
   }
@@ -70,7 +70,7 @@ export class Registry {
     return [...this.#open.values()];
   }
 
-  /** Begins to look for the codes of the classes that are there. Each is opened when somebody comes for it. */
+  /** Starts loading the codes of existing classes. The classes themselves are opened on demand. */
   start(): void {
     this.#codes.read().catch((error: unknown) => {
       this.#deps.log.error(describeError(error), 'cannot read the room codes of stored classes');
@@ -85,7 +85,7 @@ export class Registry {
     try {
       return await this.#asOwner(header.id, async () => {
         const { stored, opened, secret } = await startClass(this.store, header, code, classOptions);
-        // Shared, it is opened where its people come to, so that none of them has to be passed on.
+        // A shared class is opened by the process that its people reach, to avoid forwarding.
         if (this.#isShared) await opened.log.close();
         else this.#open.set(code, new Classroom(stored, [opened], this.#deps));
         this.#deps.log.info({ recording: header.id, system: header.system }, 'opened a classroom');
@@ -98,7 +98,7 @@ export class Registry {
   }
 
   /**
-   * The classroom of a code, from memory or from the disk; ended ones only as long as somebody is there. Throws
+   * The classroom with this code, from memory or disk. An ended one is found only while someone is connected. Throws
    * TooManyClassrooms, RetryableError.
    */
   async find(code: RoomCode): Promise<Classroom | null> {
@@ -109,12 +109,12 @@ export class Registry {
     return known === undefined ? null : this.#load(known);
   }
 
-  /** The class that a code stands for, also after it has ended. */
+  /** The ID of the class with this code, even if it has ended. */
   async idOf(code: RoomCode): Promise<string | undefined> {
     return this.#open.get(code)?.id ?? (await this.#codes.find(code))?.id;
   }
 
-  /** The people of a code's classroom, also after that has ended; null when they cannot be read. Undefined: no such code. */
+  /** The stored classroom for a code, even if it has ended. Null if unreadable, undefined if there is no such code. */
   async storedOf(code: RoomCode): Promise<{ id: string; stored: StoredClassroom | null } | undefined> {
     const known = await this.#codes.find(code);
     if (known === undefined) return undefined;
@@ -128,12 +128,12 @@ export class Registry {
     return this.classrooms.find((classroom) => classroom.id === id);
   }
 
-  /** Whether this very classroom is still served here: one that was let go, or is another process's, tells nobody anything. */
+  /** Whether this instance is still served here. One that was unloaded or lost to another process must send nothing. */
   serves(classroom: Classroom): boolean {
     return this.#open.get(classroom.code) === classroom && this.#owners.holds(classroom.id);
   }
 
-  /** Lets go of a class that another process has, or may have. Its people come back by the front door. */
+  /** Unloads a class that another process owns or may own. Its browsers reconnect and are routed to the owner. */
   async giveUp(id: string): Promise<void> {
     const classroom = this.classroomOf(id);
     if (classroom === undefined) return;
@@ -142,8 +142,8 @@ export class Registry {
   }
 
   /**
-   * Removes a recording and whatever belongs to it, also while its cluster goes on: its people are sent away. The last
-   * recording of a classroom takes the list of people along. `take` does it on the disk. Throws RetryableError.
+   * Removes a recording and its related files. If its cluster is running, its people are disconnected. A classroom's
+   * last recording takes the list of people with it. `take` does the removal in the store. Throws RetryableError.
    */
   async remove(
     recording: string,
@@ -166,7 +166,7 @@ export class Registry {
     this.#deps.log.info({ recording }, 'deleted a recording');
   }
 
-  /** Deletes all of a class, and sends away whoever is in it. Throws RetryableError and StoreError. */
+  /** Deletes a whole class and disconnects everyone in it. Throws RetryableError and StoreError. */
   async removeClass(id: string): Promise<void> {
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
@@ -206,7 +206,7 @@ export class Registry {
     return false;
   }
 
-  /** Lets go of classrooms that nobody has looked at for a while. Their codes bring them back. */
+  /** Unloads idle classrooms. Using a code reloads its classroom. */
   async sweep(): Promise<void> {
     for (const classroom of this.classrooms) {
       const { connected, idleMs, ended } = classroom.act;
@@ -215,7 +215,7 @@ export class Registry {
     }
   }
 
-  /** Opens classes anew whose disk has failed them: from what it has kept they go on. */
+  /** Reopens classes that a disk failure stopped. They resume from what was stored. */
   async reopenStopped(): Promise<void> {
     for (const classroom of this.classrooms) {
       const healths = classroom.act.clusters.map(({ sequencer }) => sequencer.health);
@@ -225,17 +225,17 @@ export class Registry {
     }
   }
 
-  /** Writes everything down, and tells everybody to come back later. Nothing is opened from now on. */
+  /** Flushes everything and tells everyone to reconnect later. No class is opened afterwards. */
   async close(): Promise<void> {
     this.#isDraining = true;
     do {
       await Promise.all(this.classrooms.map((classroom) => this.#handOver(classroom)));
-      // One may have been on its way into memory.
+      // A class may still have been loading.
       await this.#mutex.over();
     } while (this.#open.size > 0);
   }
 
-  /** Sends people to the next server only when that can have the class: earlier they would find nobody who may open it. */
+  /** Tells people to reconnect only once the class is released. Before that, no other server could open it. */
   async #handOver(classroom: Classroom): Promise<void> {
     await this.#letGo(classroom);
     classroom.act.sendAllAway('draining', this.#spread);
@@ -246,8 +246,8 @@ export class Registry {
   }
 
   /**
-   * Does something to a class when it is its turn and no other process has it. Unless the class is in memory then,
-   * everybody may have it. Throws RetryableError.
+   * Runs a task under the class's mutex, as its owner. Releases the class afterwards unless it is in memory. Throws
+   * RetryableError.
    */
   #asOwner<T>(id: string, task: () => Promise<T>): Promise<T> {
     return this.#mutex.take(id, async () => {
@@ -282,7 +282,7 @@ export class Registry {
     if (await this.damaged.isLasting(id)) return null;
     const stored = await this.damaged.loadPeople(id, true);
     if (stored === null) return null;
-    // All that it played is over, and written down.
+    // Its last act is over and the results are stored.
     if (stored.history.current.results !== null) return null;
     const opened: Opened[] = [];
     try {
@@ -292,7 +292,7 @@ export class Registry {
         await restoreResults(stored.history, true, this.store, new Background(this.#deps.clock));
         return null;
       }
-      // Others may have taken the place meanwhile.
+      // Another class may have taken the slot meanwhile.
       await this.#makeRoom();
     } catch (error) {
       for (const { log } of opened) await log.close().catch(() => undefined);
@@ -304,7 +304,7 @@ export class Registry {
     return classroom;
   }
 
-  /** A place in memory, if need be that of the classroom that has been idle for longest. */
+  /** Frees a slot in memory if necessary, by unloading the classroom that has been idle longest. */
   async #makeRoom(): Promise<void> {
     if (this.#open.size < this.#settings.roomsMax) return;
     const idle = this.classrooms.filter(({ act }) => act.connected === 0);
@@ -313,7 +313,7 @@ export class Registry {
     await this.#letGo(longest);
   }
 
-  /** Nobody finds the classroom from now on; its recording can be opened again when all of it is written. */
+  /** Unloads a classroom. It can no longer be found, and its recording can be reopened once it is fully written. */
   #letGo(classroom: Classroom): Promise<void> {
     this.#open.delete(classroom.code);
     return this.#mutex.take(classroom.id, async () => {

@@ -6,10 +6,10 @@ import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
 
-/** Recordings of one class that are opened side by side, so that their waits for the store overlap. */
+/** How many recordings of one class are opened concurrently, so that their waits for the store overlap. */
 const AT_ONCE = 16;
 
-/** Opens recordings to go on with them: at their bookmark, or at their beginning where that cannot be used. */
+/** Opens recordings to resume them: from the restart snapshot, or from the start if that is unusable. */
 export class Reopener {
   readonly #store: Store;
   readonly #damaged: DamagedRecordings;
@@ -44,8 +44,8 @@ export class Reopener {
   }
 
   /**
-   * Null for one that has ended, or that cannot be gone on with; why is known then. `makeRoom`: called before one that
-   * goes on is brought into memory. Throws what `pause` throws, and TooManyClassrooms.
+   * Null if the recording has ended or cannot resume, in which case the reason is noted. `makeRoom` is called before
+   * one is loaded into memory. Throws TooManyClassrooms, and whatever `pause` throws.
    */
   async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<Opened | null> {
     if (await this.#damaged.isLasting(id)) return null;
@@ -64,7 +64,7 @@ export class Reopener {
     return this.#openFrom(id, null, pause, makeRoom);
   }
 
-  /** Opens a recording at its bookmark, and throws when they do not agree; or at its beginning. */
+  /** Opens a recording from its start, or from its restart snapshot. Throws if the snapshot does not match. */
   async #openFrom(
     id: string,
     marked: RestartSnapshot | null,

@@ -12,12 +12,12 @@ import type { Registry } from '../registry/registry.ts';
 import type { CodeGuard } from '../guard.ts';
 import { StoreError, StoreUnavailable } from '../stores/store.ts';
 
-/** The result of looking at a new connection. */
+/** The decision on a new connection. */
 export type Admission =
   | { readonly kind: 'refused'; readonly code: ConnectionRefusal }
-  /** Comes in only to be told that another server has its class, or will have it. */
+  /** Admitted only to be told that another server has, or will have, its class. */
   | { readonly kind: 'draining' }
-  /** Comes in only to be told that it must go. */
+  /** Admitted only to be told that it is blocked. */
   | { readonly kind: 'blocked'; readonly classroom: Classroom }
   | {
       readonly kind: 'student';
@@ -35,7 +35,7 @@ export type Admission =
 
 const Version = v.looseObject({ wire: v.number() });
 
-/** Settles who somebody is, before anything is kept for them. Runs at every connection, also at a return. */
+/** Authenticates a client before any state is allocated for it. Runs on every connection, including reconnections. */
 export async function admit(
   registry: Registry,
   guard: CodeGuard,
@@ -43,7 +43,7 @@ export async function admit(
   room: unknown,
   auth: unknown,
 ): Promise<Admission> {
-  // A page of another version may say hello in another way: its version is looked at alone.
+  // A page of another version may send a different hello, so the version is parsed separately.
   const version = v.safeParse(Version, auth);
   if (version.success && version.output.wire !== WIRE_VERSION) return refuse('reload');
   const hello = v.safeParse(Hello, auth);
@@ -51,7 +51,7 @@ export async function admit(
   const classroom = await findClassroom(registry, guard, address, room, proofIn(hello.output));
   if (classroom === 'draining') return { kind: 'draining' };
   if (typeof classroom === 'string') return refuse(classroom);
-  // Pages of version 0.1 and programs say no engine. Those pages are only in classes of their own.
+  // Programs and pages of version 0.1 send no engine. Those pages only join classes of their own version.
   if ((hello.output.engine ?? Infinity) < classroom.act.engine) return refuse('reload');
   switch (hello.output.role) {
     case 'screen':
@@ -66,7 +66,7 @@ export async function admit(
       if (token === null) return { kind: 'student', classroom, person: null, resume: null };
       if (classroom.stored.roster.isBlocked(token)) return { kind: 'blocked', classroom };
       const person = classroom.stored.roster.find(token);
-      // A token that is nobody's any more must not quietly become a newcomer: its browser should say so.
+      // An invalid token must not silently become a new student: the browser should report it.
       if (person === null) return refuse('not-allowed');
       const hadSeat = classroom.act.seatOf(person) !== null;
       if (!(await classroom.studentSessions.ensureSeat(person))) return { kind: 'draining' };
@@ -93,7 +93,7 @@ async function findClassroom(
   } catch (error) {
     if (error instanceof TooManyClassrooms) return 'crowded';
     if (error instanceof RetryableError || error instanceof StoreUnavailable) return 'draining';
-    // Pages ask over HTTP why, and come back.
+    // The page then fetches the reason over HTTP, and reconnects.
     if (error instanceof StoreError) return 'ended';
     throw error;
   }
@@ -111,8 +111,8 @@ function refuse(code: ConnectionRefusal): Admission {
 }
 
 /**
- * True when a page may connect at all. Browsers say where a page is from, except for plain requests to its own
- * server; other programs may say nothing. `cors` would not do: it does not concern WebSockets.
+ * Checks a connection's origin. Browsers send one except on plain same-origin requests; other programs may send none.
+ * `cors` is not enough, because it does not apply to WebSockets.
  */
 export function isOwnPage(request: IncomingMessage, allowed: readonly string[]): boolean {
   const { origin, host } = request.headers;
@@ -129,14 +129,14 @@ export function isOwnPage(request: IncomingMessage, allowed: readonly string[]):
 }
 
 /**
- * The address at which a browser has opened its page, without a path; null when that cannot be told, as behind a proxy
- * that says its own name for ours.
+ * The address at which a browser opened its page, without a path. Null if unknown, as behind a proxy that rewrites the
+ * host.
  */
 export function pageAddress({ headers }: IncomingMessage): string | null {
   const { origin, host } = headers;
   if (host === undefined) return null;
   try {
-    // A page that asks by polling says no origin.
+    // A polling page sends no origin.
     const page = new URL(origin ?? `http://${host}`);
     return page.host === host ? page.origin : null;
   } catch {

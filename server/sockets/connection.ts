@@ -5,21 +5,18 @@ import type { Clock } from '../clock.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { ClientConnection } from './visitor.ts';
 
-/** Above this a browser is shown less; well above it, or for too long, it is cut off. */
+/** Above this backlog a browser is sent less. Well above it, or for too long, it is disconnected. */
 const SOFT_PACKETS = 256;
 const SOFT_BYTES = 256 * 1024;
 const HARD_BYTES = 1024 * 1024;
 const TIMEOUT_MS = 5000;
-/** Time for the last word to leave before the line is closed. */
+/** Time for the final event to be sent before the connection closes. */
 export const LAST_WORD_MS = 500;
 
-/**
- * Packets that wait in engine.io for a browser to take them. `ws.bufferedAmount` stays small however many
- * there are.
- */
+/** Packets queued in engine.io for a browser. `ws.bufferedAmount` stays small however many there are. */
 type Queue = { readonly writeBuffer: readonly { readonly data?: unknown }[] };
 
-/** The WebSocket below a connection. A browser that polls has none. */
+/** A connection's underlying WebSocket. A polling browser has none. */
 type Below = { readonly transport?: { readonly socket?: { pause(): void; terminate(): void } } };
 
 /** A browser's socket as a classroom sees it. */
@@ -32,7 +29,7 @@ export class SocketConnection implements ClientConnection {
   #congestedSince: number | null = null;
   #flooded = false;
 
-  /** `mayShow`: whether its class is still this process's to show. */
+  /** `mayShow`: whether this process still owns the class. */
   constructor(socket: Socket, clock: Clock, gauge: SocketGauge, mayShow: () => boolean) {
     this.#socket = socket;
     this.#clock = clock;
@@ -44,7 +41,7 @@ export class SocketConnection implements ClientConnection {
     return !this.#ended && this.#socket.connected;
   }
 
-  /** True when it was sent away for that. */
+  /** True if it was disconnected for flooding. */
   get flooded(): boolean {
     return this.#flooded;
   }
@@ -59,7 +56,7 @@ export class SocketConnection implements ClientConnection {
   }
 
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void {
-    // The last word is for everybody: it sends them to where their class is.
+    // `gone` is always sent, because it makes the browser reconnect to the class's owner.
     if (!this.open || (event !== 'gone' && !this.#mayShow())) return;
     this.#socket.emit<ServerEventName>(event, payload);
     this.#gauge.sent(event);
@@ -73,23 +70,23 @@ export class SocketConnection implements ClientConnection {
     this.#gauge.sentAway(reason);
     const { conn } = this.#socket;
     if (reason === 'draining') {
-      // Only a closed line lets the browser come back by itself; leaving the namespace would make it stay away.
+      // The browser reconnects by itself only if the transport closes, not if it is removed from the namespace.
       conn.close();
       return;
     }
     this.#socket.disconnect(false);
     const below = this.#flooded ? (conn as unknown as Below).transport?.socket : undefined;
-    // What is still on its way would be read, and cost everybody, until the line is gone.
+    // Otherwise data in flight would still be read, at everyone's expense, until the connection closes.
     below?.pause();
     this.#clock.after(LAST_WORD_MS, () => {
-      // A browser that ignores being sent away, or is not there any more, must not keep its line.
+      // A browser that ignores `gone`, or has vanished, must not keep its connection.
       conn.close(true);
-      // A line that is not read hears no farewell.
+      // A paused socket cannot receive the close handshake.
       below?.terminate();
     });
   }
 
-  /** Cuts off a browser that takes nothing; to be called every second or so. True when it did. */
+  /** Disconnects a browser that has stopped reading, and returns true if it did. Call about once a second. */
   checkTimeout(now: number): boolean {
     const { packets, bytes, largest } = this.#waiting();
     if (packets <= SOFT_PACKETS && bytes <= SOFT_BYTES) this.#congestedSince = null;

@@ -19,16 +19,16 @@ export interface DispatchDeps {
   readonly gauge: SocketGauge;
 }
 
-/** What a dispatcher knows of its visitor besides. */
+/** What a dispatcher knows about its visitor's state. */
 export type VisitorState = {
   readonly limits: () => PersonLimits;
-  /** Whether the class is still this server's. */
+  /** Whether this server still serves the class. */
   readonly isServed: () => boolean;
 };
 
 /**
- * The one door for everything a browser says. Nothing else listens on a socket, so every event is parsed,
- * allowed for its role, within its limits, and cannot take the process with it.
+ * The single entry point for events from a browser. Nothing else listens on a socket, so every event is parsed,
+ * authorised and rate-limited, and none can crash the process.
  */
 export class Dispatcher {
   readonly #visitor: Visitor;
@@ -41,25 +41,25 @@ export class Dispatcher {
     this.#visitorState = visitorState;
   }
 
-  /** Takes one event as it came off the line. Never throws. */
+  /** Handles one raw event. Never throws. */
   receive(event: unknown, args: readonly unknown[]): void {
     const last = args.at(-1);
-    // An acknowledgement is asked for or not; calling one that is not there would end the process.
+    // The acknowledgement is optional, and calling a missing one would crash the process.
     const reply = typeof last === 'function' ? (last as (answer: unknown) => void) : null;
     const payload = reply === null ? args : args.slice(0, -1);
-    // A page that hears nothing asks again, under the same reference, where its class goes on.
+    // Without a reply, the page resends under the same request ID to whichever server has its class.
     if (!this.#visitor.connection.open || !this.#visitorState.isServed()) return;
     if (!this.#visitorState.limits().hear(this.#deps.clock.now())) {
       this.#visitor.connection.sendAway('flooding');
       return;
     }
     void this.#answer(event, payload).then((answer) => {
-      // What was refused because its class is on its way to another server can be done there.
+      // A request that was refused because its class is moving to another server can be retried there.
       if (answer?.ok === true || (answer !== undefined && this.#visitorState.isServed())) reply?.(answer);
     });
   }
 
-  /** Undefined: it cannot be said what became of it. */
+  /** Undefined if the outcome is unknown. */
   async #answer(event: unknown, args: readonly unknown[]): Promise<{ readonly ok: boolean } | undefined> {
     const { gauge, clock, log } = this.#deps;
     if (!isClientEvent(event)) return this.#refuse(refusal('malformed', 'unknown event'));

@@ -20,7 +20,7 @@ export type Admitted = Exclude<Admission, { kind: 'refused' }>;
 
 /** What a transport knows about an admitted client. */
 export interface Client {
-  /** `mayShow`: whether the class is still this process's to show. */
+  /** `mayShow`: whether this process still owns the class. */
   connect(mayShow: () => boolean): ClientConnection;
   /** The address at which its page was opened, where known. */
   readonly pageAddress: string | null;
@@ -39,7 +39,7 @@ export interface Session {
 export type Transport = (gateway: Gateway) => { close(): Promise<void> };
 
 const CHECK_EVERY_MS = 1000;
-/** Browsers that come while the server stops try again within this time, not all at once. */
+/** Browsers that connect during shutdown spread their retries over this time. */
 const RETURN_SPREAD_MS = 1000;
 
 /** Admits clients and attaches them to their classrooms, whatever carries their messages. */
@@ -75,7 +75,7 @@ export class Gateway {
     return this.#refuse('crowded');
   }
 
-  /** Null when the client was only let in to be sent away. */
+  /** Null if the client was admitted only to be disconnected. */
   attach(admission: Admitted, client: Client): Session | null {
     const { registry, gauge, clock } = this.#deps;
     const isServed = () => admission.kind !== 'draining' && registry.serves(admission.classroom);
@@ -83,7 +83,7 @@ export class Gateway {
     if (admission.kind === 'draining' || admission.kind === 'blocked' || !isServed()) {
       if (admission.kind === 'draining') connection.sendAway('draining', drawBelow(RETURN_SPREAD_MS));
       else if (isServed()) connection.sendAway('blocked');
-      // Its classroom left memory since it said hello: the next attempt brings it back.
+      // The classroom was unloaded since the hello. The next attempt reloads it.
       else connection.sendAway('draining', 0);
       return null;
     }

@@ -3,19 +3,19 @@ import type { ClientEventName, ServerEventName } from '../../shared/wire/events.
 import type { ConnectionRefusal, RefusalCode } from '../../shared/wire/refusals.ts';
 import type { GoneReason } from '../clusters/seats/audience.ts';
 
-/** Told of everything that passes the sockets; the metrics listen. */
+/** Notified of all socket activity, for the metrics. */
 export interface SocketGauge {
   connected(role: Role): void;
   disconnected(role: Role): void;
   refusedConnection(code: ConnectionRefusal): void;
   asked(event: ClientEventName, seconds: number): void;
   refused(code: RefusalCode): void;
-  /** A handler threw what it should not have. */
+  /** A handler threw unexpectedly. */
   failed(event: ClientEventName): void;
   sent(event: ServerEventName): void;
-  /** Characters on their way to a browser. */
+  /** Counts characters sent to a browser. */
   wrote(length: number): void;
   sentAway(reason: GoneReason): void;
-  /** A browser took nothing for too long. */
+  /** A browser was disconnected for not reading. */
   cutOff(): void;
 }

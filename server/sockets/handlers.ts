@@ -116,7 +116,9 @@ export const HANDLERS: Handlers = {
   },
 };
 
-/** A handler for the seat that this very socket stands for: an older socket of the same student may not have noticed yet. */
+/**
+ * A handler for the seat that this socket currently holds. A student's older socket may not know that it was replaced.
+ */
 function asStudent<Payload, Reply>(
   handle: (visitor: Visitor, seat: Seat, payload: Payload) => Reply,
 ): (visitor: Visitor, payload: Payload) => Reply | Refusal {
@@ -127,7 +129,7 @@ function asStudent<Payload, Reply>(
   };
 }
 
-/** The cluster that a console looks at. */
+/** The cluster that a console shows. */
 function clusterOf({ classroom, connection }: Visitor) {
   return classroom.screenSessions.selectedCluster(connection).cluster;
 }

@@ -1,22 +1,22 @@
 import type { IncomingMessage } from 'node:http';
 
-/** Connections that have not said who they are yet: of one address, and in all. */
+/** Limits on unidentified connections, per address and in total. */
 const PER_ADDRESS = 1500;
 const IN_ALL = 3000;
 
-/** A connection as engine.io has it. */
+/** An engine.io connection. */
 export type WaitingLine = object & {
   once(event: 'close', listener: () => void): unknown;
   close(discard: boolean): unknown;
 };
 
 /**
- * Everybody who stands in the door. When it is full, whoever has stood there longest without a word goes, and not the
- * newcomer: a browser says who it is within a moment, and silent connections must not keep a school out.
+ * Connections that have not identified themselves yet. When the queue is full, the oldest is dropped and the newcomer
+ * admitted: browsers identify themselves quickly, and silent connections must not lock a school out.
  */
 export class HandshakeQueue {
   readonly #addressOf: (request: IncomingMessage) => string;
-  /** By address, in the order in which they came. */
+  /** Each connection's address, in order of arrival. */
   readonly #waiting = new Map<WaitingLine, string>();
   readonly #perAddress = new Map<string, Set<WaitingLine>>();
 
@@ -33,13 +33,13 @@ export class HandshakeQueue {
     const neighbours = this.#perAddress.get(address) ?? new Set();
     if (neighbours.size >= PER_ADDRESS) this.#sendAway(neighbours);
     if (this.#waiting.size >= IN_ALL) this.#sendAway(this.#waiting.keys());
-    // The one that left may have been the last of its address.
+    // The evicted connection may have been the last from its address.
     this.#perAddress.set(address, neighbours.add(line));
     this.#waiting.set(line, address);
     line.once('close', () => this.left(line));
   }
 
-  /** It has said who it is, or is gone. */
+  /** Call when a connection has identified itself or closed. */
   left(line: WaitingLine): void {
     const address = this.#waiting.get(line);
     if (address === undefined) return;

@@ -3,13 +3,13 @@ import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/audience.ts';
 import { TokenBucket } from '../limits.ts';
 
-/** A seat whose browser flooded is not given back for so long. */
+/** How long a browser is kept out of its seat after flooding. */
 const COOLING_MS = 5000;
 
-/** How often the browser of one seat may come back. It is sent its node each time. */
+/** How often a seat's browser may reconnect. It is sent its node's state each time. */
 const RETURN = { perSecond: 1, burst: 20 };
 
-/** Messages of any kind, well formed or not, before their sender is cut off. A newcomer only has to ask for a seat. */
+/** Messages of any kind, valid or not, before the sender is disconnected. A newcomer only needs to request a seat. */
 const FLOOD = {
   newcomer: { perSecond: 20, burst: 40 },
   student: { perSecond: 40, burst: 120 },
@@ -17,7 +17,7 @@ const FLOOD = {
   instructor: { perSecond: 100, burst: 300 },
 } as const;
 
-/** Limits on one person: a bucket for their returns, one for everything they say, and one for each kind of event. */
+/** One person's rate limits: for reconnections, for all messages, and for each kind of event. */
 export class PersonLimits {
   readonly #who: keyof typeof FLOOD;
   readonly #buckets = new Map<ClientEventName, TokenBucket>();
@@ -29,7 +29,7 @@ export class PersonLimits {
     this.#who = who;
   }
 
-  /** Takes note of a message. False when there are so many that their sender should be cut off. */
+  /** Counts a message. False if the sender should be disconnected for flooding. */
   hear(now: number): boolean {
     const { perSecond, burst } = FLOOD[this.#who];
     this.#all ??= new TokenBucket(perSecond, burst, now);
@@ -50,14 +50,14 @@ export class PersonLimits {
     this.#coolUntil = now + COOLING_MS;
   }
 
-  /** Takes note of a return. False when the browser has to wait. */
+  /** Counts a reconnection. False if the browser has to wait. */
   comeBack(now: number): boolean {
     this.#returns ??= new TokenBucket(RETURN.perSecond, RETURN.burst, now);
     return now >= this.#coolUntil && this.#returns.take(now);
   }
 }
 
-/** The limits of everybody with a seat, kept apart from sockets: connecting anew must gain nothing. */
+/** The limits of everyone with a seat. They outlive sockets, so that reconnecting gains nothing. */
 export class SeatLimits {
   readonly #classrooms = new WeakMap<Classroom, Map<PersonId, PersonLimits>>();
 
@@ -66,7 +66,7 @@ export class SeatLimits {
     this.#classrooms.set(classroom, people);
     const known = people.get(person);
     if (known !== undefined) return known;
-    // Neither must leaving and joining anew: a newcomer goes on with what somebody who left has not used.
+    // Leaving and rejoining must gain nothing either, so a newcomer inherits the limits of someone who left.
     const left = someoneGone(classroom, people);
     const limits = (left === undefined ? undefined : people.get(left)) ?? new PersonLimits('student');
     if (left !== undefined) people.delete(left);

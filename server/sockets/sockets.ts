@@ -70,7 +70,7 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
   const own = config.PUBLIC_URL === undefined ? [] : [new URL(config.PUBLIC_URL).origin];
   const allowed = [...own, ...config.ALLOWED_ORIGINS];
   const io = listen({
-    // A browser shows a page from elsewhere no answer of polling without it. WebSockets need nothing.
+    // Cross-origin polling needs this. WebSockets do not.
     cors: { origin: allowed },
     // WebSocket first; polling is for school networks that let nothing else through.
     transports: ['websocket', 'polling'],
@@ -82,11 +82,11 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     httpCompression: false,
     pingInterval: config.PING_INTERVAL_MS,
     pingTimeout: config.PING_TIMEOUT_MS,
-    // A connection that never says who it is costs memory: 45 seconds of it by default.
+    // An unidentified connection holds memory, by default for 45 seconds.
     connectTimeout: 5000,
     allowRequest: (request, decide) => {
       const isOurs = deps.isOwnHost(request.headers.host) && isOwnPage(request, allowed);
-      // Requests of a connection that is in already come with its id.
+      // Requests on an established connection carry its session ID.
       const isKnown = /[?&]sid=/.test(request.url ?? '');
       if (!isOurs || isKnown || gateway.knock(addressOf(request, config.TRUSTED_PROXIES))) {
         return decide(null, isOurs);
@@ -131,14 +131,14 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     });
     if (session === null) return;
     socket.onAny((event: unknown, ...args: unknown[]) => session.receive(event, args));
-    // Attaching may already have sent it away.
+    // Attaching may already have disconnected it.
     if (socket.connected) socket.once('disconnect', () => session.closed());
     else session.closed();
   });
   return io;
 }
 
-/** An engine.io connection, before anybody has said who they are. */
+/** An engine.io connection that has not identified itself yet. */
 type Line = WaitingLine & {
   readonly request: IncomingMessage;
   on(event: 'packetCreate', listener: (packet: { readonly data?: unknown }) => void): unknown;

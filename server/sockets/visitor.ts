@@ -4,8 +4,7 @@ import type { Classroom } from '../classrooms/classroom.ts';
 import type { Connection, PersonId } from '../clusters/seats/audience.ts';
 
 /**
- * The person behind a socket, settled when it connected. No message can change it; `join` and `leave` move
- * the seat.
+ * The person behind a socket, determined at connection. No message can change it; `join` and `leave` change the seat.
  */
 export interface Visitor {
   readonly role: Role;
@@ -19,7 +18,7 @@ export interface Visitor {
 
 /** A connection as its transport provides it. */
 export interface ClientConnection extends Connection {
-  /** True when it was sent away for sending too much. */
+  /** True if it was disconnected for flooding. */
   readonly flooded: boolean;
   /** Disconnects a client that has stopped reading. Called about once a second. */
   checkTimeout(now: number): void;

@@ -18,13 +18,13 @@ type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shar
 const GONE = refusal('no-seat', 'the browser disconnected while joining');
 const TAKEN_AWAY = refusal('no-seat', 'the seat was released while joining');
 
-/** Where students come in and are given a seat: that of a bot, or what the instructor has chosen where there is none. */
+/** Seats joining students: in a bot's seat, or by the instructor's overflow setting if there is none. */
 export class JoinService {
   readonly #roster: Roster;
   readonly #history: ActHistory;
   readonly #acts: Acts;
   readonly #seated: () => readonly SeatedCluster[];
-  /** Joins that are being written down, by their references. */
+  /** Joins that are being stored, by request ID. */
   readonly #underWay = new Map<string, Promise<unknown>>();
   readonly #giving = new Set<Seat>();
   readonly #waiting = new Set<Connection>();
@@ -45,7 +45,7 @@ export class JoinService {
     return this.#waiting.size;
   }
 
-  /** Gives somebody a seat. Asked again with the same reference after a lost answer, it is the same seat. */
+  /** Gives a student a seat. A retry with the same request ID, after a lost reply, gets the same seat. */
   join(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
     return this.#inTurn(ref, () => {
       const own = this.#findJoin(ref);
@@ -161,7 +161,7 @@ export class JoinService {
     return { ok: true, person, token, node, name };
   }
 
-  /** Whoever was given a seat for the `join` of this reference. */
+  /** The person who was seated by the `join` with this request ID. */
   #findJoin(ref: string): PersonId | null {
     const person = this.#roster.findJoin(ref);
     if (person === null) return null;

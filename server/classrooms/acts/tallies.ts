@@ -12,10 +12,9 @@ const FRESH_MS = 1000;
 type Found<T> = { readonly at: number; readonly what: T };
 
 /**
- * Each cluster in a few words, for a wall that shows many. One at a time is looked at, and sparingly: the classes
- * themselves come first. Lost writes take long to find, so they are counted by themselves: thirty clusters must not
- * wait for that before the wall shows that all of them are cut. A single cluster is folded by every screen, which
- * knows more.
+ * Summarises each cluster for a wall that shows many. Clusters are examined one at a time within a CPU budget, because
+ * running the classes comes first. Lost writes are slow to find and are counted separately, so that the wall can show
+ * at once that thirty clusters are partitioned. A single cluster needs no summary: every screen simulates it in full.
  */
 export class Tallies {
   readonly #roster: Roster;

@@ -14,7 +14,7 @@ import { Unconfirmed } from './unconfirmed.ts';
 /** So long browsers may take to come back to a server that was started again. */
 const RETURN_MS = 10_000;
 
-/** The students at one cluster: they come in, come back, are renamed, go, and are sent away by the instructor. */
+/** The students in one cluster. Handles joining, returning, renaming, leaving and removal by the instructor. */
 export class ClusterRoster {
   readonly #cluster: Cluster;
   readonly #roster: Roster;

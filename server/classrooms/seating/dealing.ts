@@ -37,8 +37,8 @@ export function deal(guests: readonly Guest[], tables: readonly Table[], cluster
 }
 
 /**
- * Says who sits where in a lesson. `roles`: the nodes that get cards, the leading role first. `standing`: how prominent
- * someone's roles have been so far. Those who have had the least get the leading roles, and whoever is away comes last.
+ * Assigns seats for a lesson. `roles`: the nodes that get cards, leading role first. `prominenceOf`: how prominent a
+ * person's roles have been so far. The least prominent get the leading roles, and absent students come last.
  */
 export function dealRoles(
   guests: readonly Guest[],

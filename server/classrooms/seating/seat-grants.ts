@@ -24,9 +24,7 @@ export class SeatGrants {
     return place?.cluster === this.#cluster && this.#isTaken(place.node) ? place.node : null;
   }
 
-  /**
-   * Gives a seat to whoever asked for one with that reference. `shares`: others may sit there as well. Throws StoreError.
-   */
+  /** Grants a seat to the request with ID `ref`. `shares`: others may sit there too. Throws StoreError. */
   async give(
     node: NodeId,
     name: string,

@@ -6,10 +6,9 @@ import type { Roster } from '../state/roster.ts';
 const SAYS_SO_MS = 3000;
 
 /**
- * Seats whose browser has not yet said that it holds their token. The answer to `join` may be lost on its way,
- * and then nobody could ever come back: such a seat is kept for a while, for the token or for whoever asks to
- * join again with the same reference, and then given up. Which seats these are is in the list of people, so
- * that a server that starts again knows them.
+ * Seats whose browser has not yet confirmed that it has the token. If the reply to `join` is lost, nobody could ever
+ * return to the seat. So it is reserved for a while, for the token or a repeated `join` with the same request ID, and
+ * then released. These seats are marked in the list of people, so that they survive a server restart.
  */
 export class Unconfirmed {
   readonly #roster: Roster;

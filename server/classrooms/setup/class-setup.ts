@@ -20,10 +20,10 @@ export type Drawn = { readonly id: string; readonly seed: number };
 
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
 const ClassroomForm = v.strictObject({ ...ClusterSetup.entries, overflow: v.optional(Overflow) });
-/** The recording that a new classroom begins, and what else it begins with. */
+/** The header of a new classroom's first recording, and the class's options. */
 export type ClassSetup = { readonly header: Header; readonly classOptions: ClassOptions };
 
-/** `body`: a form as it was posted. Throws SetupError. */
+/** `body`: the posted form. Throws SetupError. */
 export function setupFrom(body: unknown, nodesMax: number, wall: number): ClassSetup {
   const parsed = v.safeParse(ClassroomForm, body ?? {});
   if (!parsed.success) throw new SetupError(formatIssues(parsed.issues));

@@ -1,4 +1,4 @@
-/** A cluster cannot be opened as it was asked for; the message names the field. */
+/** The requested cluster setup is invalid. The message names the field. */
 export class SetupError extends Error {
   override readonly name = 'SetupError';
 }

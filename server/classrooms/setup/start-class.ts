@@ -6,7 +6,7 @@ import { createRecording, type Opened } from '../../clusters/opening.ts';
 import type { Store } from '../../stores/store.ts';
 import { StoredClassroom } from '../state/stored-classroom.ts';
 
-/** What a class begins with, besides its first cluster. */
+/** A new class's options, apart from its first cluster. */
 export type ClassOptions = {
   readonly overflow?: Overflow | undefined;
   readonly lesson?: Lesson | undefined;
@@ -14,7 +14,7 @@ export type ClassOptions = {
   readonly commands?: readonly Command[];
 };
 
-/** Begins a class: its recording and its list of people, both or none. Throws StoreError. */
+/** Creates a class's recording and its list of people: both or neither. Throws StoreError. */
 export async function startClass(
   store: Store,
   header: Header,

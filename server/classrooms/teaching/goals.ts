@@ -7,7 +7,10 @@ import type { Grader } from './grader.ts';
 
 /** Goals are checked this often at most, in real milliseconds. */
 const EVERY_MS = 1000;
-/** The rest after a check, as a multiple of its time. Less with many clusters, or a lecture would wait a minute for news. */
+/**
+ * The pause after a check, as a multiple of its duration. Shorter with many clusters, or a lecture would wait a minute
+ * for an update.
+ */
 const REST = { one: 20, many: 2 };
 
 export interface GoalDeps {

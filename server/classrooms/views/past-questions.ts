@@ -15,7 +15,7 @@ import type { PersonId } from '../../clusters/seats/audience.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 
-/** Whoever asks what a class was asked: anybody with the code, one of its students, or the instructor. */
+/** Who is requesting a class's past questions: anyone with the code, one of its students, or the instructor. */
 export type Requester =
   | { readonly is: 'anybody' }
   | { readonly is: 'student'; readonly person: PersonId }

@@ -6,7 +6,7 @@ export type ScreenRole = 'instructor' | 'screen';
 /** `chosen`: the cluster that this screen has asked for; null: whatever the wall shows first. */
 type ScreenConnection = { readonly role: ScreenRole; part: SeatedCluster; chosen: string | null };
 
-/** The consoles and walls of a classroom, and the cluster that each of them looks at. */
+/** A classroom's consoles and walls, and the cluster that each one shows. */
 export class ScreenConnections {
   readonly #screenConnections = new Map<Connection, ScreenConnection>();
 

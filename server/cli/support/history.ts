@@ -39,8 +39,8 @@ export function checkFormat({ format = 'jsonl' }: HistoryArguments): void {
 }
 
 /**
- * Watches a fold that is at its beginning, as far as the format needs it. Returns what writes the history once the fold
- * is at its end, when a file was named for it.
+ * Observes a simulation from its start, as far as the format requires. Returns a function that writes the history at
+ * the end of the run, if a file was named.
  */
 export function historyWriter(
   { history, format = 'jsonl' }: HistoryArguments,

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
-/** Tells how much of the work is done, from 0 to 1. Cheap enough to be called often. */
+/** Receives progress from 0 to 1. Cheap enough to call often. */
 export type ProgressListener = (share: number) => void;
 
 export interface Progress {

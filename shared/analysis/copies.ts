@@ -43,7 +43,7 @@ export function openingValue({ offers }: Workload, key: string): number | null {
   return kind === 'like' ? 0 : null;
 }
 
-/** The keys of which a node keeps something for others, until they can be reached: Dynamo's stand-ins, Cassandra's hints. */
+/** The keys that a node stores for unreachable nodes: Dynamo's stand-ins, Cassandra's hints. */
 export function storedForOthers({ facts }: ReplicaView): readonly string[] {
   return facts.flatMap(([label, text]) => (/^(kept|hints) for /.test(label) ? text.split(', ') : []));
 }

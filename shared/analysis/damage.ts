@@ -24,7 +24,7 @@ export type Damage = {
   readonly operations: readonly string[];
 };
 
-/** One sentence on what is wrong. */
+/** Describes the damage in one sentence. */
 export function describeDamage({ kind, key, amount }: Pick<Damage, 'kind' | 'key' | 'amount'>): string {
   switch (kind) {
     case 'double booking':

@@ -23,7 +23,7 @@ import type { Header } from '../engine/header.ts';
 import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind, type OperationRecord } from '../sim/operation.ts';
 
-/** A run as it is judged: what was asked, how the cluster stood, and what is left at the end. */
+/** The input of the analysis: a run's operations, the cluster's states over time, and its final state. */
 export type AnalysedRun = {
   readonly header: Header;
   readonly operations: readonly OperationRecord[];
@@ -54,7 +54,7 @@ export const RUN_ANOMALY_KINDS = [
   'overdraft',
 ] as const;
 
-/** Something that went wrong, in plain words. `at`: when it could first be known, virtual milliseconds. */
+/** An anomaly, described in plain words. `at`: when it first became detectable, in virtual milliseconds. */
 export type RunAnomaly = {
   readonly kind: (typeof RUN_ANOMALY_KINDS)[number];
   readonly at: number;

@@ -27,7 +27,7 @@ export class Observation {
     if (current !== undefined) current.until = at;
     if (text === this.#last) return;
     this.#last = text;
-    // A state that lasted no time at all is not worth a stretch of its own.
+    // A state of zero duration gets no interval.
     if (current !== undefined && current.from === at) this.#intervals.pop();
     this.#intervals.push({ from: at, until: at, sides: seen, isSplit, diverged, conflicts });
   }
@@ -61,7 +61,7 @@ export function* observing(
   return { simulation: replay.simulation, observation };
 }
 
-/** The same in one go. `progress` is told how far it got. */
+/** Observes a whole run in one call, reporting to `progress`. */
 export function observe(
   recording: Pick<Recording, 'header' | 'entries'>,
   end: number,

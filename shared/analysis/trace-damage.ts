@@ -14,7 +14,7 @@ export type Finding = Damage & {
   readonly moment: Move | null;
 };
 
-/** The longest stretch of a replay between two yields, virtual milliseconds. */
+/** The most virtual milliseconds replayed between two yields. */
 const SLICE = 500;
 const MONEY = 'money made or lost';
 

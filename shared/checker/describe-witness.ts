@@ -9,9 +9,9 @@ import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
 type Account = { readonly sentence: string; readonly operations: readonly Operation[] };
 
 /**
- * Tells a witness in a sentence that names clients and times. Times are milliseconds. With the cuts of the run it
- * says when those involved were on opposite sides of one. Every operation is named, except for the write that a stale
- * read's value came from.
+ * Describes a witness in a sentence that names clients and times, in milliseconds. Given the run's partitions, it says
+ * when those involved were on opposite sides. Every operation is named, except the write that a stale read's value came
+ * from.
  */
 export function describeWitness(
   model: Model,

@@ -30,7 +30,7 @@ export type HistoryLine = {
   readonly inferredFrom?: 'key-does-not-exist' | 'precondition-failed' | 'nil';
 };
 
-/** The deed of an operation, whatever its author calls it. */
+/** What an operation does, whatever name its author gave it. */
 export type Kind =
   | 'read'
   | 'write'

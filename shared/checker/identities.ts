@@ -3,9 +3,9 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
 /**
- * The operations on registers with the values that were written more than once told apart, as far as that can be done
- * for certain: by the store's own names of versions, and a claim that nobody else can have prepared as the
- * compare-and-set that it is. A judge then knows who read from whom, where the bare values leave it open.
+ * Distinguishes values that were written to a register more than once, where that is certain: by the store's own
+ * version names, and by treating a claim that nobody else can have prepared as a compare-and-set. A checker then knows
+ * which write a read saw, even where the values alone are ambiguous.
  */
 export function disambiguate(operations: readonly Operation[]): Operation[] {
   return [...groupBy(operations, ({ key }) => key).values()].flatMap((part) =>

@@ -28,7 +28,7 @@ export type Finding =
   | { readonly verdict: 'ok' | 'vacuous' | 'unknown'; readonly reason: string }
   | { readonly verdict: 'violated'; readonly reason: string; readonly violation: Violation };
 
-/** Operations that no order explains, all of one object; `suspects` alone are enough. */
+/** Operations on one object that no order explains. `suspects` alone are enough to show it. */
 export type Violation = {
   readonly model: Model;
   readonly key: string;

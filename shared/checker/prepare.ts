@@ -93,7 +93,7 @@ function kindOf({ at, line }: Numbered): Kind {
   return kind;
 }
 
-/** The model that the names of the operations tell. Throws HistoryError for one that there is not. */
+/** Infers the model from the operations' names. Throws HistoryError for an unknown one. */
 export function inferModel(lines: readonly Numbered[]): Model {
   return modelOf(lines.map((numbered) => ({ numbered, kind: kindOf(numbered) })));
 }

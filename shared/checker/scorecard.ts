@@ -20,7 +20,7 @@ export type ScoredSide = {
   readonly acceptsWrites: boolean;
 };
 
-/** A time during which the cluster stood as it did. Stretches follow each other without a gap. */
+/** An interval in which the cluster's state did not change. Intervals follow each other without gaps. */
 export type StableInterval = {
   readonly from: number;
   readonly until: number;
@@ -91,7 +91,7 @@ export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
   };
 }
 
-/** The promises of a class, made beforehand. Null: nothing. */
+/** The targets that a class sets in advance. Null: no target. */
 export type ServiceTargets = {
   /** The least share of operations that succeed, from 0 to 1. */
   readonly availability: number | null;
@@ -99,10 +99,10 @@ export type ServiceTargets = {
   readonly window: number | null;
 };
 
-/** The end of a promise; `unknown`: a checker could not decide it. */
+/** Whether a service target was met. `unknown`: a checker could not decide. */
 export type TargetResult = 'kept' | 'broken' | 'not tested' | 'unknown';
 
-/** Says whether a promised share was reached. Without any operation nothing was tested. */
+/** Whether the availability target was met. Without any operations it is not tested. */
 export function availabilityResult({ availability }: Tally, promised: number): TargetResult {
   if (availability === null) return 'not tested';
   return availability >= promised ? 'kept' : 'broken';
@@ -180,7 +180,7 @@ function nameOf({ nodes, groups: on }: ScoredSide, groups: ScoredRun['groups']):
   return parts.join(' + ');
 }
 
-/** The last stretch that had begun by a time: what is asked at the instant of a cut meets the cut. */
+/** The last interval that had started by `at`, so a request sent at the instant of a partition falls within it. */
 function intervalAt(intervals: readonly StableInterval[], at: number): StableInterval | undefined {
   let low = 0;
   let high = intervals.length;

@@ -14,7 +14,7 @@ import { classesOf, REFUSED, type Machine } from './models/machine.ts';
  * R2 Operations of unknown outcome are optional: all is done when those that returned are.
  * R3 Of operations that do the same and may come next, the one that returned first does.
  * R4 A write of unknown outcome that the next operation overwrites need not have happened.
- * R5 A state from which some answer cannot come true any more is left at once (`Outlook`).
+ * R5 A state from which some answer cannot come true any more is left at once (`Lookahead`).
  * R6 A state that was reached before with fewer of the operations of unknown outcome is left (`Configurations`).
  */
 export class Search {

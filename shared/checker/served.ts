@@ -5,7 +5,7 @@ type Watched = {
   readonly sides: readonly { readonly nodes: readonly string[] }[];
 };
 
-/** An operation as far as it says whether its node served it. Times are virtual milliseconds. */
+/** The fields of an operation that show whether its node served it. Times are virtual milliseconds. */
 export type ServedRequest = {
   readonly node: string;
   readonly invoked: number;
@@ -34,7 +34,10 @@ export const ANSWER_MAX = 10_000;
 /** A page may see so late that a node has stopped, virtual milliseconds. */
 const SEEN_LATE_MAX = 1000;
 
-/** How each operation counts, in the order given. `stretches`: the cluster as far as it was watched; before, all nodes ran. */
+/**
+ * Classifies each operation, in the order given. `intervals`: the observed states of the cluster; before the first, all
+ * nodes count as running.
+ */
 export function servedAs(operations: readonly ServedRequest[], intervals: readonly Watched[]): Served[] {
   const end = operations.reduce(
     (time, { invoked, returned }) => Math.max(time, returned ?? invoked),

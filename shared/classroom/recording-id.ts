@@ -1,7 +1,7 @@
 /** The first recording of a classroom, then the act and the cluster of a later one. */
 const LATER = /^(\d{4}-\d\d-\d\d-[a-z2-9]{8})-(\d{1,4})-(\d{1,4})$/;
 
-/** Where a recording belongs: a classroom has the id of its first one. Acts and their clusters count from 1. */
+/** A recording's place in its classroom, whose ID is that of its first recording. Acts and clusters count from 1. */
 export type RecordingLocation = {
   readonly classroom: string;
   readonly act: number;

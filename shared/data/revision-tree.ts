@@ -40,8 +40,8 @@ export function knows(document: Revisions<Json>, leaf: Leaf<Json>): boolean {
 }
 
 /**
- * An edit through the front door. It must name a leaf; without a parent there must be no live one, and it goes on
- * from the tombstone. Null: a conflict, the tree stays.
+ * A client's edit, as opposed to a replicated one. Its parent must be a leaf. Without a parent there must be no live
+ * leaf, and it continues from the tombstone. Null on a conflict, which leaves the tree unchanged.
  */
 export function edit<V extends Json>(
   document: Revisions<V>,

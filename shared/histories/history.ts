@@ -7,7 +7,7 @@ import type { OperationRecord } from '../sim/operation.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
 import { type Roles, wordFor, type Role, type Word } from './roles.ts';
 
-/** A run, as far as its history goes. */
+/** The parts of a run that its history needs. */
 export type RunHistory = { readonly header: Header; readonly operations: readonly OperationRecord[] };
 
 /** A line of a run's history. `at`: the place of the operation it tells of; null where it tells what was there before. */

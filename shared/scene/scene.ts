@@ -44,7 +44,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   votes,
 };
 
-/** The picture of a cluster as it stands. It does not change the fold. */
+/** The scene for a cluster's current state. Does not change the simulation. */
 export function sceneOf(simulation: Simulation, options: SceneOptions): Scene {
   const subject = new Subject(simulation, options);
   const overlay = OVERLAYS[options.view?.kind ?? defaultView(simulation)](subject);

@@ -88,7 +88,7 @@ export class Subject {
     return from === to || !(world.isCut(from, to, traffic) || world.isCut(to, from, traffic));
   }
 
-  /** False if a partition has healed since the operation began: the links then say nothing about its fate. */
+  /** False if a partition has healed since the operation began: the links then say nothing about its outcome. */
   sawCurrentNetwork({ invoked }: OperationRecord): boolean {
     return invoked >= (this.simulation.world.wholeSince ?? 0);
   }

@@ -2,8 +2,9 @@ import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 
 /**
- * The mechanisms that a picture can draw. Every view shows groups, partitions, roles, what each node holds (with changes
- * since the previous slide marked), and the step's requests with their fate, including stale reads and lost writes.
+ * The mechanisms that a picture can draw. Every view shows groups, partitions, roles, what each node holds (with
+ * changes since the previous slide marked), and the step's requests with their outcomes, including stale reads and lost
+ * writes.
  */
 export const VIEW_KINDS = [
   /** Nothing more, except totals: the money in the accounts, likes confirmed, goods sold. */
@@ -56,7 +57,7 @@ export const View = v.strictObject({
       limit: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
     }),
   ),
-  /** For `availability`: the promised share of successful requests. */
+  /** For `availability`: the target share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
   /** For `availability`: count requests from this script time on. Default: the whole run. */
   from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),

@@ -2,7 +2,7 @@ import { lookUp, type Table } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { Selector, Step } from './script.ts';
 
-/** How things stand at some moment of a script. */
+/** The cluster's membership at some point in a script. */
 export type MembershipState = {
   readonly members: ReadonlySet<NodeId>;
   /** Nodes without a server that runs. */
@@ -11,7 +11,7 @@ export type MembershipState = {
   readonly off: ReadonlySet<NodeId>;
 };
 
-/** How things stand before a step is done: as the steps until then have made it, whatever came of them. */
+/** The membership before a step, assuming that all earlier steps succeeded. */
 export function membershipBefore(
   step: Step,
   steps: readonly Step[],

@@ -16,9 +16,9 @@ import { ScriptError, type Script } from './script.ts';
 const SLICE = 10_000;
 
 /**
- * Runs a script to its end. `record` is given the run as the lines of a recording, with checkpoints at their
- * usual distance and at the end; `begin` the fold before anything happens, to watch it; `pass` how far the run is, virtual
- * milliseconds. Throws ScriptError, also for a step that cannot be done when its time comes.
+ * Runs a script to its end. `record` receives the lines of a recording, with checkpoints at the usual interval and at
+ * the end. `start` receives the simulation before anything happens, to observe it. `pass` receives the progress in
+ * virtual milliseconds. Throws ScriptError, also for a step that is impossible when its time comes.
  */
 export function runScript(
   script: Script,
@@ -89,7 +89,7 @@ class Recorder {
     try {
       checkpoint = this.#checkpointer.take(this.#simulation);
     } catch {
-      // A short cut for readers: without it they fold from the one before.
+      // A checkpoint is only a shortcut: without it, readers replay from the previous one.
       return;
     }
     this.#record(checkpointLine(checkpoint));

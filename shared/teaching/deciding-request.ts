@@ -3,7 +3,7 @@ import type { OutcomeKind } from '../describe/outcome.ts';
 import { valuesOf } from '../describe/values.ts';
 import { Request, type OperationRecord } from '../sim/operation.ts';
 
-/** An operation that decided a question, as people read it. */
+/** The operation that decided a question, in readable form. */
 export const DecidingRequest = v.strictObject({
   node: v.string(),
   request: Request,

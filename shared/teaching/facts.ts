@@ -28,7 +28,7 @@ export type Finding = { readonly is: Truth; readonly by: readonly OperationRecor
 /** The run that the class has lived through, and those beside it by their names. */
 export type Runs = { readonly main: Evidence; readonly [name: string]: Evidence };
 
-/** Whether a fact is about how the class's cluster stood when, which only somebody knows who has watched it. */
+/** Whether a fact depends on the cluster's states over time, which only an observer of the run knows. */
 export function needsIntervals(fact: Fact): boolean {
   if ('all' in fact) return fact.all.some(needsIntervals);
   if ('any' in fact) return fact.any.some(needsIntervals);

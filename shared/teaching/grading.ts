@@ -61,7 +61,7 @@ export function faultsAfter(
   return { from, until: ends.at(-1)?.at ?? Infinity };
 }
 
-/** A run as it stands, for facts. `stretches`: how the cluster stood when, as somebody has noted it. */
+/** The evidence for checking facts against a run so far. `intervals`: the observed states of the cluster. */
 export function evidenceOf(
   simulation: Simulation,
   faults: Evidence['faults'],
@@ -70,7 +70,7 @@ export function evidenceOf(
   return gather(simulation, faults, intervals).evidence;
 }
 
-/** The same for a server: what the facts within `asked` need of the judge is worked out now, in pieces. */
+/** Like `evidenceOf`, for a server: the analysis that the facts in `asked` need is computed now, incrementally. */
 export function* evidenceFor(
   asked: unknown,
   simulation: Simulation,

@@ -5,7 +5,7 @@ import type { Step } from './steps.ts';
 
 /** How long a student has for a card before a bot plays it, in real milliseconds. */
 export const CARD_TIMEOUT_MS = 30_000;
-/** The stretch between two steps is played within about this long, in real milliseconds. */
+/** The interval between two steps is played in about this many real milliseconds at most. */
 const INTERVAL_MS = 2000;
 /** Few paces, so that few changes are recorded. */
 const PACES = [1000, 2000, 4000, 10_000] as const;

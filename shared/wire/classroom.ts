@@ -15,46 +15,43 @@ import { Refusal, Reply } from './refusals.ts';
 import { SLIDE_EVENT, SlideCue } from './slides.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 
-/**
- * What becomes of a student who finds no free node: they are refused, share a node with others, or sit in a further
- * cluster, which begins for them.
- */
+/** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */
 export const Overflow = v.picklist(['refuse', 'share', 'grow']);
 export type Overflow = v.InferOutput<typeof Overflow>;
 
-/** Clusters that are played at a time: enough for a lecture at three nodes each. */
+/** The most clusters at a time: enough for a lecture at three nodes each. */
 export const CLUSTERS_MAX = 400;
-/** Forms that one cue may list. Further clusters repeat them. */
+/** The most setups in one cue. Further clusters repeat them. */
 const FORMS_MAX = 64;
 
-/** What an instructor calls that a whole classroom follows. */
+/** An instructor's command to a whole classroom. */
 export const Cue = v.variant('kind', [
-  /** Ends the clusters that are played, and begins others with the same people: one for each form. */
+  /** Ends the current clusters and starts new ones with the same people, one for each setup. */
   v.strictObject({
     kind: v.literal('act'),
     forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),
-  /** Asks everybody what will happen. A question that was asked before is put away. */
+  /** Asks everyone what will happen. Dismisses any earlier question. */
   v.strictObject({ kind: v.literal('ask'), question: Question }),
   /** A second vote on the same question, after talking to neighbours. */
   v.strictObject({ kind: v.literal('again') }),
-  /** Takes no more answers. The first fault does so by itself. */
+  /** Stops accepting answers. The first fault does so automatically. */
   v.strictObject({ kind: v.literal('close') }),
   /** Shows what was chosen. */
   v.strictObject({ kind: v.literal('reveal') }),
   /** Finds out which choice came true, in each cluster. */
   v.strictObject({ kind: v.literal('grade') }),
-  /** Puts the question away. */
+  /** Removes the question from the screens. */
   v.strictObject({ kind: v.literal('dismiss') }),
-  /** Goes on with the lesson: to this point, from 0. While one is played: bots ask what people have not. */
+  /** Advances the lesson to this point, counted from 0. During a point, bots send the requests that people have not. */
   v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
   ...DECISION_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
-  /** The clusters that the wall shows large; none: all of them, as there is room. */
+  /** The clusters that the wall enlarges. If empty, it shows all of them, as space allows. */
   v.strictObject({ kind: v.literal('wall'), clusters: v.pipe(v.array(RecordingId), v.maxLength(2)) }),
 ]);
 export type Cue = v.InferOutput<typeof Cue>;
@@ -65,18 +62,18 @@ const HEADLINES = [
 ] as readonly Headline[];
 const STATES = HEADLINES.slice(0, 6) as readonly SideStatus['state'][];
 
-/** One cluster of the act that goes on. */
+/** One cluster of the current act. */
 const ActClusterSummary = v.strictObject({
   /** Its recording. */
   id: RecordingId,
   system: v.string(),
   workload: v.string(),
   nodes: Count,
-  /** People who sit at it. */
+  /** The number of students seated in it. */
   students: Count,
   held: v.boolean(),
   ended: v.boolean(),
-  /** In a few words; null for a single cluster, which every screen folds by itself, and before the first look at it. */
+  /** Null before the first summary, and for a single cluster, which every screen simulates itself. */
   summary: v.nullable(
     v.strictObject({
       headline: v.picklist(HEADLINES),
@@ -97,7 +94,7 @@ const ActClusterSummary = v.strictObject({
 });
 export type ActClusterSummary = v.InferOutput<typeof ActClusterSummary>;
 
-/** Events about all that a classroom plays. */
+/** Events about all of a classroom's clusters. */
 const CLASSROOM_EVENTS = {
   client: {
     cue: {
@@ -143,7 +140,7 @@ const CLASSROOM_EVENTS = {
     classroom: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({
-        /** The number of the act that goes on, from 1. */
+        /** The number of the current act, from 1. */
         act: Count,
         overflow: Overflow,
         clusters: v.array(ActClusterSummary),
@@ -158,7 +155,7 @@ const CLASSROOM_EVENTS = {
         ),
         /** Students who are connected and have found no free node. */
         waiting: Count,
-        /** Every act that is over, in order; of the last one as well when the class has ended. */
+        /** Every finished act, in order. Includes the last one once the class has ended. */
         past: v.array(v.array(ActResult)),
         ended: v.boolean(),
       }),
@@ -167,7 +164,7 @@ const CLASSROOM_EVENTS = {
   },
 } as const satisfies Contract;
 
-/** Everything that consoles and walls say and hear. */
+/** All events that consoles and walls send and receive. */
 export const WATCHER_EVENTS = {
   client: { ...WATCH_EVENTS.client, ...CLASSROOM_EVENTS.client },
   server: { ...WATCH_EVENTS.server, ...CLASSROOM_EVENTS.server },

@@ -2,15 +2,15 @@ import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Count, type ServerEvent } from './event.ts';
 
-/** Seconds that a student has for a decision. Null: no limit, and then none for a lesson's cards either. */
+/** Seconds that a student has for a decision. Null: no limit, for a lesson's cards either. */
 export const DecisionSeconds = v.nullable(
   v.pipe(v.number(), v.safeInteger(), v.minValue(5), v.maxValue(600)),
 );
 
 export const DECISION_CUES = [
-  /** Holds for the rest of the class, and for the decisions that are open. */
+  /** Applies to open decisions and for the rest of the class. */
   v.strictObject({ kind: v.literal('decision-limit'), seconds: DecisionSeconds }),
-  /** The rule makes the decisions that are open now. */
+  /** Makes the open decisions automatically, by the rule. */
   v.strictObject({ kind: v.literal('skip-decisions') }),
 ] as const;
 

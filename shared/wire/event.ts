@@ -3,13 +3,13 @@ import * as v from 'valibot';
 /** The version of the socket contract. A page of another version is asked to reload. */
 export const WIRE_VERSION = 4;
 
-/** The kind of a connection. A person's rights come from this alone, never from what a message says. */
+/** A connection's role. Permissions depend on this alone, never on a message's content. */
 export type Role = 'student' | 'instructor' | 'screen';
 
-/** Requests a second and at once, for each socket. */
+/** A rate limit for each socket. */
 export type Limit = { readonly perSecond: number; readonly burst: number };
 
-/** One event from a browser to the server. Its answer goes into the acknowledgement, if one was asked for. */
+/** An event from a browser to the server. The reply goes in the acknowledgement, if one was requested. */
 export interface ClientEvent {
   readonly roles: readonly Role[];
   readonly schema: v.GenericSchema;
@@ -25,7 +25,7 @@ export interface ServerEvent {
   readonly text: string;
 }
 
-/** The events that pages of one kind say and hear. A page parses by its own alone, and is sent no code of others. */
+/** The events that one kind of page sends and receives. A page loads only its own contract's schemas. */
 export interface Contract {
   readonly client: Readonly<Record<string, ClientEvent>>;
   readonly server: Readonly<Record<string, ServerEvent>>;
@@ -36,11 +36,11 @@ export const Token = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{20,64}$/));
 /** A person's name as typed. The server cleans and shortens it. */
 export const PersonName = v.pipe(v.string(), v.maxLength(200));
 
-/** Plain data checked where it is used: a schema as deep as the kernel's state would be a second kernel. */
+/** Plain data that is validated where it is used. A full schema of the kernel's state would duplicate the kernel. */
 export const Deep = <T>(): v.GenericSchema<unknown, T> =>
   v.custom<T>((value) => typeof value === 'object' && value !== null);
 
-/** The last event of every page. */
+/** The last event that any page receives. */
 export const GONE = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({

@@ -5,12 +5,12 @@ import { STUDENT_EVENTS } from './student.ts';
 
 const EVERY = {
   wire: Count,
-  /** The page's own engine. One that is older than that of its class is told to reload. */
+  /** The page's engine. If it is older than the class's, the page is told to reload. */
   engine: v.optional(Count),
 };
 
 const LOOK = {
-  /** The recording of the cluster to look at; else the one that the wall shows first. */
+  /** The recording of the cluster to show. Defaults to the wall's first cluster. */
   cluster: v.optional(v.string()),
 };
 
@@ -21,7 +21,7 @@ export const Hello = v.variant('role', [
     role: v.literal('student'),
     /** The seat's resume token; without one the student still has to `join`. */
     token: v.nullable(Token),
-    /** How many inputs of the node this browser has already, and in which life of the server. */
+    /** How many of the node's inputs this browser already has, and from which run of the server. */
     resume: v.nullable(v.strictObject({ run: v.string(), inputs: Count })),
   }),
   v.strictObject({ ...EVERY, ...LOOK, role: v.literal('instructor'), secret: Token }),
@@ -29,7 +29,7 @@ export const Hello = v.variant('role', [
 ]);
 export type Hello = v.InferOutput<typeof Hello>;
 
-/** Everything a browser may say. docs/reference/wire.md is generated from this table and the next. */
+/** All events that a browser may send. docs/reference/wire.md is generated from this table and the next. */
 export const CLIENT_EVENTS = {
   ...STUDENT_EVENTS.client,
   ...WATCHER_EVENTS.client,
@@ -39,7 +39,7 @@ export type ClientEventName = keyof typeof CLIENT_EVENTS;
 export type ClientPayload<E extends ClientEventName> = v.InferOutput<(typeof CLIENT_EVENTS)[E]['schema']>;
 export type ClientReply<E extends ClientEventName> = v.InferOutput<(typeof CLIENT_EVENTS)[E]['reply']>;
 
-/** Everything the server may say. */
+/** All events that the server may send. */
 export const SERVER_EVENTS = {
   ...STUDENT_EVENTS.server,
   ...WATCHER_EVENTS.server,
@@ -48,7 +48,7 @@ export const SERVER_EVENTS = {
 export type ServerEventName = keyof typeof SERVER_EVENTS;
 export type ServerPayload<E extends ServerEventName> = v.InferOutput<(typeof SERVER_EVENTS)[E]['schema']>;
 
-/** The events as Socket.IO's type parameters want them. */
+/** The events in the form of Socket.IO's type parameters. */
 export type ClientToServer = {
   [E in ClientEventName]: (payload: ClientPayload<E>, ack: (reply: ClientReply<E>) => void) => void;
 };

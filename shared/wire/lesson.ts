@@ -6,7 +6,7 @@ import { Count, type ServerEvent } from './event.ts';
 /** Something that happens at a point of a lesson. */
 const Happening = v.strictObject({ at: Count, command: Command, isCard: v.boolean() });
 
-/** The lesson that is given, for the instructor: what comes, what is going on, and whom it waits for. */
+/** The current lesson, for the instructor: its points, the one that is running, and who it is waiting for. */
 export const LESSON_EVENT = {
   roles: ['instructor'],
   schema: v.strictObject({
@@ -31,11 +31,11 @@ export const LESSON_EVENT = {
             happenings: v.array(Happening),
           }),
         ),
-        /** The point that has begun last, from 0; -1 before the first. */
+        /** The most recently started point, from 0. Before the first it is -1. */
         point: v.pipe(v.number(), v.safeInteger(), v.minValue(-1)),
-        /** How many of its happenings are done; null when nothing is going on. */
+        /** How many of the point's commands are done. Null if no point is running. */
         done: v.nullable(Count),
-        /** People who have a card and have not asked it yet. */
+        /** People who have a card and have not sent its request yet. */
         waitsFor: v.array(v.strictObject({ name: v.string(), node: Name, request: Request })),
       }),
     ),

@@ -3,31 +3,31 @@ import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';
 
-/** A question that a class was asked, as `GET /api/classrooms/CODE/questions` tells it afterwards. */
+/** A question that a class was asked, as `GET /api/classrooms/CODE/questions` returns it. */
 export const PastQuestion = v.object({
   /** Questions of a classroom count from 1. */
   number: Count,
-  /** The lesson that has asked it. */
+  /** The lesson that asked it. */
   lesson: v.nullable(v.string()),
   lessonTitle: v.nullish(v.string(), null),
   text: v.string(),
   kind: QuestionKind,
-  /** What answers are counted by: for a number a few spans, and for a goal nothing. */
+  /** The labels under which answers are counted: a few ranges for a number, none for a goal. */
   choices: v.array(v.string()),
   unit: v.string(),
   gradable: v.boolean(),
-  /** In how many clusters each choice came true, or the goal; for a student in their own alone. */
+  /** In how many clusters each choice, or the goal, came true. For a student, only their own cluster counts. */
   right: v.array(Count),
-  /** The number that came out. */
+  /** The number that the run produced. */
   found: v.nullable(v.number()),
-  /** The operation that decided it; null where nobody has tried. */
+  /** The operation that decided it. Null if nobody tried. */
   by: v.nullable(DecidingRequest),
   why: v.nullable(v.string()),
-  /** A student's own answers, vote by vote: the place of a choice, or a number. Null for everybody else. */
+  /** A student's own answer in each vote: a choice's index, or a number. Null for everyone else. */
   mine: v.nullable(v.array(v.nullable(Count))),
-  /** Whether the last of them was right; null where nobody can say. */
+  /** Whether their last answer was right. Null if that cannot be determined. */
   isRight: v.nullable(v.boolean()),
-  /** How the class has answered, vote by vote, for the instructor alone. */
+  /** The class's answers in each vote. Only for the instructor. */
   votes: v.nullable(
     v.array(
       v.object({
@@ -35,7 +35,7 @@ export const PastQuestion = v.object({
         /** How many were right, of those whose answer could be graded. */
         right: Count,
         graded: Count,
-        /** Who has taken each choice; null unless the instructor wants names. */
+        /** Who picked each choice. Null unless the instructor requests names. */
         names: v.nullable(v.array(v.array(v.string()))),
       }),
     ),

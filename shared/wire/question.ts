@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count, type ServerEvent } from './event.ts';
 
-/** What is asked for: a choice, a number, or that the class makes something happen. */
+/** A question asks for a choice or a number, or sets the class a goal. */
 export const QuestionKind = v.picklist(['choice', 'number', 'goal']);
 
-/** The number that is asked for. `found`: the right one, once the run has given it. */
+/** The range and unit of a numeric question. `found`: the correct value, once the run has produced it. */
 export const NumberView = v.strictObject({
   min: Count,
   max: Count,
@@ -13,7 +13,7 @@ export const NumberView = v.strictObject({
   found: v.nullable(v.number()),
 });
 
-/** The question that the class is asked, whole. Until it is revealed nothing in it depends on what others chose. */
+/** The current question, in full. Before the reveal, nothing in it depends on other students' answers. */
 export const QUESTION_EVENT = {
   roles: ['student', 'instructor', 'screen'],
   schema: v.strictObject({
@@ -25,25 +25,27 @@ export const QUESTION_EVENT = {
         vote: v.picklist([1, 2]),
         text: v.string(),
         kind: QuestionKind,
-        /** What answers are counted by: for a number a few spans, and for a goal nothing. */
+        /** The labels under which answers are counted: a few ranges for a number, none for a goal. */
         choices: v.array(v.string()),
         span: v.nullable(NumberView),
         is: v.picklist(['open', 'closed', 'revealed', 'graded']),
-        /** Whether the run will say who was right; else it is an opinion. */
+        /** Whether the run will show who was right. If not, it is an opinion poll. */
         gradable: v.boolean(),
-        /** The student's own choice, by its place from 0, or their number. */
+        /** The student's own answer: a choice's index from 0, or a number. */
         mine: v.nullable(Count),
         /** How many have answered, of how many; null for students. */
         answered: v.nullable(v.strictObject({ count: Count, of: Count })),
-        /** How often each choice was taken, vote by vote; null before the reveal, but for the instructor. */
+        /** The count for each choice in each vote. Null before the reveal, except for the instructor. */
         counts: v.nullable(v.array(v.array(Count))),
-        /** Graded: in how many clusters each choice came true, or the goal; for a student in their own alone. */
+        /**
+         * Once graded: in how many clusters each choice, or the goal, came true. For a student, only their own counts.
+         */
         right: v.nullable(v.array(Count)),
-        /** Graded: whether the student's own answer was right; null where nobody can say. */
+        /** Once graded: whether the student's answer was right. Null if that cannot be determined. */
         isRight: v.nullable(v.boolean()),
-        /** Graded: the operation that decided it; null where nobody tried. */
+        /** Once graded: the operation that decided it. Null if nobody tried. */
         by: v.nullable(DecidingRequest),
-        /** Graded: why it came out so, where somebody has explained that. */
+        /** Once graded: the explanation of the result, if there is one. */
         why: v.nullable(v.string()),
       }),
     ),

@@ -2,17 +2,17 @@ import * as v from 'valibot';
 
 /** Why a request was refused. Every refusal is definite: nothing was changed. */
 export const RefusalCode = v.picklist([
-  /** The payload is not what the event's schema asks for. */
+  /** The payload does not match the event's schema. */
   'malformed',
-  /** This role may not ask that. */
+  /** This role may not send the event. */
   'not-allowed',
   /** More requests than the event's limit. */
   'too-fast',
-  /** The command cannot be carried out as things stand; the message names the field. */
+  /** The command is impossible in the current state. The message names the field. */
   'refused',
   /** There is no free seat. */
   'full',
-  /** The instructor lets nobody new in. */
+  /** The instructor is not admitting more students. */
   'locked',
   /** This browser was blocked by the instructor. */
   'blocked',
@@ -20,9 +20,9 @@ export const RefusalCode = v.picklist([
   'no-seat',
   /** The classroom is over. */
   'ended',
-  /** The server cannot record at present (its disk is full, say), so nothing can be done. */
+  /** The server cannot record, for example because its disk is full, so it accepts no commands. */
   'cannot-record',
-  /** The server failed; it is written in its log. */
+  /** A server error. The details are in its log. */
   'internal',
 ]);
 export type RefusalCode = v.InferOutput<typeof RefusalCode>;
@@ -34,15 +34,15 @@ export type ConnectionRefusal = (typeof CONNECTION_REFUSALS)[number];
 export const Refusal = v.strictObject({
   ok: v.literal(false),
   code: RefusalCode,
-  /** One sentence for a person who reads logs; screens word it themselves by the code. */
+  /** One sentence for logs. Screens choose their own text by the code. */
   message: v.string(),
 });
 export type Refusal = v.InferOutput<typeof Refusal>;
 
-/** The answer to an event: what was asked for, or a refusal. */
+/** The reply to an event: a result or a refusal. */
 export function Reply<E extends v.ObjectEntries>(entries: E) {
   return v.variant('ok', [v.strictObject({ ok: v.literal(true), ...entries }), Refusal]);
 }
 
-/** The answer to a command: its place in the recording. */
+/** The reply to a command: its position in the recording. */
 export const Recorded = Reply({ seq: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 
-/** Why a class that has not ended cannot go on. `line`: of its recording, counted from 1. */
+/** Why an unfinished class cannot resume. `line`: a line of its recording, counted from 1. */
 export const ResumeError = v.variant('kind', [
   v.object({ kind: v.literal('damaged'), line: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
   /** Made by another version of the program. */
@@ -11,7 +11,7 @@ export const ResumeError = v.variant('kind', [
   v.object({ kind: v.literal('unwritable') }),
   /** The list of its people cannot be read. */
   v.object({ kind: v.literal('people') }),
-  /** The recording is whole, but its commands cannot be carried out again. */
+  /** The recording is intact, but cannot be replayed. */
   v.object({ kind: v.literal('unplayable') }),
 ]);
 export type ResumeError = v.InferOutput<typeof ResumeError>;

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import type { Activity, PresenterNotes, Slide } from '../teaching/slide.ts';
 import { Count, Deep, type ServerEvent } from './event.ts';
 
-/** A press of the teacher in a lesson. `act` and `from` say which slide it was meant for, so a repeated press does nothing. */
+/** A teacher's button press in a lesson. `act` and `from` identify the slide, so a repeated press does nothing. */
 export const SlideCue = v.strictObject({
   kind: v.literal('slide'),
-  /** `restart` begins the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
+  /** `restart` starts the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
   move: v.picklist(['next', 'back', 'skip-cards', 'vote-again', 'restart', 'free-play']),
   act: Count,
   from: Count,

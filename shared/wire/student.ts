@@ -12,7 +12,6 @@ import type { PackedSeat } from '../engine/api.ts';
 
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
 
-/** News of the class, as a student is told them. */
 const StudentClassSummary = v.strictObject({
   name: v.string(),
   group: v.nullable(Name),
@@ -84,7 +83,7 @@ export const STUDENT_EVENTS = {
     seat: {
       roles: ['student'],
       schema: v.strictObject({
-        /** Names this life of the server: input counts of another life mean nothing here. */
+        /** Identifies this run of the server. Input counts from another run are invalid. */
         run: v.string(),
         system: v.string(),
         knobs: KnobValues,
@@ -103,7 +102,7 @@ export const STUDENT_EVENTS = {
         run: v.string(),
         /** Virtual time that this frame completes. */
         now: Count,
-        /** How many inputs the node had taken before these. A gap: connect again. */
+        /** How many inputs the node received before these. On a gap, reconnect. */
         before: Count,
         inputs: Deep<FlatInputs>(),
         /** Asks for a `digest` after these inputs. */

@@ -8,7 +8,7 @@ import { RequestId } from '../engine/request-id.ts';
 import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
 import { Recorded, Reply } from './refusals.ts';
 
-/** Commands that an instructor may give. Seats, presence and horizon are the server's to record. */
+/** Commands that an instructor may give. Only the server records seats, presence and the horizon. */
 export const InstructorCommand = v.variant('kind', [
   ClusterCommand,
   v.strictObject({ kind: v.literal('hold'), held: v.boolean() }),
@@ -23,10 +23,10 @@ export const InstructorCommand = v.variant('kind', [
 ]);
 export type InstructorCommand = v.InferOutput<typeof InstructorCommand>;
 
-/** Somebody in the classroom, whatever it plays. */
+/** Identifies a person in the classroom, across acts and clusters. */
 export const PersonId = v.pipe(v.string(), v.regex(/^p[0-9]{1,9}$/));
 
-/** `person`: who of those that share the node; else the one who came first. */
+/** `person`: which of the students who share the node. Defaults to the first to arrive. */
 const WHO = { node: Name, person: v.optional(PersonId) };
 
 /** An instructor's actions on people; none of them is in the recording. */
@@ -36,16 +36,16 @@ export const PeopleAction = v.variant('kind', [
   v.strictObject({ kind: v.literal('remove'), ...WHO }),
   /** As remove, and that browser cannot join again. */
   v.strictObject({ kind: v.literal('block'), ...WHO }),
-  /** Browsers that were blocked may join again, all of them. */
+  /** Unblocks all blocked browsers. */
   v.strictObject({ kind: v.literal('admit') }),
   /** The wall shows names. */
   v.strictObject({ kind: v.literal('names'), shown: v.boolean() }),
-  /** The address at which students join, one of `joinUrls`: from then on it is the first of them, on every screen. */
+  /** Moves one of `joinUrls` to the front, so that every screen shows it as the join address. */
   v.strictObject({ kind: v.literal('address'), url: v.pipe(v.string(), v.maxLength(300)) }),
 ]);
 export type PeopleAction = v.InferOutput<typeof PeopleAction>;
 
-/** How much the bots ask of the cluster by themselves: nothing, an operation now and then, or several a second. */
+/** How many requests bots send by themselves: none, an occasional one, or several a second. */
 export const BotLoad = v.picklist(['off', 'slow', 'busy']);
 export type BotLoad = v.InferOutput<typeof BotLoad>;
 
@@ -60,12 +60,12 @@ const Person = v.strictObject({
   presence: Presence,
   /** How long the browser has been away, real milliseconds; 0 when it is here. */
   awayMs: Count,
-  /** The browser's own node agreed with the server's the last time; null before the first report. */
+  /** Whether the browser's node matched the server's at the last report. Null before the first. */
   agrees: v.nullable(v.boolean()),
 });
 export type Person = v.InferOutput<typeof Person>;
 
-/** Events of consoles and walls about the cluster that they look at. */
+/** Events of consoles and walls about the cluster that they show. */
 export const WATCH_EVENTS = {
   client: {
     command: {
@@ -125,7 +125,7 @@ export const WATCH_EVENTS = {
       schema: v.strictObject({
         run: v.string(),
         header: Header,
-        /** Where to begin, as the difference from how the header has it begin; null: there. */
+        /** The starting state, as a difference from the header's initial state. Null: the initial state. */
         state: v.nullable(Deep<Delta>()),
         entries: v.array(Entry),
         now: Count,
@@ -153,7 +153,7 @@ export const WATCH_EVENTS = {
         people: v.array(Person),
         namesShown: v.boolean(),
         bots: BotLoad,
-        /** Addresses under which students reach this server, best first. */
+        /** The addresses at which students reach this server, best first. */
         joinUrls: v.array(v.string()),
         /** Why nothing can be recorded at present; null when all is well. */
         trouble: v.nullable(v.string()),
@@ -163,9 +163,9 @@ export const WATCH_EVENTS = {
     readiness: {
       roles: ['instructor'],
       schema: v.strictObject({
-        /** Nodes whose browsers are connected and do not keep up: what they show is late. */
+        /** Nodes whose browsers are connected but lagging. */
         slow: v.array(Name),
-        /** Nodes whose browsers are in a network that lets no WebSocket through. They work, with more delay. */
+        /** Nodes whose browsers poll because their network blocks WebSockets. They work, with more delay. */
         polls: v.array(Name),
         /** Nodes whose browsers store nothing: a reload loses the seat. */
         forgets: v.array(Name),

@@ -3,9 +3,9 @@ import type { Knobs, System } from '../systems/system.ts';
 import { keysOfWorkload, type Workload } from './workload.ts';
 
 /**
- * Groups between which a cut shows what the system is known for. Parts that it has by itself, such as Regions, are the
- * groups. Otherwise there are two, and B has the most nodes, and the most votes, so that it can go on where anybody can.
- * Some copies of a key are in each.
+ * Groups chosen so that a partition between them shows the system's typical behaviour. A system's own divisions, such
+ * as Regions, are used if it has any. Otherwise there are two groups, and B has the most nodes and votes, so that it
+ * stays available if any group can. Each group has some copies of a key.
  */
 export function initialGroups(
   system: System,

@@ -10,9 +10,9 @@ export type Event = {
 };
 
 /**
- * Calls and returns in the order of time: at equal times calls first, as intervals are closed. Each process has one
- * operation under way at most, and one whose outcome stayed unknown asks nothing more, as in Jepsen. So a client is a
- * process until that happens, and another afterwards.
+ * Calls and returns in time order. At equal times calls come first, because intervals are closed. As in Jepsen, a
+ * process has at most one operation in flight and sends no more after an unknown outcome, so the client continues as a
+ * new process.
  */
 export function eventsOf(lines: readonly HistoryLine[]): Event[] {
   const events = lines.flatMap((line, index): Omit<Event, 'process'>[] => {

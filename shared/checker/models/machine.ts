@@ -14,7 +14,7 @@ export interface Machine {
   readonly overwrites: Uint8Array | null;
 }
 
-/** Keeps count of what is left, so that a state from which some answer cannot come true any more is left at once. */
+/** Tracks the remaining operations, so that the search can prune a state in which some result has become impossible. */
 export interface Lookahead {
   take(operation: number): void;
   /** Undoes the last `take` that is not undone. */

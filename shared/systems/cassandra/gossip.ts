@@ -86,7 +86,7 @@ function sendSyn(ctx: StepContext, to: NodeId): void {
   send(ctx, to, { kind: 'syn', heartbeats: [...ctx.state.heartbeats], ...statusesOf(ctx.state) });
 }
 
-/** News that the other lacks go out at once, news that this node lacks are asked for. */
+/** Sends at once the state that the peer lacks, and requests the state that this node lacks. */
 function onSyn(ctx: StepContext, from: NodeId, heartbeats: readonly number[]): void {
   const news: [number, number][] = [];
   const wanted: number[] = [];

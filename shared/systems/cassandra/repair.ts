@@ -113,7 +113,7 @@ function fetch(ctx: StepContext, work: RepairWork): void {
   }
 }
 
-/** News from one neighbour may be news to all: also to those that had agreed with this node. */
+/** Data from one neighbour may be new to all the others, including those that had agreed with this node. */
 function push(ctx: StepContext, work: RepairWork): void {
   const { state } = ctx;
   work.stage = 'pushes';

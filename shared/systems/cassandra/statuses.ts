@@ -7,7 +7,7 @@ import { ringOf, type StepContext } from './step-context.ts';
 import type { Status, StatusEntry } from './membership.ts';
 import type { CassandraState } from './types.ts';
 
-/** Where a node is in its life, as far as this one has heard; null: nobody has ever made it a member. */
+/** A node's lifecycle status, as far as this node knows. Null if it has never been a member. */
 export function statusOf(
   { members, nodes, durable }: Pick<CassandraState, 'members' | 'nodes' | 'durable'>,
   node: NodeId,

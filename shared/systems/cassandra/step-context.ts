@@ -9,10 +9,10 @@ import type { CassandraShape, CassandraState } from './types.ts';
 import type { Requester, Work } from './work.ts';
 import type { Reply } from './requests.ts';
 
-/** A coordinator is a replica itself: what it sends to itself waits in `local` and is handled in the same turn. */
+/** A coordinator is also a replica. Its messages to itself wait in `local` and are handled in the same step. */
 export type StepContext = StepContextOf<CassandraShape> & {
   readonly local: Message[];
-  /** Work that transactions of this node waited for and that has ended: they go on in the same turn. */
+  /** Finished work that this node's transactions were waiting for. They continue in the same step. */
   readonly ended: { readonly id: string; readonly outcome: Outcome }[];
   draws: number;
 };
@@ -79,7 +79,7 @@ export function endWork(ctx: StepContext, { id }: Work): void {
   cancelTimer(ctx, `wait-${id}`);
 }
 
-/** Tells whoever asked how it went. */
+/** Sends the outcome to the requester. */
 export function respond(ctx: StepContext, requester: Requester, reply: Reply): void {
   switch (requester.kind) {
     case 'driver':

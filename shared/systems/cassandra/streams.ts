@@ -48,7 +48,7 @@ export function streamsToRestore(state: CassandraState, dead: NodeId): Streams {
   return streamsOf(state, before, after, sources);
 }
 
-/** To everybody who has not sent anything; also again, since a node may have been started anew meanwhile. */
+/** Requests rows from every node that has sent none. Safe to repeat, since a node may have restarted meanwhile. */
 export function requestRows(ctx: StepContext, { id, waiting, before, after }: Streams): void {
   for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }

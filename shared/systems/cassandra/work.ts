@@ -5,7 +5,7 @@ import type { Consistency } from './consistency.ts';
 import type { Change, Condition, Reply, WriteType } from './requests.ts';
 import type { Ballot, Proposal } from './messages.ts';
 
-/** The one that the outcome of a piece of work goes to. */
+/** The recipient of a piece of work's outcome. */
 export type Requester =
   | { readonly kind: 'driver'; readonly id: number }
   /** The coordinator of an increment that this replica leads: it is told of success only. */
@@ -27,7 +27,7 @@ export type WriteWork = {
   readonly type: WriteType;
   readonly consistency: Consistency;
   readonly required: number;
-  /** The answer to the asker on success. */
+  /** The reply to the requester on success. */
   readonly success: Reply;
   /** Replicas that have not answered yet. */
   waiting: NodeId[];

@@ -7,7 +7,7 @@ export type Change = {
   readonly operation: Operation;
   /** When the script gives up, by the clock of this node: later with every step that is done. */
   until: number;
-  /** Errands without an answer yet: things to do, or else looks. One for each node at most. */
+  /** Unanswered admin tasks, either actions or status checks. At most one per node. */
   errands: readonly AdminTask[];
   /** The node that each request went to, by the number of the request. */
   asked: Table<NodeId>;

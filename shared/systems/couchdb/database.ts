@@ -12,7 +12,7 @@ export function documentAt({ durable }: CouchState, key: string): Document {
   return lookUp(durable.documents, key)?.revisions ?? NOTHING;
 }
 
-/** An edit of a client. Null: the revision that it names is no leaf here. */
+/** Applies a client's edit. Null if the revision that it names is not a leaf here. */
 export function update(ctx: StepContext, { key, parent, value, deleted }: Edit): DocumentLeaf | null {
   const edited = editTree(documentAt(ctx.state, key), parent, value, deleted);
   if (edited === null) return null;

@@ -76,7 +76,7 @@ export function onSyncTimer(ctx: StepContext): void {
   if (hasForeign(ctx.state)) wakeJobs(ctx);
 }
 
-/** Begins where it had stopped, or at once what was to wait. */
+/** Resumes a stopped job, or starts a waiting one at once. */
 export function runJob(ctx: StepContext, job: Job): void {
   if (job.stage === 'stopped' || job.stage === 'waiting') open(ctx, job);
   else if (job.stage === 'idle') goOn(ctx, job);

@@ -93,7 +93,7 @@ export function disconnect(ctx: StepContext, peer: NodeId): void {
   mark(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
 }
 
-/** The news that a message brings of the connection that it came by. `again`: the peer had lost it, and has it back. */
+/** What a message reveals about the connection that it arrived on. `again`: the peer lost it and has reconnected. */
 export type Heard = 'word' | 'connected' | 'again' | 'nothing';
 
 /**

@@ -61,7 +61,7 @@ export function copyCountOf(state: CouchState): number {
   return state.durable.cluster === undefined ? state.knobs.n : copiesAt(state, 'foo').length;
 }
 
-/** To whom this node sends what changes here: peers as they are told to, nodes of a cluster to other copies. */
+/** The nodes that this one replicates to: a peer's configured targets, or the other copies in a cluster. */
 export function targetsOf(state: CouchState): readonly NodeId[] {
   const { self, knobs, durable } = state;
   if (knobs.mode === 'peers') {

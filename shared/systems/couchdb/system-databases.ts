@@ -59,13 +59,13 @@ export function onSystemTimer(ctx: StepContext): void {
   for (const node of silent) notify(ctx, node);
 }
 
-/** The next in the row of the nodes that are there is told, and tells the next. */
+/** Notifies the next live node in order, which notifies the one after it. */
 export function notifyNext(ctx: StepContext): void {
   const next = nextOf(ctx.state);
   if (next !== null) notify(ctx, next);
 }
 
-/** The same in a while: a node is there again, and the connection to it is to stand first. */
+/** Like `notifyNext`, but delayed, so that the connection to a returning node is established first. */
 export function notifyNextSoon(ctx: StepContext): void {
   const { state } = ctx;
   const next = nextOf(state);

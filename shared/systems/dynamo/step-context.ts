@@ -1,7 +1,6 @@
 import { reply, send, type StepContextOf } from '../common/step-context.ts';
 import type { Requester, QuorumShape, QuorumState, Reply, Work } from './types.ts';
 
-/** One step of a replica of Dynamo. */
 export type StepContext = StepContextOf<QuorumShape>;
 
 /** An id for new work. It carries the incarnation, so that answers to work before a crash fit nothing. */
@@ -21,7 +20,7 @@ export const REFUSED = 'connection refused';
 /** The error for a writer when a node that was to coordinate has not said how it went. */
 export const NO_ANSWER = 'no answer from the coordinator';
 
-/** Tells whoever asked how it went. Where doubt remains "certainly not" becomes "unknown". */
+/** Sends the outcome to the requester. If doubt remains, a definite failure becomes "unknown". */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });

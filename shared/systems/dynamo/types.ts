@@ -81,7 +81,7 @@ export type Durable = {
   changes?: Table<Change>;
 };
 
-/** The one that the outcome of a piece of work goes to. */
+/** The recipient of a piece of work's outcome. */
 export type Requester =
   /** `doubtful`: another coordinator may have carried the write out already, so nothing is certainly undone. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
@@ -103,7 +103,7 @@ export type PutWork = {
   readonly version: Copy;
   readonly places: Place[];
   rounds: number;
-  /** True once the asker has its outcome. The work goes on: late answers still count for hints and repair. */
+  /** True once the requester has the outcome. The work continues: late replies still count for hints and repair. */
   told: boolean;
 };
 export type GetWork = {

@@ -44,7 +44,7 @@ export function faithfulTicks({ knobs }: DynamoDbState): number {
   return knobs.leaseHeartbeats + 2;
 }
 
-/** So that replicas do not ask to lead at the same time. */
+/** Randomises the election timeout, so that replicas do not campaign at the same time. */
 export function drawTimeout(ctx: StepContext, group: Group): void {
   const own = draw(ctx.random, group.members.indexOf(ctx.state.self));
   group.patience = faithfulTicks(ctx.state) + below(own, faithfulTicks(ctx.state));

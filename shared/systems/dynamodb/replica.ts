@@ -93,7 +93,7 @@ function step(
   return ctx;
 }
 
-/** Carries out what the turn itself has brought about: commits, and messages of this node to itself. */
+/** Handles what the step itself has caused: commits, and this node's messages to itself. */
 function settle(ctx: StepContext): void {
   while (ctx.committed.length > 0 || ctx.inbox.length > 0) {
     const committed = ctx.committed.shift();

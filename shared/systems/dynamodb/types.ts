@@ -61,7 +61,7 @@ export type DurableGroup = {
   readonly items: Table<StoredItems>;
 };
 
-/** The latest that was accepted, and the latest known to be on a majority: what eventually consistent reads see. */
+/** The latest accepted item, and the latest known to be on a majority, which eventually consistent reads see. */
 export type StoredItems = { readonly accepted: Item; readonly committed: Item | null };
 
 export type Item = {
@@ -110,7 +110,7 @@ export type Pending = {
   readonly asker: Requester | null;
 };
 
-/** The one that waits for a proposal: a router, or the leader of the same partition in another Region. */
+/** Who is waiting for a proposal: a router, or the leader of the same partition in another Region. */
 export type Requester =
   | { readonly kind: 'router'; readonly node: NodeId; readonly id: number; readonly region: number }
   | { readonly kind: 'region'; readonly node: NodeId; readonly at: number; readonly region: number };

@@ -30,7 +30,7 @@ export function expireLeases(ctx: StepContext): void {
   }
 }
 
-/** A lease is granted; its leader begins to count. */
+/** Starts the countdown of a newly granted lease on the leader. */
 export function startLease(ctx: StepContext, lease: string, ttl: number): void {
   const { state, now } = ctx;
   if (state.role !== 'leader') return;

@@ -71,7 +71,7 @@ export function isGone(ctx: StepContext, from: NodeId, { kind }: RaftMessage): b
   return true;
 }
 
-/** Somebody has applied this node's removal. If it was added again since, that is old news, and it says so. */
+/** A peer has applied this node's removal. If this node has been added again since, it replies to say so. */
 export function onGone(ctx: StepContext, from: NodeId, index: number): void {
   const { state } = ctx;
   const membership = (state.membership ??= createMembership());
@@ -85,9 +85,9 @@ export function onGone(ctx: StepContext, from: NodeId, index: number): void {
 }
 
 /**
- * A node that was removed belongs to the cluster again. Its messages count from now on, or nobody could tell this node:
- * the log with the news comes from the leader, and the leader may be that node. (In etcd a member that is added again
- * has another member id, and only the old one is shut out.)
+ * A removed node is a member again. Its messages must count from now on: this node learns of the change from the
+ * leader's log, and that node may be the leader. (In etcd a re-added member has a new member ID, and only the old ID is
+ * rejected.)
  */
 export function onBack({ state }: StepContext, from: NodeId, index: number): void {
   const { membership } = state;

@@ -30,7 +30,7 @@ export type Request =
 
 /**
  * A request with its client's deadline, which travels with it (gRPC's grpc-timeout, and the reset of its stream): after
- * `until`, by the clock of the client's node, no member begins it.
+ * `until`, by the clock of the client's node, no member starts it.
  */
 export type TimedRequest = Request & { readonly until?: number };
 

@@ -15,8 +15,8 @@ import type { Proposal } from './messages.ts';
 const DROPPED = 'rpc error: code = Unknown desc = raft proposal dropped';
 
 /**
- * A leader takes a proposal, a follower forwards it, and without a leader it waits before Raft's door. `from`: the
- * member that it comes from.
+ * A leader accepts a proposal and a follower forwards it. Without a leader it waits outside Raft. `from`: the member
+ * that sent it.
  */
 export function propose(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { state } = ctx;

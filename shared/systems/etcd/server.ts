@@ -125,7 +125,7 @@ export function onRequestTimeout(ctx: StepContext, count: number): void {
   }
 }
 
-/** The end of every turn: the server part takes note of what Raft has come to, like etcd with Raft's Ready. */
+/** Runs at the end of every step: the server processes Raft's progress, as etcd does with Raft's Ready. */
 export function advanceServer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.leader !== state.seenLeader) onLeaderChange(ctx);
@@ -136,7 +136,7 @@ export function advanceServer(ctx: StepContext): void {
   if (state.readRound !== null || state.confirmed.length > 0) advanceReads(ctx);
 }
 
-/** Brings the store to the commit index without answering anybody: after a restart. */
+/** After a restart, applies the log up to the commit index without replying to anyone. */
 export function replay(state: RaftState): void {
   while (state.applied < state.commit) {
     const command = state.log[state.applied++]?.proposal?.command;

@@ -23,7 +23,7 @@ export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node
   }
 }
 
-/** The server looks once a tick whether the other leads. */
+/** The server checks once per tick whether the transferee has become leader. */
 export function reportMoved(ctx: StepContext): void {
   const { state } = ctx;
   if (state.moves === undefined) return;

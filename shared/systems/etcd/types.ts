@@ -90,7 +90,7 @@ export type ReadRequest = {
 /** A client's linearizable read that waits at its member. */
 export type ReadWaiter = { readonly to: NodeId; readonly request: number; readonly key: string };
 
-/** A client's change that waits at its member. `start`: the node's clock when it came. */
+/** A client's change that is waiting at its member. `start`: the node's clock when it arrived. */
 export type PendingRequest = { readonly to: NodeId; readonly request: number; readonly start: number };
 
 export type RaftState = {
@@ -149,7 +149,7 @@ export type RaftState = {
 
   /** The member's part: what etcd's server keeps around its Raft node. */
   readonly store: Store;
-  /** The leader that the server part knows; differs from `leader` only within a turn. */
+  /** The leader as the server layer knows it. Differs from `leader` only within a step. */
   seenLeader: NodeId | null;
   /** When this node last became leader, by its own clock; null if it never did. */
   electedAt: number | null;

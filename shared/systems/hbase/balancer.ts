@@ -112,7 +112,7 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
   open(ctx, master, target, region, { from: server, rows, sequence: sequence + 1 });
 }
 
-/** Its former server need not keep it any more. */
+/** Tells the region's former server that it can drop the region. */
 export function reportMoved(ctx: StepContext, region: string, from: string): void {
   sendMessage(ctx, nodeOf(from), { kind: 'region-moved', region, server: from });
 }

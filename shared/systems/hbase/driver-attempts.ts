@@ -36,7 +36,7 @@ export type Step = {
   readonly outputs: Output[];
 };
 
-/** An operation begins: the server of its row is asked, or looked up first. */
+/** Sends an operation to its row's server, which is looked up first if necessary. */
 export function startOperation(step: Step, operation: Operation): void {
   const open: OpenOperation = {
     operation,
@@ -53,7 +53,7 @@ export function startOperation(step: Step, operation: Operation): void {
   attempt(step, open);
 }
 
-/** Asks once more. */
+/** Makes another attempt at an operation. */
 export function attempt(step: Step, open: OpenOperation): void {
   open.attempts++;
   if (open.errand === 'start' || open.errand === 'stop') goTo(step, open, open.errand);

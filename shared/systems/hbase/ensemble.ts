@@ -73,7 +73,7 @@ export function leaveZooKeeper(ctx: StepContext): void {
     cancelTimer(ctx, timer);
 }
 
-/** Asks ZooKeeper in the name of this node's processes. `purpose` says what the answer is for. */
+/** Sends a request to ZooKeeper for this node's processes. `purpose` says what the reply is for. */
 export function callZooKeeper(ctx: StepContext, request: ClientRequest, purpose: Purpose): void {
   withClient(ctx, (step) => {
     ctx.state.asked[`${submitRequest(step, request)}`] = purpose;

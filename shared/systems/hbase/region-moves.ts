@@ -21,7 +21,7 @@ export function onCloseRegion(
   setTimer(ctx, 'report', REPORT_EVERY);
 }
 
-/** Says which regions are closed, with all their changes on disk. Their content goes with it, in place of HDFS's files. */
+/** Reports the regions that are closed and fully flushed. Their content is sent along, in place of HDFS files. */
 export function reportClosed(ctx: StepContext): void {
   const { server, members } = ctx.state;
   for (const name of keysOf(server.regions)) {
@@ -35,7 +35,7 @@ export function reportClosed(ctx: StepContext): void {
   }
 }
 
-/** Says that a region is open here; of one that had been given away, until the masters have answered. */
+/** Reports that a region is open here. For one that had been given away, repeats until the masters reply. */
 export function reportOpened(ctx: StepContext, region: string): void {
   const { server, members } = ctx.state;
   const again = isBack(lookUp(server.regions, region));

@@ -208,7 +208,7 @@ export type HBaseReply =
   | { readonly kind: 'done' }
   | { readonly kind: 'refused'; readonly why: 'running' | 'unknown' | 'alone' };
 
-/** One step: what the world supplies, what was done so far, and what this node has told itself. */
+/** A step's environment, its outputs so far, and this node's messages to itself. */
 export type StepContext = StepContextOf<HBase> & {
   readonly ensemble: Ensemble;
   readonly local: HBaseMessage[];

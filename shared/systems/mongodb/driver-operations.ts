@@ -8,7 +8,7 @@ import { CONNECT_TIMEOUT_MS, hurry, selectServer } from './topology.ts';
 /** maxAdaptiveRetries of the Node.js driver: how often a connection that failed is tried again. */
 const ADAPTIVE_RETRIES = 2;
 
-/** Tries an operation once more, if it may be: a read always, a write with its number. */
+/** Retries an operation if allowed: a read always, a write if it has a transaction number. */
 export function retry(
   state: MongoDriverState,
   open: OpenOperation,

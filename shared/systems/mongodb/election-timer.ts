@@ -6,7 +6,7 @@ import type { StepContext } from './step-context.ts';
 /** replElectionTimeoutOffsetLimitFraction: up to 15 % more, so that not all stand at once. */
 const JITTER_PERCENT = 15;
 
-/** News of a primary: the wait for an election begins anew. Members that cannot be elected do not wait. */
+/** Restarts the election timeout on contact with a primary. Unelectable members have no timeout. */
 export function resetElectionTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (priorityOf(state.set, state.knobs, state.self) === 0) return;

@@ -15,7 +15,7 @@ const CATCH_UP_TAKEOVER_DELAY_MS = 30_000;
 
 type VoteRequest = Extract<Message, { kind: 'request-votes' }>;
 
-/** No news of a primary for too long. */
+/** No primary has been heard from within the election timeout. */
 export function onElectionTimer(ctx: StepContext): void {
   resetElectionTimer(ctx);
   campaign(ctx, 'it has no news of a primary');
@@ -84,7 +84,7 @@ function requestVotes(ctx: StepContext): void {
   for (const voter of ctx.state.set.voters) requestVote(ctx, voter);
 }
 
-/** Asks a voter who has not answered yet: also when the connection has ended that the request waited for. */
+/** Requests a vote from a voter that has not replied, also after the connection of an earlier request has closed. */
 export function requestVote(ctx: StepContext, voter: NodeId): void {
   const { campaign, set } = ctx.state;
   if (campaign === null || Object.hasOwn(campaign.votes, voter) || !set.voters.includes(voter)) return;

@@ -14,7 +14,7 @@ import type { MemberState } from './types.ts';
 const BATCH_MAX = 64;
 /** BackgroundSync::_getRetrySleepMS. */
 const LOOK_MS = 1000;
-/** oplogNetworkTimeoutBufferSeconds: how much longer than a source may wait for news its answer may take. */
+/** oplogNetworkTimeoutBufferSeconds: how much longer a reply may take than the source may wait for new entries. */
 const NETWORK_MS = 5000;
 /** A second to pause, and five for the connection (dbclient_connection.cpp). */
 const RECONNECT_MS = 6000;
@@ -56,7 +56,10 @@ export function onPullingClosed(ctx: StepContext, from: NodeId): void {
   if (state.source === from) fetch(ctx, from);
 }
 
-/** A secondary asks for what follows. Without news it waits here, until there is some or half an election timeout has passed. */
+/**
+ * A secondary requests the next entries. If there are none, the request waits for some, for up to half an election
+ * timeout.
+ */
 export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): void {
   const { state } = ctx;
   const { after, commit } = message;
@@ -73,12 +76,12 @@ export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): 
   }
 }
 
-/** Even without news the answer says that there is a primary. */
+/** Even an empty reply tells the secondary that there is a primary. */
 export function onAwaitTimer(ctx: StepContext, from: NodeId): void {
   answer(ctx, from);
 }
 
-/** There may be news for those who wait for it. */
+/** Answers the waiting fetches for which there is now something new. */
 export function answerAwaiting(ctx: StepContext): void {
   const { state } = ctx;
   for (const other of keysOf(state.awaiting)) if (hasNews(state, other)) answer(ctx, other);

@@ -22,7 +22,7 @@ const TIMEOUT_MS = 10_000;
  */
 const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
-/** Asks a member how it is: every two seconds after its last answer, or sooner where elections are quick. */
+/** Sent two seconds after the member's last reply, or sooner if the election timeout is short. */
 export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
   const peer = peerOf(ctx.state, to);
   if (peer.unanswered === null) {

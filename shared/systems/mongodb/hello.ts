@@ -23,7 +23,7 @@ export function onHelloTimer(ctx: StepContext, from: NodeId): void {
   answer(ctx, from);
 }
 
-/** Tells the drivers that wait when what they would be told has changed in this turn. */
+/** Notifies the waiting drivers if this step has changed the reply that they would get. */
 export function announce(ctx: StepContext, before: string): void {
   const { state } = ctx;
   if (standing(state) === before) return;

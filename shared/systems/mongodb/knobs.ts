@@ -1,5 +1,8 @@
 export type MongoKnobs = {
-  /** How long a secondary waits for news of a primary before it stands for election, and a primary for news of a majority. */
+  /**
+   * How long a secondary waits to hear from a primary before it stands for election, and how long a primary waits to
+   * hear from a majority.
+   */
   readonly electionTimeoutMillis: number;
   /** True if secondaries may pull from secondaries. */
   readonly chaining: boolean;

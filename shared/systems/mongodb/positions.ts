@@ -11,9 +11,9 @@ import type { OpTime } from './entries.ts';
 const TIMEOUT_MS = 30_000;
 
 /**
- * Tells the source how far this member is, and all those that it has heard of lately: so a primary has news even
- * of members that it cannot hear (replSetUpdatePosition). Said again every half election timeout. One report is under way
- * at a time: while a source that was cut off does not answer, the next one learns of this member by heartbeats alone
+ * Reports to the sync source the positions of this member and of those it has heard of recently, so a primary learns
+ * even of members that it cannot hear (replSetUpdatePosition). Repeated every half election timeout. Only one report is
+ * in flight: while a cut-off source does not reply, the next source learns of this member by heartbeats alone
  * (sync_source_feedback.cpp).
  */
 export function reportPositions(ctx: StepContext): void {

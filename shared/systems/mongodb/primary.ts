@@ -34,7 +34,7 @@ export function meetTerm(ctx: StepContext, from: NodeId, term: number): void {
   if (state.role === 'primary') stepDown(ctx, `${from} is in term ${term}`);
 }
 
-/** A primary that has had no news of a majority, not even by way of others, may have been replaced. */
+/** A primary that has not heard from a majority, even indirectly, may have been replaced. */
 export function checkMajority(ctx: StepContext): void {
   const { state } = ctx;
   if (state.role !== 'primary') return;

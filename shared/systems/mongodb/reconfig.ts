@@ -35,7 +35,7 @@ export function onReconfig(
   else reply(ctx, from, id, { kind: 'error', error: { ...error, retryable: false } });
 }
 
-/** The primary's work on its configuration when anything has changed: called at the end of every turn. */
+/** Advances the primary's reconfiguration. Called at the end of every step. */
 export function advanceReconfig(ctx: StepContext): void {
   const { state } = ctx;
   const { set } = state;

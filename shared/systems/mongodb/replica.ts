@@ -105,7 +105,7 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
   return ctx;
 }
 
-/** Draws the consequences of what the turn has changed, in the order in which one thing leads to the next. */
+/** Handles the consequences of the step's changes, in dependency order. */
 function advance(ctx: StepContext): void {
   const { state } = ctx;
   checkMajority(ctx);
@@ -123,8 +123,8 @@ function advance(ctx: StepContext): void {
 }
 
 /**
- * A set of one elects itself at once; others wait for news of a primary first. A new set has none to wait for:
- * there whoever made it asks to be elected as soon as it has heard the others.
+ * A set of one elects itself at once; other members first wait to hear from a primary. A new set has no primary to wait
+ * for, so its initiator stands for election as soon as it has heard from the others.
  */
 function onStart(ctx: StepContext): void {
   const { state } = ctx;
@@ -201,7 +201,7 @@ function onTimer(ctx: StepContext, timer: MongoTimer): void {
       onFetchTimer(ctx);
       return;
     case 'look':
-      // The turn ends with a look for a source.
+      // The search for a sync source runs at the end of the step.
       ctx.state.looksLater = false;
       return;
     case 'report':

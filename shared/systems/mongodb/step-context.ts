@@ -4,7 +4,7 @@ import { mark as markOf, send as sendOf, type StepContextOf } from '../common/st
 import type { Message } from './messages.ts';
 import type { MongoDb } from './types.ts';
 
-/** A step that changes the vote, the oplog, the commit point or the configuration says `save`. */
+/** A step that changes the vote, the oplog, the commit point or the configuration sets `save`. */
 export interface StepContext extends StepContextOf<MongoDb> {
   /** The oplog or the commit point has changed: those who wait for it must hear. */
   grown: boolean;

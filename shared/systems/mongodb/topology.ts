@@ -62,7 +62,7 @@ export function onMonitorTimer(
   return true;
 }
 
-/** Takes over what a member says of itself, and waits for news from it. False: it is an echo. */
+/** Records a member's description of itself, and waits for its next change. False if the reply is an echo. */
 export function onHello(
   state: MongoDriverState,
   node: NodeId,

@@ -35,7 +35,7 @@ export function isWaiting({ waiters }: MemberState, to: string, id: number): boo
   return waiters.some((waiter) => waiter.to === to && waiter.id === id);
 }
 
-/** There is news of how far members are. */
+/** Called when the members' positions have changed. */
 export function checkWaiters(ctx: StepContext): void {
   const { state } = ctx;
   if (state.waiters.length === 0) return;

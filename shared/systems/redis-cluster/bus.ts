@@ -6,7 +6,6 @@ import { send } from '../common/step-context.ts';
 import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type StepContext } from './step-context.ts';
 import type { BusBody, BusMessage, Claim, Gossip, RedisState } from './types.ts';
 
-/** Tells one node something on the cluster bus. */
 export function sendOnBus(ctx: StepContext, to: NodeId, body: BusBody): void {
   send(ctx, to, { kind: 'bus', head: headOf(ctx.state), body });
 }

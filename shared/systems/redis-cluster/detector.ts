@@ -132,7 +132,10 @@ export function onAnswer(ctx: StepContext, node: NodeId): void {
   mark(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
-/** Takes the word of another node about others. Only masters' reports count; good news from anybody saves a ping. */
+/**
+ * Processes a node's gossip about others. Only masters' failure reports count; a healthy report from any node saves a
+ * ping.
+ */
 export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip[]): void {
   const { state, now } = ctx;
   const fromMaster = isMaster(state, from);

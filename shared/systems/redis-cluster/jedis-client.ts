@@ -22,7 +22,6 @@ export const JEDIS_ERRORS = {
   endOfStream: 'Unexpected end of stream.',
 } as const;
 
-/** Begins an operation. */
 export function startOperation(
   state: JedisDriverState,
   operation: Operation,

@@ -12,12 +12,12 @@ const RESEND_MAX = 120_000;
 const CONNECT_TIMEOUT = 127_000;
 const ANSWER_TIMEOUT = 924_600;
 
-/** For how long a node's answer is waited for. Milliseconds. */
+/** How long to wait for a node's reply, in milliseconds. */
 export function timeoutOf({ stage }: ToolState): number {
   return stage === 'look' ? CONNECT_TIMEOUT : ANSWER_TIMEOUT;
 }
 
-/** Asks the first of what is still to be asked. */
+/** Sends the first of the remaining requests. */
 export function sendRequest(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.request = ++state.requests;
   tool.since = env.now;
@@ -25,7 +25,7 @@ export function sendRequest(state: JedisDriverState, tool: ToolState, env: StepE
   return send(tool, env);
 }
 
-/** No answer yet: it is sent again, more and more rarely. */
+/** Resends an unanswered request, with backoff. */
 export function resendRequest(tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.resendAfter = Math.min(RESEND_MAX, 2 * tool.resendAfter);
   return send(tool, env);

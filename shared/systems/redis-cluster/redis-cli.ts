@@ -26,7 +26,7 @@ export const TOOL_ERRORS = {
   silent: 'Error: Connection timed out',
 } as const;
 
-/** Begins what an administrator asks: `redis-cli --cluster` with reshard, fix, add-node or del-node. */
+/** Starts an administrator's command: `redis-cli --cluster` with reshard, fix, add-node or del-node. */
 export function startTool(
   state: JedisDriverState,
   operation: Operation,

@@ -9,7 +9,6 @@ import type { Member, RedisShape, RedisState } from './types.ts';
 export const CRON = 100;
 export const REPLICATION_CRON = 1000;
 
-/** One turn of a node. */
 export interface StepContext extends StepContextOf<RedisShape> {
   /** True if the cluster's state has to be looked at again. */
   isUnsettled: boolean;

@@ -69,7 +69,7 @@ export type Call = { readonly node: NodeId } &
     | { readonly purpose: 'repair' | 'probe' }
   );
 
-/** One step of a client: its state, its clock, and what it has done so far. */
+/** A client's state, its clock and its outputs so far in one step. */
 export type ClientContext = {
   readonly state: ClientState;
   readonly now: number;
@@ -82,7 +82,7 @@ export function call(ctx: ClientContext, call: Call, request: Request): void {
   callPatiently(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
 }
 
-/** Asks as a tool does: it has no failure detector, and waits for `patience` milliseconds. */
+/** Sends a request as an admin tool does: without a failure detector, waiting for up to `timeoutMs`. */
 export function callPatiently(
   { state, outputs }: ClientContext,
   call: Call,

@@ -17,7 +17,7 @@ export function applyUpTo(ctx: StepContext, zxid: number): void {
 }
 
 /**
- * The end of a change or sync of a client of this server. Requests that waited behind it go on with this turn's end.
+ * Completes a change or sync for a client of this server. Requests queued behind it continue at the end of this step.
  */
 export function completeRequest(ctx: StepContext, connection: string, xid: number, answer: Answer): void {
   const client = lookUp(ctx.state.clients, connection);

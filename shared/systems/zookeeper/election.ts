@@ -56,7 +56,7 @@ export function onNotifyTimer(ctx: StepContext): void {
   notifyAll(ctx, role);
 }
 
-/** The vote has changed, and whoever sends gets to it: only its latest state is told. */
+/** The sender gets to a changed vote. Only the latest vote is announced. */
 export function onAnnounceTimer(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind === 'looking') notifyAll(ctx, role);

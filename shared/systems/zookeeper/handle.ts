@@ -38,7 +38,7 @@ export type ClientState = {
   waiting: (ClientRequest & { readonly xid: number })[];
 };
 
-/** The news for its user. `lost`: the connection broke while the request was under way or waited for one. */
+/** An event for the handle's user. `lost`: the connection broke while the request was in flight or waiting for one. */
 export type ClientEvent =
   | { readonly kind: 'answer'; readonly xid: number; readonly answer: Answer }
   | { readonly kind: 'lost'; readonly xid: number }
@@ -81,7 +81,7 @@ export function createClientStep(state: ClientState, random: number): ClientStep
   return { state, random, outputs: [], events: [] };
 }
 
-/** Asks the server, or connects to one first. Returns the number under which the answer comes. */
+/** Sends a request to the server, connecting first if necessary. Returns the number that its reply will carry. */
 export function submitRequest(step: ClientStep, request: ClientRequest): number {
   const { state } = step;
   const numbered = { ...request, xid: ++state.xids };

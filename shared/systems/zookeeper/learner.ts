@@ -69,7 +69,6 @@ export function onLeaderMessage(ctx: StepContext, from: NodeId, connection: numb
   listen(ctx, role);
 }
 
-/** To the leader of this follower. */
 export function sendToLeader(ctx: StepContext, role: Following, body: LearnerBody): void {
   const { leader, connection } = role;
   if (connection !== null) send(ctx, leader, { kind: 'to-leader', connection, body });

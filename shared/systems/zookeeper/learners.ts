@@ -68,7 +68,7 @@ export function halfTick(ctx: StepContext): number {
   return Math.floor(ctx.state.knobs.tickTime / 2);
 }
 
-/** To everybody who takes part in what is proposed. */
+/** Sends to every learner that receives proposals. */
 export function sendToAll(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];

@@ -2,7 +2,7 @@ import type { MarkName } from '../../sim/protocol.ts';
 import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Zab } from './types.ts';
 
-/** A step that changes an epoch or the log says `save`. */
+/** A step that changes an epoch or the log sets `save`. */
 export interface StepContext extends StepContextOf<Zab> {
   /** Clients' connections on which requests may go on. */
   readonly released: string[];

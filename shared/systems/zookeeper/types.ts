@@ -143,7 +143,7 @@ export type Looking = {
   /** Votes of this round, and of servers that follow or lead already. */
   readonly received: Table<ReceivedVote>;
   readonly settled: Table<ReceivedVote>;
-  /** How long to wait for news before the own vote is told again; doubles. Milliseconds. */
+  /** How long to wait for a notification before resending this node's vote, in milliseconds. Doubles each time. */
   patience: number;
   /** True if a quorum agrees and only a better vote is awaited. */
   finalizing: boolean;

@@ -19,7 +19,7 @@ export function openOrder(ctx: StepContext, id: number, seat: string, customer: 
   requestHolds(ctx, name);
 }
 
-/** Asks the nodes that have not agreed yet. */
+/** Requests a hold from the nodes that have not agreed yet. */
 export function requestHolds(ctx: StepContext, name: string): void {
   const { self, nodes, disk } = ctx.state;
   const order = lookUp(disk.orders, name);

@@ -49,7 +49,7 @@ function step(state: LeaseDriverState, input: DriverInput<LeaseDriverShape>): Ou
       return onReply(state, input.id, input.reply);
     case 'timer':
       return onTimer(state, input.timer);
-    // Where nobody answers it asks again, for as long as it has patience.
+    // An unanswered request is resent until the timeout.
     case 'start':
     case 'disconnected':
       return [];

@@ -76,7 +76,7 @@ export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
   }
 }
 
-/** Tells those again that have not confirmed, until all have. */
+/** Sends the decision to the participants that have not confirmed it, until all have. */
 export function sendDecision(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs } = ctx.state;
   const unconfirmed = lookUp(durable.decided, transaction);

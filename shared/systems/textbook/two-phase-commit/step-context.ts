@@ -9,7 +9,7 @@ export type StepContext = StepContextOf<TwoPhaseShape> & {
   readonly local: Message[];
 };
 
-/** Tells another node, or the participant or coordinator in this one. */
+/** Sends to another node, or to the participant or coordinator on this one. */
 export function sendMessage(ctx: StepContext, to: NodeId, message: Message): void {
   if (to === ctx.state.self) ctx.local.push(message);
   else send(ctx, to, message);

@@ -16,7 +16,7 @@ export interface TwoPhaseShape extends Shape {
 export type TwoPhaseKnobs = {
   /** The coordinator of a transfer: the node that was asked, or the first one for all. */
   readonly coordinator: 'asked' | 'first';
-  /** The fate of an operation that finds a key locked. */
+  /** What happens to an operation that finds a key locked. */
   readonly whenLocked: 'wait' | 'fail';
   /** How long one waits for a lock, and a coordinator for votes. Milliseconds. */
   readonly lockTimeout: number;

@@ -4,8 +4,8 @@ import ts from 'typescript';
 const root = path.join(import.meta.dirname, '../../..');
 
 /**
- * Everything that `shared/engine/api.ts` says, as one file of types without imports: what released engines promise
- * stays written down when today's types grow.
+ * The types of `shared/engine/api.ts` as one file without imports, so that the API of a released engine stays on record
+ * when the current types change.
  */
 export function apiTypes(): string {
   const api = path.join(root, 'shared/engine/api.ts');

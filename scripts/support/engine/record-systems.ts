@@ -9,7 +9,7 @@ import { headerFor, recordingOf, recordSome, textOf } from '../../../test/suppor
 const UNTIL = 24_000;
 const CHECKPOINT_EVERY = 10_000;
 
-/** Records a run of every system, with operations and faults of every kind, and notes to which digest each folds. */
+/** Records a run of every system, with every kind of operation and fault, and notes the digest that each replays to. */
 export function recordSystems(folder: string, engine: Engine): void {
   const file = path.join(folder, 'digests.json');
   const digests = new Map(Object.entries(JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>));

@@ -105,12 +105,12 @@ export function nameOfDifference(
   return `${measurement} at ${step.at} ${clientOf(step)} ${step.do} ${key}${value}: ${difference ?? 'none'}`;
 }
 
-/** The answers that the simulator's client got, and the real ones. */
+/** Describes the simulated and the real answers. */
 export function describeBoth({ measured, simulated }: ComparedStep): string {
   return `simulated: ${describeAnswer(simulated)}; real: ${describeReal(measured.answers, ', or ')}`;
 }
 
-/** The answers of all real runs; those that differ in their time alone are told once. */
+/** Describes the answers of all real runs. Those that differ only in timing are listed once. */
 export function describeReal(answers: readonly Answer[], between: string): string {
   const times = new Map<string, number[]>();
   for (const answer of answers) {

@@ -2,7 +2,7 @@ import { compare, nameOfDifference, describeBoth } from './compare.ts';
 import { reasonFor, type KnownDifference } from './known-differences.ts';
 import type { Measurement } from './measurement.ts';
 
-/** Each answer of a measured script in which the simulator differs, as lines of a terminal, and how many are equal. */
+/** Terminal lines for each answer in which the simulator differs from the measurement, and the number that match. */
 export function describeDifferences(
   name: string,
   measurement: Measurement,

@@ -81,7 +81,7 @@ export function parseMeasurement(text: string): Measurement {
   return { source: measured, script: parsed, steps };
 }
 
-/** True if somebody asks this step, and hears an answer; the others are faults. */
+/** True for a request, which gets an answer. All other steps are faults. */
 export function isRequestStep(step: Step): step is RequestStep {
   const kinds: readonly string[] = OPERATION_KINDS;
   return kinds.includes(step.do);

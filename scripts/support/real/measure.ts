@@ -25,8 +25,8 @@ const ALWAYS: readonly Program[] = [
 ];
 
 /**
- * Plays a script on real servers, each time on a new cluster. `tell` is told which run begins. Throws MeasurementError
- * when the machine lacks something, or when the script asks for what cannot be measured.
+ * Runs a script on real servers, on a new cluster each time, and calls `onProgress` as each run starts. Throws
+ * MeasurementError if the machine lacks a prerequisite or the script cannot be measured.
  */
 export async function measure(
   script: Script,

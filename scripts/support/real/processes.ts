@@ -11,7 +11,7 @@ const DIES_WITH_US = ['setpriv', '--pdeathsig', 'KILL'];
 
 const running = new Set<ChildProcess>();
 
-/** Starts a program that stays: a server, or a client that is asked by lines. */
+/** Starts a long-running process: a server, or a client that takes one request per line. */
 export function start(place: Place, command: readonly string[]): ChildProcess {
   const [program = '', ...args] = [...place, ...DIES_WITH_US, ...command];
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });

@@ -6,7 +6,7 @@ import type { Script, Step } from '../../../shared/simulate/script.ts';
 import { MeasurementError } from '../measured/measurement.ts';
 import type { Link } from './hosts.ts';
 
-/** Something done to a real cluster, and when: milliseconds after it was formed. */
+/** An action on a real cluster. `at`: milliseconds after the cluster formed. */
 export type ScheduledAction = { readonly at: number } & (
   | { readonly do: 'cut'; readonly links: readonly Link[] }
   | { readonly do: 'process'; readonly command: ProcessFault }

@@ -1,16 +1,16 @@
 import type { OperationRecord, Stored } from '../../../shared/sim/operation.ts';
 import type { Probe, Played, When, Witness, Written } from './play.ts';
 
-/** The fate of a write, as seen by everybody after the heal. docs/reference/scenarios.md explains the words. */
+/** The outcome of a write, as all clients see it after the heal. docs/reference/scenarios.md explains the words. */
 export type WriteOutcome =
   'kept' | 'overwritten' | 'in conflict' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
 
-/** The fate of a client's write of a key that only it writes. */
+/** The outcome of a client's write to a key that only it writes. */
 export function outcomeAlone({ write, after }: Written): WriteOutcome {
   return writeOutcomeOf(write, after, []);
 }
 
-/** The fate of a client's write of the key that all clients write. */
+/** The outcome of a client's write to the key that all clients write. */
 export function outcomeShared(played: Played, { shared }: Probe, when: When): WriteOutcome {
   const others = played.witnesses
     .map((witness) => witness[when])

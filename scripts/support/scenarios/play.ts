@@ -5,7 +5,7 @@ import type { Cast, Client, Scenario } from './scenarios.ts';
 import { openStage } from './stage.ts';
 import type { Subject } from './subjects.ts';
 
-/** Operations of a client soon after the fault, or late, and everybody's reads of the same keys after the heal. */
+/** A client's operations soon after the fault or much later, and all clients' reads of those keys after the heal. */
 export type Probe = {
   readonly read: OperationRecord;
   /** Under a key that only this client writes, and under one that all clients write. */
@@ -97,7 +97,7 @@ export function play(subject: Subject, scenario: Scenario): Played {
   };
 }
 
-/** A fold that takes commands one after the other. */
+/** A simulation that is given one command at a time. */
 class Run {
   readonly #simulation: Simulation;
   readonly #cast: Cast;

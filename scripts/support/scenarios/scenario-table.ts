@@ -4,7 +4,6 @@ import { outcomeAlone, outcomeShared, isOld, type WriteOutcome } from './judge.t
 import type { Probe, Played, When, Witness } from './play.ts';
 import type { Subject } from './subjects.ts';
 
-/** A scenario by its id, and how it went. */
 export type PlayedScenario = { readonly id: string; readonly played: Played };
 
 /** A system as it was asked for, and its behaviour in every scenario. */
@@ -13,7 +12,7 @@ export type PlayedSystem = { readonly subject: Subject; readonly scenarios: read
 /** A table cell. `result` is its text without the latencies, which vary with the network's jitter. */
 type Cell = { readonly text: string; readonly result: string; readonly latencies: readonly number[] };
 
-/** One client's read, write and fate, 1 s and 90 s after the fault. */
+/** One client's read, write and outcome, 1 s and 90 s after the fault. */
 type Row = { readonly client: string } & Readonly<Record<When, readonly Cell[]>>;
 
 const COLUMNS = ['read', 'write', 'fate'];

@@ -5,7 +5,7 @@ import { sleep, type Clock } from '../clock.ts';
 import { addressOf, believe } from '../guard.ts';
 import type { Owner, SharedOwners } from './owners.ts';
 import { nameIn, type Named } from './named.ts';
-import { MISDIRECTED, PASSED_ON, Pipes, type Outcome, type Passed } from './proxy.ts';
+import { MISDIRECTED, FORWARDED_FOR, Pipes, type Outcome, type Passed } from './proxy.ts';
 import { peekBody } from './peek-body.ts';
 
 /** The largest body of a request about a class: a custom lesson. */
@@ -83,7 +83,7 @@ export class OwnerRouter {
 
   async #handle(request: IncomingMessage, way: Way): Promise<void> {
     const named = nameIn(request);
-    const passedFor = request.headers[PASSED_ON];
+    const passedFor = request.headers[FORWARDED_FOR];
     if (named === null) return way.here();
     try {
       if (typeof passedFor === 'string') return await this.#receive(request, named, passedFor, way);

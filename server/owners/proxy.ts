@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import type { Owner } from './owners.ts';
 
 /** The header of a forwarded request that identifies the lease acquisition and the browser's address. */
-export const PASSED_ON = 'quorum-call-for';
+export const FORWARDED_FOR = 'quorum-call-for';
 /** The status from a process that does not own the class under that acquisition. */
 export const MISDIRECTED = 421;
 
@@ -16,7 +16,7 @@ export type Outcome = 'passed' | 'refused' | 'unreachable' | 'misdirected' | 'cu
 
 const CONNECT_WITHIN_MS = 1000;
 /** These headers apply to a single connection and must not be forwarded. */
-const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'transfer-encoding', 'te', 'trailer', PASSED_ON]);
+const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'transfer-encoding', 'te', 'trailer', FORWARDED_FOR]);
 
 /** A request to forward. */
 export type Passed = {
@@ -51,7 +51,7 @@ export class Pipes {
   /** Forwards a request whose body has been read. */
   request(passed: Passed, body: Buffer, response: ServerResponse): Promise<Outcome> {
     const { request, owner, browser } = passed;
-    const headers = [...endToEnd(request.rawHeaders), PASSED_ON, `${owner.nonce} ${browser}`];
+    const headers = [...endToEnd(request.rawHeaders), FORWARDED_FOR, `${owner.nonce} ${browser}`];
     if (body.length > 0 || request.method === 'POST') {
       const at = headers.findIndex((name, i) => i % 2 === 0 && name.toLowerCase() === 'content-length');
       if (at >= 0) headers.splice(at, 2);
@@ -150,9 +150,9 @@ function headOf({ method, url, rawHeaders }: IncomingMessage, passedFor: string)
   const lines = [`${method} ${url} HTTP/1.1`];
   for (let i = 0; i < rawHeaders.length; i += 2) {
     const [name = '', value = ''] = rawHeaders.slice(i, i + 2);
-    if (name.toLowerCase() !== PASSED_ON) lines.push(`${name}: ${value}`);
+    if (name.toLowerCase() !== FORWARDED_FOR) lines.push(`${name}: ${value}`);
   }
-  return `${[...lines, `${PASSED_ON}: ${passedFor}`].join('\r\n')}\r\n\r\n`;
+  return `${[...lines, `${FORWARDED_FOR}: ${passedFor}`].join('\r\n')}\r\n\r\n`;
 }
 
 function endToEnd(rawHeaders: readonly string[]): string[] {

@@ -185,7 +185,7 @@ class FileStore implements Store {
 
   async writeSnapshot(id: string, lines: readonly string[] | null): Promise<void> {
     const file = this.#snapshotFile(id);
-    if (lines !== null) return this.#replace(file, lines, 'the bookmark');
+    if (lines !== null) return this.#replace(file, lines, 'the restart snapshot');
     await this.#verify();
     await this.#disk.rm(file, { force: true });
   }

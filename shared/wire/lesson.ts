@@ -4,7 +4,7 @@ import { Command } from '../engine/command.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 /** Something that happens at a point of a lesson. */
-const Happening = v.strictObject({ at: Count, command: Command, isCard: v.boolean() });
+const PointEvent = v.strictObject({ at: Count, command: Command, isCard: v.boolean() });
 
 /** The current lesson, for the instructor: its points, the one that is running, and who it is waiting for. */
 export const LESSON_EVENT = {
@@ -28,7 +28,7 @@ export const LESSON_EVENT = {
         points: v.array(
           v.strictObject({
             kind: v.picklist(['before', 'ask', 'during', 'after', 'grade']),
-            happenings: v.array(Happening),
+            happenings: v.array(PointEvent),
           }),
         ),
         /** The most recently started point, from 0. Before the first it is -1. */

@@ -5,7 +5,7 @@ import { LiveJudge } from '../../client/src/features/analysis/live-judge.svelte.
 import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
 import { Backfill } from '../../client/src/features/analysis/backfill.svelte.ts';
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { promisedIn, promiseOf } from '../../client/src/features/analysis/targets.ts';
+import { promisedIn, targetFieldsOf } from '../../client/src/features/analysis/targets.ts';
 import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
 import { carryOut, type Order } from '../../client/src/features/analysis/orders.ts';
 import JudgePanel from '../../client/src/features/analysis/JudgePanel.svelte';
@@ -174,7 +174,7 @@ describe('the judge', () => {
       ref: null,
     }));
     expect(promisedIn(entries)).toEqual({ availability: 0.99, window: 500 });
-    expect(promiseOf({ availability: 0.99, window: 500 })).toEqual({
+    expect(targetFieldsOf({ availability: 0.99, window: 500 })).toEqual({
       availabilityPerMille: 990,
       window: 500,
     });
@@ -193,7 +193,7 @@ describe('the panel', () => {
     analysis.judge(SCRIPT);
     bench.work();
     const sought: number[] = [];
-    const props = { analysis, end: 20_000, onseek: (at: number) => sought.push(at), onpromise: null };
+    const props = { analysis, end: 20_000, onseek: (at: number) => sought.push(at), ontargets: null };
     const { rerender } = render(JudgePanel, { ...props, at: 20_000 });
     const item = screen.getAllByText('Linearizable')[0]?.closest('li');
     if (item === null || item === undefined) throw new Error('there is no verdict');

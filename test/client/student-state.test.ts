@@ -37,7 +37,7 @@ function enter(search = ''): StudentState {
 
 test('without a token one stands at the door; a join keeps the token for the next time', async () => {
   const student = enter();
-  expect(student.phase).toBe('door');
+  expect(student.phase).toBe('joining');
   expect(await hello()).toMatchObject({ role: 'student', token: null, resume: null });
   const joining = student.join('Ana');
   await vi.waitFor(() => expect(connection.asked).toHaveLength(1));
@@ -53,7 +53,7 @@ test('without a token one stands at the door; a join keeps the token for the nex
 test('a tab that asks for a seat of its own does not take the browser’s', () => {
   const first = new SeatToken('K7M2QD', '');
   first.value = TOKEN;
-  expect(enter('?seat=new').phase).toBe('door');
+  expect(enter('?seat=new').phase).toBe('joining');
   expect(enter().phase).toBe('resuming');
 });
 

@@ -78,11 +78,12 @@ export class SoloTab {
   async play(answer: number, isDone = () => this.notes.next.does === 'end'): Promise<void> {
     for (let turns = 0; !isDone(); turns++) {
       if (turns > 5000) throw new Error(`stuck at slide ${this.slide.index}`);
-      for (const { latest, ask } of this.phones) {
+      for (const { latest, request } of this.phones) {
         const { card } = latest.activity.activity;
-        if (card !== null) ask('operate', { ref: card.ref, request: card.request });
+        if (card !== null) request('operate', { ref: card.ref, request: card.request });
         const open = latest.turn?.turn.open;
-        if (open) ask('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0] });
+        if (open)
+          request('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0] });
       }
       const { question } = this.phones[0].latest.question;
       if (question?.is === 'open' && question.kind !== 'goal' && question.mine === null) {

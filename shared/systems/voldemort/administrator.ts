@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
-import { callPatiently, type ClientContext } from './client.ts';
+import { callWithTimeout, type ClientContext } from './client.ts';
 import type { Cluster } from './cluster.ts';
 import { formerCluster, latestVersion, refuseJob } from './examine.ts';
 import { type Job, jobFor, type Step } from './job.ts';
@@ -67,7 +67,7 @@ function askNext(ctx: ClientContext, job: Job): void {
 
 function sendRequest(ctx: ClientContext, job: Job, node: NodeId): void {
   const { id } = job.operation;
-  callPatiently(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
+  callWithTimeout(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
 }
 
 function mustAllAnswer(step: Step): boolean {

@@ -79,11 +79,11 @@ export type ClientContext = {
 /** Asks a server. An answer, a reset connection or the timeout ends the call. */
 export function call(ctx: ClientContext, call: Call, request: Request): void {
   const { detector, knobs } = ctx.state;
-  callPatiently(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
+  callWithTimeout(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
 }
 
 /** Sends a request as an admin tool does: without a failure detector, waiting for up to `timeoutMs`. */
-export function callPatiently(
+export function callWithTimeout(
   { state, outputs }: ClientContext,
   call: Call,
   request: Request,

@@ -18,7 +18,7 @@ export type Tile = {
   readonly arrows: readonly Arrow[];
   readonly bins: MessageBins | null;
   /** The messages that are drawn as arrows: every one, all but heartbeats, or none. */
-  readonly paintOptions: 'all' | 'lively' | 'none';
+  readonly detail: 'all' | 'lively' | 'none';
   /** The chunks it was made of, and the messages that were under way then, as they were. */
   readonly chunks: readonly Chunk[];
   readonly open: readonly { readonly message: Message; readonly at: number; readonly waits: boolean }[];
@@ -104,22 +104,20 @@ function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, li
   const flying = chunks.at(-1)?.underWay ?? [];
   const touching = [...ended, ...flying].filter(touches);
   const lively = touching.filter(({ style }) => style !== 'beat');
-  const own = paintOptionsFor(touching.length, lively.length);
-  const paintOptions =
-    like !== undefined && MANNERS.indexOf(like.paintOptions) > MANNERS.indexOf(own) ? like.paintOptions : own;
-  const drawn = paintOptions === 'all' ? touching : paintOptions === 'lively' ? lively : [];
+  const own = detailFor(touching.length, lively.length);
+  const detail =
+    like !== undefined && DETAIL_LEVELS.indexOf(like.detail) > DETAIL_LEVELS.indexOf(own) ? like.detail : own;
+  const drawn = detail === 'all' ? touching : detail === 'lively' ? lively : [];
   const all = [...ended, ...flying];
-  const left = paintOptions === 'lively' ? all.filter(({ style }) => style === 'beat') : all;
+  const left = detail === 'lively' ? all.filter(({ style }) => style === 'beat') : all;
   const slots = TILE_WIDTH / SLOT_WIDTH;
   const barriers = new Barriers(mergeSpans(chunks, view), rows);
   return {
     view,
     arrows: drawn.map((message) => arrowOf(message, { rows, view, width: TILE_WIDTH, delay, barriers })),
     bins:
-      paintOptions === 'all'
-        ? null
-        : binMessages(left, rows, view.from, (view.until - view.from) / slots, slots),
-    paintOptions,
+      detail === 'all' ? null : binMessages(left, rows, view.from, (view.until - view.from) / slots, slots),
+    detail,
     chunks,
     open: flying
       .filter(({ delivery }) => delivery === 'under way')
@@ -128,9 +126,9 @@ function cut(chunks: readonly Chunk[], rows: Rows, view: View, delay: number, li
 }
 
 /** The finest first. */
-const MANNERS: readonly Tile['paintOptions'][] = ['all', 'lively', 'none'];
+const DETAIL_LEVELS: readonly Tile['detail'][] = ['all', 'lively', 'none'];
 
-function paintOptionsFor(all: number, lively: number): Tile['paintOptions'] {
+function detailFor(all: number, lively: number): Tile['detail'] {
   if (all <= ARROWS_MAX) return 'all';
   return lively <= ARROWS_MAX ? 'lively' : 'none';
 }

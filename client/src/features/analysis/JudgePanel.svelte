@@ -19,12 +19,12 @@
     /** Goes to a moment; null where the view is live. */
     readonly onseek: ((at: number) => void) | null;
     /** Sets the service targets. Null if they cannot be changed. */
-    readonly onpromise: ((targets: ServiceTargets) => void) | null;
+    readonly ontargets: ((targets: ServiceTargets) => void) | null;
     /** Content at the top, and content after the scorecard. */
     readonly first?: Snippet;
     readonly children?: Snippet;
   };
-  let { analysis, at, end, onseek, onpromise, first, children }: Props = $props();
+  let { analysis, at, end, onseek, ontargets, first, children }: Props = $props();
 
   const { judgement, operations } = $derived(analysis.analysed ?? { judgement: null, operations: [] });
   const byId = $derived(new Map(operations.map((operation) => [operation.id, operation])));
@@ -67,7 +67,7 @@
       <DivergenceChart scorecard={card} {end} />
     {/if}
     <h3>{words.targets}</h3>
-    <TargetsForm {analysis} {onpromise} />
+    <TargetsForm {analysis} {ontargets} />
     {@render children?.()}
   </div>
 </section>

@@ -8,9 +8,9 @@
   type Props = {
     readonly analysis: Analysis;
     /** Null if the targets cannot be changed. */
-    readonly onpromise: ((targets: ServiceTargets) => void) | null;
+    readonly ontargets: ((targets: ServiceTargets) => void) | null;
   };
-  let { analysis, onpromise }: Props = $props();
+  let { analysis, ontargets }: Props = $props();
 
   const kept = $derived(analysis.analysed?.judgement.targets ?? { availability: null, window: null });
   const marks = { kept: 'ok', broken: 'violated', 'not tested': 'vacuous', unknown: 'unknown' } as const;
@@ -36,11 +36,11 @@
       min="0"
       max="100"
       step="0.1"
-      disabled={onpromise === null}
+      disabled={ontargets === null}
       value={availability === null ? '' : Math.round(availability * 1000) / 10}
       onchange={(event) => {
         const percent = numberIn(event);
-        onpromise?.({ ...analysis.targets, availability: percent === null ? null : percent / 100 });
+        ontargets?.({ ...analysis.targets, availability: percent === null ? null : percent / 100 });
       }}
     />
     {@render outcome(kept.availability)}
@@ -51,10 +51,10 @@
       type="number"
       min="0"
       step="100"
-      disabled={onpromise === null}
+      disabled={ontargets === null}
       value={window ?? ''}
       onchange={(event) => {
-        onpromise?.({ ...analysis.targets, window: numberIn(event) });
+        ontargets?.({ ...analysis.targets, window: numberIn(event) });
       }}
     />
     {@render outcome(kept.window)}

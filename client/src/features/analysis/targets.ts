@@ -17,7 +17,7 @@ export function promisedIn(entries: readonly Entry[]): ServiceTargets {
 }
 
 /** Converts service targets to the form that a command stores. */
-export function promiseOf({ availability, window }: ServiceTargets): Promised {
+export function targetFieldsOf({ availability, window }: ServiceTargets): Promised {
   const availabilityPerMille = availability === null ? null : Math.round(1000 * availability);
   return { availabilityPerMille, window: window === null ? null : Math.round(window) };
 }

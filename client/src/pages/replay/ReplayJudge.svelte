@@ -61,7 +61,7 @@
 </script>
 
 {#if tab === 'judge'}
-  <JudgePanel {analysis} at={run.at} end={run.end} onseek={(at) => run.seek(at)} onpromise={null}>
+  <JudgePanel {analysis} at={run.at} end={run.end} onseek={(at) => run.seek(at)} ontargets={null}>
     {#snippet first()}
       {#if analysis.analysed?.findings !== undefined}
         <h3>{words.damage}</h3>

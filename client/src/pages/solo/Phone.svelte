@@ -38,7 +38,7 @@
 {:else if student.phase !== 'resuming'}
   <div class="notice">
     <p>{t.phone.noSeat}</p>
-    {#if student.phase === 'door'}
+    {#if student.phase === 'joining'}
       <Button onclick={() => void student.join(null)}>{t.phone.joinAgain}</Button>
     {/if}
   </div>

@@ -16,7 +16,7 @@ export type MessageRow = {
 
 const ROWS_MAX = 24;
 /** A repeated message is shown as new after this much silence, in virtual milliseconds. */
-const NEWS_AFTER = 5000;
+const NEW_ROW_AFTER_MS = 5000;
 
 /** The messages that came and went at one node, and the node's own marks: the latest rows, newest first. */
 export class MessageRows {
@@ -53,7 +53,7 @@ export class MessageRows {
   #add(way: MessageRow['way'], text: string, peer: NodeId | null, at: number): void {
     const index = this.#rows.findIndex((row) => row.way === way && row.text === text);
     const known = this.#rows[index];
-    if (known !== undefined && way !== 'mark' && at - known.at < NEWS_AFTER) {
+    if (known !== undefined && way !== 'mark' && at - known.at < NEW_ROW_AFTER_MS) {
       const peers = peer === null || known.peers.includes(peer) ? known.peers : [...known.peers, peer];
       this.#rows = this.#rows.with(index, { ...known, peers, count: known.count + 1, at });
       return;

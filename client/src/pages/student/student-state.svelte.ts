@@ -13,7 +13,7 @@ import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
 
 /** A student's page is resuming its seat, showing the join form (`door`), seated, or disconnected for good. */
-type StudentPhase = 'resuming' | 'door' | 'seated' | 'gone';
+type StudentPhase = 'resuming' | 'joining' | 'seated' | 'gone';
 
 /** A server that knows the token answers with the seat at once; silence means that the seat is no more. */
 const SEAT_MS = 4000;
@@ -51,7 +51,7 @@ export class StudentState {
     // The last view of a class that has ended stays there to be read.
     const stays = this.ended && this.seat.nodeView !== null;
     if (kind === 'gone' && !stays) return 'gone';
-    if (this.#isJoining) return 'door';
+    if (this.#isJoining) return 'joining';
     if (kind === 'refused' && !stays) return 'gone';
     return this.seat.nodeView === null ? 'resuming' : 'seated';
   });

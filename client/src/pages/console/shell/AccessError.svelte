@@ -96,7 +96,7 @@
 </Page>
 
 <style>
-  .door,
+  .access-error,
   form {
     display: grid;
     gap: var(--space-4);

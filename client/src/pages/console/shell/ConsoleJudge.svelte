@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { ServiceTargets } from '../../../../../shared/checker/scorecard.ts';
-  import { promiseOf } from '../../../features/analysis/targets.ts';
+  import { targetFieldsOf } from '../../../features/analysis/targets.ts';
   import { judgeWords as words } from '../../../features/analysis/words.ts';
   import { momentsOf } from '../../../moments/key-moments.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
@@ -24,8 +24,8 @@
       clusterConsole.judge.judge(clusterConsole.live.simulation, inFull);
   }
 
-  function promise(targets: ServiceTargets): void {
-    void clusterConsole.commands.give('promise', { kind: 'promise', ...promiseOf(targets) });
+  function setTargets(targets: ServiceTargets): void {
+    void clusterConsole.commands.give('promise', { kind: 'promise', ...targetFieldsOf(targets) });
   }
 
   $effect(() => {
@@ -49,7 +49,7 @@
     at={clusterConsole.live.now}
     end={clusterConsole.live.now}
     onseek={null}
-    onpromise={promise}
+    ontargets={setTargets}
   >
     {#snippet first()}
       <p class="models">

@@ -50,7 +50,7 @@
     if (status.kind === 'refused') {
       // Somebody with a seat has no wrong code.
       if (status.reason === 'no-room')
-        return (student?.phase === 'door' ? t.noRoom : t.lostRoom)(formatRoomCode(at));
+        return (student?.phase === 'joining' ? t.noRoom : t.lostRoom)(formatRoomCode(at));
       return refusalText(status);
     }
     if (status.kind === 'connecting' && status.failed) return t.offline;
@@ -69,7 +69,7 @@
     }
     const current = student;
     // A student who returns to the join page with a code already has a seat.
-    if (current.phase === 'door') {
+    if (current.phase === 'joining') {
       const answer = await current.join(name.trim() === '' ? null : name);
       // Somebody who waited for a free node has gone to another classroom.
       if (student !== current) return;
@@ -87,7 +87,7 @@
   }
 </script>
 
-{#if student === null || student.phase === 'door'}
+{#if student === null || student.phase === 'joining'}
   <Page title="{t.join} · {common.product}">
     <JoinCard
       code={room}

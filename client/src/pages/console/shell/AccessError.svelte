@@ -64,7 +64,7 @@
 </script>
 
 <Page {title}>
-  <div class="door card">
+  <div class="access-error card">
     <h1>{title}</h1>
     <p>{text}</p>
     {#if resumeError !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}

@@ -10,6 +10,8 @@ export const DecidingRequest = v.strictObject({
   /** What came back; null if the answer had no value. */
   got: v.nullable(v.string()),
   class: v.picklist(['ok', 'fail', 'info']),
+  /** Present only for a conditional write whose condition did not hold. */
+  applied: v.optional(v.literal(false)),
   error: v.nullable(v.string()),
 });
 export type DecidingRequest = v.InferOutput<typeof DecidingRequest>;
@@ -34,12 +36,14 @@ export function describeOperation({
     },
     got: got.length === 0 ? null : got.map(textOf).join(' | '),
     class: returned === null ? 'info' : operation.class,
+    ...(result?.applied === false ? { applied: false } : {}),
     error,
   };
 }
 
-/** A stored request has only its class, which does not tell `pending` from `unknown` or `not-applied` from `ok`. */
-export function storedOutcomeKind({ class: outcomeClass }: DecidingRequest): OutcomeKind {
+/** A request that was still pending when its question was graded is stored as `unknown`. */
+export function storedOutcomeKind({ class: outcomeClass, applied }: DecidingRequest): OutcomeKind {
+  if (outcomeClass === 'ok' && applied === false) return 'not-applied';
   return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
 }
 

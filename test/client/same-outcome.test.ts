@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { flushSync, mount, unmount, type Component } from 'svelte';
+import { parse } from 'valibot';
 import { beforeAll, expect, test } from 'vitest';
 import { Teller } from '../../client/src/diagrams/spacetime/describe.ts';
 import RequestBubble from '../../client/src/diagrams/stage/scene/RequestBubble.svelte';
@@ -16,6 +17,7 @@ import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome
 import Operation from '../../client/src/pages/student/Operation.svelte';
 import { requestLinesOf } from '../../client/src/pages/wall/request-lines.ts';
 import RequestLines from '../../client/src/pages/wall/RequestLines.svelte';
+import { questionWords } from '../../client/src/text/questions.ts';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
 import { valuesOf, valuesText } from '../../shared/describe/values.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
@@ -26,6 +28,7 @@ import { Replay } from '../../shared/recording/replay.ts';
 import { requestsOf } from '../../shared/scene/requests.ts';
 import { Subject } from '../../shared/scene/subject.ts';
 import { isAdministration, type OperationRecord } from '../../shared/sim/operation.ts';
+import { DecidingRequest, describeOperation } from '../../shared/teaching/deciding-request.ts';
 import { evidenceLine } from '../../shared/teaching/slide-text.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
 import { BUILT_IN } from '../lessons/support.ts';
@@ -176,6 +179,21 @@ test.each(Object.entries(SCREENS))('%s shows the outcome of every golden request
   expect(wrong.slice(0, 3)).toEqual([]);
   expect(new Set(shown.map(({ kind }) => kind))).toEqual(new Set(Object.keys(EXPECTED)));
   expect(shown.length).toBeGreaterThan(0.8 * samples.length);
+});
+
+test('a request that is stored with a grade keeps its outcome, on slides and in summaries', () => {
+  const SUMMARIES = {
+    ok: ' succeeded',
+    'not-applied': ' was not applied',
+    failed: ' failed',
+    unknown: ' has an unknown outcome',
+  };
+  for (const { record } of samples) {
+    const stored = parse(DecidingRequest, JSON.parse(JSON.stringify(describeOperation(record))));
+    const kind = record.returned === null ? 'unknown' : expectedKind(record);
+    expect(evidenceLine(lessonPlan, 'main', stored).outcomeKind).toBe(kind);
+    expect(questionWords.by(stored)).toContain(SUMMARIES[kind]);
+  }
 });
 
 test('the CSV export keeps its released names for outcomes', () => {

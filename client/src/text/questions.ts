@@ -1,7 +1,7 @@
-import { outcomeClassWords } from '../../../shared/describe/outcome-words.ts';
+import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
-import type { DecidingRequest } from '../../../shared/teaching/deciding-request.ts';
+import { storedOutcomeKind, type DecidingRequest } from '../../../shared/teaching/deciding-request.ts';
 import { operationText, optionsText } from './operations.ts';
 import { counted } from './format.ts';
 
@@ -19,11 +19,14 @@ export const questionWords = {
   happened: 'What happened',
   clusters: (count: number) => `in ${counted(count, { one: 'cluster', other: 'clusters' })}`,
   /** The operation that decided it, in a sentence. */
-  by: ({ node, request, got, class: end, error }: DecidingRequest): string => {
+  by: (deciding: DecidingRequest): string => {
+    const { node, request, got, error } = deciding;
+    const kind = storedOutcomeKind(deciding);
     const what = operationText(request) + optionsText(request.options ?? null);
-    const back = got === null || end !== 'ok' ? '' : ` and returned ${got === '' ? 'nothing' : got}`;
-    const { short, long } = outcomeClassWords[end];
-    const ended = end === 'info' ? `has an ${short} outcome` : long;
+    const back = got === null || kind !== 'ok' ? '' : ` and returned ${got === '' ? 'nothing' : got}`;
+    const { short, long } = outcomeWords[kind];
+    const ended =
+      kind === 'unknown' ? `has an ${short} outcome` : kind === 'not-applied' ? `was ${long}` : long;
     return `${node}: ${what} ${ended}${back}${error === null ? '' : ` (${error})`}.`;
   },
   why: 'Why',

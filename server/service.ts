@@ -1,6 +1,6 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { platform } from '#platform';
-import { hashBy } from '../shared/recording/chain.ts';
+import { setSha256 } from '../shared/recording/chain.ts';
 import { SignIn } from './access/sign-in.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
@@ -54,7 +54,7 @@ export interface Service {
 
 export function createService(deps: ServiceDeps): Service {
   const { config, clock, log, store, handlers, gauge } = deps;
-  hashBy(sha256);
+  setSha256(sha256);
   const library = new LessonLibrary();
   const registry = new Registry(
     store,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { CHAIN_START } from '../../shared/recording/codec.ts';
-import type { Place } from '../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../shared/recording/read.ts';
 
 /** A line's prefix. It is followed by the chain hash, `",` and the content. */
 const LINE_PREFIX = Buffer.from('{"chain":"');
@@ -13,7 +13,10 @@ const PAUSE_EVERY = 4 * 1024 * 1024;
  * Verifies the hash chain up to a position and returns the number of lines; null if the chain is broken or ends in
  * another hash. This detects corruption twenty times as fast as parsing the lines.
  */
-export function* linesBefore(recording: Buffer, { bytes, chain }: Place): Generator<void, number | null> {
+export function* linesBefore(
+  recording: Buffer,
+  { bytes, chain }: RecordingPosition,
+): Generator<void, number | null> {
   if (recording.length < bytes) return null;
   let previous = CHAIN_START;
   let lines = 0;

@@ -1,4 +1,9 @@
-import { readHeader, readIncrementally, type Place, type Reading } from '../../shared/recording/read.ts';
+import {
+  readHeader,
+  readIncrementally,
+  type RecordingPosition,
+  type Reading,
+} from '../../shared/recording/read.ts';
 import { LINE_BREAK, linesBefore } from './chain.ts';
 import type { HowToOpen, Pause } from './store.ts';
 
@@ -23,7 +28,7 @@ export function canGoOn(reading: Reading): boolean {
 }
 
 /** Null if the hash chain does not lead to `from`, or the lines after it are invalid. */
-async function readFrom(bytes: Buffer, from: Place, pause: Pause): Promise<Stored | null> {
+async function readFrom(bytes: Buffer, from: RecordingPosition, pause: Pause): Promise<Stored | null> {
   const before = await inChunks(linesBefore(bytes, from), pause);
   const header = readHeader(bytes.toString('utf8', 0, bytes.indexOf(LINE_BREAK)));
   if (before === null || header === null) return null;

@@ -1,4 +1,4 @@
-import type { Place, Reading } from '../../shared/recording/read.ts';
+import type { RecordingPosition, Reading } from '../../shared/recording/read.ts';
 
 /**
  * Storage for recordings. Failures throw StoreError. Every store is tested for these guarantees:
@@ -79,7 +79,7 @@ export type Pause = () => Promise<void>;
 
 export type HowToOpen = {
   /** The position to start parsing at; null for the beginning. */
-  readonly from: Place | null;
+  readonly from: RecordingPosition | null;
   readonly pause: Pause;
 };
 

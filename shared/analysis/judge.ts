@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts';
-import { atOnce, flatMapIncrementally } from '../base/incremental.ts';
+import { runToCompletion, flatMapIncrementally } from '../base/incremental.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
@@ -92,7 +92,7 @@ export type Findings = Pick<RunJudgement, 'anomalies' | 'untested' | 'stale' | '
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
 export function judge(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
-  const { counted, verdictOn } = atOnce(examine(run, targets));
+  const { counted, verdictOn } = runToCompletion(examine(run, targets));
   return { ...counted, verdicts: CONSISTENCIES.map(verdictOn) };
 }
 
@@ -113,7 +113,7 @@ export function* examine(run: AnalysedRun, targets: ServiceTargets): Generator<v
 /** Everything that can be found in a run without asking any model for a verdict. */
 export function findIn(run: AnalysedRun, targets: ServiceTargets): Findings {
   const operations = dataOperations(run.operations);
-  return atOnce(find(run, judgeableOf({ header: run.header, operations }), targets));
+  return runToCompletion(find(run, judgeableOf({ header: run.header, operations }), targets));
 }
 
 /** Counts a run, with what was found in it. */

@@ -5,7 +5,7 @@ import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Header } from '../engine/header.ts';
-import { looksAt } from '../recording/looks.ts';
+import { sampleTimes } from '../recording/sample-times.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { acceptsWrites, assess, type Situation } from './situation.ts';
@@ -52,7 +52,7 @@ export function* observing(
 ): Generator<number, Observed> {
   const replay = new Replay({ header, entries: [...entries], checkpoints: [] });
   const observation = new Observation();
-  for (const at of looksAt(entries, end)) {
+  for (const at of sampleTimes(entries, end)) {
     replay.play(at);
     observation.look(at, assess(replay.simulation));
     look(replay.simulation);

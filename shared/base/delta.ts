@@ -105,7 +105,7 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
     if (typeof index !== 'number' || item === undefined || !Object.hasOwn(after, index)) {
       throw new RangeError('invalid delta: array index out of range');
     }
-    previous = spellOut(item, previous);
+    previous = expandDitto(item, previous);
     after[index] = patch(after[index], previous);
   }
   for (const item of tail) after.push(item);
@@ -211,10 +211,10 @@ export function abbreviate(delta: Delta, previous: Delta | undefined): Delta {
 }
 
 /** The inverse of `abbreviate`. A `ditto` with nothing to repeat is left for `patch` to reject. */
-export function spellOut(delta: Delta, previous: Delta | undefined): Delta {
+export function expandDitto(delta: Delta, previous: Delta | undefined): Delta {
   if (previous === undefined) return delta;
   if (isRecord(delta) && delta.is === 'ditto') return previous;
-  return mapChange(delta, previous, spellOut);
+  return mapChange(delta, previous, expandDitto);
 }
 
 /** Maps each property's change in a `members` delta, paired with the same property's change in `previous`. */

@@ -20,7 +20,7 @@ export type FileText = { readonly text: string; readonly isClean: boolean };
  * files and files larger than `FILE_BYTES_MAX`.
  */
 export function decodeFile(bytes: Uint8Array): FileText {
-  demandSize(bytes.length);
+  checkFileSize(bytes.length);
   const other = unsupportedFormat(bytes);
   if (other !== null) throw new FileTextError(other);
   try {
@@ -42,7 +42,7 @@ export function textOfFile(bytes: Uint8Array): string {
 }
 
 /** Throws FileTextError if a file is too large. Call it before reading the file. */
-export function demandSize(bytes: number): void {
+export function checkFileSize(bytes: number): void {
   if (bytes <= FILE_BYTES_MAX) return;
   const [size, limit] = [bytes, FILE_BYTES_MAX].map((each) => `${Math.ceil(each / 1024 / 1024)} MiB`);
   throw new FileTextError(`is too large: ${size}, and the limit is ${limit}`);

@@ -10,7 +10,7 @@ import { unorderedKeysOf } from './table.ts';
 export const DEPTH = 3;
 
 /** Runs incremental work to completion synchronously. */
-export function atOnce<T>(work: Generator<void, T>): T {
+export function runToCompletion<T>(work: Generator<void, T>): T {
   for (;;) {
     const { done, value } = work.next();
     if (done === true) return value;

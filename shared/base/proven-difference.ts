@@ -6,7 +6,7 @@ import {
   isRecord,
   KEEP,
   patch,
-  spellOut,
+  expandDitto,
   type Change,
   type Delta,
 } from './delta.ts';
@@ -49,7 +49,7 @@ function* arrayDelta(before: readonly unknown[], after: readonly unknown[]): Gen
     if (delta.is === 'keep') continue;
     if (delta.is === 'members') isMoved = false;
     const abbreviated = abbreviate(delta, previous);
-    if (!equal(spellOut(abbreviated, previous), delta)) fail();
+    if (!equal(expandDitto(abbreviated, previous), delta)) fail();
     changes.push([i, abbreviated]);
     previous = delta;
   }

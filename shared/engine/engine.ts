@@ -5,7 +5,7 @@ import { digestOf, digestOfIncrementally, Simulation, type SimulationState } fro
 import { handOver } from './hand-over.ts';
 import { ENGINE_NUMBER } from './number.ts';
 import { SeatedNode } from './seated.ts';
-import { partsOf, planOf } from './setup.ts';
+import { componentsOf, planOf } from './setup.ts';
 
 /** The engine built from this source. New classes run on it, and the next release archives it. */
 export const engine: Engine = {
@@ -17,5 +17,5 @@ export const engine: Engine = {
   digest: (state) => digestOf(state as SimulationState),
   digestInPieces: (state) => digestOfIncrementally(state as SimulationState),
   replace: handOver,
-  mirror: (choice, seat) => new SeatedNode(partsOf(choice), choice, seat),
+  mirror: (choice, seat) => new SeatedNode(componentsOf(choice), choice, seat),
 };

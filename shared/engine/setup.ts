@@ -27,7 +27,7 @@ export function planOf(header: Header): Plan {
 }
 
 /** The code that the nodes of a class run. Throws HeaderError. */
-export function partsOf(choice: Choice): NodeComponents {
+export function componentsOf(choice: Choice): NodeComponents {
   const system = systemOf(choice);
   const workload = workloadOf(choice);
   return { system, workload, driver: driverFor(system, workload) };
@@ -45,7 +45,7 @@ export function setupOf(header: Header): Setup {
 }
 
 function partsAndKnobs(header: Header): [NodeComponents, Knobs] {
-  const parts = partsOf(header);
+  const parts = componentsOf(header);
   const known = new Set(header.nodes);
   for (const [name, members] of groupsOf(header)) {
     const unknownNode = members.find((node) => !known.has(node));

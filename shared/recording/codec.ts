@@ -4,7 +4,7 @@ import type { Delta } from '../base/delta.ts';
 import { canonical } from '../base/json.ts';
 import { Entry } from '../engine/command.ts';
 import { Header } from '../engine/header.ts';
-import { link } from './chain.ts';
+import { chainHash } from './chain.ts';
 
 /**
  * The version of the recording format. Readers reject newer versions and still read older ones. Formats 1 and 2 have no
@@ -82,7 +82,7 @@ export function checkpointContent(checkpoint: Omit<Checkpoint, 'delta'>, delta: 
 
 /** `encodeLine` for content that is already serialised. */
 export function chained(content: string, previous: string): Encoded {
-  const chain = link(previous, content);
+  const chain = chainHash(previous, content);
   return { text: `${CHAIN_PREFIX}${chain}",${content.slice(1)}`, chain };
 }
 
@@ -97,7 +97,7 @@ export function decodeLine(text: string, previous: string): { readonly line: Lin
     checkVersion(text);
     throw new LineError('schema', 'is not a line of a recording');
   }
-  if (chain !== link(previous, content)) {
+  if (chain !== chainHash(previous, content)) {
     checkVersion(text);
     throw new LineError(
       'chain',

@@ -39,11 +39,11 @@ export const UNSYNCED_MAX = 1024 * 1024;
  * A position in a recording: the byte offset, the last entry's sequence number, an upper bound on its virtual time, and
  * the chain hash that the next line follows.
  */
-export type Place = Start & { readonly bytes: number; readonly chain: string };
+export type RecordingPosition = Start & { readonly bytes: number; readonly chain: string };
 type Start = { readonly seq: number; readonly at: number };
 
 /** A position from which to resume reading. */
-export type Middle = Omit<Place, 'bytes'> & { readonly header: Header };
+export type ResumePosition = Omit<RecordingPosition, 'bytes'> & { readonly header: Header };
 
 /** Characters read between yields: a few milliseconds of work. */
 const YIELD_EVERY = 512 * 1024;
@@ -61,7 +61,7 @@ export function readRecording(text: string): Reading {
  * Reads a recording, or its remainder after `from`, yielding regularly to keep the server responsive. Line numbers in
  * `damage` are relative to `text`.
  */
-export function* readIncrementally(text: string, from: Middle | null): Generator<void, Reading> {
+export function* readIncrementally(text: string, from: ResumePosition | null): Generator<void, Reading> {
   if (text.length > CHARACTERS_MAX) {
     const message = `is longer than ${CHARACTERS_MAX} characters`;
     return {

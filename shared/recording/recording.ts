@@ -1,6 +1,6 @@
 import type { Delta } from '../base/delta.ts';
 import type { Json } from '../base/json.ts';
-import { atOnce, cloneIncrementally } from '../base/incremental.ts';
+import { runToCompletion, cloneIncrementally } from '../base/incremental.ts';
 import { provenDifference } from '../base/proven-difference.ts';
 import type { Checkpoint, Line } from './codec.ts';
 import type { Entry } from '../engine/command.ts';
@@ -87,7 +87,7 @@ export class Checkpointer {
 
   /** Takes a checkpoint synchronously. Throws as `compare` does. */
   take(simulation: Simulation): Checkpoint {
-    return atOnce(this.compare(atOnce(this.copy(simulation))));
+    return runToCompletion(this.compare(runToCompletion(this.copy(simulation))));
   }
 
   /** Copies the state incrementally. The simulation must not advance until this finishes. */

@@ -5,7 +5,7 @@ import { firstDifference, type Difference } from './first-difference.ts';
 import type { Simulation } from '../engine/api.ts';
 import { engineOf, createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
-import { looksAt } from './looks.ts';
+import { sampleTimes } from './sample-times.ts';
 import type { Recording } from './recording.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 
@@ -41,7 +41,7 @@ export type OtherRun = {
 };
 
 /** Callbacks during a what-if run: `progress` from 0 to 1, and `look` with the simulation at each sample time. */
-export interface Looker {
+export interface WhatIfListener {
   progress?(share: number): void;
   look?(simulation: Simulation): void;
 }
@@ -54,13 +54,13 @@ export function whatIf(
   recording: Pick<Recording, 'header' | 'entries'>,
   end: number,
   change: Change,
-  listener: Looker = {},
+  listener: WhatIfListener = {},
 ): OtherRun {
   const entries = changedEntries(recording, change);
   const original = new Run(createSimulation(recording.header), recording.entries);
   let branch: Branch | null = null;
   let difference: Difference | null = null;
-  for (const at of looksAt([...recording.entries, ...entries], end)) {
+  for (const at of sampleTimes([...recording.entries, ...entries], end)) {
     if (branch === null && at >= change.from) {
       original.play(change.from, true);
       branch = branchOff(original, recording, change, entries);

@@ -37,7 +37,7 @@ export class ConnectionRules {
   }
 
   /** When the operating system times out a connection that gets no acknowledgements. */
-  givenUpAt({ lane, since, isNew }: Stalled): number {
+  timeoutAt({ lane, since, isNew }: Stalled): number {
     const rule = this.#streams?.rule?.(lane);
     return rule === undefined ? Infinity : since + (isNew ? rule.opensWithin : rule.silentFor);
   }

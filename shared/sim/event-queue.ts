@@ -1,4 +1,4 @@
-import { Calendar } from '../base/calendar.ts';
+import { BucketQueue } from '../base/bucket-queue.ts';
 import { unreachable } from '../base/assert.ts';
 import type { Body, Owner } from './node.ts';
 
@@ -41,7 +41,7 @@ export type EventQueueState = readonly QueuedEvent[];
  * when they come due, because that is cheaper than removing them.
  */
 export class EventQueue {
-  #calendar = new Calendar<QueuedEvent>();
+  #calendar = new BucketQueue<QueuedEvent>();
   /** The current alarm of each running timer, by node, owner and name. */
   readonly #running: readonly Readonly<Record<Owner, Map<string, Alarm>>>[];
 
@@ -103,7 +103,7 @@ export class EventQueue {
   }
 
   load(state: EventQueueState): void {
-    this.#calendar = new Calendar();
+    this.#calendar = new BucketQueue();
     this.#running.forEach((_, node) => this.cancelAllTimers(node));
     for (const item of state) {
       this.#calendar.put(item.at, item);

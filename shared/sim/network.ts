@@ -84,13 +84,13 @@ export class Network {
   }
 
   /** Whether replica traffic passes between two nodes in both directions. */
-  isWhole(one: number, other: number, now: number): boolean {
+  isConnected(one: number, other: number, now: number): boolean {
     return !this.isCut(one, other, 'replicas', now) && !this.isCut(other, one, 'replicas', now);
   }
 
   wholeLinks(among: readonly number[], now: number): (readonly [from: number, to: number])[] {
     return among.flatMap((from) =>
-      among.filter((to) => from !== to && this.isWhole(from, to, now)).map((to) => [from, to] as const),
+      among.filter((to) => from !== to && this.isConnected(from, to, now)).map((to) => [from, to] as const),
     );
   }
 

@@ -105,7 +105,7 @@ export class Streams {
   }
 
   /** Reopens a closed stream. Returns false if it was not closed. */
-  opens(from: number, to: number, lane: number): boolean {
+  reopen(from: number, to: number, lane: number): boolean {
     if (!this.#closed.delete(this.#key(from, to, lane))) return false;
     this.#count(from, to, -1);
     return true;

@@ -80,8 +80,11 @@ export class Transport {
     const stalled = this.#streams.find(from, to, lane);
     if (stalled?.retryAt !== at) return;
     const first = stalled.waiting[0]?.number ?? 0;
-    if (!this.#network.isWhole(from, to, at) || this.#network.loses(from, to, first, stalled.attempts + 1)) {
-      const latest = this.#rules.givenUpAt(stalled);
+    if (
+      !this.#network.isConnected(from, to, at) ||
+      this.#network.loses(from, to, first, stalled.attempts + 1)
+    ) {
+      const latest = this.#rules.timeoutAt(stalled);
       if (at >= latest) {
         this.#drop(stalled, at);
         this.#streams.close(from, to, lane);
@@ -117,7 +120,7 @@ export class Transport {
     const whole = this.#rules.hasBeat ? this.#network.wholeLinks(up, now) : [];
     change();
     for (const [from, to] of whole) {
-      if (this.#network.isWhole(from, to, now)) continue;
+      if (this.#network.isConnected(from, to, now)) continue;
       for (let lane = 0; lane < this.#rules.lanes; lane++) {
         const next = this.#rules.beatAfter(now, lane);
         if (next !== null && !this.#streams.isClosed(from, to, lane)) this.#stall(from, to, lane, next, now);
@@ -141,7 +144,7 @@ export class Transport {
     for (const stalled of this.#streams.stalled) if (stalled.from === node) this.#drop(stalled, now);
     for (let peer = 0; peer < this.#setup.nodes.length; peer++) {
       // Over a healthy link, the operating system resets the connection immediately.
-      if (peer === node || this.#network.isWhole(node, peer, now)) continue;
+      if (peer === node || this.#network.isConnected(node, peer, now)) continue;
       for (let lane = 0; lane < this.#rules.lanes; lane++) this.#closeAtPeer(node, peer, lane, now);
     }
   }
@@ -149,7 +152,8 @@ export class Transport {
   /** A restarted process connects to its peers, which ends their connections to its previous incarnation. */
   started(node: number, now: number): void {
     for (const stalled of this.#streams.stalled) {
-      if (stalled.to !== node || !stalled.isDead || !this.#network.isWhole(node, stalled.from, now)) continue;
+      if (stalled.to !== node || !stalled.isDead || !this.#network.isConnected(node, stalled.from, now))
+        continue;
       this.#drop(stalled, now);
       this.#notifyClosed(node, stalled.from, stalled.lane, now);
     }
@@ -219,7 +223,7 @@ export class Transport {
     }
     if (isCut) return false;
     if (this.#network.isCut(to, from, 'replicas', now)) return !this.#stall(from, to, lane, now, now).isNew;
-    if (this.#streams.opens(from, to, lane)) this.#opened(from, to, lane, now);
+    if (this.#streams.reopen(from, to, lane)) this.#opened(from, to, lane, now);
     return true;
   }
 
@@ -257,7 +261,7 @@ export class Transport {
   #opened(from: number, to: number, lane: number, now: number): void {
     if (this.#rules.isOneWay(lane)) return;
     const back = this.#streams.find(to, from, lane);
-    if (back === undefined) this.#streams.opens(to, from, lane);
+    if (back === undefined) this.#streams.reopen(to, from, lane);
     else if (back.isDead) {
       this.#drop(back, now);
       this.#notifyClosed(from, to, lane, now);
@@ -272,7 +276,7 @@ export class Transport {
     const theirs = this.#streams.find(peer, node, lane);
     // Two reconnecting ends would abort each other's attempts forever, and an end that has closed already knows.
     if (theirs?.isNew === true || this.#streams.isClosed(peer, node, lane)) return;
-    if (theirs === undefined && this.#network.isWhole(node, peer, now))
+    if (theirs === undefined && this.#network.isConnected(node, peer, now))
       this.#notifyClosed(node, peer, lane, now);
     else this.#stall(peer, node, lane, now, now).isDead = true;
   }

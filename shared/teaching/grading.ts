@@ -1,6 +1,6 @@
 import type { Damage } from '../analysis/damage.ts';
 import { damageByHand } from '../analysis/find-damage.ts';
-import { atOnce, flatMapIncrementally } from '../base/incremental.ts';
+import { runToCompletion, flatMapIncrementally } from '../base/incremental.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
@@ -108,9 +108,9 @@ function gather(
     faults,
     held,
     get judgement() {
-      return atOnce(examined()).counted;
+      return runToCompletion(examined()).counted;
     },
-    verdictOn: (model) => atOnce(examined()).verdictOn(model),
+    verdictOn: (model) => runToCompletion(examined()).verdictOn(model),
   };
   return { evidence, examined };
 }

@@ -3,7 +3,7 @@ import { assess } from '../analysis/situation.ts';
 import { keysOf, type Table } from '../base/table.ts';
 import type { Simulation } from '../engine/api.ts';
 import { currentEngine, createSimulation } from '../engine/engines.ts';
-import { looksAt } from '../recording/looks.ts';
+import { sampleTimes } from '../recording/sample-times.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
@@ -115,7 +115,7 @@ function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]
       still.holds = find(when, { main }).is === true;
     }
   }
-  const looks = new Set(looksAt(entries, end));
+  const looks = new Set(sampleTimes(entries, end));
   const stops = new Set([...looks, ...entries.map(({ at }) => at), ...pictured.map(({ at }) => at)]);
   let next = 0;
   for (const now of [...stops].sort((a, b) => a - b)) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Calendar } from '../../shared/base/calendar.ts';
+import { BucketQueue } from '../../shared/base/bucket-queue.ts';
 import { digest } from '../../shared/base/digest.ts';
 import { canonical, clone, equal, freeze } from '../../shared/base/json.ts';
 import { below, draw, mix, streamSeed } from '../../shared/base/random.ts';
@@ -11,7 +11,7 @@ describe('the calendar', () => {
   test('gives things by time, and those of one time in the order in which they were put in', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 200 }), (times) => {
-        const calendar = new Calendar<readonly [at: number, seq: number]>();
+        const calendar = new BucketQueue<readonly [at: number, seq: number]>();
         times.forEach((at, seq) => calendar.put(at, [at, seq]));
         const sorted = times.map((at, seq) => [at, seq] as const).sort((a, b) => a[0] - b[0] || a[1] - b[1]);
         expect(calendar.items()).toEqual(sorted);
@@ -23,7 +23,7 @@ describe('the calendar', () => {
   });
 
   test('keeps the order when things are put in while others are taken, also at the time being taken', () => {
-    const calendar = new Calendar<readonly [at: number, seq: number]>();
+    const calendar = new BucketQueue<readonly [at: number, seq: number]>();
     const expected: (readonly [number, number])[] = [];
     let seq = 0;
     const put = (at: number): void => {
@@ -45,7 +45,7 @@ describe('the calendar', () => {
   });
 
   test('takes nothing that is in the past', () => {
-    const calendar = new Calendar<string>();
+    const calendar = new BucketQueue<string>();
     calendar.put(5, 'a');
     calendar.put(5, 'b');
     calendar.take();

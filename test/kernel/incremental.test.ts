@@ -3,7 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { difference, patch, type Delta } from '../../shared/base/delta.ts';
 import { digest, digestIncrementally } from '../../shared/base/digest.ts';
 import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
-import { atOnce, cloneIncrementally, stringifyIncrementally } from '../../shared/base/incremental.ts';
+import {
+  runToCompletion,
+  cloneIncrementally,
+  stringifyIncrementally,
+} from '../../shared/base/incremental.ts';
 import { DeltaError, provenDifference } from '../../shared/base/proven-difference.ts';
 import { changed, plain } from '../support/plain.ts';
 
@@ -81,5 +85,7 @@ test('a difference that does not lead where it should is no difference', () => {
       },
     },
   };
-  expect(() => atOnce(provenDifference({ node: { term: 0, votes: -1 } }, after, 1))).toThrow(DeltaError);
+  expect(() => runToCompletion(provenDifference({ node: { term: 0, votes: -1 } }, after, 1))).toThrow(
+    DeltaError,
+  );
 });

@@ -1,6 +1,6 @@
 import {
   decodeFile,
-  demandSize,
+  checkFileSize,
   FileTextError,
   textOfFile,
   type FileText,
@@ -17,7 +17,7 @@ export async function readRecordingFile(file: File): Promise<FileText> {
 }
 
 async function bytesOf(file: File): Promise<Uint8Array> {
-  demandSize(file.size);
+  checkFileSize(file.size);
   try {
     return new Uint8Array(await file.arrayBuffer());
   } catch {

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import {
   decodeFile,
-  demandSize,
+  checkFileSize,
   FileTextError,
   textOfFile,
   type FileText,
@@ -30,7 +30,7 @@ function read<T>(file: string, decode: (bytes: Uint8Array) => T): T {
 function readBytes(file: string): Uint8Array {
   const opened = openSync(file, 'r');
   try {
-    demandSize(fstatSync(opened).size);
+    checkFileSize(fstatSync(opened).size);
     return readFileSync(opened);
   } finally {
     closeSync(opened);

@@ -1,7 +1,7 @@
 import { stringifyIncrementally } from '../../../shared/base/incremental.ts';
 import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
-import type { Place } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
 import { Slices } from './slices.ts';
@@ -13,7 +13,7 @@ const BACKGROUND_DELAY_MS = 10;
 
 /** A finished checkpoint that is not yet written. `place`: its position in the recording. */
 export type Made = Omit<Checkpoint, 'delta'> & {
-  readonly place: Place;
+  readonly place: RecordingPosition;
   readonly state: State;
   /** Serialized as JSON. */
   readonly delta: string;
@@ -63,7 +63,7 @@ export class Checkpoints {
    * Starts a checkpoint if one is due or a restart snapshot needs one. Resolves when the simulation may continue.
    * `place`: the current position in the recording.
    */
-  async pass(simulation: Simulation, place: Place, isWanted: boolean): Promise<void> {
+  async pass(simulation: Simulation, place: RecordingPosition, isWanted: boolean): Promise<void> {
     if (this.#pending !== null || this.#isBuilding) return;
     const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#cpuBudget.rested;
     // A wanted checkpoint ignores the CPU budget: it is already known to be worth its cost.
@@ -71,7 +71,7 @@ export class Checkpoints {
   }
 
   /** Starts a checkpoint. Resolves when the simulation may continue. */
-  async take(simulation: Simulation, place: Place): Promise<void> {
+  async take(simulation: Simulation, place: RecordingPosition): Promise<void> {
     this.#lastAt = simulation.now;
     const copySlices = new Slices(this.#checkpointer.copy(simulation), this.#clock);
     let source: CheckpointSource;
@@ -110,7 +110,7 @@ export class Checkpoints {
   }
 
   /** In a small class the first slice finishes synchronously, so no entry comes in between. */
-  async #build(source: CheckpointSource, place: Place, copyMs: number): Promise<void> {
+  async #build(source: CheckpointSource, place: RecordingPosition, copyMs: number): Promise<void> {
     this.#isBuilding = true;
     const buildSlices = new Slices(this.#compare(source, place), this.#clock);
     try {
@@ -123,7 +123,7 @@ export class Checkpoints {
     this.#isBuilding = false;
   }
 
-  *#compare(source: CheckpointSource, place: Place): Generator<void, Made> {
+  *#compare(source: CheckpointSource, place: RecordingPosition): Generator<void, Made> {
     const { delta, ...checkpoint } = yield* this.#checkpointer.compare(source);
     return { ...checkpoint, place, state: source.state, delta: yield* stringifyIncrementally(delta) };
   }

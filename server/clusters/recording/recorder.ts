@@ -1,7 +1,7 @@
 import { chained } from '../../../shared/recording/codec.ts';
 import { StoreError, type RecordingLog } from '../../stores/store.ts';
 import type { Clock } from '../../clock.ts';
-import type { Place } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../../shared/recording/read.ts';
 
 /** How long a non-durable write waits to share an fsync with later writes. */
 const SYNC_AFTER_MS = 50;
@@ -48,7 +48,7 @@ export class Recorder {
   }
 
   /** The position of the next line. */
-  get place(): Pick<Place, 'bytes' | 'chain'> {
+  get place(): Pick<RecordingPosition, 'bytes' | 'chain'> {
     return { bytes: this.#log.length, chain: this.#chain };
   }
 

@@ -1,7 +1,7 @@
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import { contentOf } from '../../../shared/recording/codec.ts';
-import type { Place } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
 import { StoreError } from '../../stores/store.ts';
@@ -62,7 +62,7 @@ export class RecordingWriter {
     this.#snapshotWriter.passed(made.place, made.state);
   }
 
-  #placeOf({ seq, now }: Simulation): Place {
+  #placeOf({ seq, now }: Simulation): RecordingPosition {
     return { ...this.#recorder.place, seq, at: now };
   }
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { platform } from '#platform';
 import { difference, isRecord, patch, type Delta } from '../../../shared/base/delta.ts';
 import type { State } from '../../../shared/engine/api.ts';
-import type { Place } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Pause, Store } from '../../stores/store.ts';
 import type { HeardTable } from '../seats/feeds.ts';
@@ -14,7 +14,7 @@ import type { HeardTable } from '../seats/feeds.ts';
  */
 export type RestartSnapshot = {
   /** The checkpoint's position. Its line comes next, or after some more entries. */
-  readonly place: Place;
+  readonly place: RecordingPosition;
   readonly state: State;
   /** Recent request IDs and their sequence numbers. */
   readonly references: readonly (readonly [ref: string, seq: number])[];
@@ -39,7 +39,7 @@ const Footer = v.strictObject({ sha256: v.string() });
 
 type HeadLine = {
   readonly program: string;
-  readonly place: Place;
+  readonly place: RecordingPosition;
   readonly references: RestartSnapshot['references'];
   readonly stopped: readonly (readonly [NodeId, 'pause' | 'crash'])[];
   /** The nodes in the `HeardTable`. Other lines refer to them by index. */

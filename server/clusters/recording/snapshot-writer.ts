@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { State } from '../../../shared/engine/api.ts';
-import type { Place } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
 import type { Store } from '../../stores/store.ts';
@@ -94,14 +94,14 @@ export class SnapshotWriter {
   }
 
   /** Called when the checkpoint at `place` has been written. `state` must not be mutated. */
-  passed(place: Place, state: State): void {
+  passed(place: RecordingPosition, state: State): void {
     const thresholdMs = Math.max(COMPUTED_MS, COST_FACTOR * this.#costMs);
     const isDue = this.#behindMs >= thresholdMs || place.bytes - this.#last.bytes >= WRITTEN_BYTES;
     if (isDue && this.#writing === null) void this.write(place, state);
   }
 
   /** Writes a snapshot of the checkpoint at `place`. `state` must not be mutated. Never throws. */
-  async write(place: Place, state: State): Promise<void> {
+  async write(place: RecordingPosition, state: State): Promise<void> {
     const { computedMs, onFailure } = this.#deps;
     this.#last = { computedMs: computedMs(), bytes: place.bytes };
     const snapshot = {

@@ -7,8 +7,8 @@ import {
   adminTaskAt,
   adminTaskOf,
   ADMIN_POLL_MS,
-  isHopeless,
-  silenceOf,
+  hasTimedOut,
+  timeoutOutcome,
   type AdminTask,
   type AdminTasks,
 } from '../common/admin-task.ts';
@@ -133,7 +133,7 @@ function onAdminTaskReply(state: CassandraDriverState, task: AdminTask, reply: R
 function onAdminTaskTimer(state: CassandraDriverState, timer: string, now: number): Output[] {
   const task = adminTaskAt(state.errands, timer);
   if (task === undefined) return [];
-  return isHopeless(task, now) ? endAdminTask(state, task, silenceOf(task)) : sendRequest(task);
+  return hasTimedOut(task, now) ? endAdminTask(state, task, timeoutOutcome(task)) : sendRequest(task);
 }
 
 function endAdminTask(

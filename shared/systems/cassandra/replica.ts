@@ -21,7 +21,7 @@ import { onRepairTimeout, startRepair } from './repair.ts';
 import { awaitCompaction, compact } from './storage.ts';
 import { onTransactionTimer, startTransaction } from './transaction.ts';
 import { drawRing, isServing, isTakingPart } from './statuses.ts';
-import { setTimer, take, type Handlers } from '../common/step-context.ts';
+import { setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { respond, type StepContext } from './step-context.ts';
 import type { ToolRequest } from './membership.ts';
 import type { CassandraKnobs, CassandraShape, CassandraState, Durable, Timer } from './types.ts';
@@ -105,7 +105,7 @@ function step(
     ended: [],
     draws: 0,
   };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   settle(ctx);
   return ctx;
 }

@@ -38,12 +38,12 @@ export function adminTaskAt<E extends AdminTask>(tasks: Table<E> = {}, timer: st
 }
 
 /** Whether the task has timed out. */
-export function isHopeless({ heardAt }: AdminTask, now: number): boolean {
+export function hasTimedOut({ heardAt }: AdminTask, now: number): boolean {
   return now - heardAt >= TIMEOUT_MS;
 }
 
 /** The outcome after a timeout: the machine was never reached, or the connection was lost during the task. */
-export function silenceOf({ to, isHeard }: AdminTask): { class: 'fail' | 'info'; error: string } {
+export function timeoutOutcome({ to, isHeard }: AdminTask): { class: 'fail' | 'info'; error: string } {
   if (isHeard) return { class: 'info', error: BROKEN_PIPE };
   return { class: 'fail', error: `ssh: connect to host ${to} port 22: Connection timed out` };
 }

@@ -27,7 +27,7 @@ export interface Handlers<P extends Shape, T extends StepContextOf<P>> {
 }
 
 /** Dispatches an input to its handler. Starting always counts as a save, because the disk may be new or empty. */
-export function take<P extends Shape, T extends StepContextOf<P>>(
+export function dispatchInput<P extends Shape, T extends StepContextOf<P>>(
   ctx: T,
   input: Input<P>,
   handlers: Handlers<P, T>,
@@ -63,7 +63,7 @@ export function save<P extends Shape>(ctx: StepContextOf<P>): void {
 }
 
 /** Discards the step's outputs and aborts the process, as real ones do when their disk contradicts their peers. */
-export function giveUp<P extends Shape>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
+export function halt<P extends Shape>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
   return { saves, outputs: [{ kind: 'halt', reason }] };
 }
 

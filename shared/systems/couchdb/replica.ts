@@ -3,7 +3,7 @@ import { freeze } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { reply, save, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { reply, save, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { onAdminRequest } from './administration.ts';
 import { DISTRIBUTION, streams } from './connections.ts';
 import { documentAt, update } from './database.ts';
@@ -108,7 +108,7 @@ const handlers: Handlers<CouchShape, StepContext> = {
 
 function step(state: CouchState, input: Input<CouchShape>, env: StepEnvironment): Effects<CouchShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

@@ -13,7 +13,7 @@ import { handOff, hasCares, onHandOff, onHandOffOk, onTick } from './hints.ts';
 import { changeMembers, drawRing, isMember, keepGossiping, onChanges, onGossip } from './membership.ts';
 import { onPut, onPutOk, onPutWait } from './put.ts';
 import { dropHint, held, keep } from './storage.ts';
-import { send, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { send, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { REFUSED, respond, type StepContext } from './step-context.ts';
 import type { Durable, Message, QuorumKnobs, QuorumShape, QuorumState, Request, Timer } from './types.ts';
 import { view } from './view.ts';
@@ -85,7 +85,7 @@ const handlers: Handlers<QuorumShape, StepContext> = {
 
 function step(state: QuorumState, input: Input<QuorumShape>, env: StepEnvironment): Effects<QuorumShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

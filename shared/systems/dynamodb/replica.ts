@@ -3,7 +3,7 @@ import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { save, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { save, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { onGoAhead, onMayI, onPrepare, onPromise, tickFollower } from './election.ts';
@@ -88,7 +88,7 @@ function step(
     inbox: [],
     committed: [],
   };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   settle(ctx);
   return ctx;
 }

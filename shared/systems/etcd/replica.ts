@@ -14,7 +14,7 @@ import { createMembership } from './member-change.ts';
 import { publish, stopRemoved } from './members.ts';
 import { createPeer, loseConnection, ownPeer, peerOf, updatePeers } from './peer.ts';
 import { advanceServer, onRequest, onRequestTimeout, replay } from './server.ts';
-import { giveUp, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { halt, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import { createStore } from './store.ts';
 import { giveUpTransfer, reportMoved } from './transfer.ts';
@@ -146,10 +146,10 @@ function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): b
 function step(state: RaftState, input: Input<Raft>, { now, random, choose }: StepEnvironment): Effects<Raft> {
   const ctx: StepContext = { now, random, choose, state, outputs: [], saves: false };
   try {
-    take(ctx, input, handlers);
+    dispatchInput(ctx, input, handlers);
     advanceServer(ctx);
   } catch (error) {
-    if (error instanceof Panic) return giveUp(ctx, error.message);
+    if (error instanceof Panic) return halt(ctx, error.message);
     throw error;
   }
   return ctx;

@@ -8,7 +8,7 @@ import { describeMessage, describeState, view } from './describe.ts';
 import { handlers, onMessage } from './dispatch.ts';
 import { createMaster } from './master.ts';
 import { createServer } from './region-server.ts';
-import { take } from '../common/step-context.ts';
+import { dispatchInput } from '../common/step-context.ts';
 import type { Ensemble, HBase, HBaseDurable, HBaseKnobs, HBaseState, Ordered, StepContext } from './types.ts';
 
 /** How many nodes run ZooKeeper's servers and stand for master: the first members at the beginning. */
@@ -97,7 +97,7 @@ function step(
     local: [],
     draws: 0,
   };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   for (let message = ctx.local.shift(); message !== undefined; message = ctx.local.shift()) {
     onMessage(ctx, state.self, message);
   }

@@ -38,7 +38,7 @@ import { advanceReconfig, onReconfig } from './reconfig.ts';
 import type { Request } from './requests.ts';
 import { onDiverged, Unrecoverable } from './rollback.ts';
 import { init } from './state.ts';
-import { giveUp, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { halt, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState, MongoDb, MongoTimer } from './types.ts';
 import { checkWaiters, onWaitTimer } from './write-concern.ts';
@@ -95,10 +95,10 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
   if (state.role === 'outside') return ctx;
   const before = standing(state);
   try {
-    take(ctx, input, handlers);
+    dispatchInput(ctx, input, handlers);
     advance(ctx);
   } catch (error) {
-    if (error instanceof Unrecoverable) return giveUp(ctx, error.message);
+    if (error instanceof Unrecoverable) return halt(ctx, error.message);
     throw error;
   }
   announce(ctx, before);

@@ -28,7 +28,7 @@ import { leadAfterRestart, onLink, onReplicationTimer, onWaitTimer } from './rep
 import { onRequest } from './serve.ts';
 import { openWhatIsHeld } from './setslot.ts';
 import { BUS, redisStreams, REPLICATION } from './streams.ts';
-import { take, type Handlers, setTimer, save } from '../common/step-context.ts';
+import { dispatchInput, type Handlers, setTimer, save } from '../common/step-context.ts';
 import {
   CRON,
   hasAddress,
@@ -90,14 +90,14 @@ function step(state: RedisState, input: Input<RedisShape>, env: StepEnvironment)
 function takeOrKeep(ctx: StepContext, input: Input<RedisShape>): void {
   const { migration } = ctx.state;
   if (migration === undefined) {
-    take(ctx, input, handlers);
+    dispatchInput(ctx, input, handlers);
     return;
   }
   if (!endsWaiting(migration, input)) {
     if (!isRepeated(migration, input) && !isStray(ctx, input)) migration.backlog.push(input);
     return;
   }
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   if (ctx.state.migration === undefined) for (const kept of migration.backlog) takeOrKeep(ctx, kept);
 }
 

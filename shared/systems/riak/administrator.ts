@@ -6,8 +6,8 @@ import {
   ADMIN_POLL_MS,
   adminTaskAt,
   adminTaskOf,
-  isHopeless,
-  silenceOf,
+  hasTimedOut,
+  timeoutOutcome,
 } from '../common/admin-task.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import type { Reply, Request } from './types.ts';
@@ -114,7 +114,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
     return sendRequest(state, { ...change, refusal: null, stage: 'plan', request: ++state.requests });
   }
   if (change.stage !== 'stage' || change.to === state.self) return [];
-  return isHopeless(change, now) ? end(state, change, silenceOf(change)) : sendRequest(state, change);
+  return hasTimedOut(change, now) ? end(state, change, timeoutOutcome(change)) : sendRequest(state, change);
 }
 
 /** Where the machine was asked more than once it may refuse what it has done before. */

@@ -3,7 +3,7 @@ import { below } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { send, setTimer, take, type Handlers } from '../common/step-context.ts';
+import { send, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { onAdminRequest, onCall, onCalled } from './administration.ts';
 import { onCallTimeout } from './calls.ts';
 import { streams } from './connections.ts';
@@ -95,7 +95,7 @@ const handlers: Handlers<RiakShape, StepContext> = {
 
 function step(state: RiakState, input: Input<RiakShape>, env: StepEnvironment): Effects<RiakShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

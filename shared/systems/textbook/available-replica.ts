@@ -10,7 +10,7 @@ import {
   save,
   send,
   setTimer,
-  take,
+  dispatchInput,
   type Handlers,
   type StepContextOf,
 } from '../common/step-context.ts';
@@ -106,7 +106,7 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
     },
     step: (state, input, env) => {
       const ctx: StepContext<Held> = { now: env.now, random: env.random, state, outputs: [], saves: false };
-      take(ctx, input, handlers);
+      dispatchInput(ctx, input, handlers);
       return ctx;
     },
     durable: ({ disk }) => disk,

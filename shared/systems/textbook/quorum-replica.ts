@@ -9,7 +9,7 @@ import type {
   Protocol,
   Shape,
 } from '../../sim/protocol.ts';
-import { reply, save, take, type StepContextOf } from '../common/step-context.ts';
+import { reply, save, dispatchInput, type StepContextOf } from '../common/step-context.ts';
 import { describeStored } from './edit.ts';
 
 type StepContext = StepContextOf<QuorumStoreShape>;
@@ -105,7 +105,7 @@ function step(
   env: StepEnvironment,
 ): Effects<QuorumStoreShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, { request: onRequest });
+  dispatchInput(ctx, input, { request: onRequest });
   return ctx;
 }
 

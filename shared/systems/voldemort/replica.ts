@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { reply, send, take, type Handlers } from '../common/step-context.ts';
+import { reply, send, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { FETCHES, streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { changeState, clusterOf, isMember, isRebalancing, NOT_RUNNING, setCluster } from './metadata.ts';
@@ -73,7 +73,7 @@ function step(
   env: StepEnvironment,
 ): Effects<VoldemortShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

@@ -25,7 +25,7 @@ import { connect, leaveLeader, onLeaderGone, onLeaderMessage, onSilence, startFo
 import { fastForward, noteConfiguration } from './log.ts';
 import { drain, onRequest } from './server.ts';
 import { LEARNING, zabStreams } from './streams.ts';
-import { take, type Handlers } from '../common/step-context.ts';
+import { dispatchInput, type Handlers } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import { createTree } from './tree.ts';
 import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } from './types.ts';
@@ -121,7 +121,7 @@ function step(state: ZabState, input: Input<Zab>, env: StepEnvironment): Effects
     released: [],
     quit: null,
   };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   while (ctx.quit !== null) lookForLeader(ctx, ctx.quit);
   for (const connection of ctx.released) drain(ctx, connection);
   return ctx;

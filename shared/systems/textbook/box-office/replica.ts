@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { DataView, Protocol, ReplicaView } from '../../../sim/protocol.ts';
 import { execute } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { reply, send, take, type Handlers } from '../../common/step-context.ts';
+import { reply, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
 import { onAck, onUpdate, ownerOf, publish, retry, scheduleRetry, store } from './replication.ts';
 import { abandonOrders, requestHolds, decideOrder, hold, onAnswer, openOrder } from './sales.ts';
 import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, StepContext } from './types.ts';
@@ -24,7 +24,7 @@ export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
   },
   step(state, input, { now, random, choose }) {
     const ctx: StepContext = { now, random, choose, state, outputs: [], saves: false };
-    take(ctx, input, handlers);
+    dispatchInput(ctx, input, handlers);
     return ctx;
   },
   mayDecide({ disk }, input) {

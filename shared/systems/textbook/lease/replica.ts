@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { mark, reply, save, take, type StepContextOf } from '../../common/step-context.ts';
+import { mark, reply, save, dispatchInput, type StepContextOf } from '../../common/step-context.ts';
 import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseState } from './types.ts';
 
 type StepContext = StepContextOf<LeaseShape>;
@@ -62,7 +62,7 @@ export function placesOf(nodes: readonly NodeId[]): { service: NodeId; resource:
 
 function step(state: LeaseState, input: Input<LeaseShape>, env: StepEnvironment): Effects<LeaseShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, { request: onRequest });
+  dispatchInput(ctx, input, { request: onRequest });
   return ctx;
 }
 

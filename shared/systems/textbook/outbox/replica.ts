@@ -18,7 +18,7 @@ import {
   save,
   send,
   setTimer,
-  take,
+  dispatchInput,
   type Handlers,
   type StepContextOf,
 } from '../../common/step-context.ts';
@@ -117,7 +117,7 @@ const handlers: Handlers<OutboxShape, StepContext> = {
 
 function step(state: OutboxState, input: Input<OutboxShape>, env: StepEnvironment): Effects<OutboxShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { describeMessage, describeState, view } from './describe.ts';
 import { beat, follow, lags, onCatchUp, onCopy, onStand, onVote, onWatch, watch } from './roles.ts';
-import { save, send, take, type Handlers } from '../../common/step-context.ts';
+import { save, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
 import { isPrimary, mark, put, sameTerm, type StepContext } from './step-context.ts';
 import type { Durable, Message, PrimaryKnobs, PrimaryShape, PrimaryState, Timer } from './types.ts';
 import { onPrepare, onPrepared, onPrepareTimeout, onRequest } from './writes.ts';
@@ -89,7 +89,7 @@ const handlers: Handlers<PrimaryShape, StepContext> = {
 
 function step(state: PrimaryState, input: Input<PrimaryShape>, env: StepEnvironment): Effects<PrimaryShape> {
   const ctx: StepContext = { now: env.now, random: env.random, state, outputs: [], saves: false };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   return ctx;
 }
 

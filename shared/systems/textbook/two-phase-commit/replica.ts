@@ -2,7 +2,7 @@ import { unreachable } from '../../../base/assert.ts';
 import { keysOf } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
-import { take, type Handlers } from '../../common/step-context.ts';
+import { dispatchInput, type Handlers } from '../../common/step-context.ts';
 import {
   onAck,
   onParticipantLost,
@@ -100,7 +100,7 @@ function step(
     isOver: false,
     local: [],
   };
-  take(ctx, input, handlers);
+  dispatchInput(ctx, input, handlers);
   for (let said = ctx.local.shift(); said !== undefined && !ctx.isOver; said = ctx.local.shift()) {
     onMessage(ctx, state.self, said);
   }

@@ -2,7 +2,7 @@
  * A priority queue ordered by time, then by insertion. Virtual time is in whole milliseconds and many events share one,
  * so a heap of distinct times with a bucket for each does far less work than a heap of items.
  */
-export class Calendar<T> {
+export class BucketQueue<T> {
   readonly #buckets = new Map<number, T[]>();
   /** A binary min-heap of the times in `#buckets`. */
   readonly #times: number[] = [];

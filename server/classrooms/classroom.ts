@@ -1,7 +1,7 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import { Background } from '../clusters/background.ts';
 import type { Cluster } from '../clusters/cluster.ts';
-import type { Opened } from '../clusters/opening.ts';
+import type { ResumedRecording } from '../clusters/opening.ts';
 import { Cues } from './actions/cues.ts';
 import { InstructorActions } from './actions/instructor-actions.ts';
 import { ScreenSessions } from './actions/screen-sessions.ts';
@@ -53,7 +53,7 @@ export class Classroom {
   readonly #screens: Screens;
 
   /** `opened`: the clusters of the current act, in order. */
-  constructor(stored: StoredClassroom, opened: readonly Opened[], deps: ClassroomDeps) {
+  constructor(stored: StoredClassroom, opened: readonly ResumedRecording[], deps: ClassroomDeps) {
     const { clock, store, log, library, nodesMax, killServer } = deps;
     const { id, code, roster, history, questions, lesson: progress } = stored;
     this.id = id;
@@ -132,14 +132,14 @@ export class Classroom {
   }
 
   /** Called once the new act is stored. */
-  #onActStarted(opened: readonly Opened[]): void {
+  #onActStarted(opened: readonly ResumedRecording[]): void {
     this.act.replace(opened);
     this.#lessons.start();
     this.screenSessions.setWallClusters([]);
     this.#screens.publishAll();
   }
 
-  #onClusterAdded(opened: Opened): void {
+  #onClusterAdded(opened: ResumedRecording): void {
     const cluster = this.act.add(opened);
     this.#lessons.driver?.add(cluster);
   }
@@ -161,7 +161,8 @@ export class Classroom {
     if (!this.act.ended) return;
     this.#stopBackgroundWork();
     this.#screens.publishAll();
-    for (const { seats } of this.act.clusters) seats.notify(({ connection }) => connection.sendAway('ended'));
+    for (const { seats } of this.act.clusters)
+      seats.notify(({ connection }) => connection.disconnectWith('ended'));
     this.act.conclude();
   }
 

@@ -6,7 +6,7 @@ import type { Log } from '../log.ts';
 import type { Store } from '../stores/store.ts';
 import type { Health } from './recording/health.ts';
 import type { RecorderGauge } from './recording/recorder.ts';
-import type { PersonId } from './seats/audience.ts';
+import type { PersonId } from './seats/connection.ts';
 import type { PresenceTimes } from './seats/presence.ts';
 
 export type ClusterSettings = PresenceTimes & { readonly idleAfterMs: number };

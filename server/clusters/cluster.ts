@@ -6,19 +6,19 @@ import { newSecret } from '../secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
 import { DecisionGate } from './decision-gate.ts';
-import type { Opened } from './opening.ts';
+import type { ResumedRecording } from './opening.ts';
 import { Pacer } from './pacer.ts';
 import { Ticker } from './ticker.ts';
 import type { RequestResult } from './recording/request-result.ts';
 import { createRecordingWriter } from './recording/create-recording-writer.ts';
 import { OperationNames } from './recording/operation-names.ts';
 import { Sequencer } from './recording/sequencer.ts';
-import type { Connection, GoneReason, PersonId } from './seats/audience.ts';
+import type { Connection, GoneReason, PersonId } from './seats/connection.ts';
 import { Bots } from './seats/bots.ts';
 import { Feeds } from './seats/feeds.ts';
 import { Presence } from './seats/presence.ts';
-import { Seats, type Sitting } from './seats/seats.ts';
-import { Showing } from './showing.ts';
+import { Seats, type SeatedStudent } from './seats/seats.ts';
+import { PastMomentPresenter } from './showing.ts';
 import { RecordingSubscribers } from './recording-subscribers.ts';
 
 /** High-volume commands (up to thousands a second), which are sent to subscribers with the next frame. */
@@ -35,7 +35,7 @@ export class Cluster {
   readonly bots: Bots;
   /** Null unless students make decisions manually. */
   readonly decisions: DecisionGate | null;
-  readonly showing: Showing;
+  readonly showing: PastMomentPresenter;
   readonly seats: Seats;
   readonly presence: Presence;
   readonly subscribers: RecordingSubscribers;
@@ -46,7 +46,7 @@ export class Cluster {
   readonly #operationNames: OperationNames;
   readonly #ticker: Ticker;
 
-  constructor(opened: Opened, deps: ClusterDeps, host: ClusterHost) {
+  constructor(opened: ResumedRecording, deps: ClusterDeps, host: ClusterHost) {
     this.#deps = deps;
     this.#host = host;
     const { clock, settings, store } = deps;
@@ -89,7 +89,7 @@ export class Cluster {
     const read = () => readText(store, this.id);
     this.#operationNames = new OperationNames(simulation, read);
     this.seats = new Seats(this.#feeds, this.presence, clock);
-    this.showing = new Showing(simulation, this.seats, this.subscribers, clock, read);
+    this.showing = new PastMomentPresenter(simulation, this.seats, this.subscribers, clock, read);
     this.#ticker = new Ticker(clock, settings.idleAfterMs, {
       isAttended: () => host.isAttended(),
       run: (on) => this.#pacer.run(on),
@@ -186,12 +186,12 @@ export class Cluster {
   }
 
   sendAllAway(reason: GoneReason, retryAfterMs: () => number | undefined): void {
-    this.seats.notify(({ connection }) => connection.sendAway(reason, retryAfterMs()));
-    this.subscribers.notifyAll((connection) => connection.sendAway(reason, retryAfterMs()));
+    this.seats.notify(({ connection }) => connection.disconnectWith(reason, retryAfterMs()));
+    this.subscribers.notifyAll((connection) => connection.disconnectWith(reason, retryAfterMs()));
   }
 
   /** Hands over the students' connections for use in another cluster, without closing them. */
-  release(): Sitting[] {
+  release(): SeatedStudent[] {
     this.showing.end();
     return this.seats.release();
   }

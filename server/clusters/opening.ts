@@ -15,7 +15,7 @@ import { noteStopped } from './seats/presence.ts';
 import { RequestIds } from './recording/request-ids.ts';
 
 /** An open recording and the state needed to continue it. */
-export type Opened = {
+export type ResumedRecording = {
   readonly simulation: Simulation;
   readonly log: RecordingLog;
   readonly chain: string;
@@ -57,7 +57,7 @@ export async function createRecording(
   store: Store,
   header: Header,
   commands: readonly Command[] = [],
-): Promise<Opened> {
+): Promise<ResumedRecording> {
   const simulation = createSimulation(header);
   const checkpointer = new Checkpointer(simulation.save());
   const lines: string[] = [];
@@ -98,7 +98,7 @@ export async function continueRecording(
   name: string,
   snapshot: RestartSnapshot | null,
   pause: Pause,
-): Promise<Opened> {
+): Promise<ResumedRecording> {
   const { recording, chain, damage } = found.reading;
   if (recording === null || found.log === null) {
     if (damage === null) throw new CannotOpen({ kind: 'damaged', line: 1 }, 'it has no header');
@@ -113,7 +113,7 @@ export async function continueRecording(
     );
   }
   const requestIds = new RequestIds(snapshot?.references);
-  const stopped: Opened['stopped'] = new Map(snapshot?.stopped);
+  const stopped: ResumedRecording['stopped'] = new Map(snapshot?.stopped);
   for (const { command, ref, seq } of recording.entries) {
     noteStopped(stopped, command, ref);
     if (ref !== null) requestIds.recorded(ref, seq);

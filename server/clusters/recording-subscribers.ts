@@ -3,7 +3,7 @@ import type { Entry } from '../../shared/engine/command.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Clock } from '../clock.ts';
-import type { Connection } from './seats/audience.ts';
+import type { Connection } from './seats/connection.ts';
 import { CpuBudget } from './recording/cpu-budget.ts';
 
 /** Limits on the age (virtual milliseconds) and entries of the snapshot that a new subscriber replays from. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../../shared/sim/operation.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import { sleep, type Clock } from '../clock.ts';
 import { refusal, type RequestResult } from './recording/request-result.ts';
-import type { Connection } from './seats/audience.ts';
+import type { Connection } from './seats/connection.ts';
 import { noteHeard, seatOf, type HeardTable } from './seats/feeds.ts';
 import type { Seats } from './seats/seats.ts';
 import type { RecordingSubscribers } from './recording-subscribers.ts';
@@ -27,7 +27,7 @@ type Past = {
  * Shows everyone a past moment that the instructor picks while the class is paused or has ended. Students see their own
  * node; consoles and walls see the whole cluster. This is not recorded.
  */
-export class Showing {
+export class PastMomentPresenter {
   readonly #simulation: Simulation;
   readonly #seats: Seats;
   readonly #subscribers: RecordingSubscribers;

@@ -1,7 +1,7 @@
 import type { Clock } from '../clock.ts';
 
 /** What a `Ticker` drives. */
-export interface Beating {
+export interface TickTarget {
   /** True while anybody is connected. */
   isAttended(): boolean;
   /** Starts or stops virtual time. */
@@ -17,12 +17,12 @@ const TICK_MS = 50;
 export class Ticker {
   readonly #clock: Clock;
   readonly #idleAfterMs: number;
-  readonly #target: Beating;
+  readonly #target: TickTarget;
   #count = 0;
   #cancel: (() => void) | null = null;
   #lastSeen: number;
 
-  constructor(clock: Clock, idleAfterMs: number, target: Beating) {
+  constructor(clock: Clock, idleAfterMs: number, target: TickTarget) {
     this.#clock = clock;
     this.#idleAfterMs = idleAfterMs;
     this.#target = target;

@@ -4,7 +4,7 @@ import type { Clock } from '../clock.ts';
 import type { Log } from '../log.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { RedisRecordingReader } from '../stores/redis-reader.ts';
-import { RedisOwned } from '../stores/owned.ts';
+import { RedisFencedWriter } from '../stores/fenced-writer.ts';
 import { PROBE } from '../stores/redis-keys.ts';
 import { RedisStore } from '../stores/redis-store.ts';
 import { connectRedis, type Redis } from '../stores/redis.ts';
@@ -24,9 +24,9 @@ export async function openShared(
 ): Promise<{ store: Store; sharing: Sharing }> {
   // Leases get their own connection, so that a long recording cannot delay them.
   const [line, leases] = await Promise.all([connect(url), connect(url)]);
-  const owners = new RedisOwners(new RedisOwned(leases), clock, thisMachine(log));
+  const owners = new RedisOwners(new RedisFencedWriter(leases), clock, thisMachine(log));
   const assets = new RedisAssets(line, clock);
-  const parts = { owned: new RedisOwned(line), reader: new RedisRecordingReader(line), clock };
+  const parts = { owned: new RedisFencedWriter(line), reader: new RedisRecordingReader(line), clock };
   const store = new RedisStore(
     { ...parts, holdingOf: (id) => owners.holdingOf(id) },
     {

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { sleep, type Clock } from '../clock.ts';
-import type { Holding, Owned } from '../stores/owned.ts';
+import type { ClassroomLease, FencedWriter } from '../stores/fenced-writer.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { StoreUnavailable } from '../stores/store.ts';
 import type { Loss, Owner, OwnersListener, SharedOwners } from './owners.ts';
@@ -26,7 +26,7 @@ export type Machine = {
 };
 
 type Lease = {
-  readonly holding: Holding;
+  readonly holding: ClassroomLease;
   readonly nonce: string;
   /** When the last command that Redis confirmed was sent. Null before the first, and during release. */
   renewedAt: number | null;
@@ -38,7 +38,7 @@ type Lease = {
  * the fencing token, which Redis checks on every write.
  */
 export class RedisOwners implements SharedOwners {
-  readonly #owned: Owned;
+  readonly #owned: FencedWriter;
   readonly #clock: Clock;
   readonly #machine: Machine;
   readonly #leases = new Map<string, Lease>();
@@ -48,7 +48,7 @@ export class RedisOwners implements SharedOwners {
   #listeners: readonly OwnersListener[] = [];
   #address: string | null = null;
 
-  constructor(owned: Owned, clock: Clock, machine: Machine) {
+  constructor(owned: FencedWriter, clock: Clock, machine: Machine) {
     this.#machine = machine;
     this.#owned = owned;
     this.#clock = clock;
@@ -84,7 +84,7 @@ export class RedisOwners implements SharedOwners {
    * The credentials for writing to a class, or null if it was not acquired. Still set after a loss, when Redis rejects
    * them.
    */
-  holdingOf(id: string): Holding | null {
+  holdingOf(id: string): ClassroomLease | null {
     return this.#leases.get(id)?.holding ?? null;
   }
 

@@ -4,7 +4,7 @@ import type { Log } from '../log.ts';
 import {
   StoreError,
   StoreUnavailable,
-  type HowToOpen,
+  type OpenOptions,
   type OpenedRecording,
   type Store,
 } from '../stores/store.ts';
@@ -100,7 +100,7 @@ export class DamagedRecordings {
   }
 
   /** Opens a recording to resume it. Undefined if it does not exist or the disk fails. */
-  async open(id: string, how: HowToOpen): Promise<OpenedRecording | undefined> {
+  async open(id: string, how: OpenOptions): Promise<OpenedRecording | undefined> {
     try {
       const found = await this.#store.open(id, how);
       this.forget(id);

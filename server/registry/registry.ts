@@ -1,7 +1,7 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { Header } from '../../shared/engine/header.ts';
-import type { Opened } from '../clusters/opening.ts';
+import type { ResumedRecording } from '../clusters/opening.ts';
 import { describeError } from '../log.ts';
 import { drawBelow } from '../secrets.ts';
 import { alone } from '../owners/alone.ts';
@@ -284,7 +284,7 @@ export class Registry {
     if (stored === null) return null;
     // Its last act is over and the results are stored.
     if (stored.history.current.results !== null) return null;
-    const opened: Opened[] = [];
+    const opened: ResumedRecording[] = [];
     try {
       await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
       if (opened.length === 0) {

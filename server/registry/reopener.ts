@@ -1,7 +1,7 @@
 import { loadEngine } from '../engines.ts';
 import { describeError, type Log } from '../log.ts';
 import { loadSnapshot, type RestartSnapshot } from '../clusters/recording/restart-snapshot.ts';
-import { CannotOpen, continueRecording, type Opened } from '../clusters/opening.ts';
+import { CannotOpen, continueRecording, type ResumedRecording } from '../clusters/opening.ts';
 import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
@@ -24,7 +24,7 @@ export class Reopener {
   /** Adds those that can be resumed to `opened`, in order. Throws StoreError, and as `#open` does; the caller closes what was added. */
   async openAll(
     ids: readonly string[],
-    opened: Opened[],
+    opened: ResumedRecording[],
     pause: Pause,
     makeRoom: () => Promise<void>,
   ): Promise<void> {
@@ -47,7 +47,7 @@ export class Reopener {
    * Null if the recording has ended or cannot resume, in which case the reason is noted. `makeRoom` is called before
    * one is loaded into memory. Throws TooManyClassrooms, and whatever `pause` throws.
    */
-  async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<Opened | null> {
+  async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<ResumedRecording | null> {
     if (await this.#damaged.isLasting(id)) return null;
     try {
       const snapshot = await loadSnapshot(this.#store, id, pause);
@@ -70,7 +70,7 @@ export class Reopener {
     marked: RestartSnapshot | null,
     pause: Pause,
     makeRoom: () => Promise<void>,
-  ): Promise<Opened | null> {
+  ): Promise<ResumedRecording | null> {
     const found = await this.#damaged.open(id, { from: marked?.place ?? null, pause });
     if (found === undefined) return null;
     const { damage, recording } = found.reading;
@@ -99,7 +99,7 @@ export class Reopener {
     }
   }
 
-  #reportCheckpoint(id: string, { wrongCheckpoint }: Opened): void {
+  #reportCheckpoint(id: string, { wrongCheckpoint }: ResumedRecording): void {
     if (wrongCheckpoint === null) return;
     const { seq, at } = wrongCheckpoint;
     this.#log.warn(

@@ -6,7 +6,7 @@ import { Hello } from '../../shared/wire/events.ts';
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import { mayLookUp } from '../access/class-access.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { PersonId } from '../clusters/seats/audience.ts';
+import type { PersonId } from '../clusters/seats/connection.ts';
 import { RetryableError, TooManyClassrooms } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { CodeGuard } from '../guard.ts';

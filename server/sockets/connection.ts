@@ -1,6 +1,6 @@
 import type { Socket } from 'socket.io';
 import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
-import type { GoneReason } from '../clusters/seats/audience.ts';
+import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Clock } from '../clock.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { ClientConnection } from './visitor.ts';
@@ -62,7 +62,7 @@ export class SocketConnection implements ClientConnection {
     this.#gauge.sent(event);
   }
 
-  sendAway(reason: GoneReason, retryAfterMs?: number): void {
+  disconnectWith(reason: GoneReason, retryAfterMs?: number): void {
     if (!this.open) return;
     this.send('gone', { reason, retryAfterMs: retryAfterMs ?? null });
     this.#ended = true;

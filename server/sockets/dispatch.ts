@@ -50,7 +50,7 @@ export class Dispatcher {
     // Without a reply, the page resends under the same request ID to whichever server has its class.
     if (!this.#visitor.connection.open || !this.#visitorState.isServed()) return;
     if (!this.#visitorState.limits().hear(this.#deps.clock.now())) {
-      this.#visitor.connection.sendAway('flooding');
+      this.#visitor.connection.disconnectWith('flooding');
       return;
     }
     void this.#answer(event, payload).then((answer) => {

@@ -81,10 +81,10 @@ export class Gateway {
     const isServed = () => admission.kind !== 'draining' && registry.serves(admission.classroom);
     const connection = client.connect(isServed);
     if (admission.kind === 'draining' || admission.kind === 'blocked' || !isServed()) {
-      if (admission.kind === 'draining') connection.sendAway('draining', drawBelow(RETURN_SPREAD_MS));
-      else if (isServed()) connection.sendAway('blocked');
+      if (admission.kind === 'draining') connection.disconnectWith('draining', drawBelow(RETURN_SPREAD_MS));
+      else if (isServed()) connection.disconnectWith('blocked');
       // The classroom was unloaded since the hello. The next attempt reloads it.
-      else connection.sendAway('draining', 0);
+      else connection.disconnectWith('draining', 0);
       return null;
     }
     const { kind: role, classroom } = admission;

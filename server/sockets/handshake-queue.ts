@@ -31,8 +31,8 @@ export class HandshakeQueue {
   entered(line: WaitingLine, request: IncomingMessage): void {
     const address = this.#addressOf(request);
     const neighbours = this.#perAddress.get(address) ?? new Set();
-    if (neighbours.size >= PER_ADDRESS) this.#sendAway(neighbours);
-    if (this.#waiting.size >= IN_ALL) this.#sendAway(this.#waiting.keys());
+    if (neighbours.size >= PER_ADDRESS) this.#disconnectWith(neighbours);
+    if (this.#waiting.size >= IN_ALL) this.#disconnectWith(this.#waiting.keys());
     // The evicted connection may have been the last from its address.
     this.#perAddress.set(address, neighbours.add(line));
     this.#waiting.set(line, address);
@@ -49,7 +49,7 @@ export class HandshakeQueue {
     if (neighbours?.size === 0) this.#perAddress.delete(address);
   }
 
-  #sendAway(lines: Iterable<WaitingLine>): void {
+  #disconnectWith(lines: Iterable<WaitingLine>): void {
     for (const oldest of lines) {
       this.left(oldest);
       oldest.close(true);

@@ -1,6 +1,6 @@
 import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { PersonId } from '../clusters/seats/audience.ts';
+import type { PersonId } from '../clusters/seats/connection.ts';
 import { TokenBucket } from '../limits.ts';
 
 /** How long a browser is kept out of its seat after flooding. */

@@ -1,7 +1,7 @@
 import type { Role } from '../../shared/wire/event.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { Connection, PersonId } from '../clusters/seats/audience.ts';
+import type { Connection, PersonId } from '../clusters/seats/connection.ts';
 
 /**
  * The person behind a socket, determined at connection. No message can change it; `join` and `leave` change the seat.

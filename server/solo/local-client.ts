@@ -1,7 +1,7 @@
 import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import type { ConnectRequest, PageMessage, ServiceMessage } from '../../shared/wire/solo.ts';
-import type { GoneReason } from '../clusters/seats/audience.ts';
+import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Gateway, Session } from '../sockets/gateway.ts';
 import type { ClientConnection } from '../sockets/visitor.ts';
 import type { Port } from './port.ts';
@@ -45,7 +45,7 @@ export class LocalClient implements ClientConnection {
     if (this.open) this.#deliver({ kind: 'event', event, payload });
   }
 
-  sendAway(reason: GoneReason, retryAfterMs?: number): void {
+  disconnectWith(reason: GoneReason, retryAfterMs?: number): void {
     this.send('gone', { reason, retryAfterMs: retryAfterMs ?? null });
     this.flooded = reason === 'flooding';
     this.close();

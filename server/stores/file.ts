@@ -8,15 +8,15 @@ import { lockFolder, type FolderLock } from './folder-lock.ts';
 import { FolderWatch } from './folder-watch.ts';
 import { RecoverableFile, type Handle } from './recoverable-file.ts';
 import { SetAside } from './set-aside.ts';
-import { AT_ONCE, canGoOn, readStored } from './read-stored.ts';
+import { AT_ONCE, isResumable, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
 import { checkedId, isId } from './recording-name.ts';
 import { replaceFile, temporary } from './replace-file.ts';
-import { makeEndSafe } from './safe-end.ts';
+import { recoverTail } from './safe-end.ts';
 import {
   reasonOf,
   StoreError,
-  type HowToOpen,
+  type OpenOptions,
   type OpenedRecording,
   type RecordingLog,
   type Store,
@@ -25,13 +25,13 @@ import {
 import type { Disk } from './disk.ts';
 
 /** The folder's lock, and the clock for checking it. That is real time, even if the classes use another clock. */
-export type Keeper = { readonly lock: (folder: string) => Promise<FolderLock>; readonly clock: Clock };
+export type LockDeps = { readonly lock: (folder: string) => Promise<FolderLock>; readonly clock: Clock };
 
 /** Opens a store of files in a folder, and locks the folder. Throws StoreError if it is in use or unwritable. */
 export async function openFileStore(
   folder: string,
   disk: Disk = fs,
-  { lock, clock }: Keeper = { lock: lockFolder, clock: realClock },
+  { lock, clock }: LockDeps = { lock: lockFolder, clock: realClock },
 ): Promise<Store> {
   try {
     await disk.mkdir(folder, { recursive: true });
@@ -111,11 +111,11 @@ class FileStore implements Store {
     }
   }
 
-  async open(id: string, how: HowToOpen = AT_ONCE): Promise<OpenedRecording | undefined> {
+  async open(id: string, how: OpenOptions = AT_ONCE): Promise<OpenedRecording | undefined> {
     const bytes = await this.#readFile(this.#recordingFile(id));
     if (bytes === undefined) return undefined;
     const { whole, reading, valid } = await readStored(bytes, how);
-    if (!canGoOn(reading)) return { whole, reading, bytes: valid, log: null };
+    if (!isResumable(reading)) return { whole, reading, bytes: valid, log: null };
     await this.#verify();
     const handle = await this.#disk.open(this.#recordingFile(id), 'r+').catch((error: unknown) => {
       throw fileError('unwritable', this.#recordingFile(id), 'be opened for writing', error);
@@ -125,7 +125,7 @@ class FileStore implements Store {
       file = await this.#makeRecoverable(id, handle);
       // The previous owner may be frozen in a write. Switch to a copy, so that its write goes to an unlinked file.
       if (this.#lock.tookFromSilent) await file.renew();
-      const length = await makeEndSafe(file, bytes, valid, (rest) => this.aside.keep(`${id}-rest`, rest));
+      const length = await recoverTail(file, bytes, valid, (rest) => this.aside.keep(`${id}-rest`, rest));
       return { whole, reading, bytes: valid, log: new FileLog(file, length, this.#verify) };
     } catch (error) {
       await (file ?? handle).close().catch(() => undefined);

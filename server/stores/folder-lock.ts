@@ -14,7 +14,7 @@ import {
   type Holder,
   type Place,
 } from './lock-entry.ts';
-import { beat, LockHeartbeat, SURE_MS } from './lock-heartbeat.ts';
+import { beat, LockHeartbeat, HEARTBEAT_VALID_MS } from './lock-heartbeat.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 /** Heartbeat timeouts for a server on this machine, and for one on another, whose disk may stall. */
@@ -38,7 +38,7 @@ export interface FolderLock {
  */
 export async function lockFolder(folder: string): Promise<FolderLock> {
   const place = await placeOfThis();
-  const lockFile = await takeFolder(folder, place);
+  const lockFile = await acquireLockFile(folder, place);
   return new AcquiredLock(folder, place, lockFile, await fs.open(lockFile.file, 'r'));
 }
 
@@ -107,7 +107,7 @@ class AcquiredLock implements FolderLock {
   }
 
   async #reacquire(): Promise<void> {
-    const lockFile = await takeFolder(this.#folder, this.#place);
+    const lockFile = await acquireLockFile(this.#folder, this.#place);
     await Promise.all([this.#heartbeat.stop(), this.#handle.close()]);
     this.#handle = await fs.open(lockFile.file, 'r');
     this.#heartbeat = new LockHeartbeat(lockFile.file, lockFile.at);
@@ -126,7 +126,7 @@ export type Taken = { readonly file: string; readonly at: number; readonly fromS
  * one therefore sees the other, and the one with the greater name backs off. Names are never reused, so it is always
  * safe to delete a dead server's file.
  */
-export async function takeFolder(folder: string, place: Place): Promise<Taken> {
+export async function acquireLockFile(folder: string, place: Place): Promise<Taken> {
   const name = newSecret(16);
   const file = entryFile(folder, name);
   const first = `${JSON.stringify(await describeThis(place))}\n`;
@@ -149,7 +149,7 @@ export async function takeFolder(folder: string, place: Place): Promise<Taken> {
       }
     }
     // A frozen holder that wakes now may still trust its last heartbeat, so wait that out.
-    for (const end = machineMs() + 2 * SURE_MS; fromSilent && machineMs() < end;)
+    for (const end = machineMs() + 2 * HEARTBEAT_VALID_MS; fromSilent && machineMs() < end;)
       await sleepAndBeat(lockFile);
     await beat(file, lockFile.at, true);
     return { ...lockFile, fromSilent };

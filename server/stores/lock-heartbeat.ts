@@ -7,7 +7,7 @@ const BEAT_EVERY_MS = 250;
  * How long after a heartbeat the holder may write without checking the lock. A server that takes over after a timeout
  * waits longer than this before it writes.
  */
-export const SURE_MS = 750;
+export const HEARTBEAT_VALID_MS = 750;
 
 /**
  * Runs in a worker thread, so that heartbeats continue while a large replay blocks the main thread. It reopens the file
@@ -57,7 +57,7 @@ export class LockHeartbeat {
   get isFresh(): boolean {
     const [machine = 0n, wall = 0n] = [Atomics.load(this.#last, 0), Atomics.load(this.#last, 1)];
     const wallElapsedMs = Math.abs(Date.now() - Number(wall));
-    return machineMs() - Number(machine) < SURE_MS && wallElapsedMs < SURE_MS;
+    return machineMs() - Number(machine) < HEARTBEAT_VALID_MS && wallElapsedMs < HEARTBEAT_VALID_MS;
   }
 
   /** Writes a heartbeat now. Throws file system errors: ENOENT if the lock file was deleted. */

@@ -5,16 +5,16 @@ import {
   type Reading,
 } from '../../shared/recording/read.ts';
 import { LINE_BREAK, linesBefore } from './chain.ts';
-import type { HowToOpen, Pause } from './store.ts';
+import type { OpenOptions, Pause } from './store.ts';
 
 /** `whole`: whether it was parsed from the first line. `valid`: the byte offset at which the valid lines end. */
 type Stored = { readonly whole: boolean; readonly reading: Reading; readonly valid: number };
 
 /** Reads the whole recording without yielding. */
-export const AT_ONCE: HowToOpen = { from: null, pause: () => Promise.resolve() };
+export const AT_ONCE: OpenOptions = { from: null, pause: () => Promise.resolve() };
 
 /** Parses a recording from the position `from`, or from the start if that position does not match. */
-export async function readStored(bytes: Buffer, { from, pause }: HowToOpen): Promise<Stored> {
+export async function readStored(bytes: Buffer, { from, pause }: OpenOptions): Promise<Stored> {
   const rest = from === null ? null : await readFrom(bytes, from, pause);
   if (rest !== null) return rest;
   const text = bytes.toString('utf8');
@@ -23,7 +23,7 @@ export async function readStored(bytes: Buffer, { from, pause }: HowToOpen): Pro
 }
 
 /** Whether a recording can be resumed: it is intact, or only its unacknowledged last line is torn. */
-export function canGoOn(reading: Reading): boolean {
+export function isResumable(reading: Reading): boolean {
   return reading.recording !== null && (reading.damage === null || reading.damage.torn);
 }
 
@@ -34,7 +34,7 @@ async function readFrom(bytes: Buffer, from: RecordingPosition, pause: Pause): P
   if (before === null || header === null) return null;
   const text = bytes.toString('utf8', from.bytes);
   const reading = await inChunks(readIncrementally(text, { ...from, header }), pause);
-  if (!canGoOn(reading)) return null;
+  if (!isResumable(reading)) return null;
   const { damage } = reading;
   return {
     whole: false,

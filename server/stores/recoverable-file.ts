@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Disk } from './disk.ts';
 import type { LogFile } from './file-log.ts';
-import { renamePatiently } from './patient-rename.ts';
+import { renameWithRetry } from './rename-with-retry.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 export type Handle = Awaited<ReturnType<Disk['open']>>;
@@ -95,7 +95,7 @@ export class RecoverableFile implements LogFile {
       }
       await handle.datasync();
       await beforeRename();
-      await renamePatiently(this.#disk, copy, this.#file);
+      await renameWithRetry(this.#disk, copy, this.#file);
       this.#inode = (await this.#disk.stat(this.#file)).ino;
     } catch (error) {
       await handle.close().catch(() => undefined);

@@ -1,6 +1,6 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { asPassingOwner, retryWrite, readPatiently } from './redis-retry.ts';
-import type { Holding, Order, SidePlan } from './owned.ts';
+import { withTemporaryLease, retryWrite, readWithRetry } from './redis-retry.ts';
+import type { ClassroomLease, WriteCommand, SidePlan } from './fenced-writer.ts';
 import type { RedisDeps } from './redis-log.ts';
 import type { Aside } from './store.ts';
 
@@ -18,7 +18,7 @@ export class RedisAside implements Aside {
 
   async list(): Promise<{ id: string; touched: number }[]> {
     const { reader, clock } = this.#deps;
-    return readPatiently(clock, 'the list of recordings set aside', () => reader.list('aside', null));
+    return readWithRetry(clock, 'the list of recordings set aside', () => reader.list('aside', null));
   }
 
   restore(id: string, now: number): Promise<void> {
@@ -36,7 +36,7 @@ export class RedisAside implements Aside {
   keep(name: string, bytes: Uint8Array): Promise<void> {
     const at = this.#deps.clock.wall();
     return this.#withLease(name, async (lease) => {
-      const orders: Order[] = [
+      const orders: WriteCommand[] = [
         { verb: 'remove-aside', log: name },
         { verb: 'append', log: name, place: 0, bytes: Buffer.from(bytes) },
         { verb: 'set-aside', log: name, at, people: 'stays' },
@@ -45,13 +45,13 @@ export class RedisAside implements Aside {
     });
   }
 
-  #order(order: Order & { readonly log: string }): Promise<void> {
+  #order(order: WriteCommand & { readonly log: string }): Promise<void> {
     return this.#withLease(order.log, (lease) => retryWrite(this.#deps, lease, order));
   }
 
-  #withLease<T>(id: string, task: (lease: Holding) => Promise<T>): Promise<T> {
+  #withLease<T>(id: string, task: (lease: ClassroomLease) => Promise<T>): Promise<T> {
     const classroom = classroomOf(id);
     const lease = this.#deps.holdingOf(classroom);
-    return lease === null ? asPassingOwner(this.#deps, classroom, task) : task(lease);
+    return lease === null ? withTemporaryLease(this.#deps, classroom, task) : task(lease);
   }
 }

@@ -3,7 +3,7 @@ import { gzip } from 'node:zlib';
 import type { Clock } from '../clock.ts';
 import { retryWrite } from './redis-retry.ts';
 import type { RecordingReader } from './redis-reader.ts';
-import type { Holding, Owned } from './owned.ts';
+import type { ClassroomLease, FencedWriter } from './fenced-writer.ts';
 import { StoreError, type RecordingLog } from './store.ts';
 
 /** Compress the tail at this size: it takes a few milliseconds, and compresses as well as a single stream. */
@@ -12,17 +12,17 @@ const COMPRESS_THRESHOLD = 256 * 1024;
 const pack = promisify(gzip);
 
 export type RedisDeps = {
-  readonly owned: Owned;
+  readonly owned: FencedWriter;
   readonly reader: RecordingReader;
   readonly clock: Clock;
   /** This process's lease on a classroom; null if it is not the owner. */
-  readonly holdingOf: (classroom: string) => Holding | null;
+  readonly holdingOf: (classroom: string) => ClassroomLease | null;
 };
 
 /** A recording in Redis. With `appendfsync always`, acknowledged writes are on disk, so `sync` does no I/O. */
 export class RedisLog implements RecordingLog {
   readonly #deps: RedisDeps;
-  readonly #lease: Holding;
+  readonly #lease: ClassroomLease;
   readonly #id: string;
   #length: number;
   /** How many bytes have been compressed. */
@@ -32,7 +32,7 @@ export class RedisLog implements RecordingLog {
 
   constructor(
     deps: RedisDeps,
-    lease: Holding,
+    lease: ClassroomLease,
     id: string,
     size: { readonly length: number; readonly packed: number },
   ) {

@@ -14,7 +14,7 @@ export type RecordingBytes = {
   readonly text: Buffer;
 };
 
-/** Reads that need no lease. Methods throw RedisRefusal or RedisSilence. */
+/** Reads that need no lease. Methods throw RedisRefusal or RedisNoReply. */
 export interface RecordingReader {
   /** Newest first. `max`: null for all. */
   list(where: 'here' | 'aside', max: number | null): Promise<StoredRecording[]>;

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { sleep, type Clock } from '../clock.ts';
-import type { Holding, Order, Owned } from './owned.ts';
-import { RedisRefusal, RedisSilence } from './redis.ts';
+import type { ClassroomLease, WriteCommand, FencedWriter } from './fenced-writer.ts';
+import { RedisRefusal, RedisNoReply } from './redis.ts';
 import { StoreError, StoreUnavailable } from './store.ts';
 
 const RETRY_AFTER_MS = 100;
@@ -14,7 +14,7 @@ const TRANSIENT_ERROR = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS)
 
 function isOutage(error: unknown): boolean {
   return (
-    error instanceof RedisSilence || (error instanceof RedisRefusal && TRANSIENT_ERROR.test(error.message))
+    error instanceof RedisNoReply || (error instanceof RedisRefusal && TRANSIENT_ERROR.test(error.message))
   );
 }
 
@@ -24,7 +24,7 @@ export function storeErrorOf(kind: StoreError['kind'], what: string, cause: unkn
   return isOutage(cause) ? new StoreUnavailable(kind, message) : new StoreError(kind, message);
 }
 
-/** Retries while Redis is unavailable. Throws the last RedisSilence or RedisRefusal. */
+/** Retries while Redis is unavailable. Throws the last RedisNoReply or RedisRefusal. */
 async function withRetry<T>(clock: Clock, attempt: () => Promise<T>): Promise<T> {
   const until = clock.now() + GIVE_UP_AFTER_MS;
   for (;;) {
@@ -38,7 +38,7 @@ async function withRetry<T>(clock: Clock, attempt: () => Promise<T>): Promise<T>
 }
 
 /** Reads with retries. `what` names the data in the error message. Throws StoreError. */
-export async function readPatiently<T>(clock: Clock, what: string, read: () => Promise<T>): Promise<T> {
+export async function readWithRetry<T>(clock: Clock, what: string, read: () => Promise<T>): Promise<T> {
   try {
     return await withRetry(clock, read);
   } catch (error) {
@@ -52,16 +52,16 @@ export async function readPatiently<T>(clock: Clock, what: string, read: () => P
  * nothing was written, `unknown` if it may have been, and `broken` if this process must stop writing.
  */
 export async function retryWrite(
-  { owned, clock }: { readonly owned: Owned; readonly clock: Clock },
-  lease: Holding,
-  order: Order,
+  { owned, clock }: { readonly owned: FencedWriter; readonly clock: Clock },
+  lease: ClassroomLease,
+  order: WriteCommand,
 ): Promise<void> {
   let mayHaveWritten = false;
   const outcome = await withRetry(clock, async () => {
     try {
       return await owned.order(lease, order);
     } catch (error) {
-      mayHaveWritten ||= error instanceof RedisSilence;
+      mayHaveWritten ||= error instanceof RedisNoReply;
       throw error;
     }
   }).catch((error: unknown) => {
@@ -78,10 +78,10 @@ export async function retryWrite(
 }
 
 /** Runs a task under a temporary lease on a class that no process is serving. Throws StoreError. */
-export async function asPassingOwner<T>(
-  deps: { readonly owned: Owned; readonly clock: Clock },
+export async function withTemporaryLease<T>(
+  deps: { readonly owned: FencedWriter; readonly clock: Clock },
   classroom: string,
-  task: (lease: Holding) => Promise<T>,
+  task: (lease: ClassroomLease) => Promise<T>,
 ): Promise<T> {
   const lease = { classroom, token: `- ${randomBytes(16).toString('hex')}` };
   await retryWrite(deps, lease, { verb: 'take', forMs: 2 * GIVE_UP_AFTER_MS }).catch((error: unknown) => {
@@ -100,8 +100,8 @@ export async function asPassingOwner<T>(
   }
 }
 
-function isRedisError(error: unknown): error is RedisRefusal | RedisSilence {
-  return error instanceof RedisRefusal || error instanceof RedisSilence;
+function isRedisError(error: unknown): error is RedisRefusal | RedisNoReply {
+  return error instanceof RedisRefusal || error instanceof RedisNoReply;
 }
 
 const NOT_OWNER =

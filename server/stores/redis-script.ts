@@ -11,7 +11,7 @@ export class RedisScript {
     this.#digest = createHash('sha1').update(text).digest('hex');
   }
 
-  /** Throws RedisRefusal and RedisSilence as `Redis.send` does. */
+  /** Throws RedisRefusal and RedisNoReply as `Redis.send` does. */
   async run(redis: Redis, keys: readonly string[], values: readonly (string | Buffer)[]): Promise<Reply> {
     const rest = [String(keys.length), ...keys, ...values];
     try {

@@ -86,7 +86,7 @@ return denied
 
 /**
  * Checks that a Redis can store classes durably. Throws ConfigError with everything that is wrong; if `isUnchecked`,
- * returns the durability problems instead. Also throws RedisRefusal and RedisSilence.
+ * returns the durability problems instead. Also throws RedisRefusal and RedisNoReply.
  */
 export async function checkSettings(redis: Redis, isUnchecked: boolean): Promise<readonly string[]> {
   const facts = await readFacts(redis);

@@ -4,17 +4,17 @@ import { createGunzip, gunzip, gzip } from 'node:zlib';
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { LINE_BREAK } from './chain.ts';
 import { FolderWatch } from './folder-watch.ts';
-import { asPassingOwner, retryWrite, readPatiently } from './redis-retry.ts';
+import { withTemporaryLease, retryWrite, readWithRetry } from './redis-retry.ts';
 import type { RecordingBytes } from './redis-reader.ts';
-import type { Holding, Order } from './owned.ts';
-import { AT_ONCE, canGoOn, readStored } from './read-stored.ts';
+import type { ClassroomLease, WriteCommand } from './fenced-writer.ts';
+import { AT_ONCE, isResumable, readStored } from './read-stored.ts';
 import { firstLineOf } from './read-text.ts';
 import { checkedId, isId } from './recording-name.ts';
 import { RedisAside } from './redis-aside.ts';
 import { RedisLog, type RedisDeps } from './redis-log.ts';
 import {
   StoreError,
-  type HowToOpen,
+  type OpenOptions,
   type OpenedRecording,
   type RecordingLog,
   type Store,
@@ -69,12 +69,12 @@ export class RedisStore implements Store {
     return new RedisLog(this.#deps, lease, id, { length: bytes.length, packed: 0 });
   }
 
-  async open(id: string, how: HowToOpen = AT_ONCE): Promise<OpenedRecording | undefined> {
+  async open(id: string, how: OpenOptions = AT_ONCE): Promise<OpenedRecording | undefined> {
     const found = await this.#find(checkedId(id), null);
     if (found === null) return undefined;
     const bytes = Buffer.concat([await this.#unpacked(id, found), found.text]);
     const { whole, reading, valid } = await readStored(bytes, how);
-    if (!canGoOn(reading) || valid < found.packedSize) return { whole, reading, bytes: valid, log: null };
+    if (!isResumable(reading) || valid < found.packedSize) return { whole, reading, bytes: valid, log: null };
     const lease = this.#requireLease(id);
     const rest = bytes.subarray(valid);
     if (rest.includes(LINE_BREAK)) await this.aside.keep(`${id}-rest`, rest);
@@ -167,16 +167,16 @@ export class RedisStore implements Store {
     return this.#order(id, { verb: 'put', log: id, what, number: ++this.#writeNumber, bytes });
   }
 
-  async #order(id: string, order: Order): Promise<void> {
+  async #order(id: string, order: WriteCommand): Promise<void> {
     const classroom = classroomOf(id);
     const lease = this.#deps.holdingOf(classroom);
     if (lease !== null) return retryWrite(this.#deps, lease, order);
-    return asPassingOwner(this.#deps, classroom, (temporaryLease) =>
+    return withTemporaryLease(this.#deps, classroom, (temporaryLease) =>
       retryWrite(this.#deps, temporaryLease, order),
     );
   }
 
-  #requireLease(id: string): Holding {
+  #requireLease(id: string): ClassroomLease {
     const lease = this.#deps.holdingOf(classroomOf(id));
     if (lease !== null) return lease;
     throw new StoreError('unwritable', 'this server does not own the class');
@@ -219,7 +219,7 @@ export class RedisStore implements Store {
   }
 
   #read<T>(what: string, read: () => Promise<T>): Promise<T> {
-    return readPatiently(this.#deps.clock, what, read);
+    return readWithRetry(this.#deps.clock, what, read);
   }
 }
 

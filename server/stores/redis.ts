@@ -8,7 +8,7 @@ export type Reply = number | string | Buffer | null | readonly Reply[];
 /** A Redis connection that reconnects automatically until it is closed. */
 export interface Redis {
   /**
-   * Sends one command. Throws RedisRefusal on an error reply. Throws RedisSilence if there is no reply within
+   * Sends one command. Throws RedisRefusal on an error reply. Throws RedisNoReply if there is no reply within
    * `withinMs`; the command may then have run, or may still run.
    */
   send(command: readonly (string | Buffer)[], withinMs?: number): Promise<Reply>;
@@ -21,8 +21,8 @@ export class RedisRefusal extends Error {
 }
 
 /** There was no reply, so the command may or may not have run. */
-export class RedisSilence extends Error {
-  override readonly name = 'RedisSilence';
+export class RedisNoReply extends Error {
+  override readonly name = 'RedisNoReply';
 }
 
 const ANSWER_WITHIN_MS = 1000;
@@ -35,7 +35,7 @@ const RECONNECT_MAX_MS = 500;
 const DEMOTED = /^(READONLY|MASTERDOWN)\b/;
 
 /**
- * Connects to redis://… or rediss://…. Throws RedisRefusal if Redis rejects the connection, and RedisSilence if there
+ * Connects to redis://… or rediss://…. Throws RedisRefusal if Redis rejects the connection, and RedisNoReply if there
  * is no reply within `timeoutMs`. `answerWithinMs`: the default command timeout.
  */
 export async function connectRedis(
@@ -52,7 +52,7 @@ export async function connectRedis(
     connection.close();
     throw connection.isRefusal(error)
       ? new RedisRefusal(error.message)
-      : new RedisSilence(error instanceof Error ? error.message : String(error));
+      : new RedisNoReply(error instanceof Error ? error.message : String(error));
   }
 }
 
@@ -152,7 +152,7 @@ class RedisConnection implements Redis {
         throw new RedisRefusal(error.message);
       }
       if (performance.now() - this.#lastReplyAt > RECONNECT_AFTER_MS) this.#reconnect();
-      throw new RedisSilence(error instanceof Error ? error.message : String(error));
+      throw new RedisNoReply(error instanceof Error ? error.message : String(error));
     }
   }
 

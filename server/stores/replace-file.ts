@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Disk } from './disk.ts';
 import { FileLog } from './file-log.ts';
 import { writeWhole } from './recoverable-file.ts';
-import { renamePatiently } from './patient-rename.ts';
+import { renameWithRetry } from './rename-with-retry.ts';
 import { reasonOf, StoreError } from './store.ts';
 
 /** Approximate size of one write. Encoding tens of megabytes at once would block the event loop. */
@@ -28,7 +28,7 @@ export async function replaceFile(
     } finally {
       await handle.close();
     }
-    await renamePatiently(disk, temporary(file), file);
+    await renameWithRetry(disk, temporary(file), file);
   } catch (error) {
     await disk.rm(temporary(file), { force: true }).catch(() => undefined);
     throw error;
@@ -45,7 +45,7 @@ export async function putFile(disk: Disk, file: string, bytes: Uint8Array): Prom
     } finally {
       await handle.close();
     }
-    await renamePatiently(disk, temporary(file), file);
+    await renameWithRetry(disk, temporary(file), file);
   } catch (error) {
     await disk.rm(temporary(file), { force: true }).catch(() => undefined);
     throw new StoreError('unwritable', `${path.basename(file)} cannot be written: ${reasonOf(error)}`);

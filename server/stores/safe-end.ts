@@ -6,7 +6,7 @@ import { writeWhole, type RecoverableFile } from './recoverable-file.ts';
  * Prepares a recording for appending: truncates the invalid tail and syncs the rest. `keep` receives the tail if it
  * contains a complete line. Returns the new length.
  */
-export async function makeEndSafe(
+export async function recoverTail(
   file: RecoverableFile,
   bytes: Uint8Array,
   valid: number,

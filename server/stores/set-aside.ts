@@ -2,7 +2,7 @@ import path from 'node:path';
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Disk } from './disk.ts';
 import { writeWhole } from './recoverable-file.ts';
-import { renamePatiently } from './patient-rename.ts';
+import { renameWithRetry } from './rename-with-retry.ts';
 import { reasonOf, type Aside } from './store.ts';
 
 /** Named so that an operator who is looking for a missing class will find it. */
@@ -32,12 +32,12 @@ export class SetAside implements Aside {
     await this.#disk.rm(path.join(this.#dataFolder, `${id}.bookmark`), { force: true });
     // The classroom file goes first, so that a crash cannot leave it behind without a recording.
     if (side === 'with it')
-      await renamePatiently(this.#disk, path.join(this.#dataFolder, people), path.join(this.#folder, people));
+      await renameWithRetry(this.#disk, path.join(this.#dataFolder, people), path.join(this.#folder, people));
     else if (side === 'deleted') await this.#disk.rm(path.join(this.#dataFolder, people), { force: true });
     // A temporary file left by a crash may contain students' names.
     if (side !== 'stays') await this.#disk.rm(path.join(this.#dataFolder, `${people}.tmp`), { force: true });
     await this.#setModifiedTime(path.join(this.#dataFolder, recording), now);
-    await renamePatiently(
+    await renameWithRetry(
       this.#disk,
       path.join(this.#dataFolder, recording),
       path.join(this.#folder, recording),
@@ -70,7 +70,7 @@ export class SetAside implements Aside {
     await this.#setModifiedTime(path.join(this.#folder, recording), now);
     for (const file of [people, recording]) {
       // Some recordings have no classroom file.
-      await renamePatiently(
+      await renameWithRetry(
         this.#disk,
         path.join(this.#folder, file),
         path.join(this.#dataFolder, file),

@@ -18,7 +18,7 @@ export interface Store {
   /** Creates a recording. Resolves when its first lines are durable. */
   create(id: string, lines: readonly string[]): Promise<RecordingLog>;
   /** Opens a recording for appending; undefined if it does not exist. */
-  open(id: string, how?: HowToOpen): Promise<OpenedRecording | undefined>;
+  open(id: string, how?: OpenOptions): Promise<OpenedRecording | undefined>;
   /** The first line of a recording as text, or undefined. */
   firstLine(id: string): Promise<string | undefined>;
   /** The recording's bytes from the start, for a download; undefined when there is none. */
@@ -77,7 +77,7 @@ export type StoredRecording = {
 /** Awaited every few milliseconds during long work, to yield to the event loop. */
 export type Pause = () => Promise<void>;
 
-export type HowToOpen = {
+export type OpenOptions = {
   /** The position to start parsing at; null for the beginning. */
   readonly from: RecordingPosition | null;
   readonly pause: Pause;

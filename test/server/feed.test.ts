@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Feed } from '../../server/clusters/seats/feed.ts';
-import type { Connection } from '../../server/clusters/seats/audience.ts';
+import type { Connection } from '../../server/clusters/seats/connection.ts';
 
 function open() {
   const frames: { report: boolean }[] = [];

@@ -2,7 +2,7 @@ import { open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { beatLine, describeThis, entryFile, machineMs, placeOfThis } from '../../server/stores/lock-entry.ts';
-import { lockFolder, takeFolder } from '../../server/stores/folder-lock.ts';
+import { lockFolder, acquireLockFile } from '../../server/stores/folder-lock.ts';
 import { newSecret } from '../../server/secrets.ts';
 import { openClass, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
@@ -36,7 +36,7 @@ describe('one server at a folder', () => {
       await leave(folder, here, 4_000_000);
       const starters = Array.from({ length: 2 + draw(3) }, async () => {
         for (let turns = draw(12); turns > 0; turns--) await new Promise((resolve) => setImmediate(resolve));
-        return takeFolder(folder, here);
+        return acquireLockFile(folder, here);
       });
       const results = await Promise.allSettled(starters);
       const winners = results.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
@@ -52,7 +52,7 @@ describe('one server at a folder', () => {
   ])('one that lives in another %s is not taken for dead, whatever its process number', async (_, place) => {
     const folder = await temporaryFolder();
     const lock = await lockFolder(folder);
-    await expect(takeFolder(folder, place)).rejects.toThrow(
+    await expect(acquireLockFile(folder, place)).rejects.toThrow(
       /^DATA_DIR: .+ is locked by process \d+ on .+, another container or machine, since .+\. Stop that server/,
     );
     await lock.verify();
@@ -64,7 +64,7 @@ describe('one server at a folder', () => {
     const folder = await temporaryFolder();
     await leave(folder, container, 1, machineMs() - 60_000);
     await leave(folder, machine, 1);
-    const { file } = await takeFolder(folder, here);
+    const { file } = await acquireLockFile(folder, here);
     expect(await locksIn(folder)).toEqual([path.basename(file)]);
   });
 
@@ -73,7 +73,7 @@ describe('one server at a folder', () => {
     const lock = await lockFolder(folder);
     for (const name of await locksIn(folder)) await rm(path.join(folder, name));
     await expect.poll(() => lock.verify().then(() => locksIn(folder)), { timeout: 10_000 }).toHaveLength(1);
-    await expect(takeFolder(folder, here)).rejects.toThrow('is locked by');
+    await expect(acquireLockFile(folder, here)).rejects.toThrow('is locked by');
     await lock.release();
   });
 
@@ -107,7 +107,7 @@ describe('one server at a folder', () => {
     // still ends in this file; a server that takes the folder over gives the recordings new files for that.
     await until('the clock may go on', async () => (await recording()).includes('"horizon"'));
     server.child.kill('SIGSTOP');
-    const { file } = await takeFolder(folder, machine);
+    const { file } = await acquireLockFile(folder, machine);
     const before = await recording();
     server.child.kill('SIGCONT');
     const { trouble } = await teacher.next('people', (people) => people.trouble !== null);

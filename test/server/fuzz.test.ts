@@ -7,7 +7,7 @@ import { endOf } from '../../shared/recording/recording.ts';
 import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
 import { Refusal } from '../../shared/wire/refusals.ts';
 import { realClock } from '../../server/clock.ts';
-import type { Connection } from '../../server/clusters/seats/audience.ts';
+import type { Connection } from '../../server/clusters/seats/connection.ts';
 import { Dispatcher } from '../../server/sockets/dispatch.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';
 import { PersonLimits } from '../../server/sockets/limits.ts';
@@ -130,7 +130,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
     congested: false,
     polls: false,
     send: () => undefined,
-    sendAway: () => undefined,
+    disconnectWith: () => undefined,
   };
   const visitors = (['student', 'student', 'instructor', 'screen'] as const).map((role): Visitor => {
     return { role, classroom, connection: line as SocketConnection, node: null };

@@ -2,7 +2,7 @@ import { copyFile, mkdir, readdir, readFile, rename, rm, unlink } from 'node:fs/
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { readRecording } from '../../shared/recording/read.ts';
-import { takeFolder } from '../../server/stores/folder-lock.ts';
+import { acquireLockFile } from '../../server/stores/folder-lock.ts';
 import { placeOfThis } from '../../server/stores/lock-entry.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
@@ -76,7 +76,7 @@ test('a class waits while another server has its new folder, and goes on afterwa
   const { folder, teacher, acknowledged, write, recorded } = await busyClass();
   const other = `${folder}.other`;
   await mkdir(other);
-  const { file } = await takeFolder(other, await placeOfThis());
+  const { file } = await acquireLockFile(other, await placeOfThis());
   await rm(folder, { recursive: true });
   await rename(other, folder);
   const isUsed = ({ trouble }: { trouble: string | null }) => trouble?.includes('is locked by') === true;

@@ -1,14 +1,18 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { RedisOwned, type Holding, type Order } from '../../server/stores/owned.ts';
+import {
+  RedisFencedWriter,
+  type ClassroomLease,
+  type WriteCommand,
+} from '../../server/stores/fenced-writer.ts';
 import { keysOf } from '../../server/stores/redis-keys.ts';
-import { connectRedis, RedisRefusal, RedisSilence } from '../../server/stores/redis.ts';
+import { connectRedis, RedisRefusal, RedisNoReply } from '../../server/stores/redis.ts';
 import { startRedis } from '../support/redis-server.ts';
 
 const LOG = '2026-01-02-abcdefgh';
-const mine: Holding = { classroom: LOG, token: 'a 1' };
-const other: Holding = { classroom: LOG, token: 'b 2' };
-const append = (place: number, text: string): Order => {
+const mine: ClassroomLease = { classroom: LOG, token: 'a 1' };
+const other: ClassroomLease = { classroom: LOG, token: 'b 2' };
+const append = (place: number, text: string): WriteCommand => {
   return { verb: 'append', log: LOG, place, bytes: Buffer.from(text) };
 };
 
@@ -16,7 +20,7 @@ async function connected() {
   const server = await startRedis();
   const redis = await connectRedis(server.url);
   onTestFinished(() => redis.close());
-  const owned = new RedisOwned(redis);
+  const owned = new RedisFencedWriter(redis);
   const keys = keysOf(LOG);
   const read = async () => {
     const [packed, text] = await Promise.all([keys.packed, keys.text].map((key) => redis.send(['GET', key])));
@@ -50,7 +54,7 @@ describe('the script', () => {
     const { owned, read } = await connected();
     await owned.order(mine, { verb: 'take', forMs: 60_000 });
     await owned.order(mine, append(0, 'one\ntwo\n'));
-    const pack: Order = { verb: 'pack', log: LOG, place: 0, size: 4, bytes: gzipSync('one\n') };
+    const pack: WriteCommand = { verb: 'pack', log: LOG, place: 0, size: 4, bytes: gzipSync('one\n') };
     expect(await owned.order(mine, pack)).toBe('done');
     expect(await owned.order(mine, pack)).toBe('done');
     expect(await owned.order(mine, { ...pack, size: 8 })).toBe('differs');
@@ -62,7 +66,7 @@ describe('the script', () => {
   test('a text that comes late does not replace a later one', async () => {
     const { owned, redis } = await connected();
     await owned.order(mine, { verb: 'take', forMs: 60_000 });
-    const put = (number: number, text: string): Order => {
+    const put = (number: number, text: string): WriteCommand => {
       return { verb: 'put', log: LOG, what: 'people', number, bytes: Buffer.from(text) };
     };
     for (const order of [put(1, 'old'), put(2, 'new'), put(1, 'old')]) await owned.order(mine, order);
@@ -75,12 +79,12 @@ describe('a line to Redis', () => {
     const { server, redis, owned } = await connected();
     await expect(redis.send(['HGET', 'one argument'])).rejects.toBeInstanceOf(RedisRefusal);
     await server.signal('SIGSTOP');
-    await expect(redis.send(['PING'], 50)).rejects.toBeInstanceOf(RedisSilence);
+    await expect(redis.send(['PING'], 50)).rejects.toBeInstanceOf(RedisNoReply);
     await server.signal('SIGCONT');
     await expect.poll(() => redis.send(['PING']).catch(() => null), { timeout: 10_000 }).toBe('PONG');
     await owned.order(mine, { verb: 'take', forMs: 60_000 });
     await server.signal('SIGKILL');
-    await expect(redis.send(['PING'])).rejects.toBeInstanceOf(RedisSilence);
+    await expect(redis.send(['PING'])).rejects.toBeInstanceOf(RedisNoReply);
     await server.start();
     await expect.poll(() => redis.send(['PING']).catch(() => null), { timeout: 10_000 }).toBe('PONG');
     // It has forgotten the script, and not who owns the class.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { RedisSilence } from '../../server/stores/redis.ts';
+import { RedisNoReply } from '../../server/stores/redis.ts';
 import { readText } from '../../server/stores/read-text.ts';
 import { RedisStore } from '../../server/stores/redis-store.ts';
-import type { Order } from '../../server/stores/owned.ts';
+import type { WriteCommand } from '../../server/stores/fenced-writer.ts';
 import { FakeClock } from '../support/clock.ts';
 import { linesOf } from '../support/recordings.ts';
 import { RedisModel } from '../support/redis-model.ts';
@@ -10,7 +10,7 @@ import { RedisModel } from '../support/redis-model.ts';
 const ID = '2026-01-02-abcdefgh';
 const texts = linesOf(ID, 4);
 const silence = () => {
-  throw new RedisSilence('no answer');
+  throw new RedisNoReply('no answer');
 };
 
 async function start() {
@@ -61,7 +61,7 @@ test('a long recording is packed while it grows, and read while it is packed', a
   const { model, store, log } = await start();
   const line = (i: number) => `${i} ${'Zoë '.repeat(10_000)}`;
   const written = [texts[0] ?? ''];
-  const packed: Order[] = [];
+  const packed: WriteCommand[] = [];
   model.onOrder = (order) => void (order.verb === 'pack' && packed.push(order));
   let before: Awaited<ReturnType<typeof store.read>>;
   let text = '';

@@ -3,7 +3,11 @@ import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { realClock } from '../../server/clock.ts';
 import { RedisRecordingReader } from '../../server/stores/redis-reader.ts';
-import { RedisOwned, type Holding, type Order } from '../../server/stores/owned.ts';
+import {
+  RedisFencedWriter,
+  type ClassroomLease,
+  type WriteCommand,
+} from '../../server/stores/fenced-writer.ts';
 import { connectRedis } from '../../server/stores/redis.ts';
 import { RedisModel } from '../support/redis-model.ts';
 import { startRedis } from '../support/redis-server.ts';
@@ -17,9 +21,9 @@ const place = fc.integer({ min: 0, max: 8 });
 const bytes = fc.constantFrom('', 'a', 'b', 'ab', 'aab', 'é').map((text) => Buffer.from(text));
 const at = fc.integer({ min: 1, max: 5 });
 
-const order: fc.Arbitrary<Order> = fc.oneof(
-  { weight: 2, arbitrary: fc.constant<Order>({ verb: 'take', forMs: HOUR }) },
-  fc.constantFrom<Order>({ verb: 'keep', forMs: HOUR }, { verb: 'leave' }),
+const order: fc.Arbitrary<WriteCommand> = fc.oneof(
+  { weight: 2, arbitrary: fc.constant<WriteCommand>({ verb: 'take', forMs: HOUR }) },
+  fc.constantFrom<WriteCommand>({ verb: 'keep', forMs: HOUR }, { verb: 'leave' }),
   { weight: 12, arbitrary: fc.record({ verb: fc.constant('append' as const), log, place, bytes }) },
   { weight: 2, arbitrary: fc.record({ verb: fc.constant('cut' as const), log, place, length: place }) },
   {
@@ -73,7 +77,7 @@ const order: fc.Arbitrary<Order> = fc.oneof(
     arbitrary: fc.record({ verb: fc.constantFrom('bring-back' as const, 'renew' as const), log, at }),
   },
 );
-const holding: fc.Arbitrary<Holding> = fc
+const holding: fc.Arbitrary<ClassroomLease> = fc
   .constantFrom('a 1', 'a 1', 'a 1', 'a 1', 'b 2')
   .map((token) => ({ classroom: CLASS, token }));
 
@@ -86,7 +90,7 @@ test('the model in memory answers random orders as the script does, and has the 
   await fc.assert(
     fc.asyncProperty(orders, async (all) => {
       await redis.send(['FLUSHALL']);
-      const real = { owned: new RedisOwned(redis), reader: new RedisRecordingReader(redis) };
+      const real = { owned: new RedisFencedWriter(redis), reader: new RedisRecordingReader(redis) };
       const model = new RedisModel(realClock);
       for (const [as, one] of all) {
         const outcome = await real.owned.order(as, one);
@@ -107,7 +111,7 @@ test('the model in memory answers random orders as the script does, and has the 
 
 /** Everything that can be read; of times only those that an order named. */
 async function whole(
-  owned: Pick<RedisOwned, 'ownerOf'>,
+  owned: Pick<RedisFencedWriter, 'ownerOf'>,
   kept: Pick<RedisRecordingReader, 'list' | 'find' | 'beside' | 'packed'>,
 ) {
   const lists = await Promise.all([kept.list('here', null), kept.list('aside', null)]);

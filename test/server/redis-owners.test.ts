@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { isLocalAddress } from '../../server/owners/peer-address.ts';
 import { RedisOwners } from '../../server/owners/redis-owners.ts';
-import type { Owned } from '../../server/stores/owned.ts';
-import { RedisSilence } from '../../server/stores/redis.ts';
+import type { FencedWriter } from '../../server/stores/fenced-writer.ts';
+import { RedisNoReply } from '../../server/stores/redis.ts';
 import { FakeClock } from '../support/clock.ts';
 import { RedisModel } from '../support/redis-model.ts';
 
@@ -16,8 +16,8 @@ function startTwo(machines = { 1: 'same', 2: 'same' }) {
     const told: string[] = [];
     const line = { isCut: false };
     const whenThere = <T>(ask: () => Promise<T>) =>
-      line.isCut ? Promise.reject(new RedisSilence('no answer')) : ask();
-    const owned: Owned = {
+      line.isCut ? Promise.reject(new RedisNoReply('no answer')) : ask();
+    const owned: FencedWriter = {
       order: (holding, order) => whenThere(() => model.order(holding, order)),
       ownerOf: (id) => whenThere(() => model.ownerOf(id)),
     };

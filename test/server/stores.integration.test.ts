@@ -1,9 +1,13 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
-import { asPassingOwner, retryWrite } from '../../server/stores/redis-retry.ts';
+import { withTemporaryLease, retryWrite } from '../../server/stores/redis-retry.ts';
 import { RedisRecordingReader, type RecordingReader } from '../../server/stores/redis-reader.ts';
-import { RedisOwned, type Holding, type Owned } from '../../server/stores/owned.ts';
+import {
+  RedisFencedWriter,
+  type ClassroomLease,
+  type FencedWriter,
+} from '../../server/stores/fenced-writer.ts';
 import { readText } from '../../server/stores/read-text.ts';
 import { RedisStore } from '../../server/stores/redis-store.ts';
 import { connectRedis, RedisRefusal } from '../../server/stores/redis.ts';
@@ -51,16 +55,16 @@ async function folder(): Promise<Place> {
 
 /** Lives of a process that holds the class by another token each time. */
 function inRedis(parts: {
-  owned: Owned;
+  owned: FencedWriter;
   reader: RecordingReader;
   clock: Clock;
 }): Pick<Place, 'live' | 'put'> {
-  let holding: Holding | null = null;
+  let holding: ClassroomLease | null = null;
   let lives = 0;
   return {
     async live() {
       if (holding !== null) await parts.owned.order(holding, { verb: 'leave' });
-      const mine: Holding = (holding = { classroom: ID, token: `x ${++lives}` });
+      const mine: ClassroomLease = (holding = { classroom: ID, token: `x ${++lives}` });
       await retryWrite(parts, mine, { verb: 'take', forMs: 600_000 });
       const line = { verify: () => Promise.resolve(), close: () => undefined };
       const store = new RedisStore(
@@ -73,7 +77,7 @@ function inRedis(parts: {
     put(id, bytes) {
       const order = { verb: 'append', log: id, place: 0, bytes: Buffer.from(bytes) } as const;
       if (holding?.classroom === id) return retryWrite(parts, holding, order);
-      return asPassingOwner(parts, id, (as) => retryWrite(parts, as, order));
+      return withTemporaryLease(parts, id, (as) => retryWrite(parts, as, order));
     },
   };
 }
@@ -83,7 +87,11 @@ async function redis(): Promise<Place> {
   const line = await connectRedis(server.url);
   onTestFinished(() => line.close());
   return {
-    ...inRedis({ owned: new RedisOwned(line), reader: new RedisRecordingReader(line), clock: realClock }),
+    ...inRedis({
+      owned: new RedisFencedWriter(line),
+      reader: new RedisRecordingReader(line),
+      clock: realClock,
+    }),
     setFull: async (isFull) => void (await line.send(['CONFIG', 'SET', 'maxmemory', isFull ? '1' : '0'])),
   };
 }

@@ -1,8 +1,13 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Clock } from '../../server/clock.ts';
 import type { RecordingReader, RecordingBytes } from '../../server/stores/redis-reader.ts';
-import type { Holding, Order, Outcome, Owned } from '../../server/stores/owned.ts';
-import { RedisSilence } from '../../server/stores/redis.ts';
+import type {
+  ClassroomLease,
+  WriteCommand,
+  Outcome,
+  FencedWriter,
+} from '../../server/stores/fenced-writer.ts';
+import { RedisNoReply } from '../../server/stores/redis.ts';
 import type { StoredRecording } from '../../server/stores/store.ts';
 
 type Recording = { packedSize: number; packed: Buffer; text: Buffer };
@@ -11,7 +16,7 @@ type Put = { token: string; number: number; text: Buffer };
 const EMPTY = Buffer.alloc(0);
 
 /** What the scripts do, in memory: a second telling of the same rules, to which tests hold the first one. */
-export class RedisModel implements Owned, RecordingReader {
+export class RedisModel implements FencedWriter, RecordingReader {
   readonly #clock: Clock;
   readonly #owners = new Map<string, { token: string; until: number }>();
   readonly #recordings = new Map<string, Recording>();
@@ -20,8 +25,8 @@ export class RedisModel implements Owned, RecordingReader {
   readonly #people = new Map<string, Put>();
   readonly #peopleAside = new Map<string, Put>();
   readonly #snapshots = new Map<string, Put>();
-  /** Called before each order: it may throw RedisRefusal or RedisSilence. */
-  onOrder: ((order: Order) => void) | null = null;
+  /** Called before each order: it may throw RedisRefusal or RedisNoReply. */
+  onOrder: ((order: WriteCommand) => void) | null = null;
   /** Of so many orders from now on nobody hears that they were carried out. */
   answersLost = 0;
 
@@ -29,13 +34,13 @@ export class RedisModel implements Owned, RecordingReader {
     this.#clock = clock;
   }
 
-  order(holding: Holding, order: Order): Promise<Outcome> {
+  order(holding: ClassroomLease, order: WriteCommand): Promise<Outcome> {
     return new Promise((resolve) => {
       this.onOrder?.(order);
       const outcome = this.#do(holding, order);
       if (this.answersLost > 0) {
         this.answersLost--;
-        throw new RedisSilence('no answer');
+        throw new RedisNoReply('no answer');
       }
       resolve(outcome);
     });
@@ -94,7 +99,7 @@ export class RedisModel implements Owned, RecordingReader {
     return owner !== undefined && owner.until > this.#clock.now() ? owner.token : null;
   }
 
-  #do({ classroom, token }: Holding, order: Order): Outcome {
+  #do({ classroom, token }: ClassroomLease, order: WriteCommand): Outcome {
     const owner = this.#owner(classroom);
     if (owner !== token && (order.verb !== 'take' || owner !== null)) return 'not-owner';
     switch (order.verb) {
@@ -138,7 +143,7 @@ export class RedisModel implements Owned, RecordingReader {
     }
   }
 
-  #write(order: Order & { verb: 'append' | 'cut' | 'pack' }): Outcome {
+  #write(order: WriteCommand & { verb: 'append' | 'cut' | 'pack' }): Outcome {
     const { log, place } = order;
     const recording = this.#recordings.get(log) ?? { packedSize: 0, packed: EMPTY, text: EMPTY };
     const { packedSize, packed, text } = recording;
@@ -169,7 +174,7 @@ export class RedisModel implements Owned, RecordingReader {
     return 'done';
   }
 
-  #tidy(order: Order & { log: string }): void {
+  #tidy(order: WriteCommand & { log: string }): void {
     const { log } = order;
     const classroom = classroomOf(log);
     switch (order.verb) {

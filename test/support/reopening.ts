@@ -5,7 +5,7 @@ import { planOf } from '../../shared/engine/engines.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
 import { headerLine } from '../../shared/recording/recording.ts';
 import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
-import { continueRecording, type Opened } from '../../server/clusters/opening.ts';
+import { continueRecording, type ResumedRecording } from '../../server/clusters/opening.ts';
 import { Recorder } from '../../server/clusters/recording/recorder.ts';
 import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
 import type { Store } from '../../server/stores/store.ts';
@@ -26,11 +26,11 @@ export class ReopenedClass {
   readonly lines: string[];
   readonly leftOut: unknown[];
   readonly #clock = new FakeClock();
-  #opened: Opened;
+  #opened: ResumedRecording;
   #writer: RecordingWriter;
   #draws = 0;
 
-  private constructor(notes: Notes, opened: Opened) {
+  private constructor(notes: Notes, opened: ResumedRecording) {
     this.lines = notes.lines;
     this.leftOut = notes.leftOut;
     this.#opened = opened;
@@ -48,7 +48,7 @@ export class ReopenedClass {
     return ReopenedClass.of(textOf([headerLine(header)]));
   }
 
-  get opened(): Opened {
+  get opened(): ResumedRecording {
     return this.#opened;
   }
 
@@ -93,7 +93,7 @@ export class ReopenedClass {
   }
 }
 
-function open({ lines }: Notes): Promise<Opened> {
+function open({ lines }: Notes): Promise<ResumedRecording> {
   const reading = readRecording(lines.join(''));
   const log = {
     length: 0,

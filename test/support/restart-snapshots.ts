@@ -4,7 +4,7 @@ import type { Disk } from '../../server/stores/file.ts';
 import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
 import { loadSnapshot } from '../../server/clusters/recording/restart-snapshot.ts';
 import { noteHeard } from '../../server/clusters/seats/feeds.ts';
-import { continueRecording, createRecording, type Opened } from '../../server/clusters/opening.ts';
+import { continueRecording, createRecording, type ResumedRecording } from '../../server/clusters/opening.ts';
 import { Recorder } from '../../server/clusters/recording/recorder.ts';
 import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
@@ -32,14 +32,14 @@ const noPause = () => Promise.resolve();
 /** The cluster and the recording of a class, without its people. */
 export class SnapshottedClass {
   readonly store: Store;
-  readonly opened: Opened;
+  readonly opened: ResumedRecording;
   readonly failures: unknown[] = [];
   /** Whether every checkpoint has a bookmark. */
   writesSnapshots = true;
   readonly #snapshotWriter: SnapshotWriter;
   readonly #writer: RecordingWriter;
 
-  private constructor(store: Store, opened: Opened, clock: Clock) {
+  private constructor(store: Store, opened: ResumedRecording, clock: Clock) {
     this.store = store;
     this.opened = opened;
     opened.simulation.world.onInput = (node, input) => noteHeard(opened.heard, node, input);
@@ -94,7 +94,11 @@ export class SnapshottedClass {
 }
 
 /** Opens a class at its bookmark; or from its whole recording, as if there were no bookmark. */
-export async function reopen(folder: string, id: string, how: 'bookmark' | 'whole'): Promise<Opened> {
+export async function reopen(
+  folder: string,
+  id: string,
+  how: 'bookmark' | 'whole',
+): Promise<ResumedRecording> {
   const store = await openFileStore(folder);
   try {
     const snapshot = how === 'whole' ? null : await loadSnapshot(store, id, noPause);

@@ -78,7 +78,7 @@ export class Screen {
         if (event === 'turn')
           queueMicrotask(() => (this.obeys ? void this.playTurn().catch(nothing) : this.onTurn(this.turn)));
       },
-      sendAway: () => {
+      disconnectWith: () => {
         if (this.connection === connection) this.disconnect();
       },
     };

@@ -2,7 +2,7 @@ import { isFault } from '../../../shared/teaching/grading.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
-import type { Connection } from '../../clusters/seats/audience.ts';
+import type { Connection } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';

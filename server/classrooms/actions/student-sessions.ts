@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
@@ -63,7 +63,7 @@ export class StudentSessions {
     const { act } = this.#deps;
     const place = act.seatOf(person);
     // The seat was freed after the handshake. The browser finds out when it reconnects.
-    if (place === null) return connection.sendAway('draining', 0);
+    if (place === null) return connection.disconnectWith('draining', 0);
     this.publish({ ...place, person, connection });
     place.seated.attach(person, place.node, connection, resume);
     act.wake();

@@ -7,9 +7,9 @@ import { hasActiveFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime, type Clock } from '../../clock.ts';
-import { createRecording, type Opened } from '../../clusters/opening.ts';
+import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import { groupsBy } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ClassOptions } from '../setup/start-class.ts';
@@ -40,9 +40,9 @@ export interface ActsDeps {
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
   readonly instructorPace: () => number | null;
   /** An act is on the disk: everybody goes over to its clusters. */
-  readonly onStart: (opened: readonly Opened[]) => void;
+  readonly onStart: (opened: readonly ResumedRecording[]) => void;
   /** Another cluster has joined the act that goes on. */
-  readonly onGrow: (opened: Opened) => void;
+  readonly onGrow: (opened: ResumedRecording) => void;
 }
 
 /** What is played next: a cluster for each form, and what else a class can begin with. */
@@ -273,7 +273,10 @@ export class Acts {
   }
 
   /** All of these recordings, or none. Throws StoreError. */
-  async #create(headers: readonly Header[], begin: (header: Header) => Command[]): Promise<Opened[]> {
+  async #create(
+    headers: readonly Header[],
+    begin: (header: Header) => Command[],
+  ): Promise<ResumedRecording[]> {
     const made = await Promise.allSettled(
       headers.map((header) => createRecording(this.#deps.store, header, begin(header))),
     );
@@ -284,7 +287,7 @@ export class Acts {
   }
 
   /** Does what makes these recordings count, or takes them away again. */
-  async #orRemove(opened: readonly Opened[], commit: () => Promise<void>): Promise<void> {
+  async #orRemove(opened: readonly ResumedRecording[], commit: () => Promise<void>): Promise<void> {
     try {
       await commit();
     } catch (error) {

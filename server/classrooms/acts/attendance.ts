@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import { describeError, type Log } from '../../log.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { Roster } from '../state/roster.ts';

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import { sleep } from '../../clock.ts';
 import { Background, Cancelled } from '../../clusters/background.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import type { Opened } from '../../clusters/opening.ts';
-import type { GoneReason, PersonId } from '../../clusters/seats/audience.ts';
+import type { ResumedRecording } from '../../clusters/opening.ts';
+import type { GoneReason, PersonId } from '../../clusters/seats/connection.ts';
 import { describeError } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -29,7 +29,7 @@ export class CurrentAct {
   /** `opened`: in the order of the act. */
   constructor(
     { roster, history }: Sections,
-    opened: readonly Opened[],
+    opened: readonly ResumedRecording[],
     deps: SeatedClusterDeps,
     listener: ClusterListener,
   ) {
@@ -110,7 +110,7 @@ export class CurrentAct {
     for (const cluster of this.#clusters) cluster.sendAllAway(reason, retryAfterMs);
   }
 
-  add(opened: Opened): Cluster {
+  add(opened: ResumedRecording): Cluster {
     const added = this.#open(opened);
     this.#play([...this.#seated, added]);
     this.wake();
@@ -118,7 +118,7 @@ export class CurrentAct {
   }
 
   /** Goes over to the clusters of the next act, with every student. */
-  replace(opened: readonly Opened[]): void {
+  replace(opened: readonly ResumedRecording[]): void {
     const before = this.#seated;
     this.#play(opened.map((one) => this.#open(one)));
     this.wake();
@@ -127,7 +127,7 @@ export class CurrentAct {
       for (const { person, connection } of part.cluster.release()) {
         const seat = this.seatOf(person);
         // They left a moment ago, or were sent away.
-        if (seat === null) connection.sendAway('draining', 0);
+        if (seat === null) connection.disconnectWith('draining', 0);
         else seat.seated.clusterRoster.carryOver(person, seat.node, connection);
       }
     }
@@ -150,7 +150,7 @@ export class CurrentAct {
     this.#byId = new Map(seated.map((part) => [part.cluster.id, part]));
   }
 
-  #open(opened: Opened): SeatedCluster {
+  #open(opened: ResumedRecording): SeatedCluster {
     return new SeatedCluster(
       opened,
       this.#roster,

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { ClusterDeps } from '../../clusters/cluster-deps.ts';
 import { Cluster } from '../../clusters/cluster.ts';
-import type { Opened } from '../../clusters/opening.ts';
+import type { ResumedRecording } from '../../clusters/opening.ts';
 import type { Health } from '../../clusters/recording/health.ts';
-import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { groupsOf, Seating } from '../../clusters/seats/seating.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import { ClusterRoster } from '../seating/cluster-roster.ts';
@@ -42,7 +42,7 @@ export class SeatedCluster {
 
   /** `roles`: the nodes that newcomers get first. */
   constructor(
-    opened: Opened,
+    opened: ResumedRecording,
     roster: Roster,
     roles: readonly NodeId[],
     deps: SeatedClusterDeps,

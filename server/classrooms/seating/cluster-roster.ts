@@ -5,7 +5,7 @@ import type { Person } from '../../../shared/wire/watch.ts';
 import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
-import type { Connection, GoneReason, PersonId } from '../../clusters/seats/audience.ts';
+import type { Connection, GoneReason, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { Roster } from '../state/roster.ts';
 import type { SeatGrants } from './seat-grants.ts';

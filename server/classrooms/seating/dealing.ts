@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 
 /** A cluster of the act that begins: its nodes in their order, and the group of each. */
 export type Table = { readonly nodes: readonly NodeId[]; readonly groupOf: (node: NodeId) => string | null };

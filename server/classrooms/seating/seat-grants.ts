@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
 import type { Roster } from '../state/roster.ts';

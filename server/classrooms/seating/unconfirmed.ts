@@ -1,4 +1,4 @@
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Clock } from '../../clock.ts';
 import type { Roster } from '../state/roster.ts';
 

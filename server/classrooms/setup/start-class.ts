@@ -2,7 +2,7 @@ import type { Header } from '../../../shared/engine/header.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
-import { createRecording, type Opened } from '../../clusters/opening.ts';
+import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import type { Store } from '../../stores/store.ts';
 import { StoredClassroom } from '../state/stored-classroom.ts';
 
@@ -20,7 +20,7 @@ export async function startClass(
   header: Header,
   code: string,
   { overflow, lesson, commands }: ClassOptions = {},
-): Promise<{ stored: StoredClassroom; opened: Opened; secret: string }> {
+): Promise<{ stored: StoredClassroom; opened: ResumedRecording; secret: string }> {
   const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson);
   const opened = await createRecording(store, header, commands);
   try {

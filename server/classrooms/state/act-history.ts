@@ -5,7 +5,7 @@ import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { showQuestion } from '../../../shared/teaching/question-events.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, Place, Student } from './classroom-state.ts';
 

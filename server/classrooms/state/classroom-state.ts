@@ -4,7 +4,7 @@ import type { Captions } from '../../../shared/teaching/captions.ts';
 import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 
 /** A node of one of the classroom's clusters, which is named by its recording ID. */
 export type Place = { readonly cluster: string; readonly node: NodeId };

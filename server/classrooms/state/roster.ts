@@ -1,7 +1,7 @@
 import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
 import { uniqueName } from './names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, Place, Student } from './classroom-state.ts';

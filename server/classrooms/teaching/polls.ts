@@ -4,7 +4,7 @@ import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
 import { isGradable, type Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import { momentsOf, type Grader } from './grader.ts';

@@ -6,7 +6,7 @@ import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/t
 import { MAIN } from '../../../shared/teaching/scripts.ts';
 import { headlineOf, labelOf, storyName } from '../../../shared/teaching/slide-text.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 

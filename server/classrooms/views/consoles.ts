@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import type { Connection } from '../../clusters/seats/audience.ts';
+import type { Connection } from '../../clusters/seats/connection.ts';
 import { isLoopback } from '../../network/urls.ts';
 import type { InstructorKeys } from '../state/instructor-keys.ts';
 import type { ScreenConnections } from './screen-connections.ts';
@@ -74,7 +74,7 @@ export class Consoles {
     this.#screenConnections.notify((connection, role) => {
       if (role !== 'instructor') return;
       const own = this.#secrets.get(connection);
-      if (own === undefined || !this.#keys.isInstructor(own)) connection.sendAway('rotated');
+      if (own === undefined || !this.#keys.isInstructor(own)) connection.disconnectWith('rotated');
     });
   }
 }

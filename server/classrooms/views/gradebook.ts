@@ -1,7 +1,7 @@
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { allGrades, answerOf, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
 import type { Gradebook } from '../../../shared/wire/gradebook.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 
 type Mark = Gradebook['students'][number]['marks'][number];

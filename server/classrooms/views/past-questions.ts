@@ -11,7 +11,7 @@ import {
   voteResults,
 } from '../../../shared/teaching/question-results.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 

@@ -1,5 +1,5 @@
 import type { ServerEventName, ServerPayload } from '../../../shared/wire/events.ts';
-import type { Connection } from '../../clusters/seats/audience.ts';
+import type { Connection } from '../../clusters/seats/connection.ts';
 
 /** One part of a view. It is sent when its `key` differs from the one that the connection was last sent. */
 export type Message = {

@@ -11,7 +11,7 @@ import {
 } from '../../../shared/teaching/question-results.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;

@@ -1,4 +1,4 @@
-import type { Connection } from '../../clusters/seats/audience.ts';
+import type { Connection } from '../../clusters/seats/connection.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 
 export type ScreenRole = 'instructor' | 'screen';

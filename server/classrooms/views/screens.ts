@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
-import type { Connection, PersonId } from '../../clusters/seats/audience.ts';
+import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ScreenConnections } from './screen-connections.ts';
 import { Publisher, type Message } from './publisher.ts';

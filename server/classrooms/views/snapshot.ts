@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Slide } from '../../../shared/teaching/slide.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
-import type { PersonId } from '../../clusters/seats/audience.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Tallies } from '../acts/tallies.ts';

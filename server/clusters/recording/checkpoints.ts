@@ -12,7 +12,7 @@ const BLOCKING_DELAY_MS = 0;
 const BACKGROUND_DELAY_MS = 10;
 
 /** A finished checkpoint that is not yet written. `place`: its position in the recording. */
-export type Made = Omit<Checkpoint, 'delta'> & {
+export type PendingCheckpoint = Omit<Checkpoint, 'delta'> & {
   readonly place: RecordingPosition;
   readonly state: State;
   /** Serialized as JSON. */
@@ -34,7 +34,7 @@ export class Checkpoints {
   #isBuilding = false;
   #costMs = 0;
   #settled = Promise.resolve();
-  #pending: Made | null = null;
+  #pending: PendingCheckpoint | null = null;
 
   /** `lastAt`: the virtual time of the last checkpoint. `onSkipped`: called with the reason when one is skipped. */
   constructor(
@@ -50,7 +50,7 @@ export class Checkpoints {
   }
 
   /** The checkpoint waiting to be written, if any. The next one is a delta against it. */
-  get made(): Made | null {
+  get made(): PendingCheckpoint | null {
     return this.#pending;
   }
 
@@ -123,14 +123,17 @@ export class Checkpoints {
     this.#isBuilding = false;
   }
 
-  *#compare(source: CheckpointSource, place: RecordingPosition): Generator<void, Made> {
+  *#compare(source: CheckpointSource, place: RecordingPosition): Generator<void, PendingCheckpoint> {
     const { delta, ...checkpoint } = yield* this.#checkpointer.compare(source);
     return { ...checkpoint, place, state: source.state, delta: yield* stringifyIncrementally(delta) };
   }
 }
 
 /** Serializes a checkpoint for the line after entry `seq`. */
-export function contentAfter(seq: number, { place: _, state: _state, delta, ...checkpoint }: Made): string {
+export function contentAfter(
+  seq: number,
+  { place: _, state: _state, delta, ...checkpoint }: PendingCheckpoint,
+): string {
   const late = seq - checkpoint.seq;
   return checkpointContent({ ...checkpoint, ...(late > 0 && { late }) }, delta);
 }

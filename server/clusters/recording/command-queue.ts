@@ -10,7 +10,7 @@ import type { Recorded } from './request-ids.ts';
 export type SubmitOptions = { readonly ref: string | null; readonly durable: boolean };
 
 /** A command waiting to be recorded. */
-export type Waiting = SubmitOptions & {
+export type QueuedCommand = SubmitOptions & {
   readonly command: Command;
   readonly resolve: (result: Recorded) => void;
   readonly reject: (error: Error) => void;
@@ -26,7 +26,7 @@ export class CommandQueue {
   readonly #simulation: Simulation;
   readonly #clock: Clock;
   readonly #budget: TokenBucket;
-  #waiting: Waiting[] = [];
+  #waiting: QueuedCommand[] = [];
 
   constructor(simulation: Simulation, clock: Clock) {
     this.#simulation = simulation;
@@ -50,8 +50,8 @@ export class CommandQueue {
   }
 
   /** Takes the next commands that can be validated together, because none affects the validity of a later one. */
-  takeBatch(): Waiting[] {
-    const batch: Waiting[] = [];
+  takeBatch(): QueuedCommand[] {
+    const batch: QueuedCommand[] = [];
     while (batch.length < BATCH_MAX) {
       const next = this.#waiting.shift();
       if (next === undefined) break;

@@ -5,14 +5,14 @@ import { RecordingWriter } from './recording-writer.ts';
 import { describeError } from '../../log.ts';
 import type { StoreError } from '../../stores/store.ts';
 import type { ClusterDeps } from '../cluster-deps.ts';
-import type { Opened } from '../opening.ts';
+import type { ResumedRecording } from '../opening.ts';
 
 /** Virtual milliseconds to delay the first checkpoint of a reopened class, while everyone reconnects at once. */
 const RECONNECT_GRACE_MS = 5000;
 
 /** Creates the writer of a recording and its restart snapshot. Checkpoint and snapshot failures are only logged. */
 export function createRecordingWriter(
-  opened: Opened,
+  opened: ResumedRecording,
   { store, clock, gauge, log }: ClusterDeps,
   hooks: { readonly computedMs: () => number; readonly onBroken: (error: StoreError) => void },
 ): RecordingWriter {

@@ -4,7 +4,7 @@ import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../clock.ts';
 import { StoreError } from '../../stores/store.ts';
 import { refusal } from './request-result.ts';
-import { CommandQueue, type SubmitOptions, type Waiting } from './command-queue.ts';
+import { CommandQueue, type SubmitOptions, type QueuedCommand } from './command-queue.ts';
 import { OutcomeUnknown, type Health } from './health.ts';
 import type { RecordingWriter } from './recording-writer.ts';
 import type { Recorded, RequestIds } from './request-ids.ts';
@@ -155,7 +155,7 @@ export class Sequencer {
     for (const task of tasks) task();
   }
 
-  async #record(batch: readonly Waiting[]): Promise<void> {
+  async #record(batch: readonly QueuedCommand[]): Promise<void> {
     if (this.#health.kind !== 'well') return;
     const { seq, now } = this.simulation;
     const entries = batch.map(({ command, ref }, i): Entry => ({ seq: seq + 1 + i, at: now, command, ref }));
@@ -186,7 +186,7 @@ export class Sequencer {
     }
   }
 
-  #apply(entries: readonly Entry[], batch: readonly Waiting[]): void {
+  #apply(entries: readonly Entry[], batch: readonly QueuedCommand[]): void {
     if (this.#health.kind === 'stopped') {
       for (const waiting of batch) waiting.reject(new OutcomeUnknown('the classroom has stopped'));
       return;

@@ -30,7 +30,7 @@ const WRITTEN_BYTES = 1024 * 1024;
 const SLICE_DELAY_MS = 10;
 
 /** The state that a restart snapshot holds besides the simulation. */
-export type Memory = {
+export type SnapshotExtras = {
   readonly requestIds: RequestIds;
   readonly heard: HeardTable;
   readonly stopped: ReadonlyMap<NodeId, 'pause' | 'crash'>;
@@ -62,7 +62,7 @@ export class SnapshotWriter {
   #costMs = 0;
   #writing: Promise<void> | null = null;
 
-  constructor(deps: SnapshotWriterDeps, memory: Memory) {
+  constructor(deps: SnapshotWriterDeps, memory: SnapshotExtras) {
     this.#deps = deps;
     this.#requestIds = memory.requestIds;
     this.#openedAt = deps.clock.now();

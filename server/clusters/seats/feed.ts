@@ -1,6 +1,6 @@
 import { flatten } from '../../../shared/wire/frame.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
-import type { Connection } from './audience.ts';
+import type { Connection } from './connection.ts';
 
 /** The inputs of one frame: a browser has all of them or none. */
 type SentFrame = {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Clock } from '../../clock.ts';
-import type { Connection, PersonId } from './audience.ts';
+import type { Connection, PersonId } from './connection.ts';
 import { Feed } from './feed.ts';
 
 /** The virtual time at which each node last heard from each peer. Tracked for unoccupied nodes too. */

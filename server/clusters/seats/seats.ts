@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Clock } from '../../clock.ts';
-import type { Connection, GoneReason, PersonId } from './audience.ts';
+import type { Connection, GoneReason, PersonId } from './connection.ts';
 import type { Feeds } from './feeds.ts';
 import type { Presence } from './presence.ts';
 
@@ -8,14 +8,18 @@ import type { Presence } from './presence.ts';
 export type Resume = { readonly run: string; readonly inputs: number } | null;
 
 /** A connected student and their node. */
-export type Sitting = { readonly person: PersonId; readonly node: NodeId; readonly connection: Connection };
+export type SeatedStudent = {
+  readonly person: PersonId;
+  readonly node: NodeId;
+  readonly connection: Connection;
+};
 
 /** The students' connections, one or more per node, and whether each browser's replica matches the server's. */
 export class Seats {
   readonly #feeds: Feeds;
   readonly #presence: Presence;
   readonly #clock: Clock;
-  readonly #sitting = new Map<PersonId, Sitting>();
+  readonly #sitting = new Map<PersonId, SeatedStudent>();
   readonly #agrees = new Map<PersonId, boolean>();
 
   constructor(feeds: Feeds, presence: Presence, clock: Clock) {
@@ -29,7 +33,7 @@ export class Seats {
   }
 
   /** Seats a reconnecting browser. The newest connection wins, because the old one may be half-open. */
-  attach(sitting: Sitting, resume: Resume): 'tail' | 'snapshot' {
+  attach(sitting: SeatedStudent, resume: Resume): 'tail' | 'snapshot' {
     this.#register(sitting);
     const { person, node, connection } = sitting;
     const now = this.#clock.now();
@@ -37,7 +41,7 @@ export class Seats {
   }
 
   /** Seats a student whose join has not been acknowledged yet. */
-  welcome(sitting: Sitting): void {
+  welcome(sitting: SeatedStudent): void {
     this.#register(sitting);
     const { person, node, connection } = sitting;
     // Wait for the acknowledgement: a browser should have its token before it gets its node.
@@ -48,14 +52,14 @@ export class Seats {
   }
 
   /** Seats a browser from another cluster. There may be hundreds, so each gets its state with its next flush. */
-  carryOver(sitting: Sitting): void {
+  carryOver(sitting: SeatedStudent): void {
     this.#register(sitting);
     const { person, node, connection } = sitting;
     this.#feeds.open(person, node, this.#clock.now()).attachBehind(connection);
   }
 
   /** Removes and returns all connected students, without closing their connections. */
-  release(): Sitting[] {
+  release(): SeatedStudent[] {
     const sitting = [...this.#sitting.values()];
     this.#sitting.clear();
     for (const { person, node } of sitting) this.#feeds.drop(person, node);
@@ -114,7 +118,7 @@ export class Seats {
   }
 
   /** Calls `send` for every connected student. */
-  notify(send: (sitting: Sitting) => void): void {
+  notify(send: (sitting: SeatedStudent) => void): void {
     for (const sitting of [...this.#sitting.values()]) send(sitting);
   }
 
@@ -134,13 +138,13 @@ export class Seats {
     this.#feeds.drop(person, node);
     this.#agrees.delete(person);
     if (isLast) this.#presence.vacated(node);
-    if (reason !== null) connection?.sendAway(reason, retryAfterMs);
+    if (reason !== null) connection?.disconnectWith(reason, retryAfterMs);
   }
 
-  #register(sitting: Sitting): void {
+  #register(sitting: SeatedStudent): void {
     const old = this.#sitting.get(sitting.person)?.connection;
     this.#sitting.set(sitting.person, sitting);
-    old?.sendAway('superseded');
+    old?.disconnectWith('superseded');
     this.#presence.arrived(sitting.node);
   }
 }

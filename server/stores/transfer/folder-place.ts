@@ -1,14 +1,14 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { realClock } from '../../clock.ts';
-import { openFileStore, type Keeper } from '../file.ts';
+import { openFileStore, type LockDeps } from '../file.ts';
 import { putFile } from '../replace-file.ts';
 import { SET_ASIDE_FOLDER } from '../set-aside.ts';
 import { reasonOf, StoreError, type Store } from '../store.ts';
 import type { Place, Shelf } from './place.ts';
 
 /** For use while a server is running: only for reading, and for adding new files. */
-const NO_LOCK: Keeper = {
+const NO_LOCK: LockDeps = {
   lock: () =>
     Promise.resolve({
       verify: () => Promise.resolve(),

@@ -1,4 +1,4 @@
-import { AT_ONCE, canGoOn, readStored } from '../read-stored.ts';
+import { AT_ONCE, isResumable, readStored } from '../read-stored.ts';
 import { StoreError, type Store } from '../store.ts';
 import {
   byClass,
@@ -96,7 +96,7 @@ async function moveClass(from: Store, to: Place, recordings: readonly Listed[], 
     if ((await to.active.sizeOf(id)) === null) await to.put(id, bytes, valid, touched);
     if ((await readBytes(to.store, id))?.equals(bytes) !== true)
       throw new StoreError('unwritable', `the target has a different recording named ${id}`);
-    if (!canGoOn(reading)) moved.damaged.push(id);
+    if (!isResumable(reading)) moved.damaged.push(id);
     moved.recordings++;
     moved.bytes += bytes.length;
   }

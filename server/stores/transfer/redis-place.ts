@@ -2,9 +2,9 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock } from '../../clock.ts';
-import { asPassingOwner, retryWrite, readPatiently, storeErrorOf } from '../redis-retry.ts';
+import { withTemporaryLease, retryWrite, readWithRetry, storeErrorOf } from '../redis-retry.ts';
 import { RedisRecordingReader } from '../redis-reader.ts';
-import { RedisOwned, type Holding, type Owned } from '../owned.ts';
+import { RedisFencedWriter, type ClassroomLease, type FencedWriter } from '../fenced-writer.ts';
 import { CODES } from '../redis-keys.ts';
 import type { RedisDeps } from '../redis-log.ts';
 import { checkSettings } from '../redis-settings.ts';
@@ -34,9 +34,9 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
     close();
     throw error;
   }
-  const heldLeases = new Map<string, Holding>();
+  const heldLeases = new Map<string, ClassroomLease>();
   const deps: RedisDeps = {
-    owned: splitOrders(new RedisOwned(redis), new RedisOwned(leases)),
+    owned: splitOrders(new RedisFencedWriter(redis), new RedisFencedWriter(leases)),
     reader: new RedisRecordingReader(redis),
     clock: realClock,
     holdingOf: (classroom) => heldLeases.get(classroom) ?? null,
@@ -46,7 +46,7 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
     active: await shelfOf(deps),
     setAside: await shelfOf({ ...deps, reader: new RedisRecordingReader(redis, 'aside') }),
     hold: (classroom, task) =>
-      asPassingOwner(deps, classroom, async (lease) => {
+      withTemporaryLease(deps, classroom, async (lease) => {
         heldLeases.set(classroom, lease);
         try {
           return await task();
@@ -83,7 +83,7 @@ function connect(url: string): Promise<Redis> {
   });
 }
 
-function splitOrders(data: Owned, leases: Owned): Owned {
+function splitOrders(data: FencedWriter, leases: FencedWriter): FencedWriter {
   return {
     order: (lease, order) => ('log' in order ? data : leases).order(lease, order),
     ownerOf: (classroom) => leases.ownerOf(classroom),
@@ -99,7 +99,7 @@ async function shelfOf(deps: RedisDeps): Promise<Shelf> {
     read: (id, bytesMax) => store.read(id, bytesMax),
     readSide: (id) => store.readSide(id),
     async sizeOf(id) {
-      const found = await readPatiently(deps.clock, id, () => deps.reader.find(id, 0));
+      const found = await readWithRetry(deps.clock, id, () => deps.reader.find(id, 0));
       return found === null ? null : found.packedSize + found.textLength;
     },
   };

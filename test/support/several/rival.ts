@@ -5,9 +5,9 @@ import type { Clock } from '../../../server/clock.ts';
 import { Recorder } from '../../../server/clusters/recording/recorder.ts';
 import { RedisOwners } from '../../../server/owners/redis-owners.ts';
 import type { RecordingReader } from '../../../server/stores/redis-reader.ts';
-import type { Owned } from '../../../server/stores/owned.ts';
+import type { FencedWriter } from '../../../server/stores/fenced-writer.ts';
 import { RedisStore } from '../../../server/stores/redis-store.ts';
-import { RedisSilence } from '../../../server/stores/redis.ts';
+import { RedisNoReply } from '../../../server/stores/redis.ts';
 import type { FakeClock } from '../clock.ts';
 import type { RedisModel } from '../redis-model.ts';
 
@@ -52,7 +52,7 @@ export class Rival {
     const after = (ms: number, task: () => void) => clock.after(ms, () => this.#do(task));
     const every = (ms: number, task: () => void) => clock.every(ms, () => this.#do(task));
     this.#clock = { now: () => clock.now(), wall: () => clock.wall(), after, every };
-    const owned: Owned = {
+    const owned: FencedWriter = {
       order: (holding, order) => {
         this.#isPacking = false;
         return this.#request(() => model.order(holding, order));
@@ -182,7 +182,7 @@ export class Rival {
         if (this.#isCut) this.#held.push(late);
         else late();
       };
-      const cancel = this.#clock.after(SILENT_AFTER_MS, () => reject(new RedisSilence('no answer')));
+      const cancel = this.#clock.after(SILENT_AFTER_MS, () => reject(new RedisNoReply('no answer')));
       const answer = (tell: () => void) =>
         give(() =>
           this.#do(() => {

@@ -7,7 +7,7 @@ const FILE_IN_USE_CODES = new Set(['EPERM', 'EACCES', 'EBUSY']);
 const RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 400, 600, 600];
 
 /** Renames a file, retrying while another program has it open. */
-export async function renamePatiently(
+export async function renameWithRetry(
   disk: Pick<typeof fs, 'rename'>,
   from: string,
   to: string,

@@ -15,5 +15,5 @@ export interface Connection {
   readonly polls: boolean;
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void;
   /** Sends the reason and closes the connection. */
-  sendAway(reason: GoneReason, retryAfterMs?: number): void;
+  disconnectWith(reason: GoneReason, retryAfterMs?: number): void;
 }

@@ -3,7 +3,7 @@ import type { Redis } from './redis.ts';
 import { RedisScript } from './redis-script.ts';
 
 /** A lease on a classroom. `token` is the fencing token, which is new for each acquisition. */
-export type Holding = { readonly classroom: string; readonly token: string };
+export type ClassroomLease = { readonly classroom: string; readonly token: string };
 
 /**
  * `done`: applied, now or by an earlier attempt whose reply was lost.
@@ -20,7 +20,7 @@ export type SidePlan = 'with it' | 'deleted' | 'stays';
  * A write command for a classroom. `log` is a recording ID. Offsets (`place`) and lengths are bytes of the uncompressed
  * recording, and times are Unix milliseconds. `people` means the classroom file, and `bookmark` the restart snapshot.
  */
-export type Order =
+export type WriteCommand =
   /** Acquires the lease if it is free. */
   | { readonly verb: 'take'; readonly forMs: number }
   /** Renews the lease for `forMs` from now. */
@@ -75,9 +75,9 @@ export type Order =
   | { readonly verb: 'renew'; readonly log: string; readonly at: number };
 
 /** Fenced writes: only a classroom's lease holder can change it. */
-export interface Owned {
-  /** Throws RedisRefusal if nothing was done, or RedisSilence. Orders are idempotent, so a retry is safe. */
-  order(lease: Holding, order: Order): Promise<Outcome>;
+export interface FencedWriter {
+  /** Throws RedisRefusal if nothing was done, or RedisNoReply. Orders are idempotent, so a retry is safe. */
+  order(lease: ClassroomLease, order: WriteCommand): Promise<Outcome>;
   /** The lease holder's fencing token; null if the classroom has no owner. */
   ownerOf(classroom: string): Promise<string | null>;
 }
@@ -176,14 +176,14 @@ return 1
 
 const NO_BYTES = Buffer.alloc(0);
 
-export class RedisOwned implements Owned {
+export class RedisFencedWriter implements FencedWriter {
   readonly #redis: Redis;
 
   constructor(redis: Redis) {
     this.#redis = redis;
   }
 
-  async order(lease: Holding, order: Order): Promise<Outcome> {
+  async order(lease: ClassroomLease, order: WriteCommand): Promise<Outcome> {
     const {
       text,
       packed,
@@ -206,7 +206,7 @@ export class RedisOwned implements Owned {
 
 type Values = readonly [log: string, place: number, size: number, word: string | Buffer, bytes: Buffer];
 
-function valuesOf(order: Order): Values {
+function valuesOf(order: WriteCommand): Values {
   switch (order.verb) {
     case 'take':
     case 'keep':

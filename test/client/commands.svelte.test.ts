@@ -60,10 +60,10 @@ beforeEach(() => {
 describe('commands of a console', () => {
   test('a refusal stands at the control that asked, in words, until it asks again', async () => {
     script.answers = [{ ok: false, code: 'refused', message: 'node: n3 is down already' }];
-    expect(await commands.give('node n3', { kind: 'crash', node: 'n3', disk: 'kept' })).toBe(false);
+    expect(await commands.send('node n3', { kind: 'crash', node: 'n3', disk: 'kept' })).toBe(false);
     expect(commands.refusal('node n3')).toBe('Couldn’t do that: n3 is down already.');
     expect(commands.refusal('essentials')).toBeNull();
-    await commands.give('node n3', { kind: 'restart', node: 'n3' });
+    await commands.send('node n3', { kind: 'restart', node: 'n3' });
     expect(commands.refusal('node n3')).toBeNull();
   });
 
@@ -72,14 +72,14 @@ describe('commands of a console', () => {
       { ok: true, seq: 1 },
       { ok: false, code: 'too-fast', message: '' },
     ];
-    expect(await commands.give('arrange', HEAL, HEAL, HEAL)).toBe(false);
+    expect(await commands.send('arrange', HEAL, HEAL, HEAL)).toBe(false);
     expect(script.asked).toHaveLength(2);
     expect(new Set(script.refs).size).toBe(2);
   });
 
   test('a command whose answer was lost is asked again under the same reference once the line is back', async () => {
     script.answers = [{ ok: false, code: 'no-answer' }];
-    const given = commands.give('essentials', HEAL);
+    const given = commands.send('essentials', HEAL);
     script.become({ kind: 'lost', because: null });
     await vi.waitFor(() => expect(script.asked).toHaveLength(1));
     expect(commands.isPending('essentials')).toBe(true);
@@ -92,14 +92,14 @@ describe('commands of a console', () => {
 
   test('a cut that was meant for the last act is not asked again in the next one', async () => {
     script.answers = [{ ok: false, code: 'no-answer' }];
-    const given = commands.give('essentials', HEAL, HEAL);
+    const given = commands.send('essentials', HEAL, HEAL);
     script.become({ kind: 'lost', because: null });
     await vi.waitFor(() => expect(script.asked).toHaveLength(1));
     script.become({ kind: 'online' });
     script.show('second');
     commands.close();
     expect(await given).toBe(false);
-    expect(await commands.give('essentials', HEAL)).toBe(false);
+    expect(await commands.send('essentials', HEAL)).toBe(false);
     expect(await commands.people('seat n1', { kind: 'remove', node: 'n1' })).toBe(false);
     expect(script.asked).toHaveLength(1);
   });
@@ -108,18 +108,18 @@ describe('commands of a console', () => {
     reach.isEverywhere = true;
     const refused = [{ cluster: '2026-12-23-abcdefgh-2-3', message: 'node: n9 is no node' }];
     script.answers = [{ ok: true, refused } as never];
-    expect(await commands.give('undo', { kind: 'undo', fault: 4 })).toBe(true);
+    expect(await commands.send('undo', { kind: 'undo', fault: 4 })).toBe(true);
     expect(script.asked).toMatchObject([{ event: 'everywhere', payload: { command: HEAL } }]);
     expect(commands.refusal('undo')).toBe('Failed in cluster 3: n9 is no node.');
     reach.isEverywhere = false;
-    await commands.give('essentials', HEAL);
+    await commands.send('essentials', HEAL);
     await commands.end('end');
     expect(script.asked.slice(1).map(({ event }) => event)).toEqual(['command', 'everywhere']);
   });
 
   test('a command that was never sent is not kept for later', async () => {
     script.answers = [{ ok: false, code: 'offline' }];
-    expect(await commands.give('essentials', HEAL)).toBe(false);
+    expect(await commands.send('essentials', HEAL)).toBe(false);
     expect(script.asked).toHaveLength(1);
     expect(commands.refusal('essentials')).toContain('Nothing was sent');
   });
@@ -135,9 +135,9 @@ describe('commands of a console', () => {
     const slow = new Promise<RequestResult<'command'>>((resolve) => (refuse = resolve));
     const usual = script.request;
     script.request = () => slow;
-    const first = commands.give('cut', HEAL);
+    const first = commands.send('cut', HEAL);
     script.request = usual;
-    expect(await commands.give('cut', HEAL)).toBe(true);
+    expect(await commands.send('cut', HEAL)).toBe(true);
     refuse({ ok: false, code: 'internal', message: '' });
     expect(await first).toBe(false);
     expect(commands.refusal('cut')).toBeNull();

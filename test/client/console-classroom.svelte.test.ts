@@ -123,11 +123,11 @@ describe('a console in the next act', () => {
 test('commands go to every cluster unless the instructor means the one in view', async () => {
   line.show('a');
   line.say('classroom', { ...NEWS, clusters: [cluster('a')] });
-  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.send('essentials', { kind: 'hold', held: true });
   line.say('classroom', { ...NEWS, clusters: [cluster('a'), cluster('b', 'dynamo')] });
-  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.send('essentials', { kind: 'hold', held: true });
   console.classroom.reach = 'one';
-  await console.clusterConsole?.commands.give('essentials', { kind: 'hold', held: true });
+  await console.clusterConsole?.commands.send('essentials', { kind: 'hold', held: true });
   expect(line.asked.map(({ event }) => event)).toEqual(['command', 'everywhere', 'command']);
 });
 

@@ -21,7 +21,7 @@ test('Cut cuts two groups apart at once, and leads to the choice when they are',
 
 test('with three groups Cut asks which', async () => {
   const { clusterConsole, controls } = open();
-  await clusterConsole.state.commands.give('test', { kind: 'group', name: 'C', nodes: ['n5'] });
+  await clusterConsole.state.commands.send('test', { kind: 'group', name: 'C', nodes: ['n5'] });
   controls.cut();
   expect(clusterConsole.state.classroom.overlay).toBe('cut');
   expect(clusterConsole.commands).toHaveLength(1);
@@ -29,8 +29,8 @@ test('with three groups Cut asks which', async () => {
 
 test('Undo takes back the healing, too, and then the cut', async () => {
   const { clusterConsole, controls } = open();
-  await clusterConsole.state.commands.give('test', CUT_AB);
-  await clusterConsole.state.commands.give('test', { kind: 'isolate', node: 'n4' });
+  await clusterConsole.state.commands.send('test', CUT_AB);
+  await clusterConsole.state.commands.send('test', { kind: 'isolate', node: 'n4' });
   controls.heal();
   await vi.waitFor(() => expect(clusterConsole.state.undoing?.what).toMatch(/A ↔ B.*n4/));
   expect(clusterConsole.state.faults).toEqual([]);
@@ -43,10 +43,10 @@ test('Undo takes back the healing, too, and then the cut', async () => {
 
 test('a fault that came after the healing is undone first', async () => {
   const { clusterConsole, controls } = open();
-  await clusterConsole.state.commands.give('test', CUT_AB);
+  await clusterConsole.state.commands.send('test', CUT_AB);
   controls.heal();
   await vi.waitFor(() => expect(clusterConsole.state.undoing?.isHealing).toBe(true));
-  await clusterConsole.state.commands.give('test', { kind: 'crash', node: 'n1', disk: 'kept' });
+  await clusterConsole.state.commands.send('test', { kind: 'crash', node: 'n1', disk: 'kept' });
   controls.undo();
   await vi.waitFor(() => expect(clusterConsole.commands.at(-1)).toEqual({ kind: 'restart', node: 'n1' }));
   expect(clusterConsole.state.undoing?.commands).toEqual([CUT_AB]);

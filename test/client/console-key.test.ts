@@ -8,14 +8,14 @@ beforeEach(() => localStorage.clear());
 
 test('a key from the fragment is remembered once the room took it, and found again without it', () => {
   const place = { hash: `#${SECRET}`, pathname: '/console/K7M-2QD', search: '' } as Location;
-  expect(key.take(place)).toBe(SECRET);
-  expect(key.take({ ...place, hash: '' })).toBeNull();
+  expect(key.read(place)).toBe(SECRET);
+  expect(key.read({ ...place, hash: '' })).toBeNull();
   key.accept(SECRET, place);
-  expect(key.take({ ...place, hash: '' })).toBe(SECRET);
-  expect(key.take({ ...place, hash: '#another-secret-of-some-length' })).toBe(
+  expect(key.read({ ...place, hash: '' })).toBe(SECRET);
+  expect(key.read({ ...place, hash: '#another-secret-of-some-length' })).toBe(
     'another-secret-of-some-length',
   );
-  expect(new InstructorKey('ABCDEF').take({ ...place, hash: '' })).toBeNull();
+  expect(new InstructorKey('ABCDEF').read({ ...place, hash: '' })).toBeNull();
 });
 
 test('the private link carries the key in the fragment, which no server is sent', () => {

@@ -38,7 +38,7 @@ afterEach(() => {
 });
 
 describe.each([
-  ['command', () => instructor.clusterConsole?.commands.give('heal', HEAL)],
+  ['command', () => instructor.clusterConsole?.commands.send('heal', HEAL)],
   ['cue', () => instructor.classroom.cues.question('close')],
 ])('a %s whose acknowledgement was lost', (_, press) => {
   test('is resent under its ID if the connection is back within 15 seconds', async () => {

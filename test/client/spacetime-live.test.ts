@@ -38,7 +38,7 @@ class Live {
         entry = RECORDING.entries[++this.#next];
       }
       this.simulation.advance(at);
-      this.past.passed();
+      this.past.onUpdate();
     }
     return this;
   }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { LastingSocket } from '../../client/src/net/socket.ts';
+import { ReconnectingSocket } from '../../client/src/net/socket.ts';
 import type { ConnectionStatus } from '../../client/src/net/status.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { openClass, startApp, temporaryFolder, type TestApp } from '../support/app.ts';
@@ -8,7 +8,7 @@ import { FaultyDisk } from '../support/faulty-disk.ts';
 let app: TestApp;
 let code: string;
 let disk: FaultyDisk;
-let socket: LastingSocket;
+let socket: ReconnectingSocket;
 
 /** A class on a disk that does not let it be read. */
 beforeEach(async () => {
@@ -35,7 +35,7 @@ async function knock(onAsked: () => void): Promise<string[]> {
   };
   const browser = { ...listening, document: listening, location: new URL(app.url), fetch: asking };
   for (const [name, part] of Object.entries(browser)) vi.stubGlobal(name, part);
-  socket = new LastingSocket(code, () => ({ wire: WIRE_VERSION, role: 'screen' }), vi.fn());
+  socket = new ReconnectingSocket(code, () => ({ wire: WIRE_VERSION, role: 'screen' }), vi.fn());
   const shown: ConnectionStatus[] = [];
   socket.onStatus((status) => shown.push(status));
   socket.open();

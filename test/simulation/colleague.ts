@@ -25,7 +25,7 @@ export class Colleague extends Screen {
     if (reason === 'not-allowed') this.#lose();
   }
 
-  protected override sentAway(reason: string): void {
+  protected override handleGone(reason: string): void {
     if (reason === 'rotated') this.#lose();
   }
 

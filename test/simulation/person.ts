@@ -54,7 +54,7 @@ export abstract class Person {
   protected abstract connected(): void;
   protected abstract heard(event: string, text: string): void;
   protected abstract refused(reason: string): void;
-  protected abstract sentAway(reason: string): void;
+  protected abstract handleGone(reason: string): void;
 
   get isOnline(): boolean {
     return this.#isOnline;
@@ -110,7 +110,7 @@ export abstract class Person {
           returnMs = retryAfterMs ?? returnMs;
           this.#isOnline = false;
           if (reason === 'ended') this.isDone = true;
-          this.sentAway(reason);
+          this.handleGone(reason);
         } else this.#hear(event as ServerEventName, text);
       },
     };

@@ -15,7 +15,7 @@ export class Screen extends Person {
   }
 
   protected connected(): void {}
-  protected sentAway(_reason: string): void {}
+  protected handleGone(_reason: string): void {}
   protected refused(_reason: string): void {}
 
   /** Whether it computes the class: one in each room does, which is enough to compare. */

@@ -47,7 +47,7 @@ export class Student extends Person {
     this.#forget();
   }
 
-  protected sentAway(reason: string): void {
+  protected handleGone(reason: string): void {
     if (reason === 'removed') this.#forget();
     if (reason === 'blocked') this.isDone = true;
   }

@@ -45,7 +45,7 @@ export async function goOn(name: string): Promise<void> {
     if (event === 'entries') simulation.add((payload as ServerPayload<'entries'>).entries);
     if (event === 'clock') {
       const { now, digest } = payload as ServerPayload<'clock'>;
-      simulation.allow(now, digest);
+      simulation.raiseCeiling(now, digest);
     }
   }
   simulation.advance(simulation.ceiling, () => false);

@@ -10,9 +10,9 @@ import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/stage/cluster/network-view.ts';
 import { InFlight } from '../diagrams/stage/cluster/in-flight.ts';
 import type { Connection } from '../net/connection.ts';
-import { loadEngine } from '../net/engine-for.ts';
+import { loadEngine } from '../net/load-engine.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
-import { follow, lagOf, type Following } from './follow.ts';
+import { nextShownTime, lagOf, type PlaybackState } from './playback.ts';
 import { LiveSimulation } from './live-simulation.ts';
 import { pastViewOf, type PastView } from './past-view.ts';
 
@@ -26,7 +26,7 @@ interface RunListener {
   observe(event: TimelineEvent): void;
   takeInput(node: NodeId, input: NodeInput): void;
   /** Called after each published update. */
-  passed(): void;
+  onUpdate(): void;
 }
 
 interface LiveClusterHost {
@@ -183,7 +183,7 @@ export class LiveCluster {
 
   takeClock({ now, digest }: ServerPayload<'clock'>): void {
     if (this.#pending !== null) this.#pending.payload = { ...this.#pending.payload, now };
-    this.#live?.allow(now, digest);
+    this.#live?.raiseCeiling(now, digest);
   }
 
   takePeople({ people, namesShown, bots, joinUrls, trouble: problem }: ServerPayload<'people'>): void {
@@ -238,7 +238,7 @@ export class LiveCluster {
     const playback = this.#playback(live);
     const target = this.catchingUp
       ? live.ceiling
-      : Math.max(follow(playback, elapsed), live.commandDue(playback));
+      : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
     if (!this.catchingUp) this.inFlight.advance(this.#shown, playback.pace);
@@ -261,7 +261,7 @@ export class LiveCluster {
     this.#host.listener?.observe(event);
   };
 
-  #playback(live: LiveSimulation): Following {
+  #playback(live: LiveSimulation): PlaybackState {
     const { pacePerMille, held } = live.simulation.class;
     return { shown: this.#shown, ceiling: live.ceiling, pace: pacePerMille / 1000, paused: held };
   }
@@ -271,7 +271,7 @@ export class LiveCluster {
     const hasChanged = simulation.seq !== this.#publishedSeq;
     if (!hasChanged && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
     this.#lastUpdate = realNow;
-    if (!this.catchingUp) this.#host.listener?.passed();
+    if (!this.catchingUp) this.#host.listener?.onUpdate();
     this.now = simulation.now;
     this.networkView = networkViewOf(simulation, this.networkView);
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))

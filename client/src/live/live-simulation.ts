@@ -3,7 +3,7 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import { createSimulation } from '../../../shared/engine/engines.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { unpackSimulation } from '../../../shared/wire/whole.ts';
-import { lagOf, type Following } from './follow.ts';
+import { lagOf, type PlaybackState } from './playback.ts';
 
 /** The expected digest at virtual time `now`, with all entries up to `seq` applied. */
 type DigestCheck = { readonly now: number; readonly seq: number; readonly digest: string };
@@ -50,14 +50,14 @@ export class LiveSimulation {
     return true;
   }
 
-  allow(now: number, digest: string | null): void {
+  raiseCeiling(now: number, digest: string | null): void {
     this.#ceiling = Math.max(this.#ceiling, now);
     const seq = this.entries.at(-1)?.seq ?? this.simulation.seq;
     if (digest !== null && now >= this.simulation.now) this.#checks.push({ now, seq, digest });
   }
 
   /** The time of the latest command that should show at once; 0 when there is none. */
-  commandDue(playback: Following): number {
+  commandDue(playback: PlaybackState): number {
     if (lagOf(playback) > JUMP_MAX_MS) return 0;
     for (let i = this.entries.length - 1; i >= this.#applied; i--) {
       const entry = this.entries[i];

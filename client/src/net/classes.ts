@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { ClassSummary, ListedRecording } from '../../../shared/wire/class-list.ts';
-import { call } from './http.ts';
-import { fetchOfClass } from './membership.ts';
+import { fetchJson } from './http.ts';
+import { fetchClassResource } from './membership.ts';
 import { expectOk, readReply, withJson } from './reply.ts';
 import { fetchWith } from './sign-in.ts';
 
@@ -22,16 +22,16 @@ const queryOf = (after: string | null): string =>
 // Every function here throws HttpError.
 
 export async function listClasses(after: string | null): Promise<Page<ClassSummary>> {
-  const { classes, next } = await call(`/api/classes${queryOf(after)}`, Classes);
+  const { classes, next } = await fetchJson(`/api/classes${queryOf(after)}`, Classes);
   return { items: classes, next };
 }
 
 export function fetchClass(id: string): Promise<ClassSummary> {
-  return readReply(fetchOfClass(id, urlOf(id), true), ClassSummary);
+  return readReply(fetchClassResource(id, urlOf(id), true), ClassSummary);
 }
 
 export async function listRecordingsOf(id: string, after: string | null): Promise<Page<ListedRecording>> {
-  const request = fetchOfClass(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
+  const request = fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
   const { recordings, next } = await readReply(request, Recordings);
   return { items: recordings, next };
 }
@@ -53,11 +53,11 @@ export async function deleteClass(id: string, secret: string): Promise<void> {
 }
 
 export async function classIdOf(code: string): Promise<string> {
-  const { classroom, recording } = await call(`/api/classrooms/${encodeURIComponent(code)}`, Room);
+  const { classroom, recording } = await fetchJson(`/api/classrooms/${encodeURIComponent(code)}`, Room);
   return classroomOf(classroom ?? recording ?? '');
 }
 
 /** Prompts for the instructor password if necessary. */
 export function recoverLink(id: string): Promise<v.InferOutput<typeof Link>> {
-  return call(`${urlOf(id)}/link`, Link, { method: 'POST' });
+  return fetchJson(`${urlOf(id)}/link`, Link, { method: 'POST' });
 }

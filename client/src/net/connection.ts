@@ -12,7 +12,7 @@ import type {
   ServerPayload,
 } from '../../../shared/wire/events.ts';
 import type { ConnectionStatus } from './status.ts';
-import { LastingSocket } from './socket.ts';
+import { ReconnectingSocket } from './socket.ts';
 import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';
 
 /** The server's reply, or why there is none. Only `no-answer` leaves it unknown whether the request took effect. */
@@ -60,7 +60,7 @@ export function openConnection(
         console.error(`${event}: ${parsed.issues[0].message}`);
         return;
       }
-      if (event === 'gone') socket.sentAway(parsed.output as ServerPayload<'gone'>);
+      if (event === 'gone') socket.handleGone(parsed.output as ServerPayload<'gone'>);
       for (const handler of handlers.get(event) ?? []) handler(parsed.output);
     },
   );
@@ -84,7 +84,7 @@ export function openConnection(
 }
 
 function createSocket(...args: Parameters<LocalTransport['createSocket']>): ClassSocket {
-  return localTransport()?.createSocket(...args) ?? new LastingSocket(...args);
+  return localTransport()?.createSocket(...args) ?? new ReconnectingSocket(...args);
 }
 
 /** Sends once and never queues while offline: a partition that starts a minute late is worse than none. */

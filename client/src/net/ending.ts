@@ -1,7 +1,7 @@
 import { Ending } from '../../../shared/wire/ending.ts';
-import { call } from './http.ts';
+import { fetchJson } from './http.ts';
 
 /** The summary of what a class learned, without the podium. Null if the request fails. */
 export function fetchEnding(code: string): Promise<Ending | null> {
-  return call(`/api/classrooms/${encodeURIComponent(code)}/ending`, Ending).catch(() => null);
+  return fetchJson(`/api/classrooms/${encodeURIComponent(code)}/ending`, Ending).catch(() => null);
 }

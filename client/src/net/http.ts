@@ -77,12 +77,12 @@ const ClassroomReply = v.object({
 
 /** Systems and workloads that a class can choose. */
 export function fetchOffer(): Promise<Offer> {
-  return call('/api/systems', Offer);
+  return fetchJson('/api/systems', Offer);
 }
 
 /** `overflow`: how to handle students when no node is free. */
 export function openClassroom(form: ClusterSetup & { readonly overflow: Overflow }): Promise<OpenReply> {
-  return call('/api/classrooms', OpenReply, {
+  return fetchJson('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(form),
@@ -97,7 +97,10 @@ export async function recordingOf(code: string): Promise<string | null> {
 /** Describes a class that cannot be joined; null if it can be, or if the request fails. */
 export async function describeClosed(code: string): Promise<ClosedClass | null> {
   try {
-    const { ended, ...closed } = await call(`/api/classrooms/${encodeURIComponent(code)}`, ClassroomReply);
+    const { ended, ...closed } = await fetchJson(
+      `/api/classrooms/${encodeURIComponent(code)}`,
+      ClassroomReply,
+    );
     return ended ? closed : null;
   } catch {
     return null;
@@ -105,7 +108,7 @@ export async function describeClosed(code: string): Promise<ClosedClass | null> 
 }
 
 /** Throws HttpError. */
-export function call<T>(
+export function fetchJson<T>(
   path: string,
   schema: v.GenericSchema<unknown, T>,
   request?: RequestInit,

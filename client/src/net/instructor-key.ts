@@ -19,7 +19,7 @@ export class InstructorKey {
   }
 
   /** Reads the secret from the URL fragment, or else from storage. */
-  take(url: Location): string | null {
+  read(url: Location): string | null {
     return readKey(url.hash) ?? readStorage(this.#storageKey);
   }
 

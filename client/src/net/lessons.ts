@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { call } from './http.ts';
+import { fetchJson } from './http.ts';
 import { newRequestId } from './request-id.ts';
 
 const OpenReply = v.object({ code: v.string(), consoleUrl: v.string() });
 
 /** Opens a class with a built-in lesson (by name) or a custom one. Throws HttpError. */
 export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenReply>> {
-  return call('/api/classrooms', OpenReply, {
+  return fetchJson('/api/classrooms', OpenReply, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ lesson }),
@@ -15,7 +15,7 @@ export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenRe
 
 /** Starts a lesson as the next act of an existing class. `secret` is the instructor's. Throws HttpError. */
 export async function giveLesson(code: string, secret: string, lesson: unknown): Promise<void> {
-  await call(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
+  await fetchJson(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',
     headers: { 'content-type': 'application/json', Authorization: `Bearer ${secret}` },
     body: JSON.stringify({ lesson, ref: newRequestId() }),

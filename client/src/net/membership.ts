@@ -3,7 +3,7 @@ import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { Membership, PROOFS_MAX } from '../../../shared/wire/class-list.ts';
 import { Token } from '../../../shared/wire/event.ts';
 import { listStorage } from '../ui/storage.ts';
-import { call } from './http.ts';
+import { fetchJson } from './http.ts';
 import { knownSecrets } from './instructor-key.ts';
 import { withJson } from './reply.ts';
 import { askToSignIn, fetchWith, needsSignIn, signInToken } from './sign-in.ts';
@@ -20,7 +20,7 @@ export async function findMembership(id: string): Promise<Membership | null> {
     (credential) => v.is(Token, credential),
   );
   for (let offset = 0; offset < credentials.length; offset += PROOFS_MAX) {
-    const { membership } = await call(
+    const { membership } = await fetchJson(
       path,
       Reply,
       withJson('POST', { proofs: credentials.slice(offset, offset + PROOFS_MAX) }),
@@ -34,7 +34,7 @@ export async function findMembership(id: string): Promise<Membership | null> {
  * Fetches a resource of a class with whatever credential the server needs. `mayPrompt`: whether to show the sign-in
  * form if this browser has none. Rejects if the server cannot be reached.
  */
-export async function fetchOfClass(id: string, path: string, mayPrompt: boolean): Promise<Response> {
+export async function fetchClassResource(id: string, path: string, mayPrompt: boolean): Promise<Response> {
   const response = await fetchWith(signInToken(), path);
   if (!needsSignIn(response)) return response;
   const membership = await findMembership(id);

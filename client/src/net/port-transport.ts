@@ -68,7 +68,7 @@ class PortSocket implements ClassSocket {
     const attempt = this.#attempt;
     void this.#hello().then((hello) => {
       if (attempt !== this.#attempt) return;
-      if (hello === null) return this.sentAway({ reason: 'superseded', retryAfterMs: null });
+      if (hello === null) return this.handleGone({ reason: 'superseded', retryAfterMs: null });
       this.#port = this.#dial(hello);
       this.#port.onmessage = ({ data }: MessageEvent<string>) => {
         if (attempt === this.#attempt) this.#receive(JSON.parse(data) as ServiceMessage);
@@ -93,7 +93,7 @@ class PortSocket implements ClassSocket {
     this.#listeners.clear();
   }
 
-  sentAway({ reason }: ServerPayload<'gone'>): void {
+  handleGone({ reason }: ServerPayload<'gone'>): void {
     if (reason === 'draining') this.#retry(reason);
     else this.#end({ kind: 'gone', reason });
   }

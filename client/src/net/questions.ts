@@ -1,6 +1,6 @@
 import { Gradebook } from '../../../shared/wire/gradebook.ts';
 import { PastQuestions, type PastQuestion } from '../../../shared/wire/past-question.ts';
-import { call } from './http.ts';
+import { fetchJson } from './http.ts';
 
 /**
  * Fetches a class's questions and their results. `proof`: a student's token or the instructor's secret, or null for
@@ -13,11 +13,11 @@ export async function fetchQuestions(
 ): Promise<readonly PastQuestion[]> {
   const address = `/api/classrooms/${encodeURIComponent(code)}/questions${names ? '?names' : ''}`;
   const request = proof === null ? {} : { headers: { Authorization: `Bearer ${proof}` } };
-  return (await call(address, PastQuestions, request)).questions;
+  return (await fetchJson(address, PastQuestions, request)).questions;
 }
 
 /** Throws HttpError. */
 export function fetchGradebook(code: string, secret: string): Promise<Gradebook> {
   const request = { headers: { Authorization: `Bearer ${secret}` } };
-  return call(`/api/classrooms/${encodeURIComponent(code)}/gradebook`, Gradebook, request);
+  return fetchJson(`/api/classrooms/${encodeURIComponent(code)}/gradebook`, Gradebook, request);
 }

@@ -3,7 +3,7 @@ import { readRecording } from '../../../shared/recording/read.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { expectOk, readReply } from './reply.ts';
-import { fetchOfClass, findMembership } from './membership.ts';
+import { fetchClassResource, findMembership } from './membership.ts';
 import { fetchWith } from './sign-in.ts';
 
 const LessonReply = v.object({ lesson: v.nullable(RecordedLesson) });
@@ -19,7 +19,7 @@ export async function fetchRecording(id: string): Promise<Recording | null> {
 /** Like `fetchRecording`, but returns the text for a worker to parse. */
 export async function fetchRecordingText(id: string): Promise<string | null> {
   try {
-    const response = await fetchOfClass(id, urlOf(id), false);
+    const response = await fetchClassResource(id, urlOf(id), false);
     return response.ok ? await response.text() : null;
   } catch {
     return null;
@@ -28,12 +28,12 @@ export async function fetchRecordingText(id: string): Promise<string | null> {
 
 /** Throws HttpError. */
 export function downloadRecording(id: string): Promise<Blob> {
-  return expectOk(fetchOfClass(id, urlOf(id), true));
+  return expectOk(fetchClassResource(id, urlOf(id), true));
 }
 
 /** The lesson in which a recording was made; null outside a lesson, or if the request fails. */
 export async function fetchRecordedLesson(id: string): Promise<RecordedLesson | null> {
-  const reply = await readReply(fetchOfClass(id, `${urlOf(id)}/lesson`, false), LessonReply).catch(
+  const reply = await readReply(fetchClassResource(id, `${urlOf(id)}/lesson`, false), LessonReply).catch(
     () => null,
   );
   return reply?.lesson ?? null;

@@ -2,7 +2,7 @@ import { io, type Socket } from 'socket.io-client';
 import { CONNECTION_REFUSALS, type ConnectionRefusal } from '../../../shared/wire/refusals.ts';
 import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
 import type { ConnectionStatus } from './status.ts';
-import { onReturn } from './return.ts';
+import { onPageResume } from './page-resume.ts';
 import type { ClassSocket } from './transport.ts';
 import { serverPath } from '../ui/server-path.ts';
 
@@ -13,7 +13,7 @@ const CROWDED_RETRY_MS = 4000;
 const RESUME_RETRY_MS = 10_000;
 
 /** A Socket.IO socket with reconnection and transport fallback. `Connection` handles the events themselves. */
-export class LastingSocket implements ClassSocket {
+export class ReconnectingSocket implements ClassSocket {
   readonly #room: string;
   readonly #socket: Socket;
   readonly #listeners = new Set<(status: ConnectionStatus) => void>();
@@ -39,7 +39,7 @@ export class LastingSocket implements ClassSocket {
       auth: (sendAuth) =>
         void Promise.resolve(hello()).then((greeting) =>
           greeting === null
-            ? this.sentAway({ reason: 'superseded', retryAfterMs: null })
+            ? this.handleGone({ reason: 'superseded', retryAfterMs: null })
             : sendAuth(greeting),
         ),
       // Where a school network blocks WebSocket, the next transport is tried at once.
@@ -58,7 +58,7 @@ export class LastingSocket implements ClassSocket {
     this.#socket.on('connect_error', (error) => this.#onConnectError(error));
     this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchHandshake()));
     this.#socket.onAny((event: string, payload: unknown) => onEvent(event, payload));
-    this.#stopWatching = onReturn((absence) => this.#onReturn(absence));
+    this.#stopWatching = onPageResume((absence) => this.#onPageResume(absence));
   }
 
   get status(): ConnectionStatus {
@@ -100,7 +100,7 @@ export class LastingSocket implements ClassSocket {
   }
 
   /** Handles `gone`. The server then closes the socket itself. */
-  sentAway({ reason, retryAfterMs }: ServerPayload<'gone'>): void {
+  handleGone({ reason, retryAfterMs }: ServerPayload<'gone'>): void {
     if (reason !== 'draining') {
       this.#setStatus({ kind: 'gone', reason });
       this.#socket.disconnect();
@@ -203,7 +203,7 @@ export class LastingSocket implements ClassSocket {
   }
 
   /** Skips the reconnection delay when the user returns, and replaces a socket that may be half-open. */
-  #onReturn(absence: 'short' | 'long'): void {
+  #onPageResume(absence: 'short' | 'long'): void {
     const kind = this.#status.kind;
     const isRetrying = kind === 'connecting' || kind === 'lost';
     if (isRetrying || (kind === 'online' && absence === 'long')) this.reconnect();

@@ -12,7 +12,7 @@ export interface ClassSocket {
   reconnect(): void;
   close(): void;
   /** The server has sent `gone`. */
-  sentAway(gone: ServerPayload<'gone'>): void;
+  handleGone(gone: ServerPayload<'gone'>): void;
 }
 
 /** Reaches a classroom service without the network, such as the one in a Web Worker. */

@@ -63,7 +63,7 @@ export class LivePast implements Source {
   }
 
   /** Puts away what has happened since the last time. */
-  passed(): void {
+  onUpdate(): void {
     if (this.#collector === null || this.#world === null) return;
     const fresh = this.#collector.take();
     if (fresh.until === fresh.from && fresh.events === 0) return;

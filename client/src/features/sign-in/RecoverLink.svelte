@@ -2,7 +2,7 @@
   import * as v from 'valibot';
   import { parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import { recoverLink } from '../../net/classes.ts';
-  import { call } from '../../net/http.ts';
+  import { fetchJson } from '../../net/http.ts';
   import { InstructorKey } from '../../net/instructor-key.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -16,7 +16,7 @@
   };
   let { classId, onrecovered }: Props = $props();
 
-  const server = call('/api/sign-in', v.object({ required: v.boolean() })).catch(() => null);
+  const server = fetchJson('/api/sign-in', v.object({ required: v.boolean() })).catch(() => null);
   let isAsking = $state(false);
   let isBusy = $state(false);
   let problem = $state<string | null>(null);

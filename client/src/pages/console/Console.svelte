@@ -11,11 +11,11 @@
   const code = $derived(parseRoomCode(typed));
   const key = $derived(code === null ? null : new InstructorKey(code));
   let pasted: string | null = $state(null);
-  const secret = $derived(pasted ?? key?.take(location) ?? null);
+  const secret = $derived(pasted ?? key?.read(location) ?? null);
 
   /** Opening a private link in this tab changes only the fragment and does not reload the page. */
   function onhashchange(): void {
-    pasted = key?.take(location) ?? pasted;
+    pasted = key?.read(location) ?? pasted;
   }
 </script>
 

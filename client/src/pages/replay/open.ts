@@ -3,8 +3,8 @@ import { FileTextError } from '../../../../shared/base/file-text.ts';
 import { readImported } from '../../../../shared/recording/imported.ts';
 import type { Damage } from '../../../../shared/recording/read.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-import { loadEngine } from '../../net/engine-for.ts';
-import { fetchOfClass } from '../../net/membership.ts';
+import { loadEngine } from '../../net/load-engine.ts';
+import { fetchClassResource } from '../../net/membership.ts';
 import { fetchRecordedLesson } from '../../net/recordings.ts';
 import { readRecordingFile } from '../../ui/read-file.ts';
 import { replayWords as words } from './words.ts';
@@ -54,7 +54,7 @@ export async function openText(text: string, isClean = true): Promise<Opened> {
 export async function openStored(id: string): Promise<Opened> {
   try {
     // With its damage, which the replay tells of.
-    const response = await fetchOfClass(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);
+    const response = await fetchClassResource(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);
     if (response.status === 401) return { run: null, errorMessage: words.notYours };
     if (!response.ok)
       return { run: null, errorMessage: response.status === 404 ? words.notFound : words.unreachable };

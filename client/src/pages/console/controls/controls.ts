@@ -35,14 +35,14 @@ export type Controls = {
 /** `getConsole` returns the cluster in view. `chooseGroups` moves to the group selector, wherever the layout has it. */
 export function controlsOf(getConsole: () => ClusterConsole, chooseGroups: () => void): Controls {
   const send = (...commands: readonly InstructorCommand[]): void =>
-    void getConsole().commands.give(CONTROL, ...commands);
+    void getConsole().commands.send(CONTROL, ...commands);
   /** The unacknowledged pace, so that a quick second press continues from it. */
   let pendingPace: number | null = null;
   const pace = (): number => pendingPace ?? getConsole().class?.pacePerMille ?? 1000;
   const setPace = async (perMille: number | undefined): Promise<void> => {
     if (perMille === undefined) return;
     pendingPace = perMille;
-    await getConsole().commands.give(CONTROL, { kind: 'pace', perMille });
+    await getConsole().commands.send(CONTROL, { kind: 'pace', perMille });
     if (pendingPace === perMille) pendingPace = null;
   };
   const toggle = (overlay: 'join' | 'keys'): void => {
@@ -79,10 +79,10 @@ export function controlsOf(getConsole: () => ClusterConsole, chooseGroups: () =>
 
 async function healAll({ commands, faults, healed, live }: ClusterConsole): Promise<void> {
   const seq = live.simulation?.seq ?? 0;
-  if (await commands.give(CONTROL, { kind: 'heal', between: null })) healed.note(faults, seq);
+  if (await commands.send(CONTROL, { kind: 'heal', between: null })) healed.note(faults, seq);
 }
 
 async function undoLast({ undoing, commands, healed }: ClusterConsole): Promise<void> {
   if (undoing === null) return;
-  if ((await commands.give(CONTROL, ...undoing.commands)) && undoing.isHealing) healed.forget();
+  if ((await commands.send(CONTROL, ...undoing.commands)) && undoing.isHealing) healed.forget();
 }

@@ -16,7 +16,7 @@
   );
 
   async function cut(between: readonly (readonly [string, string])[]): Promise<void> {
-    if (await clusterConsole.commands.give('cut-off', ...cutPairs(between, false)))
+    if (await clusterConsole.commands.send('cut-off', ...cutPairs(between, false)))
       clusterConsole.classroom.overlay = null;
   }
 </script>

@@ -13,7 +13,7 @@
   const newestFirst = $derived(clusterConsole.faults.toReversed());
 
   function undo(fault: ActiveFault): void {
-    void clusterConsole.commands.give(`undo ${fault.key}`, fault.undo);
+    void clusterConsole.commands.send(`undo ${fault.key}`, fault.undo);
   }
 </script>
 
@@ -26,7 +26,7 @@
       <Button
         size="s"
         tone="quiet"
-        onclick={() => clusterConsole.commands.give('undo-every', ...undoAll(clusterConsole.faults))}
+        onclick={() => clusterConsole.commands.send('undo-every', ...undoAll(clusterConsole.faults))}
       >
         {faultWords.undoEvery}
       </Button>

@@ -36,7 +36,7 @@
       running,
       everybody: clusterConsole.nodes,
     };
-    void clusterConsole.commands.give('cause', ...commandsOfCause(cause, place));
+    void clusterConsole.commands.send('cause', ...commandsOfCause(cause, place));
   }
 </script>
 

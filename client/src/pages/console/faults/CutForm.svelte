@@ -65,12 +65,12 @@
   }
 
   async function cut(): Promise<void> {
-    if (await clusterConsole.commands.give('cut', ...cutPairs(between, oneWay, how)))
+    if (await clusterConsole.commands.send('cut', ...cutPairs(between, oneWay, how)))
       clusterConsole.chosen = [];
   }
 
   async function heal(): Promise<void> {
-    if (await clusterConsole.commands.give('cut', ...healPairs(between))) clusterConsole.chosen = [];
+    if (await clusterConsole.commands.send('cut', ...healPairs(between))) clusterConsole.chosen = [];
   }
 </script>
 

@@ -12,7 +12,7 @@
 
   function set(name: DistanceName): void {
     const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0).map((group) => group.name);
-    void clusterConsole.commands.give('distances', ...commandsOfDistances(name, groups));
+    void clusterConsole.commands.send('distances', ...commandsOfDistances(name, groups));
   }
 </script>
 

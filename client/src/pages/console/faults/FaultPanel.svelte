@@ -33,7 +33,7 @@
   const node = $derived(lone ?? clusterConsole.selected ?? clusterConsole.nodes[0] ?? null);
 
   function isolate(name: string): void {
-    void clusterConsole.commands.give('isolate', { kind: 'isolate', node: name });
+    void clusterConsole.commands.send('isolate', { kind: 'isolate', node: name });
   }
 </script>
 

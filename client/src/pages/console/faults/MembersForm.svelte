@@ -55,7 +55,7 @@
       key: node,
       ...(given.length === 0 ? {} : { options: Object.fromEntries(given) }),
     };
-    void clusterConsole.commands.give(control, { kind: 'operate', node: via, operation });
+    void clusterConsole.commands.send(control, { kind: 'operate', node: via, operation });
   }
 </script>
 

@@ -60,7 +60,7 @@
       ...(loss === null ? {} : { loss: Math.round(loss * 10_000) }),
       ...(duplication === null ? {} : { duplication: Math.round(duplication * 10_000) }),
     };
-    await clusterConsole.commands.give('link', command);
+    await clusterConsole.commands.send('link', command);
   }
 </script>
 

@@ -28,7 +28,7 @@
   function cut(shape: ShapeName): void {
     const start = Math.max(0, clusterConsole.nodes.indexOf(first ?? ''));
     const nodes = [...clusterConsole.nodes.slice(start), ...clusterConsole.nodes.slice(0, start)];
-    void clusterConsole.commands.give('shape', {
+    void clusterConsole.commands.send('shape', {
       kind: 'shape',
       shape,
       ...(shape === 'sides' ? { sides } : {}),

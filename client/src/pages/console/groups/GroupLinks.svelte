@@ -33,7 +33,7 @@
             <Button
               size="s"
               aria-label={groupWords.cutNamed(a, b)}
-              onclick={() => clusterConsole.commands.give('links', ...cutPairs([[a, b]], false))}
+              onclick={() => clusterConsole.commands.send('links', ...cutPairs([[a, b]], false))}
               >{groupWords.cut}</Button
             >
           {/if}
@@ -41,7 +41,7 @@
             <Button
               size="s"
               aria-label={groupWords.healNamed(a, b)}
-              onclick={() => clusterConsole.commands.give('links', ...healPairs([[a, b]]))}
+              onclick={() => clusterConsole.commands.send('links', ...healPairs([[a, b]]))}
               >{groupWords.heal}</Button
             >
           {/if}

@@ -24,7 +24,7 @@
     problem = taken ? groupWords.taken(wanted) : null;
     if (taken) return;
     clusterConsole.showGroup(wanted);
-    if (await clusterConsole.commands.give('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
+    if (await clusterConsole.commands.send('group', { kind: 'group', name: wanted, nodes: [] })) name = '';
   }
 </script>
 
@@ -36,7 +36,7 @@
         <Button
           size="s"
           onclick={() =>
-            clusterConsole.commands.give(
+            clusterConsole.commands.send(
               'arrange',
               ...arrange(arrangement, clusterConsole.nodes, clusterConsole.groups),
             )}
@@ -63,7 +63,7 @@
               value={null}
               empty={groupWords.empty}
               onchange={(node: string) =>
-                clusterConsole.commands.give('group', { kind: 'move', node, group: group.name })}
+                clusterConsole.commands.send('group', { kind: 'move', node, group: group.name })}
             />
             <Button
               size="s"

@@ -24,7 +24,7 @@
       {#each others as group (group.name)}
         <Button
           size="s"
-          onclick={() => clusterConsole.commands.give(control, { kind: 'move', node, group: group.name })}
+          onclick={() => clusterConsole.commands.send(control, { kind: 'move', node, group: group.name })}
         >
           {#snippet icon()}<GroupShape group={group.name} size={18} />{/snippet}
           {group.name}

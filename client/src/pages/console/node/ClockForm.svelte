@@ -16,7 +16,7 @@
   function setClock(event: SubmitEvent): void {
     event.preventDefault();
     if (offset === null && drift === null) return;
-    void clusterConsole.commands.give(control, {
+    void clusterConsole.commands.send(control, {
       kind: 'skew',
       node,
       offset: Math.round(offset ?? 0),
@@ -27,7 +27,7 @@
   function jumpClock(event: SubmitEvent): void {
     event.preventDefault();
     if (jump !== null)
-      void clusterConsole.commands.give(control, { kind: 'jump', node, by: Math.round(jump) });
+      void clusterConsole.commands.send(control, { kind: 'jump', node, by: Math.round(jump) });
   }
 </script>
 

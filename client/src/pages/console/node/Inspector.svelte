@@ -8,7 +8,7 @@
   import MoveTo from '../groups/MoveTo.svelte';
   import NodeActions from './NodeActions.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
-  import NodeTruth from './NodeTruth.svelte';
+  import NodeState from './NodeState.svelte';
   import OperateForm from './OperateForm.svelte';
 
   /** A node's actual state and the actions on it. Only the instructor sees this. */
@@ -46,7 +46,7 @@
           <OperationList operations={found.operations} hideNode />
         {/if}
       </section>
-      <NodeTruth {found} others={clusterConsole.nodes.length - 1} agrees={row?.agrees ?? null} />
+      <NodeState {found} others={clusterConsole.nodes.length - 1} agrees={row?.agrees ?? null} />
       <section aria-labelledby="node-faults-title">
         <h3 id="node-faults-title">{nodeWords.faults}</h3>
         <NodeActions {clusterConsole} node={found.node} />

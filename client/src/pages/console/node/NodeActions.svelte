@@ -35,7 +35,7 @@
 </script>
 
 <div class="actions">
-  <Presets {presets} onpress={(action) => void clusterConsole.commands.give(control, commands[action])} />
+  <Presets {presets} onpress={(action) => void clusterConsole.commands.send(control, commands[action])} />
   <Refused commands={clusterConsole.commands} {control} />
   {#if machine !== 'down'}
     <ClockForm {clusterConsole} {node} {control} />

@@ -50,7 +50,7 @@
     const { expected } = form;
     const draft = { kind, key, value, expected, to };
     const operation = requestFrom(draft, values, optionsFor(kind, options, form.options));
-    void clusterConsole.commands.give(control, { kind: 'operate', node, operation });
+    void clusterConsole.commands.send(control, { kind: 'operate', node, operation });
   }
 </script>
 

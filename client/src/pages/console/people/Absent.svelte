@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
-  import { isMissed, rosterWords } from './words.ts';
+  import { areManyAway, rosterWords } from './words.ts';
 
   /** Warns when many students have really disconnected, because they miss whatever happens next. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -14,14 +14,14 @@
   );
 </script>
 
-{#if goesOn && isMissed(here, away)}
+{#if goesOn && areManyAway(here, away)}
   <div>
     <WifiOff size={20} aria-hidden="true" />
     <p role="status"><strong>{rosterWords.missed(away, here + away)}</strong> {rosterWords.missedText}</p>
     <Button
       size="s"
       tone="primary"
-      onclick={() => clusterConsole.commands.give('missed', { kind: 'hold', held: true })}
+      onclick={() => clusterConsole.commands.send('missed', { kind: 'hold', held: true })}
     >
       {rosterWords.holdForThem}
     </Button>

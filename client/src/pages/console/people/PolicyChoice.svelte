@@ -13,7 +13,7 @@
   const options = (['keep', 'pause', 'crash'] as const).map((value) => ({ value, label: words[value][0] }));
 
   function choose(onLoss: LossPolicy): void {
-    if (onLoss !== policy) void clusterConsole.commands.give('policy', { kind: 'policy', onLoss });
+    if (onLoss !== policy) void clusterConsole.commands.send('policy', { kind: 'policy', onLoss });
   }
 </script>
 

@@ -65,6 +65,6 @@ export function absence(ms: number): string {
 }
 
 /** Whether enough students have disconnected that the class should wait: a quarter, and at least two. */
-export function isMissed(here: number, away: number): boolean {
+export function areManyAway(here: number, away: number): boolean {
   return away >= 2 && 4 * away >= here + away;
 }

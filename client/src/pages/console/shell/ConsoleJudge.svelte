@@ -25,7 +25,7 @@
   }
 
   function setTargets(targets: ServiceTargets): void {
-    void clusterConsole.commands.give('promise', { kind: 'promise', ...targetFieldsOf(targets) });
+    void clusterConsole.commands.send('promise', { kind: 'promise', ...targetFieldsOf(targets) });
   }
 
   $effect(() => {

@@ -21,7 +21,7 @@
 
   async function show(at: number): Promise<void> {
     const isStill = isOver || (clusterConsole.class?.held ?? false);
-    if (!isStill && !(await clusterConsole.commands.give(control, { kind: 'hold', held: true }))) return;
+    if (!isStill && !(await clusterConsole.commands.send(control, { kind: 'hold', held: true }))) return;
     await clusterConsole.commands.show(control, at);
   }
 </script>

@@ -17,12 +17,12 @@
 
   function link(from: string, to: string, oneWay: boolean, state: BundleView['state']): void {
     const links = { from: clusterConsole.sideOf(from), to: clusterConsole.sideOf(to), oneWay };
-    if (state === 'up') void clusterConsole.commands.give(control, { kind: 'cut', ...links });
-    else void clusterConsole.commands.give(control, { kind: 'heal', between: { ...links, oneWay: false } });
+    if (state === 'up') void clusterConsole.commands.send(control, { kind: 'cut', ...links });
+    else void clusterConsole.commands.send(control, { kind: 'heal', between: { ...links, oneWay: false } });
   }
 
   function move(node: NodeId, group: string): void {
-    if (group !== '') void clusterConsole.commands.give(control, { kind: 'move', node, group });
+    if (group !== '') void clusterConsole.commands.send(control, { kind: 'move', node, group });
   }
 </script>
 

@@ -8,7 +8,7 @@
   import JoinCard from './JoinCard.svelte';
   import Recovery from './Recovery.svelte';
   import HealthAlerts from './HealthAlerts.svelte';
-  import { attend } from '../state/attend.svelte.ts';
+  import { startConsoleEffects } from '../state/console-effects.svelte.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import AskDialog from '../poll/AskDialog.svelte';
   import DiscardDialog from '../presenter/DiscardDialog.svelte';
@@ -46,7 +46,7 @@
     if (lesson !== null) pressSlideKey(event, classroom.lessonControls, shownView === 'controls');
   }
 
-  $effect(() => attend(clusterConsole));
+  $effect(() => startConsoleEffects(clusterConsole));
 </script>
 
 <svelte:window {onkeydown} />

@@ -15,8 +15,8 @@ import { History, latest, SideTallies, type SideTally } from '../operations/hist
 import { inspect, type Inspection } from '../node/inspect.ts';
 import { countHere, Roster, type RosterRow, type RosterSnapshot } from '../people/roster.ts';
 import { sharersOf, type Sharer } from '../people/sharers.ts';
-import { steady } from './steady.ts';
-import { Healed, type Undoing } from './undoing.svelte.ts';
+import { stableResult } from './stable-result.ts';
+import { HealHistory, type UndoAction } from './undo.svelte.ts';
 import type { Draft } from '../../../features/request-form/request-draft.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
@@ -45,7 +45,7 @@ export class ClusterConsole {
   /** Recent history, for the space-time diagram. */
   readonly past = new LivePast();
   readonly moments = new LiveMoments();
-  readonly healed = new Healed();
+  readonly healed = new HealHistory();
 
   /** The node whose inspector is open. */
   selected: NodeId | null = $state(null);
@@ -72,27 +72,27 @@ export class ClusterConsole {
     readiness: this.live.readiness,
     at: Date.now(),
   }));
-  readonly #readFaults = steady(() => {
+  readonly #readFaults = stableResult(() => {
     const { simulation, entries } = this.live;
     return simulation === null ? [] : this.#faultList.read(simulation, entries);
   });
-  readonly #readGroups = steady(() =>
+  readonly #readGroups = stableResult(() =>
     this.live.simulation === null ? [] : groupsOf(this.live.simulation.world),
   );
-  readonly #readOperations = steady(() =>
+  readonly #readOperations = stableResult(() =>
     this.live.simulation === null ? [] : latest(this.live.simulation, LISTED_MAX),
   );
-  readonly #inspect = steady(() => {
+  readonly #inspect = stableResult(() => {
     const { simulation } = this.live;
     return simulation === null || this.selected === null ? null : inspect(simulation, this.selected);
   });
-  readonly #readTallies = steady(() => {
+  readonly #readTallies = stableResult(() => {
     const { simulation, situation } = this.live;
     return simulation === null || situation === null
       ? []
       : this.#sideTallies.read(simulation, situation.sides);
   });
-  readonly #readClass = steady(() => this.live.simulation?.class ?? null);
+  readonly #readClass = stableResult(() => this.live.simulation?.class ?? null);
 
   #lastNetworkView: NetworkView | null = null;
   /** Keeps the last view during a resync: a blank picture would suggest that the cluster is gone. */
@@ -101,7 +101,7 @@ export class ClusterConsole {
   );
   readonly faults: readonly ActiveFault[] = $derived.by(() => this.#track(this.#readFaults));
   /** What the Undo button would revert, if anything. */
-  readonly undoing: Undoing | null = $derived(this.healed.undoing(this.faults));
+  readonly undoing: UndoAction | null = $derived(this.healed.undoing(this.faults));
   readonly groups: readonly Group[] = $derived.by(() => this.#track(this.#readGroups));
   readonly operations: readonly OperationRecord[] = $derived.by(() => this.#track(this.#readOperations));
   readonly class = $derived.by(() => this.#track(this.#readClass));

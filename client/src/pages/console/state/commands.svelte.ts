@@ -12,7 +12,7 @@ import { actWords } from '../acts/words.ts';
 const CLOSED_RESULT = { ok: false, code: 'offline' } as const;
 
 /** Where a console's commands go. */
-export interface Reach {
+export interface CommandScope {
   /** Whether commands go to every cluster of the act. */
   readonly isEverywhere: boolean;
   /** Translates a command for the cluster in view into equivalents that work in every cluster. */
@@ -23,10 +23,10 @@ export interface Reach {
 export class Commands extends ControlStatuses {
   readonly #connection: Pick<Connection, 'request'>;
   readonly #sync: SyncState;
-  readonly #reach: Reach;
+  readonly #reach: CommandScope;
   #closed = false;
 
-  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, reach: Reach) {
+  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, reach: CommandScope) {
     super();
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'recording');
@@ -40,7 +40,7 @@ export class Commands extends ControlStatuses {
   }
 
   /** Sends commands in order, each after the previous one is recorded. Resolves to false at the first failure. */
-  give(control: string, ...commands: readonly InstructorCommand[]): Promise<boolean> {
+  send(control: string, ...commands: readonly InstructorCommand[]): Promise<boolean> {
     const { isEverywhere } = this.#reach;
     const translated = isEverywhere
       ? commands.flatMap((command) => this.#reach.translate(command))
@@ -72,7 +72,7 @@ export class Commands extends ControlStatuses {
 
   /** Kills the server that owns the class. A missing reply counts as success. */
   async killServer(control: string): Promise<boolean> {
-    return this.settle(control, async () => {
+    return this.track(control, async () => {
       const kill = () => {
         const signIn = signInToken();
         return this.#connection.request('kill', signIn === null ? {} : { signIn });
@@ -86,7 +86,7 @@ export class Commands extends ControlStatuses {
   /** Resolves to the new secret, or to null on failure. */
   async rotate(control: string): Promise<string | null> {
     let secret: string | null = null;
-    await this.settle(control, async () => {
+    await this.track(control, async () => {
       const reply = await this.#connection.request('rotate', {});
       if (reply.ok) secret = reply.secret;
       return reply;
@@ -100,7 +100,7 @@ export class Commands extends ControlStatuses {
     event: E,
     payload: ClientPayload<E>,
   ): Promise<boolean> {
-    return this.settle(control, async () =>
+    return this.track(control, async () =>
       this.#closed ? CLOSED_RESULT : this.#connection.request(event, payload),
     );
   }
@@ -110,7 +110,7 @@ export class Commands extends ControlStatuses {
     commands: readonly InstructorCommand[],
     event: 'command' | 'everywhere',
   ): Promise<boolean> {
-    return this.settle(control, async () => {
+    return this.track(control, async () => {
       let outcome: Outcome = { ok: true };
       for (const command of commands) {
         const reply = await this.#record(event, command);

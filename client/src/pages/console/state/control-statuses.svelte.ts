@@ -32,7 +32,7 @@ export class ControlStatuses {
     this.#set(control, null);
   }
 
-  protected async settle(control: string, send: () => Promise<Outcome>): Promise<boolean> {
+  protected async track(control: string, send: () => Promise<Outcome>): Promise<boolean> {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
     const reply = await send();

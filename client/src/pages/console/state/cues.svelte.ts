@@ -68,7 +68,7 @@ export class Cues extends ControlStatuses {
 
   /** Switches this console to another cluster. The server then sends its recording. */
   look(cluster: string): Promise<boolean> {
-    return this.settle('look', () => this.#connection.request('look', { cluster }));
+    return this.track('look', () => this.#connection.request('look', { cluster }));
   }
 
   /**
@@ -76,7 +76,7 @@ export class Cues extends ControlStatuses {
    * twice.
    */
   #send(control: string, cue: Cue): Promise<boolean> {
-    return this.settle(control, async () => {
+    return this.track(control, async () => {
       const text = JSON.stringify(cue);
       const before = this.#unacknowledged.get(control);
       const isResend = before?.text === text;

@@ -8,7 +8,7 @@ import { announcementText } from '../words.ts';
  * Starts the background effects for the cluster in view: analysis, key moments, announcements, the checklist, and
  * showing the results after the class. Call it inside an effect; they stop when that effect is destroyed.
  */
-export function attend(clusterConsole: ClusterConsole): void {
+export function startConsoleEffects(clusterConsole: ClusterConsole): void {
   const announcer = new Announcer();
   const { classroom } = clusterConsole;
   const hasFinalResults = $derived(

@@ -5,7 +5,7 @@ const STEP_MS = 300;
 /** The maximum speed of a view that is catching up, as a multiple of its pace. */
 const SPEEDUP_MAX = 12;
 
-export type Following = {
+export type PlaybackState = {
   /** The virtual time on screen. */
   readonly shown: number;
   /** The latest virtual time that the server has confirmed. */
@@ -19,7 +19,7 @@ export type Following = {
  * The virtual time to show after `elapsedMs` real milliseconds. It advances at the pace, adjusted to maintain the
  * buffer, and never passes the ceiling: a view that ran ahead of the server might have to roll back.
  */
-export function follow({ shown, ceiling, pace, paused }: Following, elapsedMs: number): number {
+export function nextShownTime({ shown, ceiling, pace, paused }: PlaybackState, elapsedMs: number): number {
   const behind = ceiling - shown;
   if (behind <= 0) return shown;
   const buffer = pace * BUFFER_MS;
@@ -30,6 +30,6 @@ export function follow({ shown, ceiling, pace, paused }: Following, elapsedMs: n
 }
 
 /** How far a view is behind the server, in real milliseconds. */
-export function lagOf({ shown, ceiling, pace }: Following): number {
+export function lagOf({ shown, ceiling, pace }: PlaybackState): number {
   return (ceiling - shown) / pace;
 }

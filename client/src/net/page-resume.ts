@@ -5,7 +5,7 @@ const LONG_ABSENCE_MS = 30_000;
  * Calls back when the page becomes visible or the device comes back online. `long` means that an existing connection
  * cannot be trusted: a phone that slept or changed networks often has a half-open socket.
  */
-export function onReturn(callback: (absence: 'short' | 'long') => void): () => void {
+export function onPageResume(callback: (absence: 'short' | 'long') => void): () => void {
   let hiddenAt: number | null = null;
   const onVisibility = (): void => {
     if (document.visibilityState === 'hidden') {

@@ -3,14 +3,14 @@ import { faultText } from '../../../text/faults.ts';
 import { again, isCut, type ActiveFault } from '../../../moments/faults.ts';
 
 /** The commands that undo the last action, its description, and whether it was a heal. */
-export type Undoing = {
+export type UndoAction = {
   readonly commands: readonly InstructorCommand[];
   readonly what: string;
   readonly isHealing: boolean;
 };
 
 /** Remembers the cuts that the last heal removed, so that Undo can restore them. */
-export class Healed {
+export class HealHistory {
   #last: { readonly cuts: readonly ActiveFault[]; readonly seq: number } | null = $state.raw(null);
 
   /** Records a heal of all links. `faults` and `seq` are the active faults and the last entry just before it. */
@@ -25,7 +25,7 @@ export class Healed {
   }
 
   /** What Undo would revert: the latest fault, or the heal if that came later. Null if there is nothing to undo. */
-  undoing(faults: readonly ActiveFault[]): Undoing | null {
+  undoing(faults: readonly ActiveFault[]): UndoAction | null {
     const latest = faults.at(-1);
     const healed = this.#last;
     const isLater = healed !== null && faults.every(({ made }) => made === null || made.seq <= healed.seq);

@@ -1,7 +1,6 @@
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
 import regexp from 'eslint-plugin-regexp';
-import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
@@ -15,6 +14,11 @@ const unawaitedPromises = [
   selector: `ExpressionStatement > CallExpression > MemberExpression.callee[property.name!=/^(on|once)$/] > ${promise}.object`,
   message: 'This is a promise: await it.',
 }));
+
+// Lets TypeScript read components as the parser translates them. Otherwise it rebuilds its program for each component.
+// The parser reads this variable when it is loaded.
+process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
+const { default: svelte } = await import('eslint-plugin-svelte');
 
 export default defineConfig(
   { ignores: ['dist', 'data', 'coverage', 'client/public/engines', 'shared/engine/released'] },
@@ -58,7 +62,7 @@ export default defineConfig(
     rules: { 'svelte/no-at-html-tags': 'error' },
   },
   {
-    // Here a component that is imported has props of type any; svelte-check knows them and checks their use.
+    // The parser's types for imported components are incomplete; svelte-check knows them and checks their use.
     files: ['**/*.svelte'],
     rules: {
       '@typescript-eslint/no-unsafe-argument': 'off',

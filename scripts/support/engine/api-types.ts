@@ -39,7 +39,7 @@ class Writer {
   write(first: Named): string {
     this.#add(first);
     const texts = [...this.#written.values()].map(({ text }) => text);
-    return `// The door of a released engine, written by \`npm run release\`.\n${texts.join('\n')}\n`;
+    return `// The API of a released engine, written by \`npm run release\`.\n${texts.join('\n')}\n`;
   }
 
   #add(declaration: Named): void {

@@ -12,7 +12,7 @@ import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
 
-/** A student's page is resuming its seat, showing the join form (`door`), seated, or disconnected for good. */
+/** A student's page is resuming its seat, showing the join form, seated, or disconnected for good. */
 type StudentPhase = 'resuming' | 'joining' | 'seated' | 'gone';
 
 /** A server that knows the token answers with the seat at once; silence means that the seat is no more. */

@@ -33,8 +33,8 @@ export const outcomeClassWords: Readonly<Record<OutcomeClass, OutcomeWords>> = {
   info: outcomeWords.unknown,
 };
 
-const CAUSE_WORDS: Readonly<Record<FailureCause, string>> = {
-  timeout: 'timed out',
+const CAUSE_WORDS: Readonly<Record<Exclude<FailureCause, 'refused'>, string>> = {
+  timeout: 'timeout',
   unreachable: 'unreachable',
   disconnected: 'connection lost',
   'no-quorum': 'no quorum',
@@ -42,21 +42,20 @@ const CAUSE_WORDS: Readonly<Record<FailureCause, string>> = {
   'server-error': 'server error',
   conflict: 'conflict',
   locked: 'locked',
-  'vote-timeout': 'vote timed out',
+  'vote-timeout': 'vote timeout',
   aborted: 'aborted',
   taken: 'taken',
   'sold-out': 'sold out',
   'insufficient-funds': 'not enough money',
   'half-done': 'half done',
-  refused: 'refused',
 };
 
-/** The outcome with its cause, for screens that do not show the literal error: "failed: timed out". */
+/** The outcome with its cause, for screens that do not show the literal error: "failed: timeout". */
 export function outcomeLabel(outcome: RequestOutcome): string {
-  const { short, long } = outcomeWords[outcome.kind];
+  const { short } = outcomeWords[outcome.kind];
   if (outcome.kind !== 'failed' && outcome.kind !== 'unknown') return short;
-  // Only the last attempt was refused: an earlier one may have taken effect.
-  if (outcome.kind === 'unknown' && outcome.cause === 'refused') return long;
+  // "Refused" adds nothing to "failed", and would contradict "unknown", where an earlier attempt may have taken effect.
+  if (outcome.cause === 'refused') return short;
   const cause = CAUSE_WORDS[outcome.cause];
   return outcome.holder === null ? `${short}: ${cause}` : `${short}: ${cause} by ${outcome.holder}`;
 }

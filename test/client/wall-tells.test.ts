@@ -199,12 +199,12 @@ describe('what became of what was asked', () => {
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: waiting 4 s']);
     expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 Write green: OK', 'n3 Read colour: green']);
     played.simulation.advance(played.simulation.now + 8000);
-    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timed out']);
+    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timeout']);
   });
 
   test('a read that times out is not called refused, and an increment says its amount', () => {
     const cut = new Played('etcd').cut().request('n1', { kind: 'read', key: 'colour' }, 15_000);
-    expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: failed: timed out']);
+    expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: failed: timeout']);
     const paid = new Played('single-copy').request('n1', { kind: 'increment', key: 'bill', value: 20 });
     expect(asked(paid, SIDES.A)).toEqual(['n1 Increment bill by 20: OK']);
   });

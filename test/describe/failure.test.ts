@@ -26,14 +26,14 @@ test.each<[string, FailureCause]>([
 });
 
 test.each([
-  ['fail', 'context deadline exceeded', 'failed: timed out'],
-  ['info', 'context deadline exceeded', 'unknown: timed out'],
+  ['fail', 'context deadline exceeded', 'failed: timeout'],
+  ['info', 'context deadline exceeded', 'unknown: timeout'],
   ['fail', 'Lock wait timeout exceeded; try restarting transaction', 'failed: locked'],
   ['fail', 'connection refused', 'failed: unreachable'],
   ['fail', 'taken by Ada Lovelace', 'failed: taken by Ada Lovelace'],
   ['fail', 'held by timeout', 'failed: taken by timeout'],
-  ['fail', 'CLUSTERDOWN The cluster is down', 'failed: refused'],
-  ['info', 'CLUSTERDOWN The cluster is down', 'outcome unknown'],
+  ['fail', 'CLUSTERDOWN The cluster is down', 'failed'],
+  ['info', 'CLUSTERDOWN The cluster is down', 'unknown'],
 ] as const)('%s with "%s" reads "%s"', (outcomeClass, error, label) => {
   const outcome = outcomeOf({ invoked: 0, returned: 10, class: outcomeClass, error, result: null });
   expect(outcomeLabel(outcome)).toBe(label);

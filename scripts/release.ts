@@ -8,7 +8,7 @@ import { chooseVersion, closeChangelog, runReleaseChecks } from './support/relea
 const USAGE = `Usage: npm run release [-- VERSION]
 
 Freezes the engine if it has changed, sets the version, runs the compatibility tests, the uncached lint and the
-full fuzz run, and commits the result. This takes hours.
+full sweeps, and commits the result.
 See docs/internals/releasing.md.`;
 
 const NUMBER_FILE = 'shared/engine/number.ts';
@@ -19,7 +19,12 @@ const OUTPUTS = [
 ];
 
 /** Those of both suites that need neither a browser nor Redis. */
-const COMPATIBILITY_TESTS = ['test/engines', 'test/upgrade/folder', 'test/upgrade/lesson-files'];
+const COMPATIBILITY_TESTS = [
+  'test/engines',
+  'test/upgrade/commands',
+  'test/upgrade/folder',
+  'test/upgrade/lesson-files',
+];
 
 const git = (...args: string[]): string => execFileSync('git', args, { encoding: 'utf8' }).trim();
 

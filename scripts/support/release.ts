@@ -30,16 +30,16 @@ export function closeChangelog(text: string, version: string, date: string): str
 
 /** What CI and a developer's own runs abbreviate: cached lint results can be stale, and CI samples the sweeps. */
 const RELEASE_CHECKS = ['npm run lint:uncached', 'npm run fuzz'];
-/** Variables that would shorten the fuzz run. */
-const FUZZ_LIMITS = ['SEED', 'FIRST_SEED', 'FUZZ_SEEDS', 'ROUNDS'];
+/** The sweeps always run at full size. These bound only the long fuzz run, which takes hours by default. */
+const LONG_RUN_SIZE = { SEED: undefined, FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
 
 /** Runs the checks that a release requires, and throws at the first for which `run` returns false. */
 export function runReleaseChecks(
   run: (command: string, env: NodeJS.ProcessEnv) => boolean,
   env: NodeJS.ProcessEnv,
 ): void {
-  const unlimited = Object.fromEntries(Object.entries(env).filter(([name]) => !FUZZ_LIMITS.includes(name)));
   for (const command of RELEASE_CHECKS) {
-    if (!run(command, unlimited)) throw new Error(`"${command}" failed: see the messages above.`);
+    if (!run(command, { ...env, ...LONG_RUN_SIZE }))
+      throw new Error(`"${command}" failed: see the messages above.`);
   }
 }

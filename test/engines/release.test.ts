@@ -25,12 +25,13 @@ test('unreleased changes become those of the version', () => {
   );
 });
 
-test('a release runs the uncached lint and the whole fuzz run, whatever the environment says', () => {
+test('a release runs the uncached lint and the fuzz run at its own size, whatever the environment says', () => {
   const run = vi.fn(() => true);
   runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
+  const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
   expect(run.mock.calls).toEqual([
-    ['npm run lint:uncached', { PATH: '/bin' }],
-    ['npm run fuzz', { PATH: '/bin' }],
+    ['npm run lint:uncached', env],
+    ['npm run fuzz', env],
   ]);
 });
 

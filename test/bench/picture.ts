@@ -12,7 +12,7 @@ type Figures = {
 
 const SIZES = [40, 300];
 
-/** The cluster picture as a class of 300 sees it, with the run folded on the same page. */
+/** The cluster picture as a class of 300 sees it, with the run replayed on the same page. */
 export const picture: Bench = {
   name: 'picture',
   text: 'The cluster animation in Chromium without a GPU',

@@ -8,46 +8,46 @@ const stage = new SteppedStage();
 test('Next act leads the same people to another system, and nobody scans again', async () => {
   const room = await stage.open({ system: 'etcd', nodes: 5, overflow: 'share' });
   onTestFinished(() => room.close());
-  const desk = await room.console();
+  const consolePage = await room.console();
   const phones = [];
   for (const name of ['Ada', 'Grace', 'Barbara']) phones.push(await room.student(name));
-  await desk.getByText('3 of 5 here').waitFor();
+  await consolePage.getByText('3 of 5 here').waitFor();
   const [ada] = phones;
   if (ada === undefined) throw new Error('nobody joined');
   await operate(ada, 'Write', 'red');
   await latestOperation(ada, /write colour = red.*OK/s);
-  await desk.getByText('colour = red').first().waitFor();
+  await consolePage.getByText('colour = red').first().waitFor();
   const nodes = await Promise.all(phones.map(nodeOf));
   const addresses = phones.map((phone) => phone.url());
 
-  await desk.getByRole('button', { name: 'Next act', exact: true }).click();
-  const dialog = desk.getByRole('dialog', { name: 'Next act' });
+  await consolePage.getByRole('button', { name: 'Next act', exact: true }).click();
+  const dialog = consolePage.getByRole('dialog', { name: 'Next act' });
   await dialog.getByText('3 students keep their nodes.').waitFor();
   await dialog.getByText('Any replica accepts writes').click();
   await dialog.getByRole('radio', { name: /^Dynamo \(/ }).check();
   await dialog.getByRole('radio', { name: 'Shopping cart' }).check({ force: true });
-  await expectAccessible(desk);
+  await expectAccessible(consolePage);
   await dialog.getByRole('button', { name: 'Start the next act' }).click();
   await dialog.waitFor({ state: 'hidden' });
 
   for (const phone of phones) await phone.getByRole('button', { name: /^Add/ }).first().waitFor();
   await expect.poll(() => Promise.all(phones.map(nodeOf))).toEqual(nodes);
   expect(phones.map((phone) => phone.url())).toEqual(addresses);
-  await desk.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
-  await desk.getByText('3 of 5 here').waitFor();
-  await expect.poll(() => desk.getByText('colour = red').count()).toBe(0);
+  await consolePage.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
+  await consolePage.getByText('3 of 5 here').waitFor();
+  await expect.poll(() => consolePage.getByText('colour = red').count()).toBe(0);
 
   await operate(ada, 'Add', 'apples');
   await latestOperation(ada, /add apples.*OK/s);
-  await desk
+  await consolePage
     .getByText(/add cart.*apples|apples/)
     .first()
     .waitFor();
-  await desk.reload();
-  await desk.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
-  await desk.getByRole('button', { name: 'End class' }).click();
-  await desk.getByRole('button', { name: 'End the class' }).click();
-  const results = desk.getByRole('region', { name: 'What happened to the writes' });
+  await consolePage.reload();
+  await consolePage.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
+  await consolePage.getByRole('button', { name: 'End class' }).click();
+  await consolePage.getByRole('button', { name: 'End the class' }).click();
+  const results = consolePage.getByRole('region', { name: 'What happened to the writes' });
   await results.getByRole('link', { name: 'Replay of act 1: etcd (Raft)' }).waitFor();
   await results.getByRole('link', { name: 'Replay of act 2: Dynamo (2007)' }).waitFor();
   expect(room.errors).toEqual([]);

@@ -20,19 +20,19 @@ async function decideIfAsked(phone: Page, inDoubt: string): Promise<void> {
 test('two students play two-phase commit to the summary, and one guesses wrong', async () => {
   const room = await stage.open({ lesson: '32-commit-by-hand' });
   onTestFinished(() => room.close());
-  const desk = await room.page(room.room.consoleUrl, LAPTOP);
+  const consolePage = await room.page(room.room.consoleUrl, LAPTOP);
   const wall = await room.page(room.room.screenUrl, { ...LAPTOP, viewport: { width: 1280, height: 720 } });
   const zoe = await room.student('Zoe', { ...PHONE, viewport: { width: 320, height: 568 } });
   const yan = await room.student('Yan');
   await expect.poll(() => Promise.all([zoe, yan].map(nodeOf))).toEqual(['n1', 'n2']);
-  await desk.getByLabel('Time per decision').selectOption('No limit');
+  await consolePage.getByLabel('Time per decision').selectOption('No limit');
 
-  const nextButton = desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
+  const nextButton = consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
   let slide = 0;
 
   /** Presses Next, and has the students decide until the slide is over. */
   async function next(label: string): Promise<void> {
-    await nextButton.filter({ hasText: label }).and(desk.locator('[aria-disabled=false]')).click();
+    await nextButton.filter({ hasText: label }).and(consolePage.locator('[aria-disabled=false]')).click();
     await wall.locator(`[data-slide="${++slide}"]`).waitFor();
     await stage.until(`the end of slide ${slide}`, async () => {
       if ((await wall.locator('[data-playing=true]').count()) === 0) return true;
@@ -44,7 +44,7 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
 
   async function vote(choice: string): Promise<void> {
     for (const phone of [zoe, yan]) await phone.getByRole('button', { name: choice }).click();
-    await desk.getByText('2 of 2 answered').first().waitFor();
+    await consolePage.getByText('2 of 2 answered').first().waitFor();
   }
 
   await next('Start the lesson');

@@ -8,14 +8,14 @@ import { expectAccessible } from '../support/axe.ts';
 describe('Dynamo: both sides fill the cart', () => {
   const stage = new SteppedStage();
   let lesson: BrowserClass;
-  let desk: Page;
+  let consolePage: Page;
   let wall: Page;
   const students: Page[] = [];
   const nodes: string[] = [];
 
   beforeAll(async () => {
     lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6 });
-    desk = await lesson.console();
+    consolePage = await lesson.console();
     wall = await lesson.wall();
   });
 
@@ -32,7 +32,7 @@ describe('Dynamo: both sides fill the cart', () => {
     }
     for (const page of students) nodes.push(await nodeOf(page));
     expect(new Set(nodes).size).toBe(5);
-    await desk.getByText('5 of 6 here').waitFor();
+    await consolePage.getByText('5 of 6 here').waitFor();
   });
 
   test('everybody fills one cart', async () => {
@@ -43,8 +43,8 @@ describe('Dynamo: both sides fill the cart', () => {
   });
 
   test('cut in two, both sides go on: split brain', async () => {
-    await desk.getByRole('button', { name: /^Links between Group A and Group B: up/ }).focus();
-    await desk.keyboard.press('Enter');
+    await consolePage.getByRole('button', { name: /^Links between Group A and Group B: up/ }).focus();
+    await consolePage.keyboard.press('Enter');
     await wall.getByText('SPLIT BRAIN').first().waitFor();
     await expectAccessible(wall);
     await operate(studentIn('A'), 'Add', 'bread');
@@ -57,7 +57,7 @@ describe('Dynamo: both sides fill the cart', () => {
     const late = await lesson.student('Katherine', { viewport: { width: 320, height: 568 } });
     students.push(late);
     nodes.push(await nodeOf(late));
-    await desk.getByText('6 of 6 here').waitFor();
+    await consolePage.getByText('6 of 6 here').waitFor();
     await expectAccessible(late);
     await late.getByRole('button', { name: 'Add' }).waitFor();
     await expect
@@ -66,8 +66,8 @@ describe('Dynamo: both sides fill the cart', () => {
   });
 
   test('healed, the two carts meet as siblings', async () => {
-    await desk.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).focus();
-    await desk.keyboard.press('Enter');
+    await consolePage.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).focus();
+    await consolePage.keyboard.press('Enter');
     await wall
       .getByText(/CONFLICTS? *1|1 CONFLICT/)
       .first()

@@ -36,35 +36,35 @@ async function rewriteChoice(
 }
 
 /** Presses Next, which has bots play the cards, until Next has the label. */
-async function playUntil(desk: Page, label: RegExp): Promise<void> {
-  const next = desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
+async function playUntil(consolePage: Page, label: RegExp): Promise<void> {
+  const next = consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
   await stage.until(`Next to read ${label}`, async () => {
-    const [text = ''] = await next.and(desk.locator('[aria-disabled=false]')).allInnerTexts();
+    const [text = ''] = await next.and(consolePage.locator('[aria-disabled=false]')).allInnerTexts();
     if (label.test(text)) return true;
-    if (text !== '') await desk.keyboard.press('PageDown');
+    if (text !== '') await consolePage.keyboard.press('PageDown');
     return false;
   });
 }
 
 test('a free-play run becomes a lesson, which is given to a class and graded', async () => {
   const opened = await open();
-  const desk = await opened.console();
+  const consolePage = await opened.console();
   const student = await opened.student('Ada');
-  await button(desk, /^Cut\b( C)?$/).click();
-  await desk.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
+  await button(consolePage, /^Cut\b( C)?$/).click();
+  await consolePage.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
   await operate(student, 'Write', 'blue');
   await latestOperation(student, /blue.*OK/s);
-  await desk.getByText('colour = blue').first().waitFor();
+  await consolePage.getByText('colour = blue').first().waitFor();
   await student.close();
 
-  await button(desk, 'Make this a lesson').click();
-  await status(desk, 'The lesson has 2 steps');
+  await button(consolePage, 'Make this a lesson').click();
+  await status(consolePage, 'The lesson has 2 steps');
   const [editor] = await Promise.all([
-    desk.context().waitForEvent('page'),
-    desk.getByRole('link', { name: 'Open in the editor' }).click(),
+    consolePage.context().waitForEvent('page'),
+    consolePage.getByRole('link', { name: 'Open in the editor' }).click(),
   ]);
   opened.watch(editor);
-  await desk.close();
+  await consolePage.close();
   await status(editor, 'Ready to teach');
   await editor.getByText('All of them: comes true').waitFor();
 

@@ -11,7 +11,7 @@ const ELECTION_MS = 3000;
 describe('etcd: two of five are cut off', () => {
   const stage = new SteppedStage();
   let lesson: BrowserClass;
-  let desk: Page;
+  let consolePage: Page;
   let wall: Page;
   const students: Page[] = [];
   const nodes: string[] = [];
@@ -19,7 +19,7 @@ describe('etcd: two of five are cut off', () => {
   beforeAll(async () => {
     lesson = await stage.open({ system: 'etcd', nodes: 5 });
     // Most tests turn animations off, because they are expensive to draw.
-    desk = await lesson.console('no-preference');
+    consolePage = await lesson.console('no-preference');
     wall = await lesson.wall('no-preference');
   });
 
@@ -36,11 +36,11 @@ describe('etcd: two of five are cut off', () => {
     for (const name of ['Ada', 'Grace', 'Barbara', 'Radia', 'Ada']) students.push(await lesson.student(name));
     for (const page of students) nodes.push(await nodeOf(page));
     expect([...nodes].sort()).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
-    await desk.getByText('5 of 5 here').waitFor();
+    await consolePage.getByText('5 of 5 here').waitFor();
     // The second Ada was given a suffix instead of being turned away.
-    await desk.getByRole('button', { name: /Ada 2/ }).first().waitFor();
-    await desk.getByRole('region', { name: 'Cluster status' }).getByText('QUORUM').first().waitFor();
-    await expectAccessible(desk);
+    await consolePage.getByRole('button', { name: /Ada 2/ }).first().waitFor();
+    await consolePage.getByRole('region', { name: 'Cluster status' }).getByText('QUORUM').first().waitFor();
+    await expectAccessible(consolePage);
     await expectAccessible(studentIn('A'));
   });
 
@@ -53,9 +53,9 @@ describe('etcd: two of five are cut off', () => {
   });
 
   test('the cut leaves a majority and a minority, on the wall in words', async () => {
-    await desk.getByRole('button', { name: /^Links between Group A and Group B: up/ }).focus();
-    await desk.keyboard.press('Enter');
-    await desk
+    await consolePage.getByRole('button', { name: /^Links between Group A and Group B: up/ }).focus();
+    await consolePage.keyboard.press('Enter');
+    await consolePage
       .getByRole('button', { name: /^Links between Group A and Group B: cut/ })
       .waitFor({ state: 'attached' });
     await wall.getByText('NO QUORUM').first().waitFor();
@@ -63,7 +63,7 @@ describe('etcd: two of five are cut off', () => {
       .getByText(/3 of 5 nodes: a majority. Writes are accepted/)
       .first()
       .waitFor();
-    await expectAccessible(desk);
+    await expectAccessible(consolePage);
     await expectAccessible(wall);
     // Nobody is told that there is a cut: a node can only notice that others are silent.
     await expect.poll(() => studentIn('A').locator('main').innerText()).not.toMatch(/\bcut\b|partition/i);
@@ -90,7 +90,7 @@ describe('etcd: two of five are cut off', () => {
     await expect.poll(() => nodeOf(page)).toBe(before);
     await latestOperation(page, /write colour = blue.*unknown/s);
     await page.getByRole('region', { name: 'Data on your node' }).getByText('red').waitFor();
-    await desk.getByText('5 of 5 here').waitFor();
+    await consolePage.getByText('5 of 5 here').waitFor();
   });
 
   test('a serializable read on the minority side is stale', async () => {
@@ -102,12 +102,12 @@ describe('etcd: two of five are cut off', () => {
   });
 
   test('healed, everybody holds what the majority wrote', async () => {
-    await desk
+    await consolePage
       .getByRole('region', { name: 'The cluster' })
       .first()
       .click({ position: { x: 5, y: 5 } });
-    await desk.keyboard.press('h');
-    await desk
+    await consolePage.keyboard.press('h');
+    await consolePage
       .getByRole('button', { name: /^Links between Group A and Group B: up/ })
       .waitFor({ state: 'attached' });
     for (const page of students) {
@@ -117,10 +117,10 @@ describe('etcd: two of five are cut off', () => {
   });
 
   test('everybody stops and looks up, and goes on', async () => {
-    await desk.keyboard.press('Space');
+    await consolePage.keyboard.press('Space');
     for (const page of students) await page.getByText('Paused: eyes up').first().waitFor();
     await expectAccessible(studentIn('B'));
-    await desk.keyboard.press('Space');
+    await consolePage.keyboard.press('Space');
     for (const page of students) await page.getByText('Paused: eyes up').first().waitFor({ state: 'hidden' });
   });
 

@@ -24,14 +24,14 @@ test('the CSV files of a live class name the right students and keep their text'
   expect(newcomer.node).toBe(ana.node);
   await newcomer.line.request('operate', write('second'));
 
-  const desk = await opened.console();
-  await desk.getByRole('tab', { name: 'Judge' }).click();
-  await desk.getByLabel('Include names').check();
-  const [, first, second] = await download(desk, 'Operations (CSV)');
+  const consolePage = await opened.console();
+  await consolePage.getByRole('tab', { name: 'Judge' }).click();
+  await consolePage.getByLabel('Include names').check();
+  const [, first, second] = await download(consolePage, 'Operations (CSV)');
   expect(first).toContain('"n1","","write रंग = first"');
   expect(second).toContain(`"n1","'007","write रंग = second"`);
 
-  const questions = desk.getByRole('button', { name: 'Questions (CSV)' });
+  const questions = consolePage.getByRole('button', { name: 'Questions (CSV)' });
   await expect.poll(() => questions.count()).toBe(0);
   const teacher = await connectInstructor(origin, room.code, room.secret);
   const question = {
@@ -41,9 +41,9 @@ test('the CSV files of a live class name the right students and keep their text'
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
   await newcomer.line.request('answer', { question: 1, choice: 0 });
   await questions.click();
-  await desk.getByText('Voting is still open').first().waitFor();
+  await consolePage.getByText('Voting is still open').first().waitFor();
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
-  const [, chosen] = await download(desk, 'Questions (CSV)');
+  const [, chosen] = await download(consolePage, 'Questions (CSV)');
   expect(chosen).toMatch(/"'2\/3","1",.*"'007"/);
   expect(opened.errors).toEqual([]);
 });

@@ -12,23 +12,23 @@ test('in free play the wall and the console say whose decision the time is pause
     knobs: { byHand: true },
   });
   onTestFinished(() => room.close());
-  const desk = await room.console();
+  const consolePage = await room.console();
   const phone = await room.student('Zoe');
   const wall = await room.wall();
-  await desk.getByLabel('Time per decision').selectOption('No limit');
-  await desk
+  await consolePage.getByLabel('Time per decision').selectOption('No limit');
+  await consolePage
     .getByRole('button', { name: /^Cut( |$)/ })
     .first()
     .click();
-  await desk.getByText('Cut A ↔ B', { exact: true }).waitFor();
+  await consolePage.getByText('Cut A ↔ B', { exact: true }).waitFor();
 
   await operate(phone, 'Reserve');
   await phone.getByText('n3, n4, and n5 don’t answer.').waitFor();
-  await desk.getByText('Deciding: Zoe (n1)').waitFor();
+  await consolePage.getByText('Deciding: Zoe (n1)').waitFor();
   const pause = wall.getByText('Time is paused while n1 decides.');
   await pause.waitFor();
   await phone.getByRole('button', { name: 'Sell it' }).click();
   await pause.waitFor({ state: 'detached' });
-  await desk.getByText('Nobody is deciding at the moment.').waitFor();
+  await consolePage.getByText('Nobody is deciding at the moment.').waitFor();
   expect(room.errors).toEqual([]);
 });

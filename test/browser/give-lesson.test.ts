@@ -13,8 +13,8 @@ const LESSON = '05-both-said-yes';
 
 const button = (root: Page | Locator, name: string | RegExp): Locator =>
   root.getByRole('button', { name, exact: true });
-const nextButton = (desk: Page): Locator =>
-  desk.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
+const nextButton = (consolePage: Page): Locator =>
+  consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
 
 async function open(form: object): Promise<BrowserClass> {
   const opened = await stage.open(form);
@@ -30,9 +30,9 @@ async function joinAs(opened: BrowserClass, code: string, name: string): Promise
   return phone;
 }
 
-async function fromMenu(desk: Page, item: string): Promise<void> {
-  await button(desk, /^(Menu|Lesson menu)$/).click();
-  await button(desk.getByRole('dialog'), item).click();
+async function fromMenu(consolePage: Page, item: string): Promise<void> {
+  await button(consolePage, /^(Menu|Lesson menu)$/).click();
+  await button(consolePage.getByRole('dialog'), item).click();
 }
 
 /** The page times the second click: two clicks sent from here can be a second apart on a busy machine. */
@@ -55,7 +55,7 @@ function countControls(page: Page): Promise<number> {
 }
 
 /** Presses Next, and has students tap their cards, until Next has the label. Returns the number of cards tapped. */
-async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Promise<number> {
+async function playUntil(consolePage: Page, phones: readonly Page[], label: RegExp): Promise<number> {
   let cards = 0;
   await stage.until(`Next to read ${label}`, async () => {
     for (const phone of phones) {
@@ -64,12 +64,14 @@ async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Pr
       await card.click();
       cards++;
     }
-    const [text = ''] = await nextButton(desk).and(desk.locator('[aria-disabled=false]')).allInnerTexts();
+    const [text = ''] = await nextButton(consolePage)
+      .and(consolePage.locator('[aria-disabled=false]'))
+      .allInnerTexts();
     if (label.test(text)) return true;
     // This holds at every moment, so it must not be retried.
-    expect(await countControls(desk)).toBeLessThanOrEqual(12);
+    expect(await countControls(consolePage)).toBeLessThanOrEqual(12);
     if (text !== '' && (phones.length === 0 || !text.includes('without them')))
-      await desk.keyboard.press('PageDown');
+      await consolePage.keyboard.press('PageDown');
     return false;
   });
   return cards;
@@ -77,90 +79,90 @@ async function playUntil(desk: Page, phones: readonly Page[], label: RegExp): Pr
 
 test('a whole lesson, from the start page to the grades, with a teacher who presses too much', async () => {
   const opened = await open({ system: 'etcd', nodes: 2 });
-  const desk = await opened.page('/', LAPTOP);
+  const consolePage = await opened.page('/', LAPTOP);
   const addresses: string[] = [];
-  desk.on('framenavigated', (frame) => addresses.push(frame.url()));
-  await desk.getByRole('button', { name: words.title }).click();
-  await button(desk, 'Start the lesson').waitFor();
+  consolePage.on('framenavigated', (frame) => addresses.push(frame.url()));
+  await consolePage.getByRole('button', { name: words.title }).click();
+  await button(consolePage, 'Start the lesson').waitFor();
   expect(addresses.join()).not.toContain('#');
-  const code = /console\/([^#/]+)/.exec(desk.url())?.[1] ?? '';
+  const code = /console\/([^#/]+)/.exec(consolePage.url())?.[1] ?? '';
   const wall = await opened.page(`/screen/${code}`, LAPTOP);
   const phones = [await joinAs(opened, code, 'Ana'), await joinAs(opened, code, 'Ben')];
   const [ana, ben] = phones as [Page, Page];
-  await expectAccessible(desk);
+  await expectAccessible(consolePage);
 
-  await doubleClick(button(desk, 'Start the lesson'));
+  await doubleClick(button(consolePage, 'Start the lesson'));
   await wall.getByRole('img', { name: /^Step 1 of/ }).waitFor();
-  let cards = await playUntil(desk, phones, /ask the question/);
-  await doubleClick(nextButton(desk));
+  let cards = await playUntil(consolePage, phones, /ask the question/);
+  await doubleClick(nextButton(consolePage));
   await wall.getByText('0 of 2 answered').waitFor();
-  await button(desk, 'Close the vote and run it').click();
-  await desk.getByText('Nobody has voted. Close the vote anyway?').waitFor();
-  await button(desk, 'Keep voting').click();
+  await button(consolePage, 'Close the vote and run it').click();
+  await consolePage.getByText('Nobody has voted. Close the vote anyway?').waitFor();
+  await button(consolePage, 'Keep voting').click();
 
   await button(ana, /Green everywhere/).click();
   await button(ben, /Red everywhere/).click();
-  await desk.getByText('The class is split.').waitFor();
-  await button(desk, 'Show votes and expected answer').click();
-  await desk.getByText('Expected answer: Blue everywhere').waitFor();
-  await expect.poll(() => countControls(desk)).toBeLessThanOrEqual(12);
-  await expectAccessible(desk);
-  await button(desk, 'Discuss and vote again').click();
+  await consolePage.getByText('The class is split.').waitFor();
+  await button(consolePage, 'Show votes and expected answer').click();
+  await consolePage.getByText('Expected answer: Blue everywhere').waitFor();
+  await expect.poll(() => countControls(consolePage)).toBeLessThanOrEqual(12);
+  await expectAccessible(consolePage);
+  await button(consolePage, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
   await button(ana, /Blue everywhere/).click();
   await button(ben, /Green everywhere/).click();
   await wall.getByText('2 of 2 answered').waitFor();
-  await button(desk, 'Close the vote and run it').click();
-  cards += await playUntil(desk, phones, /^Next step/);
+  await button(consolePage, 'Close the vote and run it').click();
+  cards += await playUntil(consolePage, phones, /^Next step/);
 
-  await button(desk, 'Back').click();
+  await button(consolePage, 'Back').click();
   await wall.getByText('Looking back').waitFor();
-  await fromMenu(desk, 'Ask your own question');
-  await desk.getByRole('textbox', { name: 'Question' }).fill('Too fast?');
-  await desk.getByLabel('Answer 1').fill('Slow down');
-  await desk.getByLabel('Answer 2').fill('Go on');
-  await button(desk, 'Ask everybody').click();
+  await fromMenu(consolePage, 'Ask your own question');
+  await consolePage.getByRole('textbox', { name: 'Question' }).fill('Too fast?');
+  await consolePage.getByLabel('Answer 1').fill('Slow down');
+  await consolePage.getByLabel('Answer 2').fill('Go on');
+  await button(consolePage, 'Ask everybody').click();
   await button(ben, /Slow down/).click();
   await wall.getByText('Too fast?').waitFor();
-  await expect.poll(() => countControls(desk)).toBeLessThanOrEqual(12);
-  await desk.reload();
-  await button(desk, 'Dismiss').click();
+  await expect.poll(() => countControls(consolePage)).toBeLessThanOrEqual(12);
+  await consolePage.reload();
+  await button(consolePage, 'Dismiss').click();
   await wall.getByText('Too fast?').waitFor({ state: 'detached' });
 
-  cards += await playUntil(desk, phones, /^Next: show the answer/);
-  await nextButton(desk).click();
+  cards += await playUntil(consolePage, phones, /^Next: show the answer/);
+  await nextButton(consolePage).click();
   await wall.getByText(words.headline ?? '').waitFor();
   await ana.getByRole('heading', { name: 'You called it.' }).waitFor();
   await ben.getByRole('heading', { name: 'Not this time.' }).waitFor();
   expect(cards).toBeGreaterThanOrEqual(2);
-  await playUntil(desk, phones, /^Close the vote and show the answer/);
+  await playUntil(consolePage, phones, /^Close the vote and show the answer/);
   await button(ana, /The laptop/).click();
   await button(ben, /The laptop/).click();
   await wall.getByText('2 of 2 answered').waitFor();
-  await playUntil(desk, phones, /^Another lesson/);
+  await playUntil(consolePage, phones, /^Another lesson/);
 
   const interview = await opened.page(`/interview/${code}`);
   await interview.getByText('What happened in this class').waitFor();
   await interview.getByText(words.question).waitFor();
   await expectAccessible(interview);
-  await button(desk, 'All controls').click();
-  await desk.getByRole('tab', { name: 'Judge' }).click();
-  await button(desk, 'Questions (CSV)').waitFor();
-  await expectAccessible(desk);
-  await button(desk, 'Another lesson').click();
-  await desk.getByRole('dialog').getByText('· given').waitFor();
-  await expectAccessible(desk);
-  await button(desk.getByRole('dialog'), /^1 /).click();
-  await button(desk, 'Start the lesson').waitFor();
-  await button(desk, 'Show votes and expected answer').waitFor();
-  await fromMenu(desk, 'End class');
-  await button(desk, 'End the class').click();
+  await button(consolePage, 'All controls').click();
+  await consolePage.getByRole('tab', { name: 'Judge' }).click();
+  await button(consolePage, 'Questions (CSV)').waitFor();
+  await expectAccessible(consolePage);
+  await button(consolePage, 'Another lesson').click();
+  await consolePage.getByRole('dialog').getByText('· given').waitFor();
+  await expectAccessible(consolePage);
+  await button(consolePage.getByRole('dialog'), /^1 /).click();
+  await button(consolePage, 'Start the lesson').waitFor();
+  await button(consolePage, 'Show votes and expected answer').waitFor();
+  await fromMenu(consolePage, 'End class');
+  await button(consolePage, 'End the class').click();
   await ben.getByText('1 of 2 right').waitFor();
   await ana.reload();
   await ana.getByText('2 of 2 right').waitFor();
 
-  const saved = desk.waitForEvent('download');
-  await button(desk.getByRole('region', { name: 'Podium' }), 'Gradebook (CSV)').click();
+  const saved = consolePage.waitForEvent('download');
+  await button(consolePage.getByRole('region', { name: 'Podium' }), 'Gradebook (CSV)').click();
   const gradebook = readFileSync(await (await saved).path(), 'utf8').replaceAll('"', '');
   expect(gradebook).toContain('Ana,2,2,1,2,1,1\r\nBen,2,2,1,1,0,1\r\n');
 
@@ -183,43 +185,46 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
 
 test('from a phone: a lesson for a class without one, a restart, a bad file, and free play', async () => {
   const opened = await open({ system: 'etcd', nodes: 3 });
-  const desk = await opened.page(opened.room.consoleUrl, { ...PHONE, viewport: { width: 320, height: 568 } });
-  await button(desk, 'Lessons').click();
-  await desk.getByRole('button', { name: words.title }).click();
-  await button(desk, 'Start the lesson').waitFor();
-  await playUntil(desk, [], /^Close the vote/);
-  const box = await nextButton(desk).boundingBox();
+  const consolePage = await opened.page(opened.room.consoleUrl, {
+    ...PHONE,
+    viewport: { width: 320, height: 568 },
+  });
+  await button(consolePage, 'Lessons').click();
+  await consolePage.getByRole('button', { name: words.title }).click();
+  await button(consolePage, 'Start the lesson').waitFor();
+  await playUntil(consolePage, [], /^Close the vote/);
+  const box = await nextButton(consolePage).boundingBox();
   expect(box && box.x + box.width <= 320 && box.y + box.height <= 568).toBe(true);
-  await expect.poll(() => desk.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
-  await expectAccessible(desk);
+  await expect.poll(() => consolePage.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectAccessible(consolePage);
 
-  await fromMenu(desk, 'Restart lesson');
-  await button(desk.getByRole('dialog'), 'Restart').click();
-  await button(desk, 'Start the lesson').click();
+  await fromMenu(consolePage, 'Restart lesson');
+  await button(consolePage.getByRole('dialog'), 'Restart').click();
+  await button(consolePage, 'Start the lesson').click();
 
   const text = await (await fetch(`${opened.origin}/api/lessons/${LESSON}`)).text();
   const file = path.join(stage.server.dataDir, 'mine.json');
   const choose = async (content: string): Promise<void> => {
     writeFileSync(file, content);
-    await desk.getByLabel('Open a lesson file…').setInputFiles(file);
-    await button(desk, 'Switch lesson').click();
+    await consolePage.getByLabel('Open a lesson file…').setInputFiles(file);
+    await button(consolePage, 'Switch lesson').click();
   };
-  await button(desk, 'Next step').waitFor();
-  await fromMenu(desk, 'Another lesson');
+  await button(consolePage, 'Next step').waitFor();
+  await fromMenu(consolePage, 'Another lesson');
   await choose(text.replace('"choices"', '"chioces"'));
-  await desk.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
-  await expect.poll(() => nextButton(desk).textContent()).toContain('Next step');
+  await consolePage.getByRole('alert').filter({ hasText: 'chioces' }).waitFor();
+  await expect.poll(() => nextButton(consolePage).textContent()).toContain('Next step');
   await choose(`\uFEFF${text.replace(words.title, 'My own lesson')}`);
-  await desk.getByRole('heading', { name: 'My own lesson' }).first().waitFor();
+  await consolePage.getByRole('heading', { name: 'My own lesson' }).first().waitFor();
 
-  await fromMenu(desk, 'Present on this screen');
-  await desk.getByRole('region', { name: 'Your notes' }).waitFor({ state: 'detached' });
-  await desk.reload();
-  await button(desk, 'Start the lesson').waitFor();
-  await expect.poll(() => desk.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
-  await expectAccessible(desk);
-  await fromMenu(desk, 'Free play');
-  await button(desk, 'Lessons').waitFor();
+  await fromMenu(consolePage, 'Present on this screen');
+  await consolePage.getByRole('region', { name: 'Your notes' }).waitFor({ state: 'detached' });
+  await consolePage.reload();
+  await button(consolePage, 'Start the lesson').waitFor();
+  await expect.poll(() => consolePage.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
+  await expectAccessible(consolePage);
+  await fromMenu(consolePage, 'Free play');
+  await button(consolePage, 'Lessons').waitFor();
   expect(opened.errors.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
 });
 
@@ -245,10 +250,10 @@ test('a lesson file can be dropped on the start page, and its mistakes are shown
 
 test('the private link of an ended class gives another browser its key', async () => {
   const opened = await open({ system: 'etcd', nodes: 2 });
-  const desk = await opened.console();
-  await button(desk, 'End class').click();
-  await button(desk, 'End the class').click();
-  await desk.getByText('Ended').first().waitFor();
+  const consolePage = await opened.console();
+  await button(consolePage, 'End class').click();
+  await button(consolePage, 'End the class').click();
+  await consolePage.getByText('Ended').first().waitFor();
   const other = await opened.page(opened.room.consoleUrl, LAPTOP);
   await other.waitForURL((url) => url.hash === '');
   await expect

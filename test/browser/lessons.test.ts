@@ -10,8 +10,8 @@ describe('a lesson with', () => {
 
   test('MongoDB: what only the old primary has is rolled back', async () => {
     const lesson = await Lesson.start(stage, 'mongodb');
-    const { desk } = lesson;
-    await desk.getByText('leader: n1').first().waitFor();
+    const { consolePage } = lesson;
+    await consolePage.getByText('leader: n1').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
     await latestOperation(lesson.at('n4'), /write colour = red.*OK/s);
     for (const page of lesson.everybody) await holds(page, 'red');

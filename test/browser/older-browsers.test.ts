@@ -65,9 +65,13 @@ describe('the oldest browsers that the build is for', () => {
       .waitFor();
     const wall = await lesson.page(lesson.room.screenUrl, PHONE, age);
     await wall.getByText('QUORUM').first().waitFor();
-    const desk = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1440, height: 900 } }, age);
-    await desk.getByRole('button', { name: 'I have saved it' }).click();
-    await desk.getByText('1 of 3 here').waitFor();
+    const consolePage = await lesson.page(
+      lesson.room.consoleUrl,
+      { viewport: { width: 1440, height: 900 } },
+      age,
+    );
+    await consolePage.getByRole('button', { name: 'I have saved it' }).click();
+    await consolePage.getByText('1 of 3 here').waitFor();
     const home = await lesson.page('/', PHONE, age);
     await home.getByRole('heading', { name: 'Give a lesson' }).waitFor();
     const replay = await lesson.page(

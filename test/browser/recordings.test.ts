@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
-const DESK = { viewport: { width: 1280, height: 800 } };
+const DESKTOP = { viewport: { width: 1280, height: 800 } };
 
 describe('the pages around a class', () => {
   const stage = new SteppedStage();
@@ -17,7 +17,7 @@ describe('the pages around a class', () => {
     await line.request('command', { ref: newRef(), command: { kind: 'end' } });
 
     // A browser that has taught many other classes.
-    const teacher = await opened.page(consoleUrl, DESK, (context) =>
+    const teacher = await opened.page(consoleUrl, DESKTOP, (context) =>
       context.addInitScript(() => {
         for (let i = 0; i < 150; i++)
           localStorage.setItem(`quorum-call:instructor:X${i}`, `${i}`.padEnd(43, 'x'));
@@ -36,7 +36,7 @@ describe('the pages around a class', () => {
       `recordings/${id}.jsonl`,
     );
 
-    const stranger = await opened.page('/recordings', DESK);
+    const stranger = await opened.page('/recordings', DESKTOP);
     await stranger.getByRole('link', { name: 'Details: CS 425' }).click();
     await stranger.getByText('Is this your class?').waitFor();
     await expect.poll(() => stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
@@ -53,7 +53,7 @@ describe('the pages around a class', () => {
 
   test('a file dropped on the list is played', async () => {
     const opened = await stage.open({ system: 'etcd', nodes: 3 });
-    const page = await opened.page('/recordings', DESK);
+    const page = await opened.page('/recordings', DESKTOP);
     const text = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const files = await page.evaluateHandle((content) => {
       const transfer = new DataTransfer();

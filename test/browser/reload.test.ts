@@ -50,30 +50,30 @@ describe('a reload', () => {
   test('in every phase: student, console and wall come back to what they showed', async () => {
     const lesson = await stage.open({ system: 'etcd', nodes: 3 });
     const line = await connectInstructor(lesson.origin, lesson.room.code, lesson.room.secret);
-    const [wall, desk] = [await lesson.wall(), await lesson.console()];
+    const [wall, consolePage] = [await lesson.wall(), await lesson.console()];
     // The lobby: nobody sits yet.
     await wall.reload();
     await shows(wall, /[2-9A-Z]{3}-[2-9A-Z]{3}/);
     const ada = await lesson.student('Ada');
     const node = await nodeOf(ada);
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
     // With the first operation the class has begun, and the wall is no longer for joining.
     await operate(ada, 'Write', 'red');
     await latestOperation(ada, /write colour = red.*OK/s);
     for (const { name, commands, wall: onWall, student } of phases) {
       await give(line, commands);
-      await Promise.all([ada.reload(), desk.reload(), wall.reload()]);
+      await Promise.all([ada.reload(), consolePage.reload(), wall.reload()]);
       await ada.getByRole('region', { name: 'Your node', exact: true }).waitFor();
       await expect.poll(() => nodeOf(ada), { message: name }).toBe(node);
       await shows(ada, student);
-      await desk.getByRole('region', { name: 'Cluster status' }).waitFor();
-      await desk.getByText('1 of 3 here').waitFor();
+      await consolePage.getByRole('region', { name: 'Cluster status' }).waitFor();
+      await consolePage.getByText('1 of 3 here').waitFor();
       await shows(wall, onWall);
     }
     await give(line, [{ kind: 'end' }]);
     await shows(ada, /has ended/);
-    await Promise.all([ada.reload(), desk.reload(), wall.reload()]);
-    for (const page of [ada, desk, wall]) await shows(page, /ended|over/i);
+    await Promise.all([ada.reload(), consolePage.reload(), wall.reload()]);
+    for (const page of [ada, consolePage, wall]) await shows(page, /ended|over/i);
     expect(lesson.errors).toEqual([]);
     await lesson.close();
   });

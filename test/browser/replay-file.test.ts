@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
-/** A recording folds to the same digests in Chromium as where it was made, and a damaged one says so. */
+/** A recording replays to the same digests in Chromium as where it was made, and a damaged one says so. */
 describe('a recording file in a browser', () => {
   const stage = new SteppedStage();
 

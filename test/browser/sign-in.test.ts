@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
-const DESK = { viewport: { width: 1366, height: 768 } };
+const DESKTOP = { viewport: { width: 1366, height: 768 } };
 
 async function signIn(page: Page, password = PASSWORD): Promise<void> {
   await page.getByLabel('Instructor password').fill(password);
@@ -18,7 +18,7 @@ describe('a server with an instructor password', () => {
 
   test('the list asks for the password, says when it is wrong, and remembers a sign-in until signing out', async () => {
     const opened = await open();
-    const page = await opened.page('/recordings', DESK);
+    const page = await opened.page('/recordings', DESKTOP);
     await signIn(page, 'not the password');
     await page.getByRole('alert').filter({ hasText: 'not the instructor password' }).waitFor();
     await expectAccessible(page);
@@ -38,7 +38,7 @@ describe('a server with an instructor password', () => {
     const { id, code } = opened.room;
     const { token, line } = await stage.clock.during('a student to join', join(opened.origin, code));
     line.close();
-    const student = await opened.page(`/recordings?class=${id}`, DESK, (context) =>
+    const student = await opened.page(`/recordings?class=${id}`, DESKTOP, (context) =>
       context.addInitScript(
         ([key, value]) => localStorage.setItem(key, value),
         [`quorum-call:seat:${code.replace('-', '')}`, token],
@@ -46,7 +46,7 @@ describe('a server with an instructor password', () => {
     );
     await student.getByRole('link', { name: 'Replay' }).click();
     await student.getByText('As seen by').waitFor();
-    const stranger = await opened.page(`/replay/${id}`, DESK);
+    const stranger = await opened.page(`/replay/${id}`, DESKTOP);
     await stranger.getByLabel('Instructor password').press('Escape');
     await stranger.getByText('only for the students of its class').waitFor();
     await opened.close();
@@ -54,7 +54,7 @@ describe('a server with an instructor password', () => {
 
   test('a teacher without the private link signs in and gets the console back', async () => {
     const opened = await open();
-    const page = await opened.page(`/console/${opened.room.code}`, DESK);
+    const page = await opened.page(`/console/${opened.room.code}`, DESKTOP);
     await page.getByRole('button', { name: 'Recover the private link' }).click();
     await page.getByRole('button', { name: 'Create a new link' }).click();
     await signIn(page);

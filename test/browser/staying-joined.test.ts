@@ -27,7 +27,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
   afterEach(() => lesson.close());
 
   test('five reloads in a row, and the seat is the same', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     const node = await nodeOf(page);
     await operate(page, 'Write', 'red');
@@ -37,21 +37,21 @@ describe('staying joined through reloads, other tabs and restricted networks', (
       await data(page, 'red');
       await expect.poll(() => nodeOf(page)).toBe(node);
     }
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
     expect(lesson.errors).toEqual([]);
   });
 
   test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
-    const [desk, other] = [await lesson.console(), await lesson.console()];
-    await desk.getByRole('button', { name: 'Links and keys' }).click();
-    await desk.getByRole('button', { name: 'Change the instructor key' }).click();
+    const [consolePage, other] = [await lesson.console(), await lesson.console()];
+    await consolePage.getByRole('button', { name: 'Links and keys' }).click();
+    await consolePage.getByRole('button', { name: 'Change the instructor key' }).click();
     await other.getByText(/key was changed on another console/).waitFor();
-    await desk.reload();
-    await desk.getByText('0 of 3 here').waitFor();
+    await consolePage.reload();
+    await consolePage.getByText('0 of 3 here').waitFor();
   });
 
   test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const first = await lesson.student('Ada');
     const second = await first.context().newPage();
     lesson.watch(second);
@@ -66,7 +66,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await second.getByRole('button', { name: 'Use it here' }).click();
     await second.getByRole('region', { name: 'Your node', exact: true }).waitFor();
     await first.getByText(/in another tab or device/).waitFor();
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
     await first.getByRole('button', { name: 'Use it here' }).click();
     await first.getByRole('region', { name: 'Your node', exact: true }).waitFor();
     await second.getByText(/in another tab or device/).waitFor();
@@ -98,12 +98,12 @@ describe('staying joined through reloads, other tabs and restricted networks', (
   });
 
   test("the instructor's console comes back after a reload, without the link", async () => {
-    const desk = await lesson.console();
-    await desk.goto(`${lesson.origin}/console/${lesson.room.code}`);
-    await desk.reload();
-    await desk.getByRole('button', { name: 'Pause time' }).waitFor();
-    await desk.keyboard.press('Space');
-    await desk.getByRole('button', { name: 'Resume time' }).waitFor();
+    const consolePage = await lesson.console();
+    await consolePage.goto(`${lesson.origin}/console/${lesson.room.code}`);
+    await consolePage.reload();
+    await consolePage.getByRole('button', { name: 'Pause time' }).waitFor();
+    await consolePage.keyboard.press('Space');
+    await consolePage.getByRole('button', { name: 'Resume time' }).waitFor();
   });
 });
 
@@ -118,24 +118,24 @@ describe('staying joined through long silences and a restart, in real time', () 
   afterEach(() => lesson.close());
 
   test('a phone that slept wakes up with everything it missed', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     const other = await lesson.student('Grace');
-    await desk.getByText('2 of 3 here').waitFor();
+    await consolePage.getByText('2 of 3 here').waitFor();
     const session = await page.context().newCDPSession(page);
     await session.send('Debugger.enable');
     await session.send('Debugger.pause');
     // The server must really have lost it, or this would prove nothing.
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
     await operate(other, 'Write', 'gold');
     await latestOperation(other, /gold.*OK/s);
     await session.send('Debugger.resume');
     await data(page, 'gold');
-    await desk.getByText('2 of 3 here').waitFor();
+    await consolePage.getByText('2 of 3 here').waitFor();
   });
 
   test('a real disconnection looks like none of the exercise, and passes', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     await operate(page, 'Write', 'red');
     await latestOperation(page, /red.*OK/s);
@@ -145,23 +145,23 @@ describe('staying joined through long silences and a restart, in real time', () 
       .first()
       .waitFor();
     await expect.poll(() => page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
-    await desk.getByText('0 of 3 here').waitFor();
+    await consolePage.getByText('0 of 3 here').waitFor();
     await page.context().setOffline(false);
     await page
       .getByText(/Connection lost/)
       .first()
       .waitFor({ state: 'hidden' });
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
   });
 
   test('what is asked of a paused node waits, and happens when the node goes on', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
-    await desk
+    await consolePage
       .getByRole('button', { name: /^n1.*Ada/ })
       .first()
       .click();
-    await desk.getByRole('button', { name: 'Pause', exact: true }).click();
+    await consolePage.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByText('Your node is paused').first().waitFor();
     await operate(page, 'Write', 'violet');
     await latestOperation(page, /violet.*waiting/s);
@@ -170,12 +170,12 @@ describe('staying joined through long silences and a restart, in real time', () 
     await latestOperation(page, /violet.*waiting/s);
     await page.reload();
     await latestOperation(page, /violet.*waiting/s);
-    await desk.getByRole('button', { name: 'Resume', exact: true }).first().click();
+    await consolePage.getByRole('button', { name: 'Resume', exact: true }).first().click();
     await latestOperation(page, /violet.*OK/s);
   });
 
   test('a server killed in the middle of a lesson is back with everybody in it', async () => {
-    const desk = await lesson.console();
+    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     await operate(page, 'Write', 'red');
     await latestOperation(page, /red.*OK/s);
@@ -192,9 +192,9 @@ describe('staying joined through long silences and a restart, in real time', () 
     await data(page, 'red');
     await operate(page, 'Write', 'green');
     await latestOperation(page, /green.*OK/s);
-    await desk.getByText('colour = green').first().waitFor();
-    await desk.getByText('1 of 3 here').waitFor();
-    await desk
+    await consolePage.getByText('colour = green').first().waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
+    await consolePage
       .getByRole('button', { name: /^n1.*Ada/ })
       .first()
       .waitFor();

@@ -8,7 +8,11 @@ describe('a class that cannot go on', () => {
 
   test('says why on every screen, leads to its replay, and is back on all of them once it is mended', async () => {
     const lesson = await stage.open({ system: 'etcd', nodes: 3 });
-    const [wall, desk, phone] = [await lesson.wall(), await lesson.console(), await lesson.student('Ada')];
+    const [wall, consolePage, phone] = [
+      await lesson.wall(),
+      await lesson.console(),
+      await lesson.student('Ada'),
+    ];
     await operate(phone, 'Write', 'red');
     await latestOperation(phone, /red.*OK/s);
     await stage.server.kill();
@@ -18,7 +22,7 @@ describe('a class that cannot go on', () => {
     await stage.server.start();
 
     const newcomer = await lesson.page(lesson.room.joinUrl);
-    for (const page of [wall, desk, phone, newcomer]) {
+    for (const page of [wall, consolePage, phone, newcomer]) {
       await page
         .getByText(/Its recording is damaged at line \d/)
         .first()
@@ -33,7 +37,7 @@ describe('a class that cannot go on', () => {
     writeFileSync(file, whole);
     await phone.getByRole('region', { name: 'Your node', exact: true }).waitFor();
     await latestOperation(phone, /red.*OK/s);
-    await desk.getByText('1 of 3 here').waitFor();
+    await consolePage.getByText('1 of 3 here').waitFor();
     await wall.getByRole('heading', { name: 'Everybody can write.' }).waitFor();
     expect(lesson.errors).toEqual([]);
     await lesson.close();

@@ -38,7 +38,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
   test('goes on at phones and a console that stay as they were, at new ones, and on the wall', async () => {
     const lesson = stage.enter(left);
     const before = await phoneOf(lesson, 'Ada', openSinceBefore);
-    const desk = await lesson.page(
+    const consolePage = await lesson.page(
       lesson.room.consoleUrl,
       { viewport: { width: 1366, height: 768 } },
       openSinceBefore,
@@ -58,9 +58,9 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await writeBefore(before, 'orange');
     for (const page of [grace, barbara]) await holds(page, 'orange');
     // The console drops commands until it has reconnected, and only then can it show this write.
-    await desk.getByText('colour = orange').first().waitFor();
-    await desk.getByText('3 of 5 here').waitFor();
-    await desk.getByRole('button', { name: /^Pause all/ }).click();
+    await consolePage.getByText('colour = orange').first().waitFor();
+    await consolePage.getByText('3 of 5 here').waitFor();
+    await consolePage.getByRole('button', { name: /^Pause all/ }).click();
     await wall.getByText('EYES UP').waitFor();
     await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
 

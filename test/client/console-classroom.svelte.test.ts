@@ -72,7 +72,7 @@ beforeEach(() => {
 afterEach(() => console.close());
 
 describe('a console in the next act', () => {
-  test('has another desk, and keeps what is the instructor’s', () => {
+  test('has another cluster console, and keeps what is the instructor’s', () => {
     line.show('a');
     const first = console.clusterConsole;
     first?.select('n2');

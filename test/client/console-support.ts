@@ -22,12 +22,12 @@ export const HEADER: Header = {
   network: { delay: 10, jitter: 0 },
 };
 
-/** A fold together with the entries it has applied. */
+/** A simulation together with the entries it has applied. */
 export class Run {
   readonly simulation = new Simulation(HEADER);
   readonly entries: Entry[] = [];
 
-  /** Gives a command at the fold's own time, or later. */
+  /** Gives a command at the simulation's own time, or later. */
   give(command: Command, at = this.simulation.now): this {
     const entry: Entry = { seq: this.simulation.seq + 1, at, command, ref: null };
     this.entries.push(entry);

@@ -107,7 +107,7 @@ test('a gap in the sequence asks anew; entries it has already do not', () => {
   expect(asked()).toBe(1);
 });
 
-test('after a hidden tab it asks for the state of now instead of folding what it missed', () => {
+test('after a hidden tab it asks for the state of now instead of replaying what it missed', () => {
   const { live, asked, run } = watching();
   live.takeClock({ now: 1000, digest: null });
   run(0, 2000);
@@ -122,7 +122,7 @@ test('after a hidden tab it asks for the state of now instead of folding what it
   expect(live.catchingUp).toBe(false);
 });
 
-test('folding a long past is spread over frames', () => {
+test('replaying a long past is spread over frames', () => {
   let work = 0;
   const live = new LiveCluster({ resync: () => undefined, clock: () => (work += 3) });
   live.takeRecording({ run: 'r1', header: HEADER, state: null, entries: [], now: 10_000 });

@@ -55,7 +55,7 @@ function record(): Recording {
   return recording;
 }
 
-/** Nobody changes it: folding it is most of what these tests cost. */
+/** Nobody changes it: replaying it is most of what these tests cost. */
 const RECORDING = record();
 
 function asText({ header, entries, checkpoints }: Recording): string {

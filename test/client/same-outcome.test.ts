@@ -76,7 +76,7 @@ function show<Props extends Record<string, unknown>>(
   return { text, mark: mark ?? 'none' };
 }
 
-/** A proxy, because folds and worlds have private fields. */
+/** A proxy, because simulations and worlds have private fields. */
 function withField<T extends object>(target: T, name: keyof T, value: unknown): T {
   return new Proxy(target, {
     get(_, key) {

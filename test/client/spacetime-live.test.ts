@@ -51,7 +51,7 @@ function ends(chunks: readonly Chunk[]): string[] {
     .sort();
 }
 
-test('what is collected live is what the replay folds: every message, and what lasted', () => {
+test('what is collected live is what the replay replays: every message, and what lasted', () => {
   const { past } = new Live(RECORDING).goTo(END);
   const chronicle = new Chronicle(RECORDING);
   chronicle.want(0, END);

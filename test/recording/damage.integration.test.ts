@@ -158,7 +158,7 @@ test('[D11] a file of a newer format is refused with its version named', () => {
   });
 });
 
-test('a fold that goes on from a damaged file is the fold of what was whole', () => {
+test('a simulation that goes on from a damaged file is the simulation of what was whole', () => {
   const { recording } = read(bytes.subarray(0, bytes.length - 30));
   const simulation = new Simulation(header);
   for (const entry of recording?.entries ?? []) simulation.apply(entry);

@@ -175,7 +175,7 @@ describe('well-formed recordings that make no sense', () => {
     expect(verifyRecording(recording)).toMatchObject({ line: index + 1 });
   });
 
-  test('a checkpoint that keeps another state than the fold comes to is found by verifying', () => {
+  test('a checkpoint that keeps another state than the simulation comes to is found by verifying', () => {
     const index = lines.findIndex(({ line }) => line === 'checkpoint');
     const locked = { is: 'members', change: { locked: { is: 'value', value: true } }, drop: [] };
     const delta = { is: 'members', change: { class: locked }, drop: [] };

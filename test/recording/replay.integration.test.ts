@@ -17,7 +17,7 @@ import { createChance } from '../support/runs.ts';
 
 const END = 9000;
 
-/** The truth: every entry up to a time, folded from the start. */
+/** The truth: every entry up to a time, replayed from the start. */
 function replayTo(recording: Recording, at: number): Simulation {
   const simulation = new Simulation(recording.header);
   for (const entry of recording.entries) if (entry.at <= at) simulation.apply(entry);
@@ -28,7 +28,7 @@ function replayTo(recording: Recording, at: number): Simulation {
 describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, (system) => {
   const recording = recordingOf(recordSome(headerFor(system, 4, 11), END, 1500));
 
-  test('sought anywhere, in any order, it is the fold from the start', () => {
+  test('sought anywhere, in any order, it is the simulation from the start', () => {
     const chance = createChance(2);
     const replay = new Replay(recording);
     const boundaries = recording.checkpoints.flatMap(({ at }) => [at - 1, at, at + 1]);
@@ -83,7 +83,7 @@ describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, 
     expect(replay.disagreement).toBeNull();
   });
 
-  test('a digest that is not the fold’s is told, with its place', () => {
+  test('a digest that is not the simulation’s is told, with its place', () => {
     const wrong: Recording = {
       ...recording,
       checkpoints: recording.checkpoints.map((point, i) =>

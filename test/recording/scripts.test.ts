@@ -354,7 +354,7 @@ describe('a run', () => {
     expect(JSON.stringify(outcomeOf(runScript(split)))).toBe(JSON.stringify(outcome));
   });
 
-  test('written down it is a recording with checkpoints to the end, which folds to the same', () => {
+  test('written down it is a recording with checkpoints to the end, which replays to the same', () => {
     const lines: Line[] = [];
     const simulation = runScript(split, (line) => lines.push(line));
     const recording = recordingOf(lines);

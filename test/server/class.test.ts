@@ -95,7 +95,7 @@ describe('a class', () => {
     expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/digests_disagreeing_total 1\b/);
   });
 
-  test('instructor and screen fold the same recording that the file holds', async () => {
+  test('instructor and screen replay the same recording that the file holds', async () => {
     const { url } = await startApp();
     const room = await openClass(url);
     const teacher = await connectInstructor(url, room.code, room.secret);

@@ -120,7 +120,7 @@ const quiet: SocketGauge = {
   cutOff: () => undefined,
 };
 
-test('[I10] whatever is said by whom, the process lives, every answer is one of the contract, and the recording folds', async () => {
+test('[I10] whatever is said by whom, the process lives, every answer is one of the contract, and the recording replays', async () => {
   const { app, url, journal } = await startApp({ env: { CREATE_PER_HOUR: '1000' } });
   const room = await openClass(url, { nodes: 3 });
   const classroom = app.registry.classroomOf(room.id);
@@ -181,7 +181,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
   expect(journal.filter((text) => text.includes('a handler failed'))).toEqual([]);
   expect(classroom.act.first.cluster.sequencer.health).toEqual({ kind: 'well' });
   expect(taken).toBeGreaterThan(200);
-  // The end stands still, so that the file and the fold can be compared.
+  // The end stands still, so that the file and the simulation can be compared.
   await classroom.act.first.cluster.submit({ kind: 'end' }, 'the-end-of-it', true);
   const digest = classroom.act.first.cluster.sequencer.simulation.digest();
   const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());

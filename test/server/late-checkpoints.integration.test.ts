@@ -52,7 +52,7 @@ describe('a checkpoint that is made while the class goes on', () => {
         expect(replay.seek(at).digest()).toBe(whole.seek(at).digest());
       }
       expect(replay.disagreement).toBeNull();
-      // And a bookmark of it leads to the same class.
+      // And a restart snapshot of it leads to the same class.
       const [quick, whole] = [
         await reopen(folder, header.id, 'bookmark'),
         await reopen(folder, header.id, 'whole'),

@@ -28,7 +28,7 @@ async function someFolder(): Promise<string> {
   const app = await startApp();
   const room = await openClass(app.url, { nodes: 60 });
   await join(app.url, room.code);
-  // There is a bookmark once there is something that a reopening would compute again.
+  // There is a restart snapshot once there is something that a reopening would compute again.
   await new Promise((resolve) => setTimeout(resolve, 500));
   await app.stop();
   const text = (id: string) =>

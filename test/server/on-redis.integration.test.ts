@@ -28,7 +28,7 @@ test('a server on Redis that is killed comes back with its class, and with what 
   expect((await teacher.next('people')).people.map(({ name }) => name)).toContain(ana.name);
   expect(await second.kill('SIGTERM')).toBe(0);
 
-  // A planned stop leaves everything packed, with a bookmark, and nobody as the owner.
+  // A planned stop leaves everything packed, with a restart snapshot, and nobody as the owner.
   const line = await connectRedis(redis.url);
   onTestFinished(() => line.close());
   const keys = (await line.send(['KEYS', '*'])) as Buffer[];

@@ -6,7 +6,7 @@ vi.setConfig({ testTimeout: 40_000 });
 
 const write = (value: string) => ({ kind: 'write', key: 'colour', value }) as const;
 
-/** What the node made of an operation, by the server's own fold. */
+/** What the node made of an operation, by the server's own simulation. */
 function valueOf({ app }: TestApp, id: string | undefined): unknown {
   return app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.world.operations.find(
     (one) => one.id === id,

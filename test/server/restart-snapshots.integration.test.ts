@@ -20,12 +20,12 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const LESSON_MS = 25_000;
 
-describe('a bookmark with the lines after it folds to the same as the whole recording', () => {
+describe('a restart snapshot with the lines after it replays to the same as the whole recording', () => {
   test.each(SYSTEMS.map(({ id }) => id))('%s', async (system) => {
     const folder = await temporaryFolder();
     const header = headerFor(system, 4, 3);
     const lesson = await SnapshottedClass.create(folder, header);
-    // One bookmark, and after it another checkpoint.
+    // One restart snapshot, and after it another checkpoint.
     const commands = someCommands(setupOf(header), LESSON_MS, 3);
     await lesson.live(commands.filter(({ at }) => at < 12_000));
     lesson.writesSnapshots = false;
@@ -52,7 +52,7 @@ describe('a bookmark with the lines after it folds to the same as the whole reco
   });
 });
 
-test('a class goes on after all that anybody may have seen, also where a line before its bookmark promised it', async () => {
+test('a class goes on after all that anybody may have seen, also where a line before its restart snapshot promised it', async () => {
   const folder = await temporaryFolder();
   const header = headerFor('etcd', 3, 5);
   const lesson = await SnapshottedClass.create(folder, header);
@@ -138,7 +138,7 @@ test('while a class fills, computing is no reason for a checkpoint', async () =>
   await store.close();
 });
 
-describe('a bookmark goes', () => {
+describe('a restart snapshot goes', () => {
   test('when its class has ended', async () => {
     const folder = await temporaryFolder();
     const header = headerFor('etcd', 3, 5);
@@ -208,7 +208,7 @@ test('killed between any two writes, the class is where its recording says', asy
   expect(withSnapshot).toBeGreaterThan(20);
 });
 
-describe('a bookmark that cannot be used is passed over, and the class goes on', () => {
+describe('a restart snapshot that cannot be used is passed over, and the class goes on', () => {
   const snapshotOf = (folder: string, id: string) => path.join(folder, `${id}.bookmark`);
 
   test.each<[string, string | null, (folder: string, id: string, other: string) => Promise<void>]>([

@@ -3,7 +3,7 @@ import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
 import { classOf } from './engine.ts';
 import { Person } from './person.ts';
 
-/** A wall: folds the recording itself, and compares. */
+/** A wall: replays the recording itself, and compares. */
 export class Screen extends Person {
   #simulation: ReturnType<typeof classOf> | null = null;
   #now = 0;
@@ -41,7 +41,7 @@ export class Screen extends Person {
       this.#simulation?.advance(now);
       if (digest === null || this.#simulation === null) return;
       machine.saw('a whole class compared');
-      if (this.#simulation.digest() !== digest) promises.break('P7', `${this.name} folded another class`);
+      if (this.#simulation.digest() !== digest) promises.break('P7', `${this.name} replayed another class`);
     }
   }
 

@@ -15,7 +15,7 @@ export const GOLDEN: readonly string[] = readdirSync(folder)
   .filter((file) => file.endsWith('.jsonl'))
   .sort();
 
-/** Recordings of engines before the first that was released, which no engine that is left folds alike, and why. */
+/** Recordings of engines before the first that was released, which no engine that is left replays alike, and why. */
 export const REPLAYED_DIFFERENTLY: ReadonlyMap<string, string> = new Map([
   [
     'mongodb-1.jsonl',

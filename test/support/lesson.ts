@@ -8,13 +8,18 @@ const NAMES = ['Ada', 'Grace', 'Barbara', 'Radia', 'Frances'];
 /** A class of five in browsers, every node a student's, ended with the test. Group A has n1 and n2, B the others. */
 export class Lesson {
   readonly room: BrowserClass;
-  readonly desk: Page;
+  readonly consolePage: Page;
   readonly wall: Page;
   readonly #students: ReadonlyMap<string, Page>;
 
-  private constructor(room: BrowserClass, desk: Page, wall: Page, students: ReadonlyMap<string, Page>) {
+  private constructor(
+    room: BrowserClass,
+    consolePage: Page,
+    wall: Page,
+    students: ReadonlyMap<string, Page>,
+  ) {
     this.room = room;
-    this.desk = desk;
+    this.consolePage = consolePage;
     this.wall = wall;
     this.#students = students;
   }
@@ -22,14 +27,14 @@ export class Lesson {
   static async start(stage: SteppedStage, system: string): Promise<Lesson> {
     const room = await stage.open({ system, nodes: NAMES.length, groups: 2, seed: 7 });
     onTestFinished(() => room.close());
-    const [desk, wall, ...pages] = await Promise.all([
+    const [consolePage, wall, ...pages] = await Promise.all([
       room.console(),
       room.wall(),
       ...NAMES.map((name) => room.student(name)),
     ]);
     const seated = pages.map(async (page): Promise<[string, Page]> => [await nodeOf(page), page]);
-    const lesson = new Lesson(room, desk, wall, new Map(await Promise.all(seated)));
-    await desk.getByText(`${NAMES.length} of ${NAMES.length} here`).waitFor();
+    const lesson = new Lesson(room, consolePage, wall, new Map(await Promise.all(seated)));
+    await consolePage.getByText(`${NAMES.length} of ${NAMES.length} here`).waitFor();
     return lesson;
   }
 
@@ -46,7 +51,7 @@ export class Lesson {
 
   /** Turns the pace down until people can follow within a timeout of the system, or up until it is over soon. */
   async pace(wanted: '1/5' | '10×'): Promise<void> {
-    const group = this.desk.getByRole('group', { name: 'Pace' });
+    const group = this.consolePage.getByRole('group', { name: 'Pace' });
     const turn = group.getByRole('button', { name: wanted === '10×' ? 'Faster' : 'Slower' });
     for (;;) {
       const shown = await group.locator('output').innerText();
@@ -59,28 +64,28 @@ export class Lesson {
   /** Cuts the two groups apart in the picture. */
   async cut(): Promise<void> {
     await this.#tube('up').focus();
-    await this.desk.keyboard.press('Enter');
+    await this.consolePage.keyboard.press('Enter');
     await this.#tube('cut').waitFor({ state: 'attached' });
   }
 
   async isolate(node: string): Promise<void> {
-    await this.desk.getByRole('tab', { name: 'Faults' }).click();
-    const section = this.desk.locator('section', { hasText: 'Isolate one node' }).last();
+    await this.consolePage.getByRole('tab', { name: 'Faults' }).click();
+    const section = this.consolePage.locator('section', { hasText: 'Isolate one node' }).last();
     await section.getByLabel('Node').selectOption(node);
     await section.getByRole('button', { name: 'Isolate', exact: true }).click();
-    await this.desk.getByText(`Isolated ${node}`).first().waitFor();
+    await this.consolePage.getByText(`Isolated ${node}`).first().waitFor();
   }
 
   async heal(): Promise<void> {
-    await this.desk.getByRole('button', { name: /^Heal all/ }).click();
-    await this.desk.getByRole('tab', { name: 'Faults' }).click();
-    await this.desk.getByText('No faults').first().waitFor();
+    await this.consolePage.getByRole('button', { name: /^Heal all/ }).click();
+    await this.consolePage.getByRole('tab', { name: 'Faults' }).click();
+    await this.consolePage.getByText('No faults').first().waitFor();
   }
 
   /** Waits until a fact of the inside of a node reads so, which only the console sees. */
   async inspect(node: string, fact: string, text: string): Promise<void> {
-    await this.desk.getByRole('tab', { name: 'Node', exact: true }).click();
-    const panel = this.desk.getByRole('tabpanel', { name: /^Node/ });
+    await this.consolePage.getByRole('tab', { name: 'Node', exact: true }).click();
+    const panel = this.consolePage.getByRole('tabpanel', { name: /^Node/ });
     await panel.getByLabel('Node', { exact: true }).selectOption(node);
     await panel.locator(`dt:text-is("${fact}") + dd`).getByText(text, { exact: true }).waitFor();
   }
@@ -90,10 +95,10 @@ export class Lesson {
     await this.wall.getByText(text).first().waitFor();
   }
 
-  /** The judge's list for the ended class, in a browser of its own that has folded it as the server did. */
+  /** The judge's list for the ended class, in a browser of its own that has replayed it as the server did. */
   async judged(): Promise<Locator> {
-    await this.desk.getByRole('button', { name: 'End class' }).click();
-    await this.desk.getByRole('button', { name: 'End the class' }).click();
+    await this.consolePage.getByRole('button', { name: 'End class' }).click();
+    await this.consolePage.getByRole('button', { name: 'End the class' }).click();
     const page = await this.room.page(`/replay/${this.room.room.id}`, {
       viewport: { width: 1440, height: 900 },
     });
@@ -104,7 +109,7 @@ export class Lesson {
   }
 
   #tube(state: 'up' | 'cut'): Locator {
-    return this.desk.getByRole('button', {
+    return this.consolePage.getByRole('button', {
       name: new RegExp(`^Links between Group A and Group B: ${state}`),
     });
   }

@@ -35,7 +35,7 @@ export async function goOn(name: string): Promise<void> {
   const command = { kind: 'isolate', node: 'n5' } as const;
   expect(await teacher.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
 
-  // A wall folds the same, by a digest of the server's that came after all this.
+  // A wall replays the same, by a digest of the server's that came after all this.
   const from = wall.heard.length;
   // Somebody who comes has it told soon.
   await connectScreen(url, room.code);

@@ -18,7 +18,7 @@ const OPERATION_EVERY_MS = 250;
 /** Nothing beside the recording is kept here. */
 const NO_STORE = { writeSnapshot: () => Promise.resolve() } as unknown as Store;
 
-/** Why checkpoints and bookmarks were left out, and the lines of a recording, each with its line break. */
+/** Why checkpoints and restart snapshots were left out, and the lines of a recording, each with its line break. */
 type Notes = { readonly lines: string[]; readonly leftOut: unknown[] };
 
 /** A class of bots alone, whose recording is in memory, and which can be let go and opened again. */

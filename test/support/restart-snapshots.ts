@@ -34,7 +34,7 @@ export class SnapshottedClass {
   readonly store: Store;
   readonly opened: ResumedRecording;
   readonly failures: unknown[] = [];
-  /** Whether every checkpoint has a bookmark. */
+  /** Whether every checkpoint has a restart snapshot. */
   writesSnapshots = true;
   readonly #snapshotWriter: SnapshotWriter;
   readonly #writer: RecordingWriter;
@@ -54,7 +54,7 @@ export class SnapshottedClass {
       { id: opened.simulation.header.id, store, recorder, clock: later, computedMs, onFailure: fail },
       opened,
     );
-    // Everybody is there: a bookmark may ask for a checkpoint.
+    // Everybody is there: a restart snapshot may ask for a checkpoint.
     openedAgo = 60_000;
     this.#writer = new RecordingWriter(recorder, opened, clock, this.#snapshotWriter, fail);
   }
@@ -86,14 +86,14 @@ export class SnapshottedClass {
     }
   }
 
-  /** `true`: as at a planned stop, with a last bookmark. */
+  /** `true`: as at a planned stop, with a last restart snapshot. */
   async close(isPlanned: boolean): Promise<void> {
     await this.#writer.close(isPlanned ? this.opened.simulation : null);
     await this.store.close();
   }
 }
 
-/** Opens a class at its bookmark; or from its whole recording, as if there were no bookmark. */
+/** Opens a class at its restart snapshot; or from its whole recording, as if there were no restart snapshot. */
 export async function reopen(
   folder: string,
   id: string,

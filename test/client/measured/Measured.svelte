@@ -7,7 +7,7 @@
   import { gossip, silent, UNDER_WAY } from './gossip.ts';
 
   /**
-   * The picture as a class of 300 would see it: the run is folded, the picture drawn anew ten times a
+   * The picture as a class of 300 would see it: the run is replayed, the picture drawn anew ten times a
    * second, and 300 messages move. `window.measure(ms)` counts frames.
    */
   const NODES = 300;

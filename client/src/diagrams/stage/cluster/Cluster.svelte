@@ -23,7 +23,7 @@
   import type { InFlight } from './in-flight.ts';
 
   interface Props {
-    /** The cluster at one moment: `watch.picture`, or `pictureOf(fold)`. */
+    /** The cluster at one moment: `live.networkView`, or `networkViewOf(simulation)`. */
     networkView: NetworkView;
     /** Messages in flight: `watch.inFlight`. Null draws none. */
     inFlight?: InFlight | null;
@@ -38,7 +38,7 @@
     nodeValues?: NodeValues | null;
     /** No text smaller than this, in pixels; what would be is left out. 20 on a wall. */
     textMin?: number;
-    /** Says which links are cut, to draw the selected node's links one by one: `fold.world.isCut`. */
+    /** Says which links are cut, to draw the selected node's links one by one: `simulation.world.isCut`. */
     isCut?: ((from: NodeId, to: NodeId) => boolean) | null;
     onselect?: (node: NodeId | null) => void;
     /** A node was dragged, or moved with Shift and an arrow key, to a group. */

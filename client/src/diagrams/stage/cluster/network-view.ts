@@ -35,10 +35,10 @@ export type NetworkView = {
   readonly key: string;
 };
 
-/** The run that a picture is drawn from: a fold, or something that looks like one. */
+/** The run that a picture is drawn from: a simulation, or something that looks like one. */
 export type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
 
-/** The true picture of a fold. `before`: the picture of the same run drawn last, to share what is equal. */
+/** The true picture of a simulation. `before`: the picture of the same run drawn last, to share what is equal. */
 export function networkViewOf(simulation: Run, before: NetworkView | null = null): NetworkView {
   const { world, header } = simulation;
   const key = `${header.id} ${faultsKey(world)} ${groupsKey(world.groups)}`;

@@ -7,7 +7,7 @@
   /** The picture of a cluster outside a lesson, computed in the browser. */
   type Props = {
     readonly simulation: Simulation;
-    /** A fold advances in place, so something else has to change whenever it is worth another look. */
+    /** A simulation advances in place, so something else has to change whenever it is worth another look. */
     readonly revision: unknown;
     readonly view: ViewChoice;
     /** What a lesson says about this moment. */

@@ -106,7 +106,7 @@ export default defineConfig(
           selector:
             "CallExpression:matches([callee.name='expect'], [callee.object.name='expect'][callee.property.name='soft']) " +
             'CallExpression > MemberExpression.callee[property.name=/^(allInnerTexts|allTextContents|boundingBox|content|count|evaluate|evaluateAll|getAttribute|innerHTML|innerText|inputValue|is(Checked|Disabled|Editable|Enabled|Hidden|Visible)|textContent)$/]',
-          message: 'This reads the page once, perhaps too early: use expect.poll or waitFor.',
+          message: 'This reads the page once, perhaps too early: use expect.poll, waitFor or expectNow.',
         },
         {
           selector: "MemberExpression[property.name='waitForTimeout']",

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, nodeOf, operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 const stage = new SteppedStage();
 
@@ -35,7 +36,7 @@ test('Next act leads the same people to another system, and nobody scans again',
   expect(phones.map((phone) => phone.url())).toEqual(addresses);
   await consolePage.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
   await consolePage.getByText('3 of 5 here').waitFor();
-  await expect.poll(() => consolePage.getByText('colour = red').count()).toBe(0);
+  await expectNow(consolePage.getByText('colour = red').count()).toBe(0);
 
   await operate(ada, 'Add', 'apples');
   await latestOperation(ada, /add apples.*OK/s);

@@ -3,6 +3,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 const stage = new SteppedStage();
 
@@ -39,7 +40,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   expect(last.y + last.height).toBeLessThanOrEqual(568);
   await expectAccessible(phone);
   await wall.getByText('Decide on your phone.').waitFor();
-  await expect.poll(() => wall.locator('main').innerText()).not.toMatch(/partition/i);
+  await expectNow(wall.locator('main').innerText()).not.toMatch(/partition/i);
 
   // A tap without a connection counts once the phone is back.
   await phone.context().setOffline(true);
@@ -49,7 +50,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
 
   await next();
   await wall.getByText('2A was sold twice. n1 sold 2A after hearing from 2 of 5 nodes.').waitFor();
-  await expect.poll(() => wall.locator('main').innerText()).not.toContain('Zoe');
+  await expectNow(wall.locator('main').innerText()).not.toContain('Zoe');
   await phone.getByText('Result: 2A was sold twice.').waitFor();
   await expectAccessible(wall);
   await expectAccessible(phone);

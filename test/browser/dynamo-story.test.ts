@@ -16,7 +16,7 @@ describe('Dynamo: both sides fill the cart', () => {
   beforeAll(async () => {
     lesson = await stage.open({ system: 'dynamo', workload: 'cart', nodes: 6 });
     consolePage = await lesson.console();
-    wall = await lesson.wall();
+    wall = await lesson.wall('no-preference');
   });
 
   function studentIn(group: 'A' | 'B'): Page {

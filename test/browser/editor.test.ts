@@ -5,6 +5,7 @@ import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { pressNextUnless } from '../support/browser-next.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -37,13 +38,9 @@ async function rewriteChoice(
 
 /** Presses Next, which has bots play the cards, until Next has the label. */
 async function playUntil(consolePage: Page, label: RegExp): Promise<void> {
-  const next = consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
-  await stage.until(`Next to read ${label}`, async () => {
-    const [text = ''] = await next.and(consolePage.locator('[aria-disabled=false]')).allInnerTexts();
-    if (label.test(text)) return true;
-    if (text !== '') await consolePage.keyboard.press('PageDown');
-    return false;
-  });
+  await stage.until(`Next to read ${label}`, async () =>
+    label.test(await pressNextUnless(consolePage, [label])),
+  );
 }
 
 test('a free-play run becomes a lesson, which is given to a class and graded', async () => {

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type BrowserClass, latestOperation, nodeOf, operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { expectAccessible } from '../support/axe.ts';
 
 /** Long enough for every election timeout to expire, and for the majority to elect a leader. */
@@ -66,7 +67,7 @@ describe('etcd: two of five are cut off', () => {
     await expectAccessible(consolePage);
     await expectAccessible(wall);
     // Nobody is told that there is a cut: a node can only notice that others are silent.
-    await expect.poll(() => studentIn('A').locator('main').innerText()).not.toMatch(/\bcut\b|partition/i);
+    await expectNow(studentIn('A').locator('main').innerText()).not.toMatch(/\bcut\b|partition/i);
   });
 
   test('the majority writes; the minority is refused with the literal error', async () => {

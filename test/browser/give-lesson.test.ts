@@ -6,6 +6,8 @@ import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { nextButton, pressNextUnless } from '../support/browser-next.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -13,8 +15,6 @@ const LESSON = '05-both-said-yes';
 
 const button = (root: Page | Locator, name: string | RegExp): Locator =>
   root.getByRole('button', { name, exact: true });
-const nextButton = (consolePage: Page): Locator =>
-  consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
 
 async function open(form: object): Promise<BrowserClass> {
   const opened = await stage.open(form);
@@ -64,14 +64,9 @@ async function playUntil(consolePage: Page, phones: readonly Page[], label: RegE
       await card.click();
       cards++;
     }
-    const [text = ''] = await nextButton(consolePage)
-      .and(consolePage.locator('[aria-disabled=false]'))
-      .allInnerTexts();
+    const text = await pressNextUnless(consolePage, phones.length === 0 ? [label] : [label, /without them/]);
     if (label.test(text)) return true;
-    // This holds at every moment, so it must not be retried.
-    expect(await countControls(consolePage)).toBeLessThanOrEqual(12);
-    if (text !== '' && (phones.length === 0 || !text.includes('without them')))
-      await consolePage.keyboard.press('PageDown');
+    await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
     return false;
   });
   return cards;
@@ -105,7 +100,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await consolePage.getByText('The class is split.').waitFor();
   await button(consolePage, 'Show votes and expected answer').click();
   await consolePage.getByText('Expected answer: Blue everywhere').waitFor();
-  await expect.poll(() => countControls(consolePage)).toBeLessThanOrEqual(12);
+  await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
   await expectAccessible(consolePage);
   await button(consolePage, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
@@ -124,7 +119,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(consolePage, 'Ask everybody').click();
   await button(ben, /Slow down/).click();
   await wall.getByText('Too fast?').waitFor();
-  await expect.poll(() => countControls(consolePage)).toBeLessThanOrEqual(12);
+  await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
   await consolePage.reload();
   await button(consolePage, 'Dismiss').click();
   await wall.getByText('Too fast?').waitFor({ state: 'detached' });
@@ -176,7 +171,11 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   const steps = replay.getByRole('region', { name: 'Lesson steps' });
   const slides = Object.values(words.slides ?? {});
   await steps.getByText(slides.find(({ caption }) => caption)?.caption ?? '?').waitFor();
-  while (await button(steps, 'Next step').isEnabled()) await button(steps, 'Next step').click();
+  const [, first, last] = /^Step (\d+) of (\d+)/.exec(await steps.innerText()) ?? [];
+  for (let step = Number(first) + 1; step <= Number(last); step++) {
+    await button(steps, 'Next step').click();
+    await expect.poll(() => steps.innerText()).toContain(`Step ${step} of`);
+  }
   await expect.poll(() => steps.innerText()).toMatch(/^Step (\d) of \1/);
   await button(steps, 'Previous step').click();
   await expectAccessible(replay);
@@ -221,7 +220,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await consolePage.getByRole('region', { name: 'Your notes' }).waitFor({ state: 'detached' });
   await consolePage.reload();
   await button(consolePage, 'Start the lesson').waitFor();
-  await expect.poll(() => consolePage.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
+  await expectNow(consolePage.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
   await expectAccessible(consolePage);
   await fromMenu(consolePage, 'Free play');
   await button(consolePage, 'Lessons').waitFor();

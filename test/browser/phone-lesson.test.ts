@@ -3,6 +3,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { latestOperation, operate, PHONE, QUICK_DISCONNECT } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 const stage = new SteppedStage(QUICK_DISCONNECT);
 
@@ -38,7 +39,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
       const box = await card.boundingBox();
       expect(box.y).toBeGreaterThan(0);
       expect(box.y + box.height).toBeLessThanOrEqual(568);
-      await expect.poll(() => phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
+      await expectNow(phone.getByRole('region', { name: 'Run an operation' }).count()).toBe(0);
       await card.click();
       await phone
         .getByRole('region', { name: /^Your request/ })

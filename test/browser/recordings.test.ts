@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
 
@@ -39,7 +40,7 @@ describe('the pages around a class', () => {
     const stranger = await opened.page('/recordings', DESKTOP);
     await stranger.getByRole('link', { name: 'Details: CS 425' }).click();
     await stranger.getByText('Is this your class?').waitFor();
-    await expect.poll(() => stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
+    await expectNow(stranger.getByRole('button', { name: /Delete|Export|Recover/ }).count()).toBe(0);
     await stranger.goBack();
     await stranger.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
 

@@ -4,6 +4,7 @@ import { openSignedIn, PASSWORD } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 const DESKTOP = { viewport: { width: 1366, height: 768 } };
 
@@ -29,7 +30,7 @@ describe('a server with an instructor password', () => {
     await page.goto(`${opened.origin}/recordings`);
     await page.getByLabel('Instructor password').press('Escape');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
-    await expect.poll(() => page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
+    await expectNow(page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
     await opened.close();
   });
 
@@ -59,7 +60,7 @@ describe('a server with an instructor password', () => {
     await page.getByRole('button', { name: 'Create a new link' }).click();
     await signIn(page);
     await page.getByRole('button', { name: 'I have saved it' }).waitFor();
-    await expect.poll(() => page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
+    await expectNow(page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
     await opened.close();
   });
 });

@@ -3,6 +3,7 @@ import type { BrowserContextOptions, FrameLocator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 
 const LESSON = '05-both-said-yes';
@@ -75,9 +76,7 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   await shell.getByRole('button', { name: 'Take your turn' }).click();
   await expect.poll(() => turn(shell).innerText()).toBe(card);
   await shell.locator(`[data-slide="${slide}"]`).waitFor({ state: 'attached' });
-  await expect
-    .poll(() => shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count())
-    .toBe(0);
+  await expectNow(shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
 
   await play(shell, async () => (await primary(shell).innerText()) === 'Finish');
   await primary(shell).click();

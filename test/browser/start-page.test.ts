@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 
 const stage = new SteppedStage();
@@ -22,7 +23,7 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await page.getByRole('link', { name: `${words.title}: Preview` }).click();
   await page.getByRole('listitem').getByText('Both sides read.').first().waitFor();
   const answer = page.getByText('Right answer: Blue everywhere');
-  await expect.poll(() => answer.isVisible()).toBe(false);
+  await expectNow(answer.isVisible()).toBe(false);
   await expect
     .poll(() => page.getByRole('textbox', { name: 'Homework link' }).inputValue())
     .toBe(`${opened.origin}/solo.html?homework&lesson=05-both-said-yes`);
@@ -47,7 +48,7 @@ test('an exported site says why nobody can join, and its editor shares a draft a
   await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
   const preview = page.getByRole('link', { name: /^4 .*Preview$/ });
   await preview.waitFor();
-  await expect.poll(() => page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
+  await expectNow(page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
 
   await preview.click();
   await page.getByRole('link', { name: 'Edit a copy' }).click();

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { latestOperation, operate, Stage } from '../support/browser.ts';
+import { expectNow } from '../support/browser-now.ts';
 
 describe('a class that cannot go on', () => {
   const stage = new Stage();
@@ -29,7 +30,7 @@ describe('a class that cannot go on', () => {
         .waitFor();
       await expect.poll(() => page.getByText('This class can’t be resumed').count()).toBe(1);
     }
-    await expect.poll(() => newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
+    await expectNow(newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
     await newcomer.getByRole('link', { name: 'Watch the replay' }).click();
     await newcomer.getByRole('alert').filter({ hasText: 'This recording is damaged.' }).waitFor();
     await newcomer.getByRole('slider').first().waitFor();

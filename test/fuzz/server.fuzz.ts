@@ -5,6 +5,12 @@ import { stretches } from '../support/long-fuzz.ts';
 const TIMES = 0.5;
 const STRETCH = 50;
 const ALL = { ends: 100_000, hours: 1000 };
+/** What a shorter run, such as that of a release, must still reach. Fewer seeds cannot be expected to. */
+const SHORT = { ends: 4000, hours: 40 };
+const SHORT_SEEDS_MIN = 252;
 
+const batches = stretches(STRETCH, TIMES);
+const seeds = batches.reduce((sum, { count }) => sum + count, 0);
 const { SEED, FUZZ_SEEDS } = process.env;
-testServer(stretches(STRETCH, TIMES), SEED === undefined && FUZZ_SEEDS === undefined ? ALL : null);
+const isWhole = SEED === undefined && FUZZ_SEEDS === undefined;
+testServer(batches, isWhole ? ALL : seeds >= SHORT_SEEDS_MIN ? SHORT : null);

@@ -37,10 +37,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe.each([
+const PRESSES = [
   ['command', () => instructor.clusterConsole?.commands.send('heal', HEAL)],
   ['cue', () => instructor.classroom.cues.question('close')],
-])('a %s whose acknowledgement was lost', (_, press) => {
+] as const;
+
+describe.each(PRESSES)('a %s whose acknowledgement was lost', (_, press) => {
   test('is resent under its ID if the connection is back within 15 seconds', async () => {
     const result = press();
     await loseConnectionFor(14_900);
@@ -77,6 +79,24 @@ describe.each([
     expect(await result).toBe(false);
   });
 });
+
+describe.each(PRESSES)(
+  'a %s that is pressed while the console catches up after a reconnection',
+  (_, press) => {
+    test.each([
+      [1, 1],
+      [2, 0],
+    ])('meets act %i and is sent %i times', async (act, times) => {
+      await loseConnectionFor(500);
+      void press();
+      await wait(3000);
+      expect(payloads()).toHaveLength(0);
+      await showAct(act);
+      await wait(1000);
+      expect(payloads()).toHaveLength(times);
+    });
+  },
+);
 
 test('a cue that has started the next act is resent there, to get its reply', async () => {
   void instructor.classroom.cues.slide({ kind: 'slide', move: 'restart', act: 1, from: 4 });

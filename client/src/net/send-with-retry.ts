@@ -29,17 +29,19 @@ export async function sendWithRetry<Success extends { readonly ok: true }>(
 ): Promise<Success | SendFailure> {
   let mayHaveArrived = isResend;
   for (;;) {
-    const reply = sync?.isStale === true ? ({ ok: false, code: 'offline' } as const) : await send();
+    const reply = sync?.isStale === true ? postponed(sync) : await send();
     if (reply.ok) return reply;
     mayHaveArrived ||= reply.code === 'no-answer';
     const isUnknown = mayHaveArrived && (reply.code === 'offline' || reply.code === 'too-fast');
     const failure: SendFailure = isUnknown ? { ok: false, code: 'no-answer' } : reply;
     if (shouldGiveUp(failure)) return failure;
     onRetry?.();
-    await new Promise<void>((resolve) => {
-      setTimeout(resolve, delayMs);
-      void sync?.nextResync().then(resolve);
-    });
+    await (sync?.nextResync(delayMs) ?? new Promise((resolve) => setTimeout(resolve, delayMs)));
     if (shouldGiveUp(failure)) return failure;
   }
+}
+
+/** A page that is online again and only waits for the server's state is not offline: callers must keep trying. */
+function postponed({ isOnline }: SyncState): SendFailure {
+  return { ok: false, code: isOnline ? 'no-answer' : 'offline' };
 }

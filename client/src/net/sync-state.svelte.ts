@@ -7,18 +7,20 @@ import type { Connection } from './connection.ts';
  */
 export class SyncState {
   #isStale = $state(false);
-  readonly #waiters: (() => void)[] = [];
+  #isOnline = true;
+  readonly #waiters = new Set<() => void>();
   readonly #stops: readonly (() => void)[];
 
   /** Any one of `events` brings the page up to date. */
   constructor(connection: Pick<Connection, 'on' | 'onStatus'>, ...events: readonly ServerEventName[]) {
     this.#stops = [
       connection.onStatus(({ kind }) => {
-        if (kind !== 'online') this.#isStale = true;
+        this.#isOnline = kind === 'online';
+        if (!this.#isOnline) this.#isStale = true;
       }),
       ...events.map((event) =>
         connection.on(event, () => {
-          if (this.#isStale) for (const resolve of this.#waiters.splice(0)) resolve();
+          if (this.#isStale) for (const wake of this.#waiters) wake();
           this.#isStale = false;
         }),
       ),
@@ -29,9 +31,21 @@ export class SyncState {
     return this.#isStale;
   }
 
-  /** Resolves when the page next catches up, after every handler of that event has run. */
-  nextResync(): Promise<void> {
-    return new Promise((resolve) => this.#waiters.push(resolve));
+  get isOnline(): boolean {
+    return this.#isOnline;
+  }
+
+  /** Resolves when the page next catches up and every handler of that event has run, or after `timeoutMs`. */
+  nextResync(timeoutMs?: number): Promise<void> {
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        this.#waiters.delete(wake);
+        clearTimeout(timer);
+        resolve();
+      };
+      const timer = timeoutMs === undefined ? undefined : setTimeout(wake, timeoutMs);
+      this.#waiters.add(wake);
+    });
   }
 
   stop(): void {

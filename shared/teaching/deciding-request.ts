@@ -10,7 +10,7 @@ export const DecidingRequest = v.strictObject({
   /** What came back; null if the answer had no value. */
   got: v.nullable(v.string()),
   class: v.picklist(['ok', 'fail', 'info']),
-  /** Present only for a conditional write whose condition did not hold. */
+  /** Present only for a write that was answered but changed nothing. */
   applied: v.optional(v.literal(false)),
   error: v.nullable(v.string()),
 });
@@ -42,7 +42,10 @@ export function describeOperation({
 }
 
 /** A request that was still pending when its question was graded is stored as `unknown`. */
-export function storedOutcomeKind({ class: outcomeClass, applied }: DecidingRequest): OutcomeKind {
+export function storedOutcomeKind({
+  class: outcomeClass,
+  applied,
+}: Pick<DecidingRequest, 'class' | 'applied'>): OutcomeKind {
   if (outcomeClass === 'ok' && applied === false) return 'not-applied';
   return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
 }

@@ -196,6 +196,19 @@ test('a request that is stored with a grade keeps its outcome, on slides and in 
   }
 });
 
+test('slides from an older server, which lack `outcomeKind`, are still drawn', () => {
+  const { record, simulation } = samples.find((sample) => expectedKind(sample.record) === 'unknown')!;
+  const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
+  const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node)!;
+  const bubble = { request: { ...request, outcomeKind: undefined }, namesSender: false };
+  expect(show(RequestBubble, bubble as never, '.verdict', '.bubble').mark).toBe('info');
+  const lines = [{ ...evidenceLine(lessonPlan, 'main', record), outcomeKind: undefined }];
+  expect(show(Evidence, { lines } as never, 'bdi + b', 'svg')).toEqual({
+    text: 'outcome unknown',
+    mark: 'info',
+  });
+});
+
 test('the CSV export keeps its released names for outcomes', () => {
   const operations = samples.map(({ record }) => record);
   const [, ...rows] = operationRows(operations, NO_FINDINGS, null);

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
+  import { storedOutcomeKind } from '../../../../shared/teaching/deciding-request.ts';
   import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { slideWords as words } from './words.ts';
@@ -13,17 +14,17 @@
 </script>
 
 <ul>
-  {#each shown as { run, who, action, outcomeKind, got, error, waited }, index (index)}
-    {@const mark = OUTCOME_MARKS[outcomeKind]}
+  {#each shown as { run, who, action, outcome, outcomeKind, got, error, waited }, index (index)}
+    <!-- During an upgrade, the class can belong to an older server, which sends no `outcomeKind`. -->
+    {@const kind = outcomeKind ?? storedOutcomeKind({ class: outcome })}
+    {@const mark = OUTCOME_MARKS[kind]}
     {#if run !== null && run !== shown[index - 1]?.run}<li class="run">{words.run} <bdi>{run}</bdi></li>{/if}
     <li>
       <OutcomeMark outcome={mark} size="1.1em" />
       <p>
         <b><bdi>{who}</bdi>:</b>
         <bdi>{action}</bdi> →
-        <b class={mark}
-          >{outcomeKind === 'ok' && got !== null ? words.returned(got) : outcomeWords[outcomeKind].long}</b
-        >
+        <b class={mark}>{kind === 'ok' && got !== null ? words.returned(got) : outcomeWords[kind].long}</b>
         {#if waited !== undefined}<b class="info">{words.after(waited)}</b>{/if}
         {#if error !== null}<small>{error}</small>{/if}
       </p>

@@ -21,8 +21,16 @@
     fail: { icon: 'refused', tone: 'bad' },
     info: { icon: 'unanswered', tone: 'warning' },
   };
+  /** For planned requests, and for older servers during an upgrade, which send no `outcomeKind`. */
+  const FATE_MARKS = {
+    planned: 'planned',
+    waiting: 'open',
+    ok: 'ok',
+    refused: 'fail',
+    unanswered: 'info',
+  } as const;
   const { icon, tone } = $derived(
-    STYLES[request.outcomeKind === null ? 'planned' : OUTCOME_MARKS[request.outcomeKind]],
+    STYLES[request.outcomeKind == null ? FATE_MARKS[request.fate] : OUTCOME_MARKS[request.outcomeKind]],
   );
 </script>
 

@@ -15,7 +15,7 @@ export const outcomeWords: Readonly<Record<OutcomeKind, OutcomeWords>> = {
   'not-applied': {
     short: 'not applied',
     long: 'not applied',
-    meaning: 'The current value didn’t match, so nothing was changed.',
+    meaning: 'Nothing was changed: its condition didn’t hold, or there was nothing to change.',
   },
   failed: { short: 'failed', long: 'failed', meaning: 'It definitely did not take effect.' },
   unknown: {

@@ -6,7 +6,7 @@ import { valuesOf } from './values.ts';
 export type RequestOutcome =
   | { readonly kind: 'pending'; readonly waitedMs: number }
   | { readonly kind: 'ok'; readonly values: readonly Stored[] }
-  /** A conditional write was answered, but its condition did not hold. */
+  /** A write was answered but changed nothing, for example because its condition did not hold. */
   | { readonly kind: 'not-applied' }
   /** It certainly had no effect. */
   | ({ readonly kind: 'failed' } & Failure)

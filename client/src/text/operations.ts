@@ -90,7 +90,7 @@ function siblingsText(result: Result): string {
 /** Results beside the values: a status, a fencing token, how many replicas have the write. */
 export function resultNotes({ applied, status, token, replicas, conflicts }: Result): string[] {
   return [
-    applied === false ? 'not applied: the current value didn’t match' : '',
+    applied === false ? 'not applied: nothing was changed' : '',
     status === undefined ? '' : `HTTP ${status}`,
     token === undefined ? '' : `token ${token}`,
     replicas === undefined ? '' : `on ${counted(replicas, { one: 'replica', other: 'replicas' })} in time`,

@@ -116,7 +116,7 @@ const quiet: SocketGauge = {
   failed: () => undefined,
   sent: () => undefined,
   wrote: () => undefined,
-  handleGone: () => undefined,
+  disconnected: () => undefined,
   cutOff: () => undefined,
 };
 

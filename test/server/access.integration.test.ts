@@ -104,7 +104,8 @@ describe('who can do what', () => {
     const killServer = vi.fn();
     const handlers = {
       ...HANDLERS,
-      kill: (visitor, payload) => HANDLERS.kill({ ...visitor, classroom: { killServer } }, payload),
+      kill: (visitor, payload) =>
+        HANDLERS.kill({ ...visitor, classroom: { instructorActions: { killServer } } }, payload),
     };
     const { url } = await startApp({ env: LOCKED, handlers });
     const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;

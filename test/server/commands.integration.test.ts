@@ -31,7 +31,7 @@ test('progress is shown when work takes longer than two seconds and a person is 
     import { showProgress } from './server/cli/support/progress.ts';
     process.stderr.isTTY = ${isTerminal};
     const progress = showProgress('simulate');
-    progress.tell(0.456);
+    progress.onProgress(0.456);
     // The work leaves nothing else a turn.
     const end = performance.now() + ${ms};
     while (performance.now() < end);

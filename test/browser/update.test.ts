@@ -25,7 +25,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     const dock = page.getByRole('region', { name: 'Do something' });
     await dock.getByRole('textbox').fill(value);
     await dock.getByRole('button', { name: /^Write/ }).click();
-    await latestOperation(page, new RegExp(`${value}.*OK`, 's'));
+    await latestOperation(page, new RegExp(`${value}.*ok`, 's'));
   }
 
   const holds = (page: Page, value: string): Promise<void> =>

@@ -57,8 +57,10 @@ async function prepareAndRun() {
     console.error('The build failed, so the tests did not run: see the messages above.');
     return { code: 1, summary: couldNotRun };
   }
-  // Many quick tests wait for sockets and timers, so one more worker than cores keeps the cores busy.
-  const workers = os.availableParallelism() + (suite === 'quick' ? 1 : 0);
+  // Many tests wait for sockets, timers or Redis, so one more worker than cores keeps the cores busy. Browsers and
+  // fuzzers do that by themselves.
+  const isCpuBound = suite === 'fuzz' || projects.includes('browser');
+  const workers = os.availableParallelism() + (isCpuBound ? 0 : 1);
   const defaults = [
     ...projects.map((project) => `--project=${project}`),
     ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${workers}`]),

@@ -110,7 +110,7 @@ export function createMetrics(): ServerMetrics {
       failed: (event) => failures.inc({ event }),
       sent: (event) => messages.inc({ event }),
       wrote: (length) => written.inc(length),
-      disconnected: (reason) => gone.inc({ reason }),
+      closedByServer: (reason) => gone.inc({ reason }),
       cutOff: () => cut.inc(),
     },
     loopLag: () => recentLag,

@@ -67,7 +67,7 @@ export class SocketConnection implements ClientConnection {
     this.send('gone', { reason, retryAfterMs: retryAfterMs ?? null });
     this.#ended = true;
     this.#flooded = reason === 'flooding';
-    this.#gauge.disconnected(reason);
+    this.#gauge.closedByServer(reason);
     const { conn } = this.#socket;
     if (reason === 'draining') {
       // The browser reconnects by itself only if the transport closes, not if it is removed from the namespace.

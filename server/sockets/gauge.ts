@@ -15,7 +15,7 @@ export interface SocketGauge {
   sent(event: ServerEventName): void;
   /** Counts characters sent to a browser. */
   wrote(length: number): void;
-  disconnected(reason: GoneReason): void;
+  closedByServer(reason: GoneReason): void;
   /** A browser was disconnected for not reading. */
   cutOff(): void;
 }

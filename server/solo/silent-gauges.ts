@@ -22,6 +22,6 @@ export const SILENT_SOCKET_GAUGE: SocketGauge = {
   failed: ignore,
   sent: ignore,
   wrote: ignore,
-  disconnected: ignore,
+  closedByServer: ignore,
   cutOff: ignore,
 };

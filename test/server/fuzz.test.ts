@@ -116,7 +116,7 @@ const quiet: SocketGauge = {
   failed: () => undefined,
   sent: () => undefined,
   wrote: () => undefined,
-  disconnected: () => undefined,
+  closedByServer: () => undefined,
   cutOff: () => undefined,
 };
 

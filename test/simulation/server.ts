@@ -77,7 +77,7 @@ export async function startServer(parts: {
     failed: (event) => tell('error')({ event }, 'a handler failed'),
     sent: nothing,
     wrote: nothing,
-    disconnected: (reason) => machine.saw(`sent away: ${reason}`),
+    closedByServer: (reason) => machine.saw(`sent away: ${reason}`),
     cutOff: () => machine.saw('a slow browser cut off'),
   };
   const sockets = { config, clock, log: log as unknown as Log, gauge, isOwnHost: () => true };

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { describe, expect, test } from 'vitest';
+import { describe, test } from 'vitest';
 import { openSignedIn, PASSWORD } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join } from '../support/browser-line.ts';

@@ -2,7 +2,7 @@
 export interface Clock {
   /** Monotonic milliseconds, unaffected by changes to the machine's clock. */
   now(): number;
-  /** Wall-clock milliseconds. Only a label: nothing depends on it. */
+  /** Wall-clock milliseconds, for ages that outlast a restart: absence, retention and sign-in. Never in a simulation. */
   wall(): number;
   /** Runs a task once. Returns a function that cancels it. */
   after(ms: number, task: () => void): () => void;

@@ -5,10 +5,12 @@ import { fixturesOf, readJson } from './fixtures.ts';
 import { resumeClass, type Serve } from './resume-class.ts';
 
 const FIXTURES = fixturesOf('0.2.0');
+/** Within an hour after the fixtures were written. */
+const SAME_DAY = Date.parse('2026-12-25T19:00Z');
 
 /** Tests that the classes which version 0.2.0 left in a store open whole and can be finished. */
 export function testClassesOf020(store: 'folder' | 'redis', serve: Serve): void {
-  const resume = (name: string) => resumeClass(path.join(FIXTURES, store, name), serve);
+  const resume = (name: string) => resumeClass(path.join(FIXTURES, store, name), serve, SAME_DAY);
 
   async function finishLesson(instructor: Instructor, students: Student[]) {
     await instructor.commandAll({ kind: 'pace', perMille: 10_000 });

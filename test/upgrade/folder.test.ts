@@ -2,13 +2,14 @@ import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { describe } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { clockSetTo } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 
-async function serve(fixture: string): Promise<string> {
+async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
   await cp(path.join(fixture, 'data'), folder, { recursive: true });
-  return (await startApp({ folder })).url;
+  return (await startApp({ folder, clock: clockSetTo(date) })).url;
 }
 
 describe('classes that version 0.2.0 left in a data folder', () => testClassesOf020('folder', serve));

@@ -1,15 +1,16 @@
 import { describe } from 'vitest';
 import { startRedis } from '../support/redis-server.ts';
 import { startServerProcess } from '../support/server-process.ts';
+import { envSettingDate } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
-async function serve(fixture: string): Promise<string> {
+async function serve(fixture: string, date: number): Promise<string> {
   const redis = await startRedis();
   await restoreRedis(redis.url, readJson(fixture, 'keys.json'));
-  return (await startServerProcess({ REDIS_URL: redis.url })).url;
+  return (await startServerProcess({ REDIS_URL: redis.url, ...envSettingDate(date) })).url;
 }
 
 describe('classes that version 0.2.0 left in Redis', () => testClassesOf020('redis', serve));

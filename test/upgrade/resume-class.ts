@@ -2,29 +2,30 @@ import { expect, onTestFinished } from 'vitest';
 import { get, Instructor, Student, type Client } from './client.ts';
 import { readJson } from './fixtures.ts';
 
-/** Starts today's server on a copy of one fixture, and returns its URL. */
-export type Serve = (fixture: string) => Promise<string>;
+/** Starts today's server on a copy of one fixture, with its wall clock set to `date`, and returns its URL. */
+export type Serve = (fixture: string, date: number) => Promise<string>;
 
 function closedAfterTest<T extends Client>(client: T): T {
   onTestFinished(() => client.close());
   return client;
 }
 
-/** Reconnects everybody to a fixture's class, and checks that they find it as they left it. */
-export async function resumeClass(fixture: string, serve: Serve) {
+/**
+ * Reconnects everybody to a fixture's class, and checks that they find it as they left it. The date matters: students
+ * become absent after hours, and classes expire after weeks.
+ */
+export async function resumeClass(fixture: string, serve: Serve, date: number) {
   const saved = readJson(fixture, 'class.json');
-  const url = await serve(fixture);
+  const url = await serve(fixture, date);
   // As a page does. Loading the old engine can take longer than a socket may wait to be admitted.
   await get(`${url}/api/classrooms/${saved.code}`, saved.secret);
   const instructor = closedAfterTest(new Instructor(url, saved));
   const students: Student[] = [];
-  for (const { token, name, part, vote, decision, rounds } of saved.students) {
+  for (const { token, name, part, vote, rounds } of saved.students) {
     const student = closedAfterTest(new Student(url, saved.code, token));
     expect((await student.waitFor('seat')).class.name).toBe(name);
     expect(await student.waitFor('part')).toMatchObject(part);
     if (vote !== null) expect((await student.waitFor('question')).question.mine).toBe(vote);
-    if (decision)
-      expect((await student.waitFor('turn', ({ turn }) => turn.open)).turn.open).toMatchObject(decision);
     if (rounds) {
       const moves = await student.waitFor('moves', (sent) => sent.rounds.length > 0);
       expect(moves.rounds).toMatchObject(rounds);

@@ -23,6 +23,19 @@ test('a reload in the middle of a scene resumes at the same card, with the vote'
   expect(second.errors).toEqual([]);
 });
 
+test('no bot decides for a student who returns the next day, however slow their storage', async () => {
+  const boxOffice = { lesson: '31-box-office' };
+  const first = await SoloTab.open(boxOffice);
+  await first.play(0, () => first.decisions.every((id) => id !== undefined));
+  await first.clock.pass(5000);
+
+  const date = first.clock.wall() + 24 * 3_600_000;
+  const second = await SoloTab.open(boxOffice, first.chunks, { date, writeMs: 100 });
+  await second.clock.pass(5000);
+  expect(second.decisions).toEqual(first.decisions);
+  expect(second.errors).toEqual([]);
+});
+
 test('a card waits for as long as the student needs', async () => {
   const tab = await SoloTab.open(LESSON);
   await tab.play(0, () => tab.cards.length > 0);

@@ -16,9 +16,12 @@ function channel() {
   return [near, far];
 }
 
+/** `date`: when the tab is opened. `writeMs`: how long its storage takes for each write. */
+type Browser = { date?: number; writeMs?: number };
+
 /** What solo.html does, without a browser: it starts the worker's host, stores its writes and connects the screens. */
 export class SoloTab {
-  readonly clock = new FakeClock();
+  readonly clock: FakeClock;
   readonly errors: string[] = [];
   /** What the browser has stored. */
   chunks;
@@ -28,7 +31,8 @@ export class SoloTab {
   phones;
   readonly #host: SoloHost;
 
-  private constructor(opening: object, chunks) {
+  private constructor(opening: object, chunks, { date, writeMs }: Browser) {
+    this.clock = new FakeClock(date);
     this.chunks = chunks;
     const [near, far] = channel();
     near.onmessage = ({ data }) => {
@@ -38,15 +42,16 @@ export class SoloTab {
       const { file, index, text } = data.change;
       const kept = this.chunks.filter((chunk) => index > 0 || chunk.file !== file);
       this.chunks = text === null ? kept : [...kept, data.change];
-      near.postMessage(null);
+      if (writeMs === undefined) near.postMessage(null);
+      else this.clock.after(writeMs, () => near.postMessage(null));
     };
     const log = createLog('warn', { write: (line) => void this.errors.push(line) });
     this.#host = new SoloHost({ kind: 'start', chunks, opening, phonesMin: 1 }, far, this.clock, log);
   }
 
   /** `chunks`: those of an earlier tab, to resume its class. */
-  static async open(opening: object, chunks = []): Promise<SoloTab> {
-    const tab = new SoloTab(opening, chunks);
+  static async open(opening: object, chunks = [], browser: Browser = {}): Promise<SoloTab> {
+    const tab = new SoloTab(opening, chunks, browser);
     await tab.until(() => (tab.keys ?? tab.failure) !== undefined);
     if (tab.keys === undefined) return tab;
     tab.teacher = tab.#connect({ role: 'instructor', secret: tab.keys.secret });
@@ -65,6 +70,11 @@ export class SoloTab {
 
   get cards() {
     return this.phones.flatMap(({ latest }) => latest.activity.activity.card ?? []);
+  }
+
+  /** The ID of each phone's open decision. */
+  get decisions() {
+    return this.phones.map(({ latest }) => latest.turn?.turn.open?.id);
   }
 
   async until(condition: () => boolean): Promise<void> {

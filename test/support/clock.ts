@@ -3,9 +3,13 @@ import type { Clock } from '../../server/clock.ts';
 /** A clock that a test turns by hand: everything due happens in order, at once. */
 export class FakeClock implements Clock {
   #now = 1000;
-  #wall = Date.UTC(2026, 8, 1, 8);
+  #wall: number;
   #count = 0;
   #due: { at: number; order: number; task: () => void }[] = [];
+
+  constructor(wall = Date.UTC(2026, 8, 1, 8)) {
+    this.#wall = wall;
+  }
 
   now(): number {
     return this.#now;

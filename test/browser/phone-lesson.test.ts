@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { latestOperation, operate, PHONE, QUICK_DISCONNECT } from '../support/browser.ts';
+import { latestOperation, operate, PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 
-const stage = new SteppedStage(QUICK_DISCONNECT);
+const stage = new SteppedStage();
 
 test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
   const room = await stage.open({ lesson: '05-both-said-yes' });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
 // `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `sweeps`
@@ -30,17 +30,27 @@ const nodeSetup = ['./test/support/property-seed.ts'];
 
 const uiOptions = {
   environment: 'happy-dom',
-  setupFiles: ['./test/support/ui-timeouts.ts'],
-  // Pages leave storage, timers and animation frames behind, which would reach the worker's next file.
-  isolate: true,
+  setupFiles: ['./test/support/ui-timeouts.ts', './test/support/ui-broadcast-channel.ts'],
+  // Pages leave storage, timers and animation frames behind, so each file gets a window of its own. A new
+  // context costs much less than a new process.
+  pool: 'vmForks' as const,
 };
-const uiPlugins = () => [svelte(), svelteTesting(), loaders()];
+/** With `--maxWorkers=1`, Vitest would run all files of a `vmForks` project in one context. */
+const isolateSingleWorker: Plugin = {
+  name: 'isolate-single-worker',
+  configureVitest({ project, vitest }) {
+    project.config.isolate = vitest.config.maxWorkers === 1;
+  },
+};
+const uiPlugins = () => [svelte(), svelteTesting(), loaders(), isolateSingleWorker];
 
 export default defineConfig({
   test: {
     reporters: ['default', './test/reporter.ts'],
     // Server and shared modules keep no state between tests, and loading them again for each file takes seconds.
     isolate: false,
+    // Old contexts are not collected, so a UI worker is replaced once it has grown this large.
+    vmMemoryLimit: '1GB',
     // Simulations leave much behind that is short-lived: with more room for it, collecting it takes a tenth less time.
     execArgv: ['--max-semi-space-size=64'],
     // Otherwise every access to a CommonJS package, such as the TypeScript compiler, goes through a proxy.

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runInThisContext } from 'node:vm';
 import { flushSync, mount, unmount, type Component } from 'svelte';
 import { parse } from 'valibot';
 import { beforeAll, expect, test } from 'vitest';
@@ -136,7 +135,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
 
 function loadReleasedEngines(): void {
   for (const engine of RELEASED.filter((number) => missingEngine({ engine: number }) !== null)) {
-    runInThisContext(
+    globalThis.eval(
       readFileSync(path.join(import.meta.dirname, `../../client/public/engines/${engine}.js`), 'utf8'),
     );
     const { quorumCallEngines } = globalThis as unknown as { quorumCallEngines: Record<number, Released> };

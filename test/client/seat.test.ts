@@ -10,7 +10,7 @@ import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 
 const opened: Seat[] = [];
 beforeAll(async () => {
-  await Promise.all([loadRunner(ENGINE_NUMBER, choice('etcd')), loadRunner(ENGINE_NUMBER, choice('dynamo'))]);
+  await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
 // What pages of other tests asked and never heard would be asked again here.
 beforeEach(() => sessionStorage.clear());
@@ -238,13 +238,8 @@ test('every system and every workload can be loaded by a student’s page', asyn
 });
 
 test('a seat waits for its parts, and so do the frames after it', async () => {
-  vi.resetModules();
-  const { Seat: FreshSeat } = await import('../../client/src/pages/student/seat.svelte.ts');
-  const connection = new FakeConnection();
-  const seat = new FreshSeat(connection);
-  opened.push(seat);
-  const cluster = new Cluster('dynamo', 'n1');
-  connection.say('seat', cluster.seat());
+  // No other test in this file loads Dynamo's runner.
+  const { connection, seat, cluster } = sit('dynamo', 'n1');
   connection.say('frame', cluster.frame(1000));
   connection.say('frame', cluster.frame(2000));
   expect(seat.nodeView).toBeNull();

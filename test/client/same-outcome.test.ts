@@ -135,6 +135,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
 
 function loadReleasedEngines(): void {
   for (const engine of RELEASED.filter((number) => missingEngine({ engine: number }) !== null)) {
+    // `vm.runInThisContext` would run it in the worker's context instead of this file's window.
     globalThis.eval(
       readFileSync(path.join(import.meta.dirname, `../../client/public/engines/${engine}.js`), 'utf8'),
     );

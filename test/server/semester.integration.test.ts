@@ -13,12 +13,13 @@ import { openSignedIn, PASSWORD, request } from '../support/api.ts';
 import { startApp, temporaryFolder, type TestApp } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { startRedis } from '../support/redis-server.ts';
+import { clockSetTo } from '../support/set-date.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const DAY = 24 * 3600_000;
 const FORM = { system: 'single-copy', nodes: 3 };
-const inDays = (days: number) => ({ ...realClock, wall: () => Date.now() + days * DAY });
+const inDays = (days: number) => clockSetTo(Date.now() + days * DAY);
 
 /** Somewhere to keep classes, and a way to start servers on it. */
 async function storage(kind: string) {

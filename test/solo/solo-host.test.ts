@@ -23,7 +23,7 @@ test('a reload in the middle of a scene resumes at the same card, with the vote'
   expect(second.errors).toEqual([]);
 });
 
-test('no bot decides for a student who returns the next day, however slow their storage', async () => {
+test('no bot decides for a student who returns the next day, even with slow storage', async () => {
   const boxOffice = { lesson: '31-box-office' };
   const first = await SoloTab.open(boxOffice);
   await first.play(0, () => first.decisions.every((id) => id !== undefined));

@@ -3,7 +3,7 @@ import { afterAll } from 'vitest';
 
 const channels: BroadcastChannel[] = [];
 
-// happy-dom has none. Node's reach across the whole process, so they are closed before the worker's next file.
+// happy-dom has no BroadcastChannel. Node's channels span the process, so they are closed after each file.
 globalThis.BroadcastChannel = class extends BroadcastChannel {
   constructor(name: string) {
     super(name);

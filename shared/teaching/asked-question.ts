@@ -9,11 +9,18 @@ const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const ClusterGrade = v.strictObject({
   right: v.nullable(v.number()),
   by: v.nullable(DecidingRequest),
+  /** Nothing that the question is about happened after it was asked, so the run before it was graded. */
+  isPast: v.optional(v.literal(true)),
 });
 export type ClusterGrade = v.InferOutput<typeof ClusterGrade>;
 
 /** A cluster when a question was asked: its virtual time, and whether a fault already stood. */
-const ClusterMoment = v.strictObject({ at: Whole, isBroken: v.boolean() });
+const ClusterMoment = v.strictObject({
+  at: Whole,
+  isBroken: v.boolean(),
+  /** How many operations it had. Those just before and just after a question can have the same virtual time. */
+  operations: v.optional(Whole),
+});
 export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
 
 /** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */

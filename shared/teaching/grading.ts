@@ -6,6 +6,7 @@ import { score, type StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { OperationRecord } from '../sim/operation.ts';
+import type { ClusterMoment } from './asked-question.ts';
 import { find, modelsWithin, needsJudgement, type Evidence, type Runs } from './facts.ts';
 import { examine, type Examination } from '../analysis/judge.ts';
 import { measure } from './measuring.ts';
@@ -119,7 +120,7 @@ function gather(
 export function since(
   run: Evidence,
   intervals: readonly StableInterval[],
-  at: number,
+  { at, operations: earlier = 0 }: ClusterMoment,
   answeredOnly: boolean,
 ): Evidence {
   const { groups, faults, held, verdictOn } = run;
@@ -128,7 +129,8 @@ export function since(
     .map((one) => ({ ...one, from: Math.max(one.from, at) }));
   return {
     operations: run.operations.filter(
-      ({ invoked, returned }) => invoked >= at && !(answeredOnly && returned === null),
+      ({ invoked, returned }, index) =>
+        index >= earlier && invoked >= at && !(answeredOnly && returned === null),
     ),
     groups,
     faults,

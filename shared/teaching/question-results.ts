@@ -4,6 +4,7 @@ import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { DecidingRequest } from './deciding-request.ts';
 import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from './slide.ts';
+import { defaultWords } from './words.ts';
 
 /** The clusters in which a person has sat. Empty once they have left. */
 export type ClustersOf = (person: string) => readonly string[];
@@ -77,8 +78,19 @@ export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade 
     found: question.number === undefined ? null : (first?.right ?? null),
     by: first?.by ?? null,
     // A lesson explains itself to everybody.
-    why: role !== null && asked.is === 'graded' ? (question.explains ?? null) : explained,
+    why: role !== null && asked.is === 'graded' ? (question.explains ?? null) : withScope(explained, decided),
   };
+}
+
+/** Says before the explanation when the past was graded. Released clients refuse a field of its own for that. */
+function withScope(explanation: string | null, grades: readonly ClusterGrade[]): string | null {
+  const count = grades.filter(({ isPast }) => isPast).length;
+  if (count === 0) return explanation;
+  const note =
+    count === grades.length
+      ? defaultWords.gradedOnPast
+      : defaultWords.partlyGradedOnPast(count, grades.length);
+  return explanation === null ? note : `${note} ${explanation}`;
 }
 
 /** The answers of each round. Someone who keeps their answer after the discussion need not tap again. */

@@ -13,6 +13,9 @@ export const defaultWords = {
   mainRun: 'This class',
   number: (answer: string): string => `The answer is ${answer}.`,
   undecided: 'The run did not decide this question.',
+  gradedOnPast: 'Graded on what happened before the question was asked.',
+  partlyGradedOnPast: (count: number, of: number): string =>
+    `In ${count} of ${of} clusters, graded on what happened before the question was asked.`,
   goalReached: 'The goal was reached.',
   goalMissed: 'The goal was not reached.',
   untested: 'Not tested',

@@ -146,6 +146,11 @@ test('a comparison without checks counts how requests ended', () => {
   expect(screen.getAllByRole('cell').map(textOf)).toEqual(['4 requests', '1 request', '0 requests']);
 });
 
+test('a graded poll shows its explanation, which says if the past was graded', () => {
+  const why = 'Graded on what happened before the question was asked.';
+  expect(show(sceneContent(), pollOf({ is: 'graded', counts: [[2, 1]], right: [1, 0], why }))).toContain(why);
+});
+
 test('a teacher’s poll covers the slide, in the direction of its own text', () => {
   const poll = pollOf({ text: 'האם n1 יכול לכתוב?', choices: ['כן', 'לא!'] });
   expect(show(sceneContent(), poll)).not.toContain('A partition');

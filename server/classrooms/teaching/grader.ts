@@ -6,7 +6,8 @@ import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import { needsIntervals, type Evidence } from '../../../shared/teaching/facts.ts';
-import { evidenceFor, faultsAfter, grade, hasActiveFault, since } from '../../../shared/teaching/grading.ts';
+import { evidenceFor, faultsAfter, grade, hasActiveFault } from '../../../shared/teaching/grading.ts';
+import { scopeOf } from '../../../shared/teaching/question-scope.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { readText } from '../../stores/read-text.ts';
@@ -18,7 +19,8 @@ type OtherRuns = Readonly<Table<Evidence>>;
 
 export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
   const moments = clusters.map(({ id, sequencer: { simulation } }) => {
-    return [id, { at: simulation.now, isBroken: hasActiveFault(simulation.world) }] as const;
+    const { now, world } = simulation;
+    return [id, { at: now, isBroken: hasActiveFault(world), operations: world.operations.length }] as const;
   });
   return Object.fromEntries(moments);
 }
@@ -41,21 +43,22 @@ export class Grader {
     return recording.entries;
   }
 
-  /** Grades a poll or a goal: only what happened since it was asked counts. */
+  /** Grades a poll or a goal by what happened since it was asked; `scopeOf` has the exception. */
   async gradeSince(
     cluster: Cluster,
     question: Question,
     asked: ClusterMoment | undefined,
     others: OtherRuns,
   ): Promise<ClusterGrade> {
-    const { at = 0, isBroken = false } = asked ?? {};
+    const moment = asked ?? { at: 0, isBroken: false };
     const entries = await this.entriesOf(cluster);
     const intervals = await this.#intervalsOf(cluster, question, entries);
-    const faults = faultsAfter(entries, at, isBroken);
+    const faults = faultsAfter(entries, moment.at, moment.isBroken);
     const run = await this.#background.run(
       evidenceFor(question, cluster.sequencer.simulation, faults, intervals),
     );
-    return gradeOf(question, since(run, intervals, at, question.goal !== undefined), others);
+    const { evidence, isPast } = scopeOf(question, moment, run, entries, intervals);
+    return { ...gradeOf(question, evidence, others), ...(isPast ? { isPast } : {}) };
   }
 
   /** Grades a lesson's prediction by the whole of a cluster's own run. `faults`: the period that facts call `during`, or the time after which to look for it. */

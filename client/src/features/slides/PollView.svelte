@@ -47,6 +47,7 @@
             <p>{words.goalReachedIn(clusters)}</p>
           {/if}
           {#if poll.by !== null}<p>{questionWords.by(poll.by)}</p>{/if}
+          {#if poll.why !== null}<p dir="auto">{poll.why}</p>{/if}
         </div>
       </Fitted>
     </div>

@@ -17,7 +17,7 @@
   import ToggleLeft from '@lucide/svelte/icons/toggle-left';
   import Vote from '@lucide/svelte/icons/vote';
   import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-  import { namedColour } from '../../diagrams/stage/cluster/value-colours.ts';
+  import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { sketchOf } from './sketch.ts';
 

@@ -2,8 +2,8 @@
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
   import { onDestroy } from 'svelte';
-  import { namedColour } from '../../diagrams/stage/cluster/value-colours.ts';
-  import ValueChip from '../../diagrams/stage/scene/ValueChip.svelte';
+  import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
+  import ValueChip from '../../diagrams/stage/parts/ValueChip.svelte';
   import Button from '../../ui/Button.svelte';
   import { groupStyle } from '../../ui/groups.ts';
   import { DemoCluster, type DemoView } from './demo-cluster.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-  import { coloursOf } from '../../diagrams/stage/cluster/value-colours.ts';
+  import { coloursOf } from '../../diagrams/stage/parts/value-colours.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { clusterOutcomeOf, outcomeText, isUneven, toneOf } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';

@@ -6,7 +6,7 @@ import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
 import { systemFor } from '../../../../../shared/systems/system.ts';
 import { keysOfWorkload, type Workload } from '../../../../../shared/workloads/workload.ts';
-import { coloursOf } from './value-colours.ts';
+import { coloursOf } from '../parts/value-colours.ts';
 import { clusterWords as words } from './words.ts';
 
 /** A value as people read it. */

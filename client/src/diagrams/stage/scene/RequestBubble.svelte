@@ -1,10 +1,10 @@
 <script lang="ts">
   import { OUTCOME_MARKS, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
   import type { SceneOutcome, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
-  import MeterView from './MeterView.svelte';
-  import NoteLine from './NoteLine.svelte';
-  import SceneIcon from './SceneIcon.svelte';
-  import ValueChip from './ValueChip.svelte';
+  import MeterView from '../parts/MeterView.svelte';
+  import NoteLine from '../parts/NoteLine.svelte';
+  import SceneIcon from '../parts/SceneIcon.svelte';
+  import ValueChip from '../parts/ValueChip.svelte';
   import { pictureWords as words } from './words.ts';
 
   type Props = {

@@ -5,12 +5,12 @@
   import { describeScene } from './describe.ts';
   import { fitText, largestFont } from './fit.ts';
   import LinkGap from './LinkGap.svelte';
-  import MeterView from './MeterView.svelte';
-  import NodeCard from './NodeCard.svelte';
-  import NoteLine from './NoteLine.svelte';
+  import MeterView from '../parts/MeterView.svelte';
+  import NodeCard from '../parts/NodeCard.svelte';
+  import NoteLine from '../parts/NoteLine.svelte';
   import RequestBubble from './RequestBubble.svelte';
-  import SceneIcon from './SceneIcon.svelte';
-  import VersionTableView from './VersionTableView.svelte';
+  import SceneIcon from '../parts/SceneIcon.svelte';
+  import VersionTableView from '../parts/VersionTableView.svelte';
 
   /** Fills its box, which must have a height. `isCompact`: keep no room for requests that may come, so that text is larger. */
   const { scene, isCompact = false }: { readonly scene: Scene; readonly isCompact?: boolean } = $props();

@@ -4,7 +4,7 @@
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
   import ValueChip from './ValueChip.svelte';
-  import { pictureWords as words } from './words.ts';
+  import { pictureWords as words } from '../scene/words.ts';
 
   const { node }: { readonly node: SceneNode } = $props();
 

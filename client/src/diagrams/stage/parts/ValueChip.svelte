@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SceneValue } from '../../../../../shared/scene/model.ts';
-  import { namedColour } from '../cluster/value-colours.ts';
+  import { namedColour } from './value-colours.ts';
 
   const { value }: { readonly value: Pick<SceneValue, 'text' | 'items' | 'isEmpty'> } = $props();
 

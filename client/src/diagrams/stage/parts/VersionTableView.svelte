@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { VersionTable } from '../../../../../shared/scene/model.ts';
-  import NoteLine from './NoteLine.svelte';
-  import ValueChip from './ValueChip.svelte';
+  import NoteLine from '../parts/NoteLine.svelte';
+  import ValueChip from '../parts/ValueChip.svelte';
 
   const { table }: { readonly table: VersionTable } = $props();
 </script>

@@ -1,0 +1,29 @@
+import type { LwwRegister } from '../../data/crdt/lww-register.ts';
+import type { MvRegister } from '../../data/crdt/mv-register.ts';
+import type { Stored } from '../../sim/operation.ts';
+import type {
+  AvailableMessage,
+  AvailableReply,
+  AvailableRequest,
+} from '../../systems/textbook/available-replica.ts';
+import { confirm, data, found, read, write } from './label.ts';
+import { byKind, type Labeller } from './labeller.ts';
+
+type Held = LwwRegister<Stored> | MvRegister<Stored>;
+
+/** The two textbook AP stores: last write wins, and vector clocks. */
+export const available: Labeller = {
+  message: byKind<AvailableMessage<Held>>({
+    replicate: ({ key, held }) => write(key, 'value' in held ? [held.value] : held.map(({ value }) => value)),
+    confirm,
+  }),
+  request: byKind<AvailableRequest>({
+    read,
+    edit: ({ key, edit }) => {
+      if (edit.kind === 'set') return write(key, [edit.value]);
+      if (edit.kind === 'delete') return write(key, []);
+      return edit.kind === 'increment' ? data('add', key, [edit.by]) : data(edit.kind, key, [edit.item]);
+    },
+  }),
+  reply: ({ values }: AvailableReply) => found(values),
+};

@@ -1,0 +1,26 @@
+import type { Stored } from '../../sim/operation.ts';
+import type { Command, Entry } from '../../systems/common/store.ts';
+import { data, found, type MessageLabel, NO, read, write } from './label.ts';
+import { byKind } from './labeller.ts';
+
+/** A command of the key-value store that Redis and several textbook systems share. */
+export const labelCommand = byKind<Command>({
+  get: read,
+  set: ({ key, value }) => write(key, [value]),
+  cas: ({ key, value }) => write(key, [value]),
+  del: ({ key }) => write(key, []),
+  sadd: ({ key, value }) => data('add', key, [value]),
+  srem: ({ key, value }) => data('remove', key, [value]),
+  rpush: ({ key, value }) => data('append', key, [value]),
+  incrby: ({ key, by }) => data('add', key, [by]),
+});
+
+/** Reads and writes get the same reply: the key's value after the command. */
+export function labelResult(result: { readonly value: Stored; readonly applied: boolean }): MessageLabel {
+  return result.applied ? found([result.value]) : NO;
+}
+
+export function entryValues(entry: Entry | null): readonly Stored[] {
+  if (entry === null) return [];
+  return [entry.type === 'string' ? entry.value : entry.items];
+}

@@ -25,7 +25,7 @@ export default defineConfig({
     sourcemap: true,
     minify: false,
     rolldownOptions: {
-      input: { main: 'server/main.ts', ...commandLinePrograms() },
+      input: { main: 'server/main.ts', 'job-worker': 'server/jobs/node-worker.ts', ...commandLinePrograms() },
       output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
     },
   },

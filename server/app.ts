@@ -9,6 +9,7 @@ import { answerBelow } from './http/below.ts';
 import { errorHandler, mountApi, notFound } from './http/express.ts';
 import { demandOwnHost, ownHosts } from './http/hosts.ts';
 import { builtPages, securityHeaders, sourcePages } from './http/pages.ts';
+import type { StartThread } from './jobs/thread.ts';
 import type { Log } from './log.ts';
 import { createMetrics } from './metrics.ts';
 import { joinAddresses, serverAddresses } from './network/addresses.ts';
@@ -27,6 +28,7 @@ export interface AppDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly store: Store;
+  readonly startThread: StartThread;
   /** Set when classes are shared with other processes. */
   readonly sharing?: Sharing | null;
   /** The project folder, which contains the built pages. */
@@ -89,6 +91,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     clock: ticks,
     log,
     store,
+    startThread: deps.startThread,
     sharing,
     classroomGauge: metrics.classroom,
     gauge: metrics.gauge,
@@ -96,7 +99,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
     joinUrls: (code, openedAt) => joinAddresses(serverAddresses(settings(), openedAt), code),
   });
-  const { registry, guard, signIn, library } = service;
+  const { registry, guard, signIn, library, pool } = service;
   metrics.watch(registry);
   // Protects running classes. If there are none, even a slow machine may open one.
   const overload = () =>
@@ -141,7 +144,19 @@ export async function createApp(deps: AppDeps): Promise<App> {
     metrics: () => metrics.text(),
   };
   const owners = sharing?.owners ?? null;
-  const api = createApi({ config, clock, log, registry, guard, signIn, library, owners, monitor, overload });
+  const api = createApi({
+    config,
+    clock,
+    log,
+    registry,
+    guard,
+    signIn,
+    library,
+    pool,
+    owners,
+    monitor,
+    overload,
+  });
   web.disable('x-powered-by');
   web.use(securityHeaders(deps.dev === true));
   web.use(demandOwnHost(isOwnHost));

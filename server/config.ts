@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { DEFAULT_MAX_NODES } from '../shared/teaching/limits.ts';
 import { redisUrlFault } from './stores/redis-url.ts';
 
 /** An invalid setting. The message names the key and the valid values. */
@@ -90,7 +91,7 @@ const Environment = v.object({
   /** How many proxies append to X-Forwarded-For. With 0, the header is ignored. */
   TRUSTED_PROXIES: Whole(0, 0, 10),
   /** A laptop cannot simulate larger clusters in real time. */
-  MAX_NODES: Whole(300, 1, 1000),
+  MAX_NODES: Whole(DEFAULT_MAX_NODES, 1, 1000),
   /** The total over all clusters of a class. Small clusters cost far less per node than one large one. */
   MAX_CLASS_NODES: Whole(1200, 1, 2000),
   /** Classrooms in memory at once; each holds a world. */

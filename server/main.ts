@@ -5,6 +5,7 @@ import { banner } from './banner.ts';
 import { realClock } from './clock.ts';
 import { ConfigError, readConfig } from './config.ts';
 import { createLog } from './create-log.ts';
+import { nodeThreads } from './jobs/node-thread.ts';
 import { describeError } from './log.ts';
 import { openShared } from './owners/open-shared.ts';
 import { projectRoot } from './project.ts';
@@ -43,7 +44,16 @@ async function start(): Promise<void> {
       ? { store: await openFileStore(folder) }
       : await openShared(REDIS_URL, config, realClock, log);
   const dev = process.argv.includes('--dev');
-  const app = await createApp({ config, clock: realClock, log, ...storage, root: projectRoot(), dev });
+  const startThread = nodeThreads();
+  const app = await createApp({
+    config,
+    clock: realClock,
+    log,
+    ...storage,
+    startThread,
+    root: projectRoot(),
+    dev,
+  });
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => stop(app));
   process.on('SIGHUP', () => {
     // A closed terminal or a dropped SSH connection must not end a class. Windows kills the process soon after.

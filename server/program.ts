@@ -10,11 +10,16 @@ export function programDigest(): string {
   return digestOf(programFolders());
 }
 
-/** The built server is a single folder tree. Its source is in two. */
-function programFolders(): string[] {
+/** The folder of the built server, which is a single tree; null while it runs from source. */
+export function builtFolder(): string | null {
+  if (import.meta.filename.endsWith('.ts')) return null;
   const here = import.meta.dirname;
-  if (import.meta.filename.endsWith('.ts')) return [here, path.join(path.dirname(here), 'shared')];
-  return [path.basename(here) === 'chunks' ? path.dirname(here) : here];
+  return path.basename(here) === 'chunks' ? path.dirname(here) : here;
+}
+
+function programFolders(): string[] {
+  const [built, here] = [builtFolder(), import.meta.dirname];
+  return built === null ? [here, path.join(path.dirname(here), 'shared')] : [built];
 }
 
 function digestOf(folders: readonly string[]): string {

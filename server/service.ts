@@ -1,6 +1,4 @@
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { platform } from '#platform';
-import { setSha256 } from '../shared/recording/chain.ts';
 import { SignIn } from './access/sign-in.ts';
 import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
@@ -12,8 +10,11 @@ import type { Config } from './config.ts';
 import { retentionOf } from './expiry.ts';
 import { CodeGuard } from './guard.ts';
 import { Housekeeping } from './housekeeping.ts';
+import { JobPool } from './jobs/pool.ts';
+import type { StartThread } from './jobs/thread.ts';
 import type { Log } from './log.ts';
 import type { Sharing } from './owners/owners.ts';
+import { usePlatformSha256 } from './sha256.ts';
 import { Gateway, type Transport } from './sockets/gateway.ts';
 import type { SocketGauge } from './sockets/gauge.ts';
 import type { Handlers } from './sockets/handlers.ts';
@@ -24,6 +25,7 @@ export interface ServiceDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly store: Store;
+  readonly startThread: StartThread;
   /** Null if this server does not share its classes. */
   readonly sharing: Sharing | null;
   readonly classroomGauge: ClusterGauge;
@@ -40,6 +42,7 @@ export interface Service {
   readonly guard: CodeGuard;
   readonly signIn: SignIn;
   readonly library: LessonLibrary;
+  readonly pool: JobPool;
   /** Why recordings cannot be written at present; null when they can. */
   readonly problem: string | null;
   /** Why no recording can be written, whatever its class. */
@@ -54,8 +57,9 @@ export interface Service {
 
 export function createService(deps: ServiceDeps): Service {
   const { config, clock, log, store, handlers, gauge } = deps;
-  setSha256(sha256);
-  const library = new LessonLibrary();
+  usePlatformSha256();
+  const library = new LessonLibrary(config.MAX_NODES);
+  const pool = new JobPool(deps.startThread, clock);
   const registry = new Registry(
     store,
     {
@@ -73,6 +77,7 @@ export function createService(deps: ServiceDeps): Service {
       killServer: config.KILLABLE === 'yes' && deps.sharing !== null ? () => platform.crash() : null,
       nodesMax: { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES },
       library,
+      pool,
       store,
     },
     { roomsMax: config.MAX_CLASSROOMS, unloadAfterMs: config.UNLOAD_AFTER_MS },
@@ -105,6 +110,7 @@ export function createService(deps: ServiceDeps): Service {
     guard,
     signIn,
     library,
+    pool,
     get storeProblem() {
       return problem;
     },
@@ -119,6 +125,7 @@ export function createService(deps: ServiceDeps): Service {
     },
     async drain() {
       housekeeping.stop();
+      pool.close();
       await registry.close();
     },
     close() {
@@ -126,10 +133,4 @@ export function createService(deps: ServiceDeps): Service {
       return transport.close();
     },
   };
-}
-
-function sha256(text: string): string {
-  const hash = platform.createSha256();
-  hash.update(text);
-  return bytesToHex(hash.digest());
 }

@@ -1,4 +1,5 @@
 import type { ClusterDeps, ClusterSettings } from '../clusters/cluster-deps.ts';
+import type { JobPool } from '../jobs/pool.ts';
 import type { LessonLibrary } from './teaching/lesson-library.ts';
 
 /** What a classroom needs from the server around it. */
@@ -13,4 +14,5 @@ export interface ClassroomDeps extends ClusterDeps {
   /** Nodes that one cluster may have, and all clusters of an act together. */
   readonly nodesMax: { readonly cluster: number; readonly classroom: number };
   readonly library: LessonLibrary;
+  readonly pool: JobPool;
 }

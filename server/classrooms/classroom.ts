@@ -1,7 +1,7 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Background } from '../clusters/background.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
+import type { Jobs } from '../jobs/pool.ts';
 import { Cues } from './actions/cues.ts';
 import { InstructorActions } from './actions/instructor-actions.ts';
 import { ScreenSessions } from './actions/screen-sessions.ts';
@@ -43,7 +43,8 @@ export class Classroom {
   readonly legacyLessons: LegacyLessonAdapter;
   readonly #deps: ClassroomDeps;
   readonly #screenConnections = new ScreenConnections();
-  readonly #background: Background;
+  readonly #closed = new AbortController();
+  readonly #jobs: Jobs;
   readonly #acts: Acts;
   readonly #joinService: JoinService;
   readonly #attendance: Attendance;
@@ -54,7 +55,7 @@ export class Classroom {
 
   /** `opened`: the clusters of the current act, in order. */
   constructor(stored: StoredClassroom, opened: readonly ResumedRecording[], deps: ClassroomDeps) {
-    const { clock, store, log, library, nodesMax, killServer } = deps;
+    const { clock, store, log, library, pool, nodesMax, killServer } = deps;
     const { id, code, roster, history, questions, lesson: progress } = stored;
     this.id = id;
     this.code = code;
@@ -74,10 +75,11 @@ export class Classroom {
     this.#acts = acts;
     this.#joinService = joinService;
 
-    this.#background = new Background(clock);
-    const grader = new Grader(store, this.#background);
+    const newJobs = (): Jobs => pool.jobsFor({ kind: 'class', id });
+    this.#jobs = newJobs();
+    const grader = new Grader(store, this.#jobs);
     const lessons = new LessonControl({
-      ...{ progress, questions, history, acts, clusters, library, store, clock, log },
+      ...{ progress, questions, history, acts, clusters, library, newJobs, store, clock, log },
       onChange: (cluster) => this.#publishCluster(cluster),
     });
     const polls = new Polls({ questions, history, clusters, grader, lesson: () => lessons.driver });
@@ -92,14 +94,19 @@ export class Classroom {
     this.#tallies = new Tallies(roster, clock);
     this.consoles = new Consoles(stored.keys, screenConnections, clock);
 
-    const act = new CurrentAct(stored, opened, deps, {
-      isAttended: () => screenConnections.size > 0 || clusters().some(({ connected }) => connected > 0),
-      decisionLimitMs: () => stored.decisionLimit.ms,
-      applied: ({ cluster }, entries) => this.#onApplied(cluster, entries),
-      healthChanged: () => screens.publishAll(),
-      ended: () => this.#onClusterEnded(),
-      ticked: ({ cluster }, now) => this.#onTick(cluster, now),
-    });
+    const act = new CurrentAct(
+      stored,
+      opened,
+      { ...deps, jobs: newJobs() },
+      {
+        isAttended: () => screenConnections.size > 0 || clusters().some(({ connected }) => connected > 0),
+        decisionLimitMs: () => stored.decisionLimit.ms,
+        applied: ({ cluster }, entries) => this.#onApplied(cluster, entries),
+        healthChanged: () => screens.publishAll(),
+        ended: () => this.#onClusterEnded(),
+        ticked: ({ cluster }, now) => this.#onTick(cluster, now),
+      },
+    );
     const screenSessions = new ScreenSessions({ act, screenConnections, consoles: this.consoles, screens });
     this.act = act;
     this.screenSessions = screenSessions;
@@ -117,6 +124,11 @@ export class Classroom {
       ...{ stored, act, lessons, polls, screenSessions, screens, killServer },
       joinUrls: () => this.#joinUrls(),
     });
+  }
+
+  /** Aborted when the class ends or is unloaded. */
+  get closed(): AbortSignal {
+    return this.#closed.signal;
   }
 
   /** Flushes everything and closes the recordings. A lesson resumes when the class is reopened. */
@@ -167,7 +179,8 @@ export class Classroom {
   }
 
   #stopBackgroundWork(): void {
-    this.#background.cancel();
+    this.#closed.abort();
+    this.#jobs.cancel();
     this.#attendance.stop();
     this.#lessons.stop();
   }

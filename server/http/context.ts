@@ -3,6 +3,7 @@ import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
 import type { Clock } from '../clock.ts';
 import type { Config } from '../config.ts';
 import type { CodeGuard } from '../guard.ts';
+import type { JobPool } from '../jobs/pool.ts';
 import { KeyedBuckets } from '../limits.ts';
 import type { Log } from '../log.ts';
 import type { SharedOwners } from '../owners/owners.ts';
@@ -26,6 +27,7 @@ export interface ApiDeps {
   readonly guard: CodeGuard;
   readonly signIn: SignIn;
   readonly library: LessonLibrary;
+  readonly pool: JobPool;
   /** Null if this is the only server. */
   readonly owners: SharedOwners | null;
   /** Null where there is no process to monitor, as in a browser. */

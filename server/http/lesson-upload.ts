@@ -1,24 +1,36 @@
 import { LessonError } from '../../shared/teaching/lesson-error.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
-import { TooManyChecks } from '../classrooms/teaching/lesson-library.ts';
-import { Background, Cancelled } from '../clusters/background.ts';
+import { Cancelled, QueueFull } from '../jobs/errors.ts';
 import type { ApiDeps } from './context.ts';
-import { ApiError } from './route.ts';
+import { ApiError, type RouteRequest } from './route.ts';
 
-/** Finds a built-in lesson or checks a lesson file. Stops checking if the client disconnects. Throws ApiError. */
+/**
+ * Finds a built-in lesson or checks a lesson file. Stops checking if the client disconnects, or when `classClosed` is
+ * aborted. Throws ApiError.
+ */
 export async function loadLesson(
-  { library, clock }: ApiDeps,
+  { library, pool }: ApiDeps,
+  { address, signal }: RouteRequest,
   given: unknown,
-  signal: AbortSignal,
+  classClosed?: AbortSignal,
 ): Promise<Lesson> {
-  const background = new Background(clock);
-  signal.addEventListener('abort', () => background.cancel());
+  const jobs = pool.jobsFor({ kind: 'upload', id: address });
+  const cancel = (): void => jobs.cancel();
+  const signals = classClosed === undefined ? [signal] : [signal, classClosed];
+  for (const one of signals) one.addEventListener('abort', cancel);
+  if (signals.some(({ aborted }) => aborted)) cancel();
   try {
-    return await library.load(given, background);
+    return await library.load(given, jobs);
   } catch (error) {
     if (error instanceof LessonError) throw new ApiError(400, 'refused', error.message);
-    if (error instanceof TooManyChecks) throw new ApiError(503, 'overloaded', error.message);
-    if (error instanceof Cancelled) throw new ApiError(400, 'malformed', 'The request was cancelled.');
-    throw error;
+    if (error instanceof QueueFull) throw new ApiError(503, 'overloaded', error.message);
+    if (!(error instanceof Cancelled)) throw error;
+    throw new ApiError(
+      503,
+      'overloaded',
+      'The check was stopped, because the class or the server has closed.',
+    );
+  } finally {
+    for (const one of signals) one.removeEventListener('abort', cancel);
   }
 }

@@ -17,7 +17,7 @@ import { LoadQueue } from './load-queue.ts';
 import type { ClassroomDeps } from '../classrooms/classroom-deps.ts';
 import { restoreResults } from '../classrooms/acts/act-results.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import { Background } from '../clusters/background.ts';
+import { isJobError } from '../jobs/errors.ts';
 import { Reopener } from './reopener.ts';
 import { KeyedMutex } from './keyed-mutex.ts';
 
@@ -289,7 +289,11 @@ export class Registry {
       await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
       if (opened.length === 0) {
         // The class has ended, but a crash may have come before its results were stored.
-        await restoreResults(stored.history, true, this.store, new Background(this.#deps.clock));
+        const jobs = this.#deps.pool.jobsFor({ kind: 'class', id });
+        await restoreResults(stored.history, true, this.store, jobs).catch((error: unknown) => {
+          // The next look-up tries again.
+          if (!isJobError(error)) throw error;
+        });
         return null;
       }
       // Another class may have taken the slot meanwhile.

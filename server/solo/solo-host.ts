@@ -14,6 +14,7 @@ import type {
 import type { Clock } from '../clock.ts';
 import { readConfig } from '../config.ts';
 import { createApi, type Api } from '../http/api.ts';
+import type { StartThread } from '../jobs/thread.ts';
 import type { Log } from '../log.ts';
 import { newSecret } from '../secrets.ts';
 import { createService, type Service } from '../service.ts';
@@ -43,7 +44,7 @@ export class SoloHost {
   #gateway!: Gateway;
 
   /** `port`: the one that came with `request`. */
-  constructor(request: StartRequest, port: Port, clock: Clock, log: Log) {
+  constructor(request: StartRequest, port: Port, clock: Clock, log: Log, startThread: StartThread) {
     const config = readConfig({});
     const post = (message: StartMessage): void => port.postMessage(message);
     const unsaved: (() => void)[] = [];
@@ -59,6 +60,7 @@ export class SoloHost {
       clock,
       log,
       store: chunkStore(this.#files, clock),
+      startThread,
       sharing: null,
       classroomGauge: SILENT_CLUSTER_GAUGE,
       gauge: SILENT_SOCKET_GAUGE,
@@ -69,9 +71,9 @@ export class SoloHost {
         return { close: () => Promise.resolve() };
       },
     });
-    const { registry, guard, signIn, library } = this.#service;
+    const { registry, guard, signIn, library, pool } = this.#service;
     const alone = { owners: null, monitor: null, overload: () => null };
-    this.#api = createApi({ config, clock, log, registry, guard, signIn, library, ...alone });
+    this.#api = createApi({ config, clock, log, registry, guard, signIn, library, pool, ...alone });
     this.#service.start();
     this.#start(request).then(
       (keys) => post({ kind: 'started', keys }),

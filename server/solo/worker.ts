@@ -1,13 +1,17 @@
 import '../../client/src/ui/array-copies.ts';
 import type { WorkerRequest } from '../../shared/wire/solo.ts';
 import { realClock } from '../clock.ts';
+import { runJob } from '../jobs/run-job.ts';
+import type { JobRequest, ThreadEvent } from '../jobs/thread.ts';
 import type { Log } from '../log.ts';
+import { JOB_WORKER, startNestedThread } from './job-thread.ts';
 import type { Port } from './port.ts';
 import { SoloHost } from './solo-host.ts';
 
-/* The second entry point of the service: a Web Worker, started by solo.html. */
+/* The second entry point of the service: a Web Worker, started by solo.html. It starts itself again to run jobs. */
 
 type Received = { readonly data: WorkerRequest; readonly ports: readonly Port[] };
+type Scope = { readonly name: string; onmessage: unknown; postMessage(event: ThreadEvent): void };
 
 const ignore = (): void => undefined;
 const log: Log = {
@@ -19,8 +23,16 @@ const log: Log = {
 };
 let host: SoloHost | null = null;
 
-(globalThis as { onmessage?: (event: Received) => void }).onmessage = ({ data, ports: [port] }) => {
+const scope = globalThis as unknown as Scope;
+
+function serve({ data, ports: [port] }: Received): void {
   if (port === undefined) return;
-  if (data.kind === 'start') host = new SoloHost(data, port, realClock, log);
+  if (data.kind === 'start') host = new SoloHost(data, port, realClock, log, startNestedThread);
   else void host?.receive(data, port);
-};
+}
+
+function work({ data }: { readonly data: JobRequest }): void {
+  void runJob(data, (event) => scope.postMessage(event));
+}
+
+scope.onmessage = scope.name === JOB_WORKER ? work : serve;

@@ -17,28 +17,25 @@ const RECOVERY_MAX = 30_000;
  * Copies and balances are judged on a copy of the run in which every fault is repaired and the
  * rule decides from here on, so that what is only waiting for a heal does not count.
  */
-export function damageOf(simulation: Simulation): Generator<void, Damage[]> {
+export function damageOf(simulation: Simulation): Damage[] {
   const { world } = simulation;
-  // Taken now, because a live run goes on while the generator waits.
   const found = [...doubleBookings(world.operations), ...twoLeaders(world)].sort((a, b) => a.at - b.at);
-  return withLastingDamage(found, repair(simulation));
+  return [...found, ...lastingDamage(repair(simulation))];
 }
 
 /** The same for the judge, whose findings on runs without decisions by hand come from their history alone. */
-export function damageByHand(simulation: Simulation): Generator<void, Damage[]> {
-  return kindsByHand(simulation.plan.knobs).length === 0 ? withLastingDamage([], null) : damageOf(simulation);
+export function damageByHand(simulation: Simulation): Damage[] {
+  return kindsByHand(simulation.plan.knobs).length === 0 ? [] : damageOf(simulation);
 }
 
-function* withLastingDamage(found: Damage[], repaired: Simulation | null): Generator<void, Damage[]> {
-  if (repaired === null) return found;
+function lastingDamage(repaired: Simulation): Damage[] {
   const { now } = repaired;
   let lasting: Damage[];
   do {
-    yield;
     repaired.advance(repaired.now + RECOVERY_STEP);
     lasting = [...divergedCopies(repaired, now), ...wrongBalances(repaired, now)];
   } while (lasting.length > 0 && repaired.now < now + RECOVERY_MAX);
-  return [...found, ...lasting];
+  return lasting;
 }
 
 function damage(kind: Damage['kind'], key: string | null, at: number, more: Partial<Damage>): Damage {

@@ -1,5 +1,4 @@
 import type { Json } from '../base/json.ts';
-import { runToCompletion, flatMapIncrementally } from '../base/incremental.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
@@ -92,7 +91,7 @@ export type Findings = Pick<RunJudgement, 'anomalies' | 'untested' | 'stale' | '
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
 export function judge(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
-  const { counted, verdictOn } = runToCompletion(examine(run, targets));
+  const { counted, verdictOn } = examine(run, targets);
   return { ...counted, verdicts: CONSISTENCIES.map(verdictOn) };
 }
 
@@ -102,10 +101,9 @@ export type Examination = {
   readonly verdictOn: (consistency: Consistency) => Verdict;
 };
 
-/** Yields between its steps, so that a server can do other work. */
-export function* examine(run: AnalysedRun, targets: ServiceTargets): Generator<void, Examination> {
+export function examine(run: AnalysedRun, targets: ServiceTargets): Examination {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
-  const counted = count(run, yield* find(run, judgeable, targets), targets);
+  const counted = count(run, find(run, judgeable, targets), targets);
   const verdicts: Partial<Record<Consistency, Verdict>> = {};
   return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, targets, model)) };
 }
@@ -113,7 +111,7 @@ export function* examine(run: AnalysedRun, targets: ServiceTargets): Generator<v
 /** Everything that can be found in a run without asking any model for a verdict. */
 export function findIn(run: AnalysedRun, targets: ServiceTargets): Findings {
   const operations = dataOperations(run.operations);
-  return runToCompletion(find(run, judgeableOf({ header: run.header, operations }), targets));
+  return find(run, judgeableOf({ header: run.header, operations }), targets);
 }
 
 /** Counts a run, with what was found in it. */
@@ -151,23 +149,14 @@ export function count(
   };
 }
 
-function* find(
-  run: AnalysedRun,
-  judgeable: Judgeable,
-  { window }: ServiceTargets,
-): Generator<void, Findings> {
+function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets): Findings {
   const { held } = run;
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
   const ending = { held, since: settledSince(run.intervals) };
-  const found = yield* flatMapIncrementally(judgeable.parts, ({ history }) =>
-    anomaliesOf(history, EVERY, ending),
-  );
+  const found = judgeable.parts.flatMap(({ history }) => anomaliesOf(history, EVERY, ending));
   const stale = found.filter(({ kind }) => kind === 'stale read' || kind === 'resurrected delete');
-  const losses =
-    held === null
-      ? null
-      : yield* flatMapIncrementally(judgeable.parts, ({ history }) => lostWrites(history, held));
+  const losses = held === null ? null : judgeable.parts.flatMap(({ history }) => lostWrites(history, held));
   const reported = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
   const anomalies = [
     ...reported.map(({ kind, story, operations: shown }): RunAnomaly => {

@@ -6,7 +6,6 @@ import type { Entry } from '../engine/command.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Header } from '../engine/header.ts';
 import { sampleTimes } from '../recording/sample-times.ts';
-import type { Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { acceptsWrites, assess, type Situation } from './situation.ts';
 
@@ -42,38 +41,25 @@ export class Observation {
 type Observed = { readonly simulation: Simulation; readonly observation: Observation };
 
 /**
- * Plays a recording to its end and looks at the cluster: whenever somebody did something to it, and at intervals. Yields
- * after each look how far it got, from 0 to 1. `look` is shown the class at each look. Throws HeaderError and ReplayError.
+ * Plays a recording up to `end` and looks at the cluster: whenever somebody did something to it, and at intervals. After
+ * each look, `look` is shown the class and `progress` is told how far it got, from 0 to 1. Throws HeaderError and
+ * ReplayError.
  */
-export function* observing(
+export function observe(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
+  progress: (share: number) => void = () => undefined,
   look: (simulation: Simulation) => void = () => undefined,
-): Generator<number, Observed> {
+): Observed {
   const replay = new Replay({ header, entries: [...entries], checkpoints: [] });
   const observation = new Observation();
   for (const at of sampleTimes(entries, end)) {
     replay.play(at);
     observation.look(at, assess(replay.simulation));
     look(replay.simulation);
-    yield end === 0 ? 1 : at / end;
+    progress(end === 0 ? 1 : at / end);
   }
   return { simulation: replay.simulation, observation };
-}
-
-/** Observes a whole run in one call, reporting to `progress`. */
-export function observe(
-  recording: Pick<Recording, 'header' | 'entries'>,
-  end: number,
-  progress: (share: number) => void = () => undefined,
-  look?: (simulation: Simulation) => void,
-): Observed {
-  const observed = observing(recording, end, look);
-  for (;;) {
-    const { done, value } = observed.next();
-    if (done === true) return value;
-    progress(value);
-  }
 }
 
 /** The times during which there was more than one side, for a story to mention. */

@@ -14,8 +14,6 @@ export type Finding = Damage & {
   readonly moment: Move | null;
 };
 
-/** The most virtual milliseconds replayed between two yields. */
-const SLICE = 500;
 const MONEY = 'money made or lost';
 
 /** A choice against the rule: its place among the entries, and the run just before it. */
@@ -27,32 +25,32 @@ type Branch = { readonly move: Move; readonly damage: readonly Damage[] };
 /**
  * Finds the damage that a run did from `since` to `end`, and the cause of each piece. For each choice against the rule,
  * latest first, the run is replayed up to just before it and the rule finishes it; the first replay that avoids a piece of
- * damage names its cause. Yields often, so that a server can do other work.
+ * damage names its cause.
  */
-export function* traceDamage(
+export function traceDamage(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
   since = 0,
-): Generator<void, Finding[]> {
+): Finding[] {
   const played = entries.filter(({ at }) => at <= end);
   const first = played.filter(({ at }) => at < since).length;
   const simulation = createSimulation(header);
-  for (const entry of played.slice(0, first)) yield* play(simulation, entry);
-  yield* advance(simulation, since);
-  const old = yield* damageOf(simulation);
+  for (const entry of played.slice(0, first)) play(simulation, entry);
+  simulation.advance(since);
+  const old = damageOf(simulation);
   const departures: Departure[] = [];
   for (const [offset, entry] of played.slice(first).entries()) {
-    yield* advance(simulation, entry.at);
+    simulation.advance(entry.at);
     const { command } = entry;
     if (command.kind === 'decide' && simulation.world.decision?.(command.node)?.rule !== command.option) {
       departures.push({ index: first + offset, state: simulation.save() });
     }
-    yield* play(simulation, entry);
+    play(simulation, entry);
   }
-  yield* advance(simulation, end);
+  simulation.advance(end);
 
   const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= since);
-  const all = yield* damageOf(simulation);
+  const all = damageOf(simulation);
   const fresh = all.filter(({ id, kind }) => kind !== MONEY && !old.some((other) => other.id === id));
   const causes = new Map<string, Move>();
   const branches: Branch[] = [];
@@ -61,7 +59,7 @@ export function* traceDamage(
     if (move === undefined) continue;
     const open = fresh.filter(({ id, at }) => !causes.has(id) && at >= move.opened);
     if (open.length === 0 && transactionOf(move) === null) continue;
-    const damage = yield* finishByRule(createSimulation(header, state), played.slice(index), end);
+    const damage = finishByRule(createSimulation(header, state), played.slice(index), end);
     branches.unshift({ move, damage });
     for (const { id } of open) if (!damage.some((other) => other.id === id)) causes.set(id, move);
   }
@@ -111,28 +109,16 @@ function transactionOf({ facts: { transaction } }: Move): string | null {
 }
 
 /** Plays the rest of a run without anybody's choices. */
-function* finishByRule(
-  simulation: Simulation,
-  entries: readonly Entry[],
-  end: number,
-): Generator<void, Damage[]> {
-  for (const entry of entries) if (entry.command.kind !== 'decide') yield* play(simulation, entry);
-  yield* advance(simulation, end);
-  return yield* damageOf(simulation);
+function finishByRule(simulation: Simulation, entries: readonly Entry[], end: number): Damage[] {
+  for (const entry of entries) if (entry.command.kind !== 'decide') play(simulation, entry);
+  simulation.advance(end);
+  return damageOf(simulation);
 }
 
-function* play(simulation: Simulation, entry: Entry): Generator<void> {
-  yield* advance(simulation, entry.at);
+function play(simulation: Simulation, entry: Entry): void {
+  simulation.advance(entry.at);
   // A restart, say, of a node that only a choice made crash.
   if (simulation.refuse(entry.command) === null) simulation.apply({ ...entry, seq: simulation.seq + 1 });
-}
-
-function* advance(simulation: Simulation, until: number): Generator<void> {
-  while (simulation.now < until) {
-    simulation.advance(Math.min(until, simulation.now + SLICE));
-    yield;
-  }
-  simulation.advance(until);
 }
 
 /** Of a double booking the sale that had the fewest nodes behind it; of wrong balances the first guess. */

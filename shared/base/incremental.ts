@@ -62,17 +62,3 @@ export function* stringifyIncrementally(value: object, depth = 2 * DEPTH): Gener
   }
   return `{${parts.join()}}`;
 }
-
-/** `flatMap` that yields before each item and after the last. */
-export function* flatMapIncrementally<T, U>(
-  items: readonly T[],
-  map: (item: T) => readonly U[],
-): Generator<void, U[]> {
-  const mapped: (readonly U[])[] = [];
-  for (const item of items) {
-    yield;
-    mapped.push(map(item));
-  }
-  yield;
-  return mapped.flat();
-}

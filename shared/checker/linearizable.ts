@@ -1,3 +1,4 @@
+import { spend } from '../base/work-budget.ts';
 import { accountsOf } from './accounts.ts';
 import type { Certificate } from './certificate.ts';
 import {
@@ -141,6 +142,7 @@ class KeyCheck {
   #isDone = true;
 
   constructor(model: Model, operations: readonly Operation[]) {
+    spend(operations.length);
     this.#model = model;
     this.#operations = operations;
     this.key = operations[0]?.key ?? '';

@@ -1,3 +1,4 @@
+import { spend } from '../base/work-budget.ts';
 import { isCertain, isObserver, type Operation } from './history.ts';
 import { Agenda } from './agenda.ts';
 import { Configurations } from './configurations.ts';
@@ -90,6 +91,7 @@ export class Search {
       return;
     }
     this.#steps++;
+    spend(0.5);
     const operation = this.#byRank[rank] as number;
     const before = this.#frames.state;
     const after = this.#machine.step(before, operation);

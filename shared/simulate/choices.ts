@@ -3,6 +3,7 @@ import type { Header } from '../engine/header.ts';
 import type { ClusterCommand } from '../sim/command.ts';
 import { DECISION_WINDOW } from '../sim/decision.ts';
 import { kindsByHand } from '../systems/system.ts';
+import { advanceMetered } from './metered.ts';
 import { ScriptError } from './script.ts';
 
 /** A command, when, and the part of the script it came from. */
@@ -41,7 +42,10 @@ export function placeChoices(header: Header, commands: readonly Placed[], until:
   const advance = (to: number): void => {
     do {
       // Half a window at a time, so that no decision opens and closes unseen.
-      simulation.advance(waiting.length === 0 ? to : Math.min(to, simulation.now + DECISION_WINDOW / 2));
+      advanceMetered(
+        simulation,
+        waiting.length === 0 ? to : Math.min(to, simulation.now + DECISION_WINDOW / 2),
+      );
       waiting = waiting.filter((choice) => !tryChoice(choice));
     } while (simulation.now < to);
   };

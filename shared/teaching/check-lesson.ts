@@ -8,35 +8,54 @@ import type { Fact, Which } from './fact.ts';
 import { find, runOf, type Runs } from './facts.ts';
 import { LessonError } from './lesson-error.ts';
 import { Lesson } from './lesson.ts';
-import { checkLimits } from './limits.ts';
+import { checkLimits, LESSON_LIMITS, withinLimit } from './limits.ts';
 import type { Measure } from './measure.ts';
 import { planOf } from './plan.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import { rehearse, type Rehearsal } from './rehearsal.ts';
 import { MAIN } from './scripts.ts';
 
 const DEPTH_MAX = 32;
 
-/** Everything that can be checked without playing the lesson. Throws LessonError. */
-export function parseLesson(given: unknown): Lesson {
+/** Everything that can be checked without rehearsing the lesson. Throws LessonError. */
+export function parseLesson(given: unknown, nodesMax = Infinity): Lesson {
+  const lesson = validateLesson(given, nodesMax);
+  withinLimit(LESSON_LIMITS.planningWork, () => planOf(lesson));
+  return lesson;
+}
+
+/** Checks the fields and the stated limits, in time proportional to the file's size. Throws LessonError. */
+export function validateLesson(given: unknown, nodesMax: number): Lesson {
   if (isDeeper(given, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
   const parsed = v.safeParse(Lesson, given, { abortEarly: true });
   if (!parsed.success) throw new LessonError(...describeIssue(parsed.issues[0]));
   const lesson = parsed.output;
-  checkLimits(lesson);
+  checkLimits(lesson, nodesMax);
   checkNodes(lesson);
   if (lesson.number !== undefined && lesson.number.of === undefined) {
     throw new LessonError('number.of', 'is missing: say which number of the run is the answer');
   }
   checkSlides(lesson);
-  planOf(lesson);
   return lesson;
+}
+
+/**
+ * Rehearses a valid lesson within the work limits, and checks that it gives the expected answer. A server and the editor
+ * both call this, so they refuse the same files. `onPlayed` sees the rehearsal even if its answer is wrong. Throws
+ * LessonError.
+ */
+export function checkLesson(lesson: Lesson, onPlayed?: (rehearsal: Rehearsal) => void): Rehearsal {
+  const plan = withinLimit(LESSON_LIMITS.planningWork, () => planOf(lesson));
+  const rehearsal = withinLimit(LESSON_LIMITS.work, () => rehearse(plan));
+  onPlayed?.(rehearsal);
+  checkRehearsal(lesson, rehearsal);
+  return rehearsal;
 }
 
 /**
  * Refuses a lesson whose rehearsal does not give the expected answer. A misspelt name is only looked for then: in a wrong
  * choice it does no harm, and files that have always worked must continue to. Throws LessonError.
  */
-export function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): void {
+function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): void {
   const { choices, number, goal, expected, slides = [] } = lesson;
   if (choices !== undefined && answer !== expected) {
     // The choice that should have come true is the likeliest place of the mistake.

@@ -12,9 +12,6 @@ import type { LessonPlan, PlannedSlide } from './plan.ts';
 import type { SlideContent } from './slide.ts';
 import { defaultWords } from './words.ts';
 
-/** Virtual milliseconds simulated between two yields. */
-const STRIDE = 100;
-
 /** A cluster's recording, or a script that bots play. */
 export type Played = { readonly header: Header; readonly entries: readonly Entry[] };
 
@@ -38,19 +35,19 @@ export function roundsOf({ slides }: LessonPlan, upTo: number): { index: number;
     .map(({ index, words }, i) => ({ index, label: words.label ?? defaultWords.round(i + 1) }));
 }
 
-/** Replays a run for the debrief at `index`, yielding often. */
-export function* debriefOf(plan: LessonPlan, index: number, played: Played): Generator<void, Debrief> {
+/** Replays a run for the debrief at `index`. */
+export function debriefOf(plan: LessonPlan, index: number, played: Played): Debrief {
   const slide = plan.slides[index];
   if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is not a debrief`);
   const { spec, until, picture } = slide;
-  const simulation = yield* playTo(played, until);
+  const simulation = playTo(played, until);
   const requests = dataOperations(simulation.world.operations).filter(
     ({ invoked }) => invoked >= picture.since,
   );
   const count = (outcome: 'ok' | 'fail'): number =>
     requests.filter((request) => request.returned !== null && request.class === outcome).length;
   const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= picture.since);
-  const found = yield* traceDamage(
+  const found = traceDamage(
     { ...played, entries: played.entries.filter(({ at }) => at < until) },
     until,
     picture.since,
@@ -63,26 +60,20 @@ export function* debriefOf(plan: LessonPlan, index: number, played: Played): Gen
     requests: requests.length,
     damage: damage.map((one) => ({ ...seenDamage(one), move: one.move && seen(one.move) })),
     moves: moves.map((move) => ({ ...seen(move), ...consequences(move, damage) })),
-    moment: yield* momentOf(plan.slides.slice(index), played, moves, damage, requests),
+    moment: momentOf(plan.slides.slice(index), played, moves, damage, requests),
   };
 }
 
 /** The picture of a run just before the commands at a time. */
-export function* pictureAt(played: Played, at: number, options: SceneOptions): Generator<void, Scene> {
-  return sceneOf(yield* playTo(played, at), options);
+export function pictureAt(played: Played, at: number, options: SceneOptions): Scene {
+  return sceneOf(playTo(played, at), options);
 }
 
 /** Plays a run up to just before the commands at a time. */
-export function* playTo({ header, entries }: Played, until: number): Generator<void, Simulation> {
+export function playTo({ header, entries }: Played, until: number): Simulation {
   const simulation = createSimulation(header);
-  for (const entry of [...entries.filter(({ at }) => at < until), null]) {
-    const end = entry?.at ?? until;
-    while (simulation.now < end) {
-      simulation.advance(Math.min(end, simulation.now + STRIDE));
-      yield;
-    }
-    if (entry !== null) simulation.apply(entry);
-  }
+  for (const entry of entries) if (entry.at < until) simulation.apply(entry);
+  simulation.advance(until);
   return simulation;
 }
 
@@ -113,13 +104,13 @@ function consequences(
 }
 
 /** `slides`: from the debrief on. Null unless a moment follows it before the next one. */
-function* momentOf(
+function momentOf(
   [debrief, ...later]: readonly PlannedSlide[],
   played: Played,
   moves: readonly Move[],
   damage: readonly Finding[],
   requests: readonly OperationRecord[],
-): Generator<void, Debrief['moment']> {
+): Debrief['moment'] {
   const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};
   if (debrief === undefined || spec?.kind !== 'moment') return null;
   const ofKind = moves.filter(({ kind }) => kind === spec.decision);
@@ -135,7 +126,7 @@ function* momentOf(
   // A little later, so that the other decisions of that instant have taken effect too.
   // Damage that followed within the round belongs in the picture as well.
   const shownAt = first !== undefined && first.at < debrief.until ? Math.max(move.at, first.at) : move.at;
-  const simulation = yield* playTo(played, Math.min(debrief.until, shownAt + DECISION_WINDOW));
+  const simulation = playTo(played, Math.min(debrief.until, shownAt + DECISION_WINDOW));
   const key = simulation.world.operations.find((operation) => isAbout(move, operation.key))?.key;
   const { view } = debrief.picture;
   const options = {

@@ -1,7 +1,8 @@
 import { unreachable } from '../base/assert.ts';
 import { canonical } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import { CONSISTENCIES, type Consistency } from '../checker/check.ts';
+import { spend } from '../base/work-budget.ts';
+import type { Consistency } from '../checker/check.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import type { RequestFilter, Became, Fact, SimpleFact, Span, Which } from './fact.ts';
 import type { Examination, Verdict } from '../analysis/judge.ts';
@@ -37,28 +38,9 @@ export function needsIntervals(fact: Fact): boolean {
   return 'divergence' in fact || 'split' in fact;
 }
 
-/** The fields of facts and measures that the judge answers. */
-const ANALYSED_FIELDS = ['verdict', 'mishap', 'divergence', 'split', 'stale', 'lost'];
-
-function objectsWithin(value: unknown): object[] {
-  if (typeof value !== 'object' || value === null) return [];
-  const members = keysOf(value).map((name) => (value as Readonly<Table<unknown>>)[name]);
-  return [value, ...members.flatMap(objectsWithin)];
-}
-
-/** Whether any fact or measure within a value, such as a question or a slide, needs the judge. */
-export function needsJudgement(value: unknown): boolean {
-  return objectsWithin(value).some((object) => ANALYSED_FIELDS.some((field) => field in object));
-}
-
-/** The consistency models on which the facts within a value want a verdict. */
-export function modelsWithin(value: unknown): Consistency[] {
-  const named = objectsWithin(value).map((object) => ('verdict' in object ? object.verdict : null));
-  return CONSISTENCIES.filter((model) => named.includes(model));
-}
-
 /** Finds a fact true, or false, or not tested. */
 export function find(fact: Fact, runs: Runs): Finding {
+  spend(1 + runs.main.operations.length / 8);
   if ('all' in fact)
     return join(
       fact.all.map((one) => find(one, runs)),
@@ -71,7 +53,9 @@ export function find(fact: Fact, runs: Runs): Finding {
     );
   if ('not' in fact) return negate(find(fact.not, runs));
   if ('none' in fact) {
-    const all = keysOf(runs).map((name) => find(fact.none, { ...runs, main: runs[name] ?? runs.main }));
+    const names = keysOf(runs);
+    spend(names.length ** 2 / 4);
+    const all = names.map((name) => find(fact.none, { ...runs, main: runs[name] ?? runs.main }));
     return negate(join(all, true));
   }
   if ('greater' in fact) {
@@ -174,6 +158,7 @@ function join(findings: readonly Finding[], decisive: boolean): Finding {
 export function select({ operations, groups, faults }: Evidence, asked: RequestFilter): OperationRecord[] {
   const { at, phase, kind, key, value } = asked;
   const nodes = at === undefined ? null : [at].flat().flatMap((name) => lookUp(groups, name) ?? [name]);
+  spend((operations.length * (value === undefined ? 1 : 4)) / 8);
   const kinds = kind === undefined ? null : [kind].flat();
   const from = phase === 'during' ? faults.from : phase === 'after' ? faults.until : -Infinity;
   const until =
@@ -195,6 +180,10 @@ export function fits(operation: OperationRecord, became: Became, run: Pick<Evide
   const { class: classes, got, has, lacks, values, took, stale, lost } = became;
   const back = returned !== null && operation.class === 'ok' ? (result?.value ?? null) : undefined;
   const items = Array.isArray(back) ? (back as readonly unknown[]) : null;
+  const compared = (has?.length ?? 0) + (lacks?.length ?? 0) + (got === undefined ? 0 : 20);
+  const listed =
+    stale === undefined && lost === undefined ? 0 : run.judgement.stale.length + run.judgement.lost.length;
+  spend((10 + compared * (items?.length ?? 1) + listed / 4) / 100);
   const outcome = returned === null ? 'info' : operation.class;
   return (
     (classes === undefined || [classes].flat().includes(outcome)) &&

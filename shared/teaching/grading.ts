@@ -1,13 +1,11 @@
-import type { Damage } from '../analysis/damage.ts';
 import { damageByHand } from '../analysis/find-damage.ts';
-import { runToCompletion, flatMapIncrementally } from '../base/incremental.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { ClusterMoment } from './asked-question.ts';
-import { find, modelsWithin, needsJudgement, type Evidence, type Runs } from './facts.ts';
+import { find, type Evidence, type Runs } from './facts.ts';
 import { examine, type Examination } from '../analysis/judge.ts';
 import { measure } from './measuring.ts';
 import { heldBy } from '../analysis/observation.ts';
@@ -62,58 +60,34 @@ export function faultsAfter(
   return { from, until: ends.at(-1)?.at ?? Infinity };
 }
 
-/** The evidence for checking facts against a run so far. `intervals`: the observed states of the cluster. */
+/**
+ * The evidence for checking facts against a run so far. `intervals`: the observed states of the cluster. The judge runs
+ * when a fact first needs it, so the simulation must not advance while the evidence is in use.
+ */
 export function evidenceOf(
   simulation: Simulation,
   faults: Evidence['faults'],
   intervals: readonly StableInterval[],
 ): Evidence {
-  return gather(simulation, faults, intervals).evidence;
-}
-
-/** Like `evidenceOf`, for a server: the analysis that the facts in `asked` need is computed now, incrementally. */
-export function* evidenceFor(
-  asked: unknown,
-  simulation: Simulation,
-  faults: Evidence['faults'],
-  intervals: readonly StableInterval[],
-): Generator<void, Evidence> {
-  const { evidence, examined } = gather(simulation, faults, intervals);
-  if (needsJudgement(asked)) {
-    const { verdictOn } = yield* examined();
-    yield* flatMapIncrementally(modelsWithin(asked), (model) => [verdictOn(model)]);
-  }
-  return evidence;
-}
-
-function gather(
-  simulation: Simulation,
-  faults: Evidence['faults'],
-  intervals: readonly StableInterval[],
-): { readonly evidence: Evidence; readonly examined: () => Generator<void, Examination> } {
   const { header, world } = simulation;
-  // A live cluster goes on while it is judged.
-  const [operations, held] = [world.operations.map((operation) => ({ ...operation })), heldBy(simulation)];
+  const [operations, held] = [world.operations, heldBy(simulation)];
   const groups = keysOf(world.groups).map((name) => ({ name, nodes: world.groups[name] ?? [] }));
-  const finding = damageByHand(simulation);
-  let damage: Damage[] | undefined;
-  let examination: Examination | null = null;
-  function* examined(): Generator<void, Examination> {
-    damage ??= yield* finding;
-    const run = { header, operations, intervals, groups, held, damage };
-    return (examination ??= yield* examine(run, { availability: null, window: null }));
-  }
-  const evidence: Evidence = {
+  let examination: Examination | undefined;
+  const examined = (): Examination =>
+    (examination ??= examine(
+      { header, operations, intervals, groups, held, damage: damageByHand(simulation) },
+      { availability: null, window: null },
+    ));
+  return {
     operations,
     groups: world.groups,
     faults,
     held,
     get judgement() {
-      return runToCompletion(examined()).counted;
+      return examined().counted;
     },
-    verdictOn: (model) => runToCompletion(examined()).verdictOn(model),
+    verdictOn: (model) => examined().verdictOn(model),
   };
-  return { evidence, examined };
 }
 
 /** A run restricted to what happened since a moment. `answeredOnly`: requests that still wait do not count yet. */

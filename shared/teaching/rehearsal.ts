@@ -1,14 +1,15 @@
 import { Observation } from '../analysis/observation.ts';
 import { assess } from '../analysis/situation.ts';
 import { keysOf, type Table } from '../base/table.ts';
-import type { Simulation } from '../engine/api.ts';
+import { markPlace, spend } from '../base/work-budget.ts';
 import { currentEngine, createSimulation } from '../engine/engines.ts';
 import { sampleTimes } from '../recording/sample-times.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';
 import type { OperationRecord } from '../sim/operation.ts';
+import { advanceMetered } from '../simulate/metered.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
-import { evidenceFor, faultsAfter, grade } from './grading.ts';
-import { LessonError } from './lesson-error.ts';
+import { evidenceOf, faultsAfter, grade } from './grading.ts';
+import type { Lesson } from './lesson.ts';
 import { predictionOf } from './lesson-questions.ts';
 import { planOf, type LessonPlan, type PlannedSlide } from './plan.ts';
 import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
@@ -16,10 +17,8 @@ import { stepsOf } from './steps.ts';
 
 /** A comparison of more runs than this is a table without pictures. */
 const PICTURED_RUNS_MAX = 3;
-/** Simulation events that one run may take. The busiest built-in run needs under a twentieth of this. */
-const EVENTS_MAX = 3_000_000;
-/** Virtual milliseconds simulated between two yields. */
-const STRIDE = 20;
+/** The work of assessing one node. */
+const UNITS_PER_LOOK = 10;
 
 /** How a slide looks when nobody disturbs the script. */
 export type Still = {
@@ -43,43 +42,42 @@ export type Rehearsal = {
 
 type Draft = { readonly scenes: Map<string, Scene>; holds: boolean; readonly checks: Map<string, Truth[]> };
 
-/**
- * Plays every run of a lesson, yielding often so that a server can do other work. `engine`: that of the class's
- * clusters, which must be loaded. Throws LessonError.
- */
-export function* rehearse(
+/** Plays every run of a lesson. `engine`: that of the class's clusters, which must be loaded. Throws LessonError. */
+export function rehearse(
   plan: LessonPlan,
   engine = currentEngine.number,
   names = runNames(plan.lesson),
-): Generator<void, Rehearsal> {
+): Rehearsal {
   const stills = plan.slides.map((): Draft => ({ scenes: new Map(), holds: false, checks: new Map() }));
   const played: Table<Evidence> = {};
-  for (const name of names) played[name] = yield* playRun(plan, name, engine, stills);
+  for (const name of names) played[name] = playRun(plan, name, engine, stills);
   const runs = played as Runs;
   for (const [i, { spec }] of plan.slides.entries()) {
     const still = stills[i];
     if (spec.kind !== 'compare' || still === undefined) continue;
+    markPlace(placeOfSlide(plan, i));
     for (const name of spec.runs) {
       const main = played[name];
       const results = spec.checks.map(({ when }) => (main === undefined ? null : find(when, { main }).is));
       still.checks.set(name, results);
-      yield;
     }
     still.holds = spec.when !== undefined && find(spec.when, runs).is === true;
   }
+  evaluateQuestion(plan.lesson, runs);
   const { right, by } = grade(predictionOf(plan.lesson), runs);
   const { load, ...quiet } = plan.lesson.script;
   if (right === null && load !== undefined && plan.lesson.choices !== undefined) {
     // Background load can make several choices true. The question is then about the script's own requests.
-    const { answer } = yield* rehearse(planOf({ ...plan.lesson, script: quiet }), engine, names);
+    const { answer } = rehearse(planOf({ ...plan.lesson, script: quiet }), engine, names);
     return { runs, answer, evidence: [], stills };
   }
-  const runOf = (operation: OperationRecord): string =>
-    keysOf(runs).find((name) => runs[name]?.operations.includes(operation)) ?? MAIN;
+  const runOf = new Map(
+    keysOf(runs).flatMap((name) => (runs[name]?.operations ?? []).map((one) => [one, name])),
+  );
   return {
     runs,
     answer: right,
-    evidence: by.map((operation) => ({ run: runOf(operation), operation })),
+    evidence: by.map((operation) => ({ run: runOf.get(operation) ?? MAIN, operation })),
     stills,
   };
 }
@@ -91,62 +89,64 @@ export function faultPeriod(plan: LessonPlan, run: string): Evidence['faults'] {
   return later.from === Infinity ? faultsAfter(steps, 0) : later;
 }
 
-function* playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[]): Generator<void, Evidence> {
+/** Plays one run, and fills in its part of `stills`. Throws LessonError. */
+export function playRun(plan: LessonPlan, run: string, engine: number, stills: Draft[] = []): Evidence {
   const { header, entries, places } = compileRun(plan.lesson, run);
   const end = scriptOf(plan.lesson, run).until;
   const faults = faultPeriod(plan, run);
   const pictured = plan.slides.flatMap((slide, i) => {
     const at = pictureTime(slide, run, end);
-    return at === null ? [] : [{ slide, at, still: stills[i] }];
+    return at === null ? [] : [{ slide, at, still: stills[i], place: placeOfSlide(plan, i) }];
   });
   const simulation = createSimulation({ ...header, engine });
   const observation = new Observation();
   const earlier: Scene[] = [];
-  function* capture(now: number): Generator<void> {
-    for (const { slide, at, still } of pictured) {
+  function capture(now: number): void {
+    for (const { slide, at, still, place } of pictured) {
       if (at !== now || still === undefined) continue;
       const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier });
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') earlier.push(scene);
-      yield;
       if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
       const { when } = slide.spec;
-      const main = yield* evidenceFor(when, simulation, faults, observation.intervals);
+      markPlace(place);
+      const main = evidenceOf(simulation, faults, observation.intervals);
       still.holds = find(when, { main }).is === true;
+      markPlace(placeOfRun(run));
     }
   }
   const looks = new Set(sampleTimes(entries, end));
   const stops = new Set([...looks, ...entries.map(({ at }) => at), ...pictured.map(({ at }) => at)]);
   let next = 0;
   for (const now of [...stops].sort((a, b) => a - b)) {
-    yield* advance(simulation, now, run);
+    advanceMetered(simulation, now);
     // A scene ends just before the steps at its `until`. The last one includes them.
-    if (now < end) yield* capture(now);
+    if (now < end) capture(now);
     for (let entry = entries[next]; entry?.at === now; entry = entries[++next]) {
       const refusal = simulation.refuse(entry.command);
       if (refusal !== null) throw errorInRun(run, `${places[next]}.${refusal}`);
       simulation.apply(entry);
-      yield;
     }
-    if (looks.has(now)) observation.look(now, assess(simulation));
+    if (!looks.has(now)) continue;
+    spend(header.nodes.length * UNITS_PER_LOOK);
+    observation.look(now, assess(simulation));
   }
-  yield* capture(end);
-  const asked = [
-    predictionOf(plan.lesson),
-    plan.slides.filter(({ spec }) => spec.kind === 'compare').map(({ spec }) => spec),
-  ];
-  return yield* evidenceFor(asked, simulation, faults, observation.intervals);
+  capture(end);
+  return evidenceOf(simulation, faults, observation.intervals);
 }
 
-function* advance(simulation: Simulation, until: number, run: string): Generator<void> {
-  while (simulation.now < until) {
-    simulation.advance(Math.min(until, simulation.now + STRIDE));
-    if (simulation.world.counts.events > EVENTS_MAX) {
-      const advice = 'use fewer nodes or an earlier `until`';
-      throw new LessonError(placeOfRun(run), `takes more than ${EVENTS_MAX} simulation events: ${advice}`);
-    }
-    yield;
+/** Evaluates the question's facts one by one, so that a refusal names the expensive one. Verdicts are then cached. */
+function evaluateQuestion({ choices = [], number, goal }: Lesson, runs: Runs): void {
+  for (const [i, fact] of choices.entries()) {
+    markPlace(`choices[${i}]`);
+    find(fact, runs);
   }
+  markPlace(goal !== undefined ? 'goal' : number !== undefined ? 'number.of' : 'choices');
+}
+
+/** The lobby comes before the slides of the file. Default slides have no place of their own. */
+function placeOfSlide({ lesson }: LessonPlan, index: number): string {
+  return lesson.slides === undefined ? '' : `slides[${index - 1}]`;
 }
 
 /** When a slide needs a picture of a run; null if it needs none. */

@@ -1,4 +1,5 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
+import { markPlace } from '../base/work-budget.ts';
 import { compileScript, type Compiled } from '../simulate/compile.ts';
 import { ScriptError, type Script } from '../simulate/script.ts';
 import { LessonError } from './lesson-error.ts';
@@ -26,10 +27,18 @@ export function placeOfRun(run: string): string {
   return run === MAIN ? 'script' : `runs.${run}`;
 }
 
+/** Compiling a script with `decide` steps plays it, so each run is compiled once. */
+const compiledRuns = new WeakMap<object, Map<string, Compiled>>();
+
 /** Throws LessonError. */
 export function compileRun(lesson: Pick<Lesson, 'script' | 'runs'>, run: string): Compiled {
+  const known = compiledRuns.get(lesson) ?? new Map<string, Compiled>();
+  compiledRuns.set(lesson, known);
+  markPlace(placeOfRun(run));
   try {
-    return compileScript(scriptOf(lesson, run));
+    const compiled = known.get(run) ?? compileScript(scriptOf(lesson, run));
+    known.set(run, compiled);
+    return compiled;
   } catch (error) {
     throw error instanceof ScriptError ? errorInRun(run, error.message) : error;
   }

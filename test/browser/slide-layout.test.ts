@@ -38,11 +38,7 @@ const times = <T>(count: number, make: (index: number) => T) =>
 
 function partitionScene(): Scene {
   const plan = planOf(v.parse(Lesson, { ...whoMayWrite, words: english[whoMayWrite.id] }));
-  const rehearsal = rehearse(plan);
-  for (;;) {
-    const step = rehearsal.next();
-    if (step.done === true) return step.value.stills[plan.questionSlide]?.scenes.get('main') as Scene;
-  }
+  return rehearse(plan).stills[plan.questionSlide]?.scenes.get('main') as Scene;
 }
 
 const scene = partitionScene();

@@ -4,11 +4,7 @@ import { dryRun, type DryRun } from '../../client/src/features/lesson-picker/dry
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 
 export function play(lesson: object | string): DryRun {
-  const run = dryRun(typeof lesson === 'string' ? lesson : JSON.stringify(lesson));
-  for (;;) {
-    const step = run.next();
-    if (step.done === true) return step.value;
-  }
+  return dryRun(typeof lesson === 'string' ? lesson : JSON.stringify(lesson));
 }
 
 /** A copy of the built-in lesson with this number. */

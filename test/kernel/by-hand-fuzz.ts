@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import { runToCompletion } from '../../shared/base/incremental.ts';
 import { damageOf } from '../../shared/analysis/find-damage.ts';
 import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
@@ -102,5 +101,5 @@ export function playByHand(system, seed, students, seen = new Set()) {
   }
   // A storm of messages would stall a classroom as surely as an exception.
   expect(world.counts.events, `events, seed ${seed}`).toBeLessThan(20_000);
-  return { simulation, entries, damage: runToCompletion(damageOf(simulation)) };
+  return { simulation, entries, damage: damageOf(simulation) };
 }

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { traceDamage } from '../../shared/analysis/trace-damage.ts';
-import { runToCompletion } from '../../shared/base/incremental.ts';
 import { playByHand } from './by-hand-fuzz.ts';
 
 const OPTIONS = {
@@ -41,7 +40,7 @@ describe.each(Object.keys(OPTIONS))('%s by hand', { timeout: 120_000 }, (system)
     for (let seed = 1; seed <= 40 && traced.length === 0; seed++) {
       const { simulation, entries, damage } = playByHand(system, seed, 'wild');
       if (damage.length === 0 || simulation.plan.knobs.prefers === 'availability') continue;
-      traced.push(...runToCompletion(traceDamage({ header: simulation.header, entries }, simulation.now)));
+      traced.push(...traceDamage({ header: simulation.header, entries }, simulation.now));
     }
     expect(traced).not.toEqual([]);
     for (const { move } of traced) expect(move.option).not.toBe(move.rule);

@@ -7,12 +7,12 @@ import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
 import { planOf, rolesOf } from '../../shared/teaching/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal.ts';
 import { compileRun, MAIN, runNames } from '../../shared/teaching/scripts.ts';
-import { BUILT_IN, check, finish } from './support.ts';
+import { BUILT_IN, check } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
 function decidingNodes(lesson): string[] {
-  const simulation = finish(playTo(compileRun(lesson, MAIN), lesson.script.until));
+  const simulation = playTo(compileRun(lesson, MAIN), lesson.script.until);
   return [...new Set(simulation.world.moves.map(({ node }) => node))];
 }
 
@@ -37,9 +37,9 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
       const isTogether = isCard(step) && new Set(batch.map(({ node }) => node)).size === batch.length;
       return isTogether ? batch[batch.length - 1 - batch.indexOf(step)] : step;
     });
-    const played = finish(
-      rehearse(planOf({ ...lesson, script: { ...lesson.script, steps: reversed } }), undefined, [MAIN]),
-    );
+    const played = rehearse(planOf({ ...lesson, script: { ...lesson.script, steps: reversed } }), undefined, [
+      MAIN,
+    ]);
     const own = (stills: typeof played.stills) =>
       stills
         .filter((_, i) => plan.slides[i].spec.kind === 'scene' && plan.slides[i].run === MAIN)

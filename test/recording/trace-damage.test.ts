@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeDamage } from '../../shared/analysis/damage.ts';
 import { traceDamage } from '../../shared/analysis/trace-damage.ts';
-import { runToCompletion } from '../../shared/base/incremental.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 
 const END = 6000;
@@ -17,7 +16,7 @@ function traced(system, workload, steps, knobs = {}, since = 0) {
     steps,
     until: END,
   };
-  return runToCompletion(traceDamage(compileScript(script), END, since));
+  return traceDamage(compileScript(script), END, since);
 }
 
 const causes = (findings) =>

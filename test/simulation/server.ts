@@ -10,6 +10,7 @@ import type { FolderLock } from '../../server/stores/folder-lock.ts';
 import { StoreError } from '../../server/stores/store.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import type { ResumeError } from '../../shared/wire/resume-error.ts';
+import { startTestThread } from '../support/threads.ts';
 import type { SimulatedDisk } from './disk.ts';
 import { clockOf, type Life } from './life.ts';
 import type { Chance } from './machine.ts';
@@ -86,6 +87,7 @@ export async function startServer(parts: {
     clock,
     log: sockets.log,
     store,
+    startThread: startTestThread,
     sharing: null,
     handlers: HANDLERS,
     transport: socketTransport(network.listenFor(life), sockets),

@@ -2,6 +2,7 @@ import { createLog } from '../../server/create-log.ts';
 import { SoloHost } from '../../server/solo/solo-host.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { FakeClock } from '../support/clock.ts';
+import { startTestThread } from '../support/threads.ts';
 
 let refs = 0;
 
@@ -46,7 +47,13 @@ export class SoloTab {
       else this.clock.after(writeMs, () => near.postMessage(null));
     };
     const log = createLog('warn', { write: (line) => void this.errors.push(line) });
-    this.#host = new SoloHost({ kind: 'start', chunks, opening, phonesMin: 1 }, far, this.clock, log);
+    this.#host = new SoloHost(
+      { kind: 'start', chunks, opening, phonesMin: 1 },
+      far,
+      this.clock,
+      log,
+      startTestThread,
+    );
   }
 
   /** `chunks`: those of an earlier tab, to resume its class. */

@@ -5,6 +5,7 @@ import { onTestFinished } from 'vitest';
 import { createApp, type App } from '../../server/app.ts';
 import { realClock, type Clock } from '../../server/clock.ts';
 import { readConfig } from '../../server/config.ts';
+import type { StartThread } from '../../server/jobs/thread.ts';
 import type { Look } from '../../server/network/machine.ts';
 import type { Sharing } from '../../server/owners/owners.ts';
 import { createLog } from '../../server/create-log.ts';
@@ -12,6 +13,7 @@ import type { Handlers } from '../../server/sockets/handlers.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { Disk } from '../../server/stores/disk.ts';
 import type { Store } from '../../server/stores/store.ts';
+import { startTestThread } from './threads.ts';
 
 export type TestApp = {
   readonly app: App;
@@ -33,6 +35,7 @@ export type TestAppOptions = {
   /** What it keeps recordings in, in the place of a folder. */
   readonly store?: Store;
   readonly sharing?: Sharing;
+  readonly startThread?: StartThread;
   /** The folder that has the built pages below it. */
   readonly root?: string;
 };
@@ -63,6 +66,7 @@ export async function startApp(options: TestAppOptions = {}): Promise<TestApp> {
     clock: options.clock ?? realClock,
     log: createLog(config.LOG_LEVEL, { write: (line) => void journal.push(line) }),
     store: options.wrapStore?.(store) ?? store,
+    startThread: options.startThread ?? startTestThread,
     sharing: options.sharing ?? null,
     root: options.root ?? path.resolve(import.meta.dirname, '../..'),
     ...(options.handlers === undefined ? {} : { handlers: options.handlers }),

@@ -3,12 +3,13 @@ import type { Classroom } from '../../server/classrooms/classroom.ts';
 import { setupFrom, setupWithLesson } from '../../server/classrooms/setup/class-setup.ts';
 import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
 import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
-import { Background } from '../../server/clusters/background.ts';
+import { JobPool } from '../../server/jobs/pool.ts';
 import { Registry } from '../../server/registry/registry.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { CLIENT_EVENTS, SERVER_EVENTS } from '../../shared/wire/events.ts';
 import { FakeClock } from '../support/clock.ts';
+import { startTestThread } from '../support/threads.ts';
 import { Medium, openMemoryStore } from './memory-store.ts';
 
 const VIEWS = [
@@ -25,7 +26,7 @@ const VIEWS = [
 ];
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */
-const library = new LessonLibrary();
+const library = new LessonLibrary(300);
 let refs = 0;
 export const newRef = () => `test-ref-${++refs}`;
 
@@ -137,6 +138,7 @@ export class VirtualClass {
   classroom: Classroom;
   #store;
   #registry: Registry;
+  #pool: JobPool;
   #code;
   #secret: string;
 
@@ -262,6 +264,7 @@ export class VirtualClass {
     const wall = this.clock.wall.bind(this.clock);
     this.clock.wall = () => wall() + this.hoursLater * 3600_000;
     this.#store = openMemoryStore(this.medium);
+    this.#pool = new JobPool(startTestThread, this.clock);
     const log = { debug: nothing, info: nothing, warn: nothing, error: (...line) => this.errors.push(line) };
     const deps = {
       ...{
@@ -269,6 +272,7 @@ export class VirtualClass {
         log,
         store: this.#store,
         library,
+        pool: this.#pool,
         nodesMax: { cluster: 300, classroom: 1200 },
         killServer: null,
       },
@@ -288,6 +292,6 @@ export class VirtualClass {
   }
 
   #load(given) {
-    return this.settle(library.load(given, new Background(this.clock)));
+    return this.settle(library.load(given, this.#pool.jobsFor({ kind: 'upload', id: 'teacher' })));
   }
 }

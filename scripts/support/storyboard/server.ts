@@ -4,6 +4,7 @@ import path from 'node:path';
 import { createApp } from '../../../server/app.ts';
 import { readConfig } from '../../../server/config.ts';
 import { createLog } from '../../../server/create-log.ts';
+import { startInlineThread } from '../../../server/jobs/inline-thread.ts';
 import { openFileStore } from '../../../server/stores/file.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
@@ -36,6 +37,8 @@ export async function startServer(
     clock,
     log: createLog('error'),
     store: await openFileStore(folder),
+    // The clock is stepped, so a job on a real thread would seem to take minutes.
+    startThread: startInlineThread,
     root,
   });
   return {

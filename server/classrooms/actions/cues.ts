@@ -1,6 +1,6 @@
 import type { Cue } from '../../../shared/wire/classroom.ts';
-import { Cancelled } from '../../clusters/background.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
+import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Acts } from '../acts/acts.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
@@ -39,6 +39,7 @@ export class Cues {
       return await this.#dispatch(cue, ref);
     } catch (error) {
       if (error instanceof Cancelled) return refusal('refused', 'the lesson or the class has been closed');
+      if (error instanceof QueueFull) return refusal('too-fast', error.message);
       throw error;
     } finally {
       screens.publishAll();

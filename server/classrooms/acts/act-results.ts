@@ -1,28 +1,20 @@
-import { summarize } from '../../../shared/analysis/summary.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { readIncrementally } from '../../../shared/recording/read.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
-import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
+import type { ClusterSummary } from '../../../shared/analysis/summary.ts';
+import type { Header } from '../../../shared/engine/header.ts';
+import { readHeader } from '../../../shared/recording/read.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
-import type { Background } from '../../clusters/background.ts';
-import { loadEngine } from '../../engines.ts';
+import type { Jobs } from '../../jobs/pool.ts';
 import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
 
-/** Virtual milliseconds replayed between two yields. */
-const STRIDE = 100;
+export type PlayedCluster = { readonly header: Header; readonly summary: ClusterSummary };
 
-/** How an act went, with its clusters grouped by what they played. `pause` is awaited between clusters. */
-export async function resultsOf(
-  simulations: readonly Simulation[],
-  pause: () => Promise<void>,
-): Promise<ActResult[]> {
+/** How an act went, with its clusters grouped by what they played. */
+export function resultsOf(clusters: readonly PlayedCluster[]): ActResult[] {
   const results = new Map<string, ActResult>();
-  for (const simulation of simulations) {
-    const { id, system, workload } = simulation.header;
-    const { writes, conflicts } = summarize(simulation);
-    await pause();
+  for (const { header, summary } of clusters) {
+    const { id, system, workload } = header;
+    const { writes, conflicts } = summary;
     const key = `${system} ${workload}`;
     const known = results.get(key);
     results.set(key, {
@@ -44,46 +36,27 @@ export async function resultsOf(
 
 /**
  * Recomputes, from the recordings, the results that a crash kept from being stored. `includesLast`: the last act too, if
- * all its recordings have ended. Throws StoreError and Cancelled.
+ * all its recordings have ended. Throws what `Jobs.run` throws.
  */
 export async function restoreResults(
   history: ActHistory,
   includesLast: boolean,
   store: Store,
-  background: Background,
+  jobs: Jobs,
 ): Promise<void> {
   const acts = history.all;
   for (const [index, { clusters, results }] of acts.entries()) {
     const isLast = index === acts.length - 1;
     if (results !== null || (isLast && !includesLast)) continue;
-    const recordings: Recording[] = [];
+    const played: PlayedCluster[] = [];
     for (const id of clusters) {
-      const { recording } = await background.run(readIncrementally((await readText(store, id)) ?? '', null));
-      if (recording !== null) recordings.push(recording);
+      const text = (await readText(store, id)) ?? '';
+      const header = readHeader(text.split('\n', 1).join());
+      if (header === null) continue;
+      const summary = await jobs.run('summarizeRecording', { text, ifEnded: isLast }, [header.engine]);
+      if (summary !== null) played.push({ header, summary });
     }
-    const ended = recordings.filter(({ entries }) => entries.at(-1)?.command.kind === 'end');
-    if (recordings.length === 0 || (isLast && ended.length < clusters.length)) continue;
-    const simulations: Simulation[] = [];
-    for (const recording of recordings) {
-      await loadEngine(recording.header);
-      simulations.push(await background.run(replayToEnd(recording)));
-    }
-    await history.conclude(index + 1, await resultsOf(simulations, () => background.pause()));
+    if (played.length === 0 || (isLast && played.length < clusters.length)) continue;
+    await history.conclude(index + 1, resultsOf(played));
   }
-}
-
-/** A recording that cannot be replayed to its end counts as far as it goes. */
-function* replayToEnd(recording: Recording): Generator<void, Simulation> {
-  const replay = new Replay(recording);
-  try {
-    while (replay.prepare()) yield;
-    replay.seek(recording.checkpoints.at(-1)?.at ?? 0);
-    do {
-      replay.play(Math.min(replay.end, replay.simulation.now + STRIDE));
-      yield;
-    } while (replay.simulation.now < replay.end);
-  } catch (error) {
-    if (!(error instanceof ReplayError)) throw error;
-  }
-  return replay.simulation;
 }

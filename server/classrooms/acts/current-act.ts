@@ -1,26 +1,28 @@
+import { summarize } from '../../../shared/analysis/summary.ts';
 import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { sleep } from '../../clock.ts';
-import { Background, Cancelled } from '../../clusters/background.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ResumedRecording } from '../../clusters/opening.ts';
 import type { GoneReason, PersonId } from '../../clusters/seats/connection.ts';
+import { Cancelled } from '../../jobs/errors.ts';
+import type { Jobs } from '../../jobs/pool.ts';
 import { describeError } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Roster } from '../state/roster.ts';
-import { restoreResults, resultsOf } from './act-results.ts';
+import { restoreResults, resultsOf, type PlayedCluster } from './act-results.ts';
 import { SeatedCluster, type ClusterListener, type SeatedClusterDeps } from './seated-cluster.ts';
 
 type Sections = { readonly roster: Roster; readonly history: ActHistory };
+type ActDeps = SeatedClusterDeps & { readonly jobs: Jobs };
 
 /** The clusters that a classroom plays now, and those of the previous act until they are closed. */
 export class CurrentAct {
   readonly #roster: Roster;
   readonly #history: ActHistory;
-  readonly #deps: SeatedClusterDeps;
+  readonly #deps: ActDeps;
   readonly #listener: ClusterListener;
-  readonly #background: Background;
   #seated: readonly SeatedCluster[] = [];
   #clusters: readonly Cluster[] = [];
   #byId: ReadonlyMap<string, SeatedCluster> = new Map();
@@ -30,23 +32,20 @@ export class CurrentAct {
   constructor(
     { roster, history }: Sections,
     opened: readonly ResumedRecording[],
-    deps: SeatedClusterDeps,
+    deps: ActDeps,
     listener: ClusterListener,
   ) {
     this.#roster = roster;
     this.#history = history;
     this.#deps = deps;
     this.#listener = listener;
-    this.#background = new Background(deps.clock);
     this.#play(opened.map((one) => this.#open(one)));
     // A cluster that cannot be opened does not stop the others: its people join again.
     for (const person of roster.present) {
       if (this.find(roster.placeOf(person)?.cluster) === null) roster.remove(person).catch(() => undefined);
     }
     this.#leave(
-      restoreResults(history, false, deps.store, this.#background).catch((error: unknown) =>
-        this.#warn(error),
-      ),
+      restoreResults(history, false, deps.store, deps.jobs).catch((error: unknown) => this.#warn(error)),
     );
   }
 
@@ -140,7 +139,7 @@ export class CurrentAct {
   }
 
   async close(): Promise<void> {
-    this.#background.cancel();
+    this.#deps.jobs.cancel();
     await Promise.all([...this.#leaving, ...this.#seated.map((part) => part.close())]);
   }
 
@@ -179,8 +178,12 @@ export class CurrentAct {
 
   async #conclude(parts: readonly SeatedCluster[], act: number): Promise<void> {
     try {
-      const simulations = parts.map(({ cluster }) => cluster.sequencer.simulation);
-      await this.#history.conclude(act, await resultsOf(simulations, () => sleep(this.#deps.clock, 0)));
+      const played: PlayedCluster[] = [];
+      for (const { simulation } of parts.map(({ cluster }) => cluster.sequencer)) {
+        played.push({ header: simulation.header, summary: summarize(simulation) });
+        await sleep(this.#deps.clock, 0);
+      }
+      await this.#history.conclude(act, resultsOf(played));
     } catch (error) {
       this.#warn(error);
     }

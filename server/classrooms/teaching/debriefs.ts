@@ -1,30 +1,23 @@
-import { currentEngine } from '../../../shared/engine/engines.ts';
 import type { Scene } from '../../../shared/scene/scene.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import {
-  debriefOf,
-  pictureAt,
-  roundsOf,
-  type Debrief,
-  type Played,
-} from '../../../shared/teaching/debrief.ts';
+import { roundsOf, type Debrief } from '../../../shared/teaching/debrief.ts';
 import type { OwnRound } from '../../../shared/teaching/decision-view.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
-import { compileRun } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
-import { Cancelled, type Background } from '../../clusters/background.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
+import { Cancelled, QueueFull } from '../../jobs/errors.ts';
+import type { Jobs } from '../../jobs/pool.ts';
 import { describeError, type Log } from '../../log.ts';
-import { StoreError } from '../../stores/store.ts';
-import type { Grader } from './grader.ts';
+import { StoreError, type Store } from '../../stores/store.ts';
+import { engineOf, recordedRunOf } from './cluster-recording.ts';
 
 /** After a replay has failed, in real milliseconds. */
 const RETRY_MS = 2000;
 
 export interface DebriefDeps {
   readonly plan: LessonPlan;
-  readonly grader: Grader;
-  readonly background: Background;
+  readonly store: Store;
+  readonly jobs: Jobs;
   readonly clock: Clock;
   readonly log: Log;
   /** The furthest slide. */
@@ -35,7 +28,7 @@ export interface DebriefDeps {
 type Job<T> = { value: T | null; retryAt: number };
 
 /**
- * Replays what clusters did by hand, one at a time in the background, and keeps the results. Each getter returns null
+ * Replays what clusters did by hand, one at a time in the job pool, and keeps the results. Each getter returns null
  * until its result is there, and starts the work. Nothing is stored: after a restart the recordings give the same.
  */
 export class Debriefs {
@@ -51,33 +44,33 @@ export class Debriefs {
 
   /** Null also if the slide is no debrief, or the cluster has not come that far. */
   of(cluster: Cluster, index: number): Debrief | null {
-    const { plan, background } = this.#deps;
+    const { plan, store, jobs } = this.#deps;
     const slide = plan.slides[index];
     if (slide?.spec.kind !== 'debrief' || cluster.sequencer.simulation.now < slide.until) return null;
     return this.#result(this.#debriefs, `${cluster.id} ${index}`, async () =>
-      background.run(debriefOf(plan, index, await this.#played(cluster))),
+      jobs.run('debrief', { lesson: plan.lesson, index, run: await recordedRunOf(store, cluster) }, [
+        engineOf(cluster),
+      ]),
     );
   }
 
   /** The same round as the bots of a comparison run play it. */
   ofRun(run: string, index: number): Debrief | null {
-    const { plan, background } = this.#deps;
-    return this.#result(this.#debriefs, `runs.${run} ${index}`, () => {
-      const { header, entries } = compileRun(plan.lesson, run);
-      return background.run(
-        debriefOf(plan, index, { header: { ...header, engine: currentEngine.number }, entries }),
-      );
-    });
+    const { plan, jobs } = this.#deps;
+    return this.#result(this.#debriefs, `runs.${run} ${index}`, () =>
+      jobs.run('debrief', { lesson: plan.lesson, index, run }),
+    );
   }
 
   /** How one of the class's own scenes ended in a cluster. */
   sceneOf(cluster: Cluster, index: number): Scene | null {
-    const { plan, background } = this.#deps;
+    const { plan, store, jobs } = this.#deps;
     const slide = plan.slides[index];
     if (slide === undefined || cluster.sequencer.simulation.now < slide.until) return null;
-    return this.#result(this.#scenes, `${cluster.id} ${index}`, async () =>
-      background.run(pictureAt(await this.#played(cluster), slide.until, slide.picture)),
-    );
+    return this.#result(this.#scenes, `${cluster.id} ${index}`, async () => {
+      const run = await recordedRunOf(store, cluster);
+      return jobs.run('picture', { run, at: slide.until, options: slide.picture }, [engineOf(cluster)]);
+    });
   }
 
   /** A node's moves in the rounds that the wall has debriefed. Earlier, their consequences would give the fault away. */
@@ -86,13 +79,6 @@ export class Debriefs {
       const moves = this.of(cluster, index)?.moves.filter((move) => move.node === node);
       return moves === undefined ? [] : [{ label, moves }];
     });
-  }
-
-  async #played(cluster: Cluster): Promise<Played> {
-    return {
-      header: cluster.sequencer.simulation.header,
-      entries: await this.#deps.grader.entriesOf(cluster),
-    };
   }
 
   #result<T>(jobs: Map<string, Job<T>>, key: string, work: () => Promise<T>): T | null {
@@ -104,7 +90,7 @@ export class Debriefs {
     this.#queue = this.#queue.then(work).then(
       (value) => void (job.value = value),
       (error: unknown) => {
-        if (error instanceof StoreError) job.retryAt = clock.now() + RETRY_MS;
+        if (error instanceof StoreError || error instanceof QueueFull) job.retryAt = clock.now() + RETRY_MS;
         else if (!(error instanceof Cancelled))
           log.error(describeError(error), 'a round could not be replayed');
       },

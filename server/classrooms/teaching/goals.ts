@@ -3,15 +3,12 @@ import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
-import type { Grader } from './grader.ts';
+import { sinceAsked, type Grader } from './grader.ts';
 
 /** Goals are checked this often at most, in real milliseconds. */
 const EVERY_MS = 1000;
-/**
- * The pause after a check, as a multiple of its duration. Shorter with many clusters, or a lecture would wait a minute
- * for an update.
- */
-const REST = { one: 20, many: 2 };
+/** The pause after a check, as a multiple of its duration, so that a goal does not occupy a thread all the time. */
+const REST_FACTOR = 2;
 
 export interface GoalDeps {
   readonly questions: QuestionLog;
@@ -48,8 +45,7 @@ export class Goals {
     // A recording that cannot be read now, or a file that cannot be written, is tried again at the next check.
     void Promise.allSettled(open.map(([index, asked]) => this.#check(index, asked))).then(() => {
       const end = clock.now();
-      const rest = Math.max(REST.many, REST.one / this.#deps.clusters().length);
-      this.#restUntil = end + Math.max(EVERY_MS, rest * (end - now));
+      this.#restUntil = end + Math.max(EVERY_MS, REST_FACTOR * (end - now));
       this.#isChecking = false;
     });
   }
@@ -57,10 +53,14 @@ export class Goals {
   async #check(index: number, { question, askedAt, grades }: AskedQuestion): Promise<void> {
     const { questions, grader } = this.#deps;
     const clusters = this.#deps.clusters();
-    for (const cluster of clusters) {
-      if (grades[cluster.id] !== undefined) continue;
-      const grade = await grader.gradeSince(cluster, question, askedAt[cluster.id], {});
-      if (grade.right === null) continue;
+    const open = clusters.filter(({ id }) => grades[id] === undefined);
+    const found = await grader.grade(
+      question,
+      open.map((cluster) => sinceAsked(cluster, askedAt)),
+    );
+    for (const cluster of open) {
+      const grade = found[cluster.id];
+      if (grade === undefined || grade.right === null) continue;
       await questions.apply({
         kind: 'reach',
         index,

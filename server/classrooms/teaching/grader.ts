@@ -1,21 +1,23 @@
-import { observing } from '../../../shared/analysis/observation.ts';
 import type { Table } from '../../../shared/base/table.ts';
-import type { StableInterval } from '../../../shared/checker/scorecard.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
-import { readIncrementally } from '../../../shared/recording/read.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
-import { needsIntervals, type Evidence } from '../../../shared/teaching/facts.ts';
-import { evidenceFor, faultsAfter, grade, hasActiveFault } from '../../../shared/teaching/grading.ts';
-import { scopeOf } from '../../../shared/teaching/question-scope.ts';
+import { hasActiveFault } from '../../../shared/teaching/grading.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { readText } from '../../stores/read-text.ts';
-import { StoreError, type Store } from '../../stores/store.ts';
-import type { Background } from '../../clusters/background.ts';
+import { JobAborted } from '../../jobs/errors.ts';
+import type { Jobs } from '../../jobs/pool.ts';
+import type { GradedPeriod, OtherRuns } from '../../jobs/tasks/grade.ts';
+import type { Store } from '../../stores/store.ts';
+import { engineOf, recordedRunOf } from './cluster-recording.ts';
 
-/** The runs that facts may name besides the cluster's own. */
-type OtherRuns = Readonly<Table<Evidence>>;
+/** Clusters in one job. They share the replays of the lesson's other runs. */
+const BATCH = 25;
+
+export type GradedCluster = { readonly cluster: Cluster; readonly period: GradedPeriod };
+
+/** For a poll or a goal: the period since it was asked. A cluster that was opened later counts from its start. */
+export function sinceAsked(cluster: Cluster, askedAt: Readonly<Table<ClusterMoment>> = {}): GradedCluster {
+  return { cluster, period: { asked: askedAt[cluster.id] ?? { at: 0, isBroken: false } } };
+}
 
 export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
   const moments = clusters.map(({ id, sequencer: { simulation } }) => {
@@ -25,80 +27,57 @@ export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
   return Object.fromEntries(moments);
 }
 
-/** Finds out what came true in a cluster, from its recording and its present state. Throws StoreError and Cancelled. */
+/** Finds out what came true in clusters, by replaying their recordings in the job pool. */
 export class Grader {
   readonly #store: Store;
-  readonly #background: Background;
+  readonly #jobs: Jobs;
 
-  constructor(store: Store, background: Background) {
+  constructor(store: Store, jobs: Jobs) {
     this.#store = store;
-    this.#background = background;
+    this.#jobs = jobs;
   }
 
-  /** The entries of a cluster's recording, as far as they are written. */
-  async entriesOf(cluster: Cluster): Promise<readonly Entry[]> {
-    const text = await readText(this.#store, cluster.id);
-    const { recording } = await this.#background.run(readIncrementally(text ?? '', null));
-    if (recording === null) throw new StoreError('unwritable', `the recording ${cluster.id} cannot be read`);
-    return recording.entries;
-  }
-
-  /** Grades a poll or a goal by what happened since it was asked; `scopeOf` has the exception. */
-  async gradeSince(
-    cluster: Cluster,
+  /**
+   * The grades by cluster ID. Once a cluster exceeds a limit on work, time or memory, it and the later ones are missing.
+   * Throws StoreError, QueueFull and Cancelled.
+   */
+  async grade(
     question: Question,
-    asked: ClusterMoment | undefined,
-    others: OtherRuns,
-  ): Promise<ClusterGrade> {
-    const moment = asked ?? { at: 0, isBroken: false };
-    const entries = await this.entriesOf(cluster);
-    const intervals = await this.#intervalsOf(cluster, question, entries);
-    const faults = faultsAfter(entries, moment.at, moment.isBroken);
-    const run = await this.#background.run(
-      evidenceFor(question, cluster.sequencer.simulation, faults, intervals),
+    graded: readonly GradedCluster[],
+    others: OtherRuns | null = null,
+  ): Promise<Table<ClusterGrade>> {
+    const grades: Table<ClusterGrade> = {};
+    for (const batch of batchesOf(graded)) {
+      const found = await this.#gradeBatch(question, batch, others);
+      for (const [i, { cluster }] of batch.entries()) {
+        const grade = found[i];
+        if (grade === undefined) return grades;
+        grades[cluster.id] = grade;
+      }
+    }
+    return grades;
+  }
+
+  async #gradeBatch(
+    question: Question,
+    batch: readonly GradedCluster[],
+    others: OtherRuns | null,
+  ): Promise<readonly ClusterGrade[]> {
+    const clusters = await Promise.all(
+      batch.map(async ({ cluster, period }) => ({ run: await recordedRunOf(this.#store, cluster), period })),
     );
-    const { evidence, isPast } = scopeOf(question, moment, run, entries, intervals);
-    return { ...gradeOf(question, evidence, others), ...(isPast ? { isPast } : {}) };
-  }
-
-  /** Grades a lesson's prediction by the whole of a cluster's own run. `faults`: the period that facts call `during`, or the time after which to look for it. */
-  async gradeWhole(
-    cluster: Cluster,
-    question: Question,
-    faults: Evidence['faults'] | number,
-    others: OtherRuns,
-  ): Promise<ClusterGrade> {
-    const entries = await this.entriesOf(cluster);
-    const intervals = await this.#intervalsOf(cluster, question, entries);
-    const period = typeof faults === 'number' ? faultsAfter(entries, faults) : faults;
-    const run = await this.#background.run(
-      evidenceFor(question, cluster.sequencer.simulation, period, intervals),
-    );
-    return gradeOf(question, run, others);
-  }
-
-  async #intervalsOf(
-    cluster: Cluster,
-    question: Question,
-    entries: readonly Entry[],
-  ): Promise<readonly StableInterval[]> {
-    await this.#background.pause();
-    if (!isWatched(question)) return [];
-    const { header, now } = cluster.sequencer.simulation;
-    const { observation } = await this.#background.run(observing({ header, entries }, now));
-    return observation.intervals;
+    const engines = batch.map(({ cluster }) => engineOf(cluster)).concat(others?.engine ?? []);
+    try {
+      return await this.#jobs.run('gradeClusters', { question, others, clusters }, engines);
+    } catch (error) {
+      if (error instanceof JobAborted) return [];
+      throw error;
+    }
   }
 }
 
-function gradeOf(question: Question, main: Evidence, others: OtherRuns): ClusterGrade {
-  const { right, by } = grade(question, { ...others, main });
-  // Nobody in the cluster has seen the operations of other runs.
-  const own = by.findLast((operation) => main.operations.includes(operation));
-  return { right, by: own === undefined ? null : describeOperation(own) };
-}
-
-/** Whether the answer depends on how the cluster stood over time. */
-function isWatched({ choices = [], number, goal }: Question): boolean {
-  const facts = [goal, ...choices.map(({ when }) => when)].filter((fact) => fact !== undefined);
-  return facts.some(needsIntervals) || (number?.of !== undefined && 'divergence' in number.of);
+function batchesOf<T>(items: readonly T[]): T[][] {
+  return Array.from({ length: Math.ceil(items.length / BATCH) }, (_, i) =>
+    items.slice(i * BATCH, (i + 1) * BATCH),
+  );
 }

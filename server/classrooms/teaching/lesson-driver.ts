@@ -2,9 +2,8 @@ import type { Table } from '../../../shared/base/table.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
-import { find, needsJudgement, type Evidence } from '../../../shared/teaching/facts.ts';
-import { evidenceOf } from '../../../shared/teaching/grading.ts';
+import type { Fact } from '../../../shared/teaching/fact.ts';
+import type { Evidence } from '../../../shared/teaching/facts.ts';
 import {
   advance,
   applyGrades,
@@ -17,20 +16,26 @@ import {
 import { predictionOf } from '../../../shared/teaching/lesson-questions.ts';
 import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
 import { indexOfRole } from '../../../shared/teaching/question-events.ts';
-import { faultPeriod, type Rehearsal } from '../../../shared/teaching/rehearsal.ts';
+import type { RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
+import { faultPeriod } from '../../../shared/teaching/rehearsal.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
+import { Cancelled } from '../../jobs/errors.ts';
+import type { Jobs } from '../../jobs/pool.ts';
+import type { OtherRuns } from '../../jobs/tasks/grade.ts';
 import { describeError, type Log } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { QuestionLog } from '../state/question-log.ts';
-import { Background, Cancelled } from '../../clusters/background.ts';
+import { engineOf, entriesOf } from './cluster-recording.ts';
 import { Debriefs } from './debriefs.ts';
-import { Grader, momentsOf } from './grader.ts';
+import { Grader, momentsOf, sinceAsked, type GradedCluster } from './grader.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { ScriptPlayer } from './script-player.ts';
+
+const UNDECIDED: ClusterGrade = { right: null, by: null };
 
 export interface DriverDeps {
   /** The number of the act that the lesson is. */
@@ -38,6 +43,8 @@ export interface DriverDeps {
   readonly progress: LessonProgress;
   readonly questions: QuestionLog;
   readonly library: LessonLibrary;
+  /** A new group of the class's jobs. */
+  readonly newJobs: () => Jobs;
   readonly store: Store;
   readonly clock: Clock;
   readonly log: Log;
@@ -47,39 +54,43 @@ export interface DriverDeps {
 
 /**
  * Gives the lesson of one act: it stores the teacher's moves, and a player for each cluster follows them. The caller makes
- * one move at a time. Moves throw StoreError and Cancelled.
+ * one move at a time. Moves throw StoreError, QueueFull and Cancelled.
  */
 export class LessonDriver {
   readonly plan: LessonPlan;
   readonly act: number;
   readonly debriefs: Debriefs;
   readonly #deps: DriverDeps;
-  readonly #background: Background;
+  readonly #jobs: Jobs;
+  readonly #engine: number;
   readonly #grader: Grader;
   readonly #players = new Map<string, ScriptPlayer>();
-  readonly #rehearsing: Promise<Rehearsal | null>;
-  #rehearsal: Rehearsal | null = null;
+  readonly #rehearsing: Promise<RehearsalSummary | null>;
+  #rehearsal: RehearsalSummary | null = null;
   #position: LessonPosition;
   /** For clusters that have left the script: whether the `when` of a slide was true at its end. */
   readonly #outcomes = new WeakMap<ScriptPlayer, { readonly slide: number; readonly holds: boolean }>();
+  /** Outcomes are found one at a time. */
+  #findingOutcomes: Promise<void> = Promise.resolve();
 
   constructor(position: LessonPosition, clusters: readonly Cluster[], deps: DriverDeps) {
     this.#deps = deps;
     this.#position = position;
     this.act = deps.act;
     this.plan = planOf(position.lesson);
-    this.#background = new Background(deps.clock);
-    this.#grader = new Grader(deps.store, this.#background);
+    this.#jobs = deps.newJobs();
+    this.#engine = clusters[0] === undefined ? 0 : engineOf(clusters[0]);
+    this.#grader = new Grader(deps.store, this.#jobs);
     this.debriefs = new Debriefs({
       plan: this.plan,
-      grader: this.#grader,
-      background: this.#background,
+      store: deps.store,
+      jobs: this.#jobs,
       clock: deps.clock,
       log: deps.log,
       reached: () => this.#position.reached,
     });
     for (const cluster of clusters) this.add(cluster);
-    this.#rehearsing = this.#rehearse(clusters[0]?.sequencer.simulation.header.engine ?? 0);
+    this.#rehearsing = this.#rehearse();
   }
 
   get position(): LessonPosition {
@@ -87,7 +98,7 @@ export class LessonDriver {
   }
 
   /** Null until bots have played the lesson. */
-  get rehearsal(): Rehearsal | null {
+  get rehearsal(): RehearsalSummary | null {
     return this.#rehearsal;
   }
 
@@ -129,8 +140,14 @@ export class LessonDriver {
     return current.asked[indexOfRole(current, { act: this.act, kind }) ?? -1] ?? null;
   }
 
-  rehearsed(): Promise<Rehearsal | null> {
-    return this.#rehearsing;
+  /** The rehearsed runs that facts may name besides a cluster's own. */
+  async otherRuns(): Promise<OtherRuns> {
+    const played = (await this.#rehearsing)?.requests.keys() ?? [];
+    return {
+      lesson: this.plan.lesson,
+      names: [...played].filter((name) => name !== MAIN),
+      engine: this.#engine,
+    };
   }
 
   /** Whether the `when` of the furthest slide is true in a cluster that has finished it. */
@@ -149,7 +166,7 @@ export class LessonDriver {
       act: this.act,
       timeline: this.#position.timelines[cluster.id],
       position: () => this.#position,
-      readEntries: () => this.#grader.entriesOf(cluster),
+      readEntries: () => entriesOf(this.#deps.store, cluster, this.#deps.clock),
       clock: this.#deps.clock,
       onChange: () => this.#playerChanged(player),
     });
@@ -197,42 +214,46 @@ export class LessonDriver {
     const question = predictionOf(lesson);
     const asked = this.asked('prediction');
     const rehearsal = await this.#rehearsing;
-    const others = rehearsal?.runs ?? {};
-    const last = rehearsal?.evidence.findLast(({ run }) => run === MAIN)?.operation;
-    const scripted = {
-      right: rehearsal?.answer ?? null,
-      by: last === undefined ? null : describeOperation(last),
-    };
+    const scripted = { right: rehearsal?.answer ?? null, by: rehearsal?.decidedBy ?? null };
+    const isGoal = question.goal !== undefined;
     const grades: Table<ClusterGrade> = {};
-    const changed: string[] = [];
+    const open: GradedCluster[] = [];
     for (const player of this.players) {
-      const { cluster, progress } = player;
-      if (question.goal !== undefined) {
-        const reached = asked?.grades[cluster.id]?.right === 0 ? asked.grades[cluster.id] : undefined;
-        grades[cluster.id] =
-          reached ?? (await this.#grader.gradeSince(cluster, question, asked?.askedAt[cluster.id], others));
+      const { cluster } = player;
+      if (isGoal) {
+        const known = asked?.grades[cluster.id];
+        grades[cluster.id] = known?.right === 0 ? known : UNDECIDED;
+        if (known?.right !== 0) open.push(sinceAsked(cluster, asked?.askedAt));
         continue;
       }
       grades[cluster.id] = scripted;
-      // Students' own decisions are meant to change the run.
-      const isAsScripted = this.plan.isByHand ? progress?.isDisturbed !== true : progress?.isExact !== false;
-      if (
-        scripted.right !== null &&
-        (isAsScripted || progress === null || progress.next < this.plan.steps.length)
-      )
-        continue;
+      if (scripted.right !== null && !this.#hasOwnEnding(player)) continue;
       const faults =
         player.timeline === undefined ? this.#faultsIn(player) : (asked?.askedAt[cluster.id]?.at ?? 0);
-      const own = await this.#grader.gradeWhole(cluster, question, faults, others);
-      if (scripted.right === null) grades[cluster.id] = own;
+      open.push({ cluster, period: { faults } });
+    }
+    const found = await this.#grader.grade(question, open, await this.otherRuns());
+    const changed: string[] = [];
+    for (const { cluster } of open) {
+      const own = found[cluster.id];
+      // A run that is too large to grade must not keep the class from its result.
+      if (own === undefined) continue;
+      if (isGoal || scripted.right === null) grades[cluster.id] = own;
       else if (own.right === null || !isRight(question, own.right, scripted.right)) changed.push(cluster.id);
     }
     return { grades, changed };
   }
 
   stop(): void {
-    this.#background.cancel();
+    this.#jobs.cancel();
     for (const player of this.players) player.stop();
+  }
+
+  /** Whether a cluster has left the script and played it to the end. */
+  #hasOwnEnding({ progress }: ScriptPlayer): boolean {
+    if (progress === null || progress.next < this.plan.steps.length) return false;
+    // Students' own decisions are meant to change the run.
+    return this.plan.isByHand ? progress.isDisturbed : !progress.isExact;
   }
 
   #show(slide: number): Promise<void> {
@@ -278,16 +299,29 @@ export class LessonDriver {
     const slide = this.plan.slides[reached];
     const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
-      const main = evidenceOf(player.cluster.sequencer.simulation, this.#faultsIn(player), []);
-      // A fact that needs the judge would hold up other classes. It is trusted only if nobody has interfered.
-      const holds = needsJudgement(when)
-        ? !player.progress.isDisturbed && !this.plan.isByHand
-        : find(when, { main }).is === true;
-      this.#outcomes.set(player, { slide: reached, holds });
+      this.#outcomes.set(player, { slide: reached, holds: false });
+      this.#findingOutcomes = this.#findingOutcomes.then(() => this.#findOutcome(player, reached, when));
     }
     // Starts the replay while other clusters are still playing.
     if (player.isDone) this.debriefs.of(player.cluster, reached + 1);
     this.#deps.onChange(player.cluster);
+  }
+
+  /** Until this has finished, and if it fails, the slide claims no outcome for the cluster. */
+  async #findOutcome(player: ScriptPlayer, slide: number, when: Fact): Promise<void> {
+    const { cluster } = player;
+    const isCurrent = (): boolean => slide === this.#position.reached;
+    if (!isCurrent()) return;
+    try {
+      const graded = { cluster, period: { faults: this.#faultsIn(player) } };
+      const grades = await this.#grader.grade({ text: '', goal: when }, [graded]);
+      if (!isCurrent() || grades[cluster.id]?.right !== 0) return;
+      this.#outcomes.set(player, { slide, holds: true });
+      this.#deps.onChange(cluster);
+    } catch (error) {
+      if (!(error instanceof Cancelled))
+        this.#deps.log.warn(describeError(error), "a scene's outcome could not be checked");
+    }
   }
 
   /** The script's period of faults, in the cluster's own time. */
@@ -297,10 +331,10 @@ export class LessonDriver {
     return { from: from + offset, until: until + offset };
   }
 
-  async #rehearse(engine: number): Promise<Rehearsal | null> {
+  async #rehearse(): Promise<RehearsalSummary | null> {
     const { library, log } = this.#deps;
     try {
-      this.#rehearsal = await library.rehearsalOf(this.plan.lesson, engine, this.#background);
+      this.#rehearsal = await library.rehearsalOf(this.plan.lesson, this.#engine, this.#jobs);
     } catch (error) {
       // Without a rehearsal each cluster is graded by its own run.
       if (!(error instanceof Cancelled)) log.error(describeError(error), 'a lesson could not be rehearsed');

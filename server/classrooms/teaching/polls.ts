@@ -1,5 +1,3 @@
-import type { Table } from '../../../shared/base/table.ts';
-import type { ClusterGrade } from '../../../shared/teaching/asked-question.ts';
 import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
 import { isGradable, type Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -7,7 +5,7 @@ import { refusal, type RequestResult } from '../../clusters/recording/request-re
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
-import { momentsOf, type Grader } from './grader.ts';
+import { momentsOf, sinceAsked, type Grader } from './grader.ts';
 import type { LessonDriver } from './lesson-driver.ts';
 
 export interface PollDeps {
@@ -21,6 +19,10 @@ export interface PollDeps {
 
 const OK = { ok: true } as const;
 const NONE = refusal('refused', 'there is no current question');
+const TOO_HARD = refusal(
+  'refused',
+  'question: grading it needs more computation than the limit allows: ask about a simpler fact',
+);
 
 /** Votes, and the instructor's cues about the question on the screens. Every method throws StoreError. */
 export class Polls {
@@ -72,7 +74,7 @@ export class Polls {
     return questions.shown === null ? OK : questions.apply({ kind: 'reveal', index: questions.shown.index });
   }
 
-  /** Grades each cluster by its own run. Asked again, it includes what has happened since. Throws Cancelled. */
+  /** Grades each cluster by its own run. Asked again, it includes what has happened since. Throws QueueFull and Cancelled. */
   async grade(): Promise<RequestResult<object>> {
     const { questions, clusters, grader } = this.#deps;
     const { shown } = questions;
@@ -84,16 +86,10 @@ export class Polls {
       return questions.apply({ kind: 'grade', index, ...(await lesson.gradesFor(asked.role.kind)) });
     }
     if (!isGradable(asked.question)) return refusal('refused', 'question: it has no correct answer to grade');
-    const others = (await lesson?.rehearsed())?.runs ?? {};
-    const grades: Table<ClusterGrade> = {};
-    for (const cluster of clusters()) {
-      grades[cluster.id] = await grader.gradeSince(
-        cluster,
-        asked.question,
-        asked.askedAt[cluster.id],
-        others,
-      );
-    }
+    const others = (await lesson?.otherRuns()) ?? null;
+    const graded = clusters().map((cluster) => sinceAsked(cluster, asked.askedAt));
+    const grades = await grader.grade(asked.question, graded, others);
+    if (graded.some(({ cluster }) => grades[cluster.id] === undefined)) return TOO_HARD;
     return questions.apply({ kind: 'grade', index, grades, changed: [] });
   }
 

@@ -1,10 +1,7 @@
-import { canonical } from '../../../shared/base/json.ts';
 import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
-import { dataOperations, type OperationRecord } from '../../../shared/sim/operation.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
 import type { Still } from '../../../shared/teaching/rehearsal.ts';
@@ -35,9 +32,8 @@ import type { ScriptPlayer } from '../teaching/script-player.ts';
 import { debriefContent, debriefedPlayer, momentContent, plotContent, roundContent } from './debrief-view.ts';
 import { turnout } from './question-view.ts';
 
-/** Requests that the result quotes. An answer that rests on many more is a statistic, and quotes none. */
+/** Requests that the result quotes. */
 const EVIDENCE_MAX = 3;
-const STATISTIC_MIN = 13;
 
 export interface SlideSources {
   readonly driver: LessonDriver;
@@ -141,26 +137,14 @@ function evidenceOf(asked: AskedQuestion, { plan, rehearsal }: LessonDriver): Ev
   const shown = plan.slides
     .slice(0, plan.resultSlide)
     .flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run]));
-  const unique = new Map((rehearsal?.evidence ?? []).map(({ run, operation }) => [operation, run]));
-  if (unique.size >= STATISTIC_MIN) return [];
-  return [...unique]
-    .filter(([, run]) => shown.includes(run))
+  return (rehearsal?.quotes ?? [])
+    .filter(({ run }) => shown.includes(run))
     .slice(-EVIDENCE_MAX)
-    .map(([operation, run]) => {
-      const earlier = equalRequestsBefore(operation, rehearsal?.runs[run]?.operations ?? []);
+    .map(({ run, operation, earlier }) => {
       const line = evidenceLine(plan, run, operation, earlier);
       const waited = (operation.returned ?? operation.invoked) - operation.invoked;
       return operation.class === 'ok' && waited >= SLOW ? { ...line, waited } : line;
     });
-}
-
-function equalRequestsBefore(operation: OperationRecord, operations: readonly OperationRecord[]): number {
-  const request = canonical(describeOperation(operation).request);
-  return operations
-    .slice(0, operations.indexOf(operation))
-    .filter(
-      (other) => other.node === operation.node && canonical(describeOperation(other).request) === request,
-    ).length;
 }
 
 /** Whether extra requests or faults have reached a cluster. Where time has run freely, they were the point. */
@@ -265,10 +249,7 @@ function compareContent(
 ): SlideContent {
   const texts = checks.map(({ id }) => words.checks?.[id] ?? { label: id, yes: '', no: '' });
   const compared = runs.map((run): ComparedRun => {
-    const requests = { ok: 0, fail: 0, info: 0 };
-    for (const operation of dataOperations(rehearsal?.runs[run]?.operations ?? [])) {
-      requests[operation.returned === null ? 'info' : operation.class]++;
-    }
+    const requests = rehearsal?.requests.get(run) ?? { ok: 0, fail: 0, info: 0 };
     const cells = texts.map(({ yes, no }, i) => {
       const holds = still?.checks.get(run)?.[i] ?? null;
       return { holds, text: holds === null ? defaultWords.untested : holds ? yes : no };

@@ -84,17 +84,14 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
   if (overload !== null) throw new ApiError(503, 'overloaded', overload);
   try {
     const given = v.safeParse(WithLesson, body);
-    const lesson = given.success ? await loadLesson(context, given.output.lesson, request.signal) : null;
+    // A file that could not be opened anyway is not worth checking.
+    if (given.success && !creations.has(request.address, clock.now())) throw tooManyCreations();
+    const lesson = given.success ? await loadLesson(context, request, given.output.lesson) : null;
     const { header, classOptions } =
       lesson === null
         ? setupFrom(body, config.MAX_NODES, clock.wall())
         : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
-    if (!creations.take(request.address, clock.now()))
-      throw new ApiError(
-        429,
-        'too-fast',
-        'Too many classrooms were opened from this address. Try again later.',
-      );
+    if (!creations.take(request.address, clock.now())) throw tooManyCreations();
     const { code, secret } = await registry.create(header, classOptions);
     return { status: 201, json: linksOf(code, header.id, secret) };
   } catch (error) {
@@ -103,6 +100,10 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     if (error instanceof StoreError) throw new ApiError(503, 'cannot-record', error.message);
     throw error;
   }
+}
+
+function tooManyCreations(): ApiError {
+  return new ApiError(429, 'too-fast', 'Too many classrooms were opened from this address. Try again later.');
 }
 
 async function describeClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
@@ -142,7 +143,7 @@ async function startLesson(context: ApiContext, request: RouteRequest): Promise<
   const given = await readBody(request, NextLesson);
   const classroom = await context.registry.find(await guardedCode(context, request));
   if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
-  const lesson = await loadLesson(context, given.lesson, request.signal);
+  const lesson = await loadLesson(context, request, given.lesson, classroom.closed);
   const answer = await classroom.instructorActions.startLesson(lesson, given.ref);
   if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
   return { status: 201, json: { ok: true } };

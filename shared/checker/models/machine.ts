@@ -1,3 +1,4 @@
+import { spend } from '../../base/work-budget.ts';
 import { textOf, type Operation } from '../history.ts';
 
 /**
@@ -81,7 +82,9 @@ export function tabulate<State>(operations: readonly Operation[], rules: Rules<S
   const states: State[] = [];
   const steps = new Map<number, number>();
   const numberOf = (state: State): number => {
-    const number = numbering.of(rules.textOf(state));
+    const text = rules.textOf(state);
+    spend(1 + text.length / 100);
+    const number = numbering.of(text);
     if (number === states.length) {
       states.push(state);
       rules.onState?.(state);

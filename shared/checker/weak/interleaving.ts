@@ -1,3 +1,4 @@
+import { spend } from '../../base/work-budget.ts';
 import { byCall, byClient, isCertain, isObserver, type History, type Operation } from '../history.ts';
 import { partition } from '../linearizable.ts';
 import { machineFor } from '../models/index.ts';
@@ -100,6 +101,7 @@ class Interleaving implements Layout {
 
   /** Operations that change something and may come next, by call; those that may never have happened last. */
   candidates(): number[] {
+    spend((this.#sessions.length + this.#optional.length / 4) / 4);
     const next = this.#sessions.flatMap((session, client) => session[this.row[client] as number] ?? []);
     const certain = next.filter((piece) => this.#after(piece) !== REFUSED).sort((a, b) => a - b);
     const optional = this.#optional.filter((piece) => {

@@ -1,3 +1,4 @@
+import { spend } from '../../base/work-budget.ts';
 import { Configurations } from '../configurations.ts';
 
 /** One order of operations, which have numbers, as far as it has been laid out. */
@@ -35,6 +36,7 @@ export function canComplete(layout: Layout, steps: number): boolean | null {
       frames.pop();
       continue;
     }
+    spend(1 + layout.row.length / 50);
     const from = layout.taken;
     layout.take(next);
     layout.takeLooks();

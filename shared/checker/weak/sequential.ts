@@ -1,3 +1,4 @@
+import { spend } from '../../base/work-budget.ts';
 import { isObserver, type Operation } from '../history.ts';
 import { isWrite } from '../sources.ts';
 import { causalContradiction, causalGraph, type Contradiction } from './causal.ts';
@@ -42,6 +43,7 @@ function saturate(
     else others.push(number);
   });
   for (;;) {
+    spend(operations.length ** 2 / 100);
     const order = graph.sorted();
     if (order === null) return (graph.circle() ?? []).map((node) => operations[node] as Operation);
     const reach = new Reach(operations.length, order, graph);

@@ -1,3 +1,4 @@
+import { spend } from '../../base/work-budget.ts';
 import { byCall, type History, type Operation } from '../history.ts';
 import type { Sources } from '../sources.ts';
 import { onlyCollections, type Collections } from './collections.ts';
@@ -49,6 +50,7 @@ export function fewest(
       const group = order.slice(start, start + size).filter((each) => kept.has(each));
       if (group.length === 0) continue;
       for (const each of group) kept.delete(each);
+      spend(kept.size + operations.length / 4);
       if (!isBroken(kept)) for (const each of group) kept.add(each);
     }
   }

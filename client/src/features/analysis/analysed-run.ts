@@ -1,4 +1,3 @@
-import { runToCompletion } from '../../../../shared/base/incremental.ts';
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { traceDamage, type Finding } from '../../../../shared/analysis/trace-damage.ts';
 import { kindsByHand } from '../../../../shared/systems/system.ts';
@@ -33,14 +32,14 @@ export function judgeScript(
   const { intervals } = observation;
   const judgement = judge(runOf(simulation, intervals), targets);
   const isByHand = kindsByHand(simulation.plan.knobs).length > 0;
-  const traced = isByHand ? { findings: runToCompletion(traceDamage(script, script.until)) } : {};
+  const traced = isByHand ? { findings: traceDamage(script, script.until) } : {};
   return { judgement, operations: simulation.world.operations, intervals, ...traced };
 }
 
 /** A finished run, ready to be judged. */
 export function runOf(simulation: Simulation, intervals: readonly StableInterval[]): AnalysedRun {
   const { header, world } = simulation;
-  const damage = runToCompletion(damageByHand(simulation));
+  const damage = damageByHand(simulation);
   return {
     header,
     operations: world.operations,

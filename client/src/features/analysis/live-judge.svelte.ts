@@ -1,5 +1,4 @@
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
-import { runToCompletion } from '../../../../shared/base/incremental.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
 import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
@@ -116,8 +115,7 @@ class ReportedState {
       intervals: { from, of: intervals.slice(from) },
       groups: groupsIn(simulation),
       held: simulation.class.ended ? heldBy(simulation) : null,
-      damage:
-        simulation.header.nodes.length <= DAMAGE_NODES_MAX ? runToCompletion(damageByHand(simulation)) : [],
+      damage: simulation.header.nodes.length <= DAMAGE_NODES_MAX ? damageByHand(simulation) : [],
     };
   }
 }

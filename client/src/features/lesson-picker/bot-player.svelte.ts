@@ -1,12 +1,22 @@
-import type { DryRun } from './dry-run.ts';
+import { CHECK_SECONDS_MAX, limitError } from '../../../../shared/teaching/limit-error.ts';
+import type { DryRun, DryRunEvent, Problem } from './dry-run.ts';
 import { lessonsWords } from './words.ts';
+
+/** How long an outdated run may go on, in milliseconds. Most end sooner, and a new worker would start cold. */
+const GRACE_MS = 1000;
 
 type Reply = { readonly json: string; readonly result: DryRun };
 
-/** Has bots play lessons in a Web Worker. Only the latest request counts. */
+/** Has bots play lessons in a Web Worker, within the same limits as a server. Only the latest request counts. */
 export class BotPlayer {
   #worker: Worker | null = null;
   #wanted = '';
+  /** `place`: the part of the file that the worker has come to. */
+  #running: {
+    readonly json: string;
+    place: string;
+    readonly timers: ReturnType<typeof setTimeout>[];
+  } | null = null;
   #reply: Reply | null = $state.raw(null);
 
   /** The latest result, which may be of an earlier request. */
@@ -21,24 +31,62 @@ export class BotPlayer {
 
   play(json: string): void {
     this.#wanted = json;
-    this.#worker ??= this.#startWorker();
-    this.#worker.postMessage(json);
+    if (this.#running === null) this.#run();
+    else if (this.#running.json !== json)
+      this.#running.timers.push(setTimeout(() => this.#restart(), GRACE_MS));
   }
 
   stop(): void {
+    this.#endRun();
     this.#worker?.terminate();
     this.#worker = null;
   }
 
+  #run(): void {
+    const timer = setTimeout(() => this.#timeOut(), CHECK_SECONDS_MAX * 1000);
+    this.#running = { json: this.#wanted, place: '', timers: [timer] };
+    this.#worker ??= this.#startWorker();
+    this.#worker.postMessage(this.#wanted);
+  }
+
+  #restart(): void {
+    this.stop();
+    this.#run();
+  }
+
+  #endRun(): void {
+    for (const timer of this.#running?.timers ?? []) clearTimeout(timer);
+    this.#running = null;
+  }
+
+  #receive(event: DryRunEvent): void {
+    const running = this.#running;
+    if (running === null) return;
+    if ('place' in event) {
+      running.place = event.place;
+      return;
+    }
+    this.#endRun();
+    this.#reply = { json: running.json, result: event.result };
+    if (running.json !== this.#wanted) this.#run();
+  }
+
+  #timeOut(): void {
+    if (this.#running?.json !== this.#wanted) return this.#restart();
+    const { place, problem } = limitError('time', this.#running.place);
+    this.#fail({ place, text: problem });
+  }
+
+  /** The next request starts another worker. */
+  #fail(problem: Problem): void {
+    this.stop();
+    this.#reply = { json: this.#wanted, result: { problem, played: null } };
+  }
+
   #startWorker(): Worker {
     const worker = new Worker(new URL('./dry-run-worker.ts', import.meta.url), { type: 'module' });
-    worker.addEventListener('message', ({ data }: MessageEvent<Reply>) => (this.#reply = data));
-    worker.addEventListener('error', () => {
-      // The next request starts another worker.
-      this.stop();
-      const problem = { place: '', text: lessonsWords.botsFailed };
-      this.#reply = { json: this.#wanted, result: { problem, played: null } };
-    });
+    worker.addEventListener('message', ({ data }: MessageEvent<DryRunEvent>) => this.#receive(data));
+    worker.addEventListener('error', () => this.#fail({ place: '', text: lessonsWords.botsFailed }));
     return worker;
   }
 }

@@ -1,21 +1,10 @@
 import '../../ui/array-copies.ts';
-import { dryRun } from './dry-run.ts';
+import { withBudget } from '../../../../shared/base/work-budget.ts';
+import { dryRun, type DryRunEvent } from './dry-run.ts';
 
-/** Between two slices of this many milliseconds, a newer request can replace the current one. */
-const SLICE_MS = 30;
-
-let latest = '';
+const report = (event: DryRunEvent): void => self.postMessage(event);
 
 self.addEventListener('message', ({ data: json }: MessageEvent<string>) => {
-  latest = json;
-  const run = dryRun(json);
-  const slice = (): void => {
-    if (json !== latest) return;
-    for (const end = performance.now() + SLICE_MS; performance.now() < end;) {
-      const step = run.next();
-      if (step.done === true) return self.postMessage({ json, result: step.value });
-    }
-    setTimeout(slice);
-  };
-  slice();
+  const onPlace = (place: string): void => report({ place });
+  report({ result: withBudget(Infinity, () => dryRun(json), onPlace) });
 });

@@ -1,12 +1,12 @@
 import { operationId, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { Scene } from '../../../../shared/scene/model.ts';
-import { checkRehearsal, parseLesson } from '../../../../shared/teaching/check-lesson.ts';
+import { checkLesson, validateLesson } from '../../../../shared/teaching/check-lesson.ts';
 import { find, type Truth } from '../../../../shared/teaching/facts.ts';
 import { LessonError } from '../../../../shared/teaching/lesson-error.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
+import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
 import { planOf, type PlannedSlide } from '../../../../shared/teaching/plan.ts';
-import { rehearse, type Rehearsal } from '../../../../shared/teaching/rehearsal.ts';
+import type { Rehearsal } from '../../../../shared/teaching/rehearsal.ts';
 import { compileRun, MAIN } from '../../../../shared/teaching/scripts.ts';
 
 /** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
@@ -33,15 +33,16 @@ export type Played = {
 /** A lesson can have been played and still have a problem, such as a wrong `expected`. */
 export type DryRun = { readonly problem: Problem | null; readonly played: Played | null };
 
-/** Checks and plays the JSON text of a lesson exactly as a server does, yielding often. */
-export function* dryRun(json: string): Generator<void, DryRun> {
+/** What the worker reports: each place in the file that it comes to, and then the result. */
+export type DryRunEvent = { readonly place: string } | { readonly result: DryRun };
+
+/** Checks and plays the JSON text of a lesson exactly as a server does. */
+export function dryRun(json: string): DryRun {
   let played: Played | null = null;
   try {
     checkSize(json);
-    const lesson = parseLesson(JSON.parse(json));
-    const rehearsal = yield* rehearse(planOf(lesson));
-    played = summarise(lesson, rehearsal);
-    checkRehearsal(lesson, rehearsal);
+    const lesson = validateLesson(JSON.parse(json), DEFAULT_MAX_NODES);
+    checkLesson(lesson, (rehearsal) => (played = summarise(lesson, rehearsal)));
     return { problem: null, played };
   } catch (error) {
     return { problem: problemOf(error), played };
@@ -54,9 +55,9 @@ function checkSize(json: string): void {
 }
 
 function problemOf(error: unknown): Problem {
-  if (!(error instanceof LessonError)) return { place: '', text: String(error) };
-  const colon = error.message.indexOf(': ');
-  return { place: error.message.slice('lesson.'.length, colon), text: error.message.slice(colon + 2) };
+  return error instanceof LessonError
+    ? { place: error.place, text: error.problem }
+    : { place: '', text: String(error) };
 }
 
 function summarise(lesson: Lesson, { answer, runs, stills }: Rehearsal): Played {

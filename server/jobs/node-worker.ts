@@ -1,0 +1,12 @@
+import { parentPort } from 'node:worker_threads';
+import { usePlatformSha256 } from '../sha256.ts';
+import { runJob } from './run-job.ts';
+import type { JobRequest } from './thread.ts';
+
+/* The entry point of a worker thread. It is built as `job-worker.js`. */
+
+usePlatformSha256();
+parentPort?.on(
+  'message',
+  (request: JobRequest) => void runJob(request, (event) => parentPort?.postMessage(event)),
+);

@@ -1,0 +1,31 @@
+import { withBudget } from '../../shared/base/work-budget.ts';
+import { LessonError } from '../../shared/teaching/lesson-error.ts';
+import { loadEngine } from '../engines.ts';
+import { StoreError } from '../stores/store.ts';
+import { TASKS } from './tasks/index.ts';
+import type { JobRequest, ThreadEvent } from './thread.ts';
+
+/** The work of a thread. Never throws: the outcome is reported, since errors lose their class between threads. */
+export async function runJob(
+  { task, input, engines }: JobRequest,
+  report: (event: ThreadEvent) => void,
+): Promise<void> {
+  let latest = '';
+  const onPlace = (place: string): void => {
+    if (place !== latest) report({ kind: 'place', place: (latest = place) });
+  };
+  try {
+    for (const engine of engines) await loadEngine({ engine });
+    // Tasks set their own budgets.
+    report({ kind: 'done', output: withBudget(Infinity, () => TASKS[task](input as never), onPlace) });
+  } catch (error) {
+    report(eventOf(error));
+  }
+}
+
+function eventOf(error: unknown): ThreadEvent {
+  if (error instanceof LessonError)
+    return { kind: 'lesson-error', place: error.place, problem: error.problem };
+  if (error instanceof StoreError) return { kind: 'unreadable', message: error.message };
+  return { kind: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+}

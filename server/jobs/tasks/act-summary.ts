@@ -1,0 +1,25 @@
+import { summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
+import { readRecording } from '../../../shared/recording/read.ts';
+import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
+
+/**
+ * How a recording ends; null if it cannot be read. One that cannot be replayed to its end counts as far as it goes.
+ * `ifEnded`: a recording without an `end` command gives null too.
+ */
+export function summarizeRecording({
+  text,
+  ifEnded,
+}: {
+  text: string;
+  ifEnded: boolean;
+}): ClusterSummary | null {
+  const { recording } = readRecording(text);
+  if (recording === null || (ifEnded && recording.entries.at(-1)?.command.kind !== 'end')) return null;
+  const replay = new Replay(recording);
+  try {
+    replay.seek(replay.end, Infinity);
+  } catch (error) {
+    if (!(error instanceof ReplayError)) throw error;
+  }
+  return summarize(replay.simulation);
+}

@@ -1,0 +1,42 @@
+import { checkLesson } from '../../../shared/teaching/check-lesson.ts';
+import { LessonError } from '../../../shared/teaching/lesson-error.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import { checkLimits } from '../../../shared/teaching/limits.ts';
+import { planOf } from '../../../shared/teaching/plan.ts';
+import { summarizeRehearsal, type RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
+import { rehearse } from '../../../shared/teaching/rehearsal.ts';
+import { MAIN } from '../../../shared/teaching/scripts.ts';
+
+/** Throws LessonError. */
+export function checkFile(lesson: Lesson): RehearsalSummary {
+  return summarizeRehearsal(checkLesson(lesson));
+}
+
+/**
+ * Rehearses a lesson that a class has begun. There is no work budget, because an earlier release may have accepted it
+ * without one. Release 0.2 stored lessons unchecked: of those, runs that cannot be played are left out, and the result
+ * is null if the class's own is among them.
+ */
+export function rehearseLesson({
+  lesson,
+  engine,
+}: {
+  lesson: Lesson;
+  engine: number;
+}): RehearsalSummary | null {
+  const whole = unlessMistaken(() => {
+    checkLimits(lesson);
+    return rehearse(planOf(lesson), engine);
+  });
+  const rehearsal = whole ?? unlessMistaken(() => rehearse(planOf(lesson), engine, [MAIN]));
+  return rehearsal === null ? null : summarizeRehearsal(rehearsal);
+}
+
+function unlessMistaken<T>(work: () => T): T | null {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof LessonError) return null;
+    throw error;
+  }
+}

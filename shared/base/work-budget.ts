@@ -1,0 +1,45 @@
+/*
+ * A deterministic limit on computation. Loops whose length the input does not bound call `spend`, so the same input runs
+ * out at the same point on every machine. A unit is about a microsecond on a laptop. The budget is ambient, because
+ * those loops lie many calls deep; that is safe, since all work under a budget is synchronous.
+ */
+
+/** `place`: the part of the input that was being worked on. */
+export class BudgetExceeded extends Error {
+  override readonly name = 'BudgetExceeded';
+  readonly place: string;
+
+  constructor(place: string) {
+    super('the work budget is used up');
+    this.place = place;
+  }
+}
+
+export type PlaceListener = (place: string) => void;
+
+type Budget = { left: number; place: string; readonly onPlace: PlaceListener };
+
+let current: Budget = { left: Infinity, place: '', onPlace: () => undefined };
+
+/** Runs `work` under a budget of its own. `onPlace` is told of every `markPlace`. Throws BudgetExceeded. */
+export function withBudget<T>(units: number, work: () => T, onPlace = current.onPlace): T {
+  const outer = current;
+  current = { left: units, place: '', onPlace };
+  try {
+    return work();
+  } finally {
+    current = outer;
+  }
+}
+
+/** Throws BudgetExceeded, unless it is called outside `withBudget`. */
+export function spend(units: number): void {
+  current.left -= units;
+  if (current.left < 0) throw new BudgetExceeded(current.place);
+}
+
+/** Names the part of the input that the following work is for. */
+export function markPlace(place: string): void {
+  current.place = place;
+  current.onPlace(place);
+}

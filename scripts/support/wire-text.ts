@@ -3,6 +3,7 @@ import path from 'node:path';
 import { ClassCommand, Entry } from '../../shared/engine/command.ts';
 import { Header } from '../../shared/engine/header.ts';
 import { ClusterCommand, Side } from '../../shared/sim/command.ts';
+import { EmitCommand } from '../../shared/sim/emit.ts';
 import { Name, Request, Value } from '../../shared/sim/operation.ts';
 import { WIRE_VERSION, type ClientEvent, type ServerEvent } from '../../shared/wire/event.ts';
 import { CLIENT_EVENTS, Hello, SERVER_EVENTS } from '../../shared/wire/events.ts';
@@ -18,6 +19,7 @@ const NAMED = {
   Header,
   ClusterCommand,
   ClassCommand,
+  EmitCommand,
   InstructorCommand,
   PeopleAction,
   Request,

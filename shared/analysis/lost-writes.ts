@@ -11,7 +11,7 @@ const LATEST = 60;
 /** Ids of late writes that were answered with ok and that no replica has kept, nor anything newer. */
 export function lostLately(simulation: Simulation): ReadonlySet<string> {
   const operations = dataOperations(simulation.world.operations).slice(-LATEST);
-  if (operations.length === 0) return new Set();
+  if (operations.length === 0 || simulation.plan.system.isExternal) return new Set();
   const held = heldBy(simulation);
   const { parts } = judgeableOf({ header: simulation.header, operations });
   const lost = parts.flatMap(({ history }) => lostWrites(history, held));

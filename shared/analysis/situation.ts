@@ -89,7 +89,7 @@ export function assess(simulation: Simulation): Situation {
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
   const { conflicts, diverged } = compareData(views, expectedReplicas(simulation));
-  const rivals = rivalsAmong(whole).length;
+  const rivals = system.isExternal ? 0 : rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
   const headline = pickHeadline(world, sides, rivals, conflicts, diverged);
   return {

@@ -68,6 +68,7 @@ function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
 
 /** How many writes that ended ok no replica has kept, nor anything newer. */
 export function countLost(simulation: Simulation): number {
+  if (simulation.plan.system.isExternal) return 0;
   const held = heldBy(simulation);
   const { parts } = judgeableOf({
     header: simulation.header,

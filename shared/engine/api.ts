@@ -22,7 +22,7 @@ import type { Header } from './header.ts';
 /** The code that determines a run: the kernel and all systems, clients and workloads. */
 export interface Engine {
   readonly number: number;
-  /** In display order. */
+  /** The systems that a class can choose, in display order. */
   readonly systems: readonly System[];
   readonly workloads: readonly Workload[];
   /** Resolves a header. Throws HeaderError if this engine cannot run it or does not know all of its fields. */
@@ -132,6 +132,10 @@ export interface World {
   set observe(observer: Observer<[event: TimelineEvent]> | null);
   /** Called for every input of every node, in order. Students' browsers are sent these. Null to unsubscribe. */
   set onInput(listener: Observer<[node: NodeId, input: SeatInput]> | null);
+  /** Called for every input of a node's program: a line, or null when its timer is due. Absent before engine 8. */
+  onPipe?: Observer<[node: NodeId, line: string | null]> | null;
+  /** No event is due before this time. Undefined if none is scheduled, and before engine 8. */
+  readonly nextAt?: number | undefined;
   node(id: NodeId): NodeFacts;
   /** How many operations were submitted to a node, including those queued while it is paused. */
   asked(id: NodeId): number;

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { ClusterCommand } from '../sim/command.ts';
+import { EmitCommand } from '../sim/emit.ts';
 import { Name } from '../sim/operation.ts';
 import { RequestId } from './request-id.ts';
 
@@ -45,7 +46,7 @@ export const ClassCommand = v.variant('kind', [
 export type ClassCommand = v.InferOutput<typeof ClassCommand>;
 
 /** An action in a classroom, as stored in the recording. */
-export const Command = v.variant('kind', [ClusterCommand, ClassCommand]);
+export const Command = v.variant('kind', [ClusterCommand, ClassCommand, EmitCommand]);
 export type Command = v.InferOutput<typeof Command>;
 
 /** A command with its sequence number and virtual time. Sequence numbers start at 1 and have no gaps. */

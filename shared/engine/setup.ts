@@ -4,6 +4,7 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import { membersOf } from '../sim/members.ts';
 import type { Setup } from '../sim/setup.ts';
 import { findSystem, SYSTEMS } from '../systems/index.ts';
+import { program } from '../systems/program/program.ts';
 import { withStores, type Store } from '../systems/stores/stores.ts';
 import {
   hasMembership,
@@ -62,6 +63,7 @@ function partsAndKnobs(header: Header): [NodeComponents, Knobs] {
 
 /** The system that a header names, combined with its additional stores. */
 function systemOf(choice: Choice): RunnableSystem {
+  if (choice.system === program.id && choice.stores === undefined) return program;
   const system = requireSystem('system', choice.system);
   if (choice.stores === undefined) return system;
   const stores: Table<Store> = {};

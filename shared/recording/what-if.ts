@@ -3,8 +3,8 @@ import { Run, type Skipped } from './changed-run.ts';
 import type { Command, Entry } from '../engine/command.ts';
 import { firstDifference, type Difference } from './first-difference.ts';
 import type { Simulation } from '../engine/api.ts';
-import { engineOf, createSimulation } from '../engine/engines.ts';
-import type { Header } from '../engine/header.ts';
+import { engineOf, createSimulation, planOf } from '../engine/engines.ts';
+import { HeaderError, type Header } from '../engine/header.ts';
 import { sampleTimes } from './sample-times.ts';
 import type { Recording } from './recording.ts';
 import type { OperationRecord } from '../sim/operation.ts';
@@ -48,7 +48,8 @@ export interface WhatIfListener {
 
 /**
  * Replays a recording with a change, alongside the original. Commands are resubmitted at their original times, up to
- * `end`; those that the changed run rejects are skipped and listed. Throws HeaderError for invalid settings.
+ * `end`; those that the changed run rejects are skipped and listed. Throws HeaderError for invalid settings,
+ * and for the run of a program.
  */
 export function whatIf(
   recording: Pick<Recording, 'header' | 'entries'>,
@@ -56,6 +57,9 @@ export function whatIf(
   change: Change,
   listener: WhatIfListener = {},
 ): OtherRun {
+  if ([recording.header, changedHeader(recording.header, change)].some(isProgramRun)) {
+    throw new HeaderError("system: a program's output is recorded, so its run cannot be changed");
+  }
   const entries = changedEntries(recording, change);
   const original = new Run(createSimulation(recording.header), recording.entries);
   let branch: Branch | null = null;
@@ -88,6 +92,10 @@ export function whatIf(
     difference,
     handedOver,
   };
+}
+
+function isProgramRun(header: Header): boolean {
+  return planOf(header).system.isExternal === true;
 }
 
 /**

@@ -39,6 +39,7 @@ export class Cluster {
   now = 0;
 
   onInput: ((node: NodeId, input: SeatInput) => void) | null = null;
+  onPipe: ((node: NodeId, line: string | null) => void) | null = null;
 
   constructor(setup: Setup) {
     this.setup = setup;
@@ -240,6 +241,7 @@ export class Cluster {
         this.ledger.mark(node.id, mark, this.now);
         this.observe?.({ kind: 'mark', at: this.now, node: node.id, mark });
       },
+      pipe: (node, line) => this.onPipe?.(node.id, line),
       invoked: (node, operation) => {
         this.ledger.invoked(node.id, operation, this.now);
         this.observe?.({ kind: 'invoked', at: this.now, node: node.id, operation });

@@ -73,6 +73,11 @@ export class EventQueue {
     if (owner !== 'replica') this.#running[node]?.driver.clear();
   }
 
+  /** No event is due before this time. Undefined if the queue is empty. */
+  get nextAt(): number | undefined {
+    return this.#calendar.next;
+  }
+
   /** Removes and returns the next event that is due at or before `until`. */
   next(until: number): QueuedEvent | undefined {
     for (let at = this.#calendar.next; at !== undefined && at <= until; at = this.#calendar.next) {

@@ -13,7 +13,7 @@ import {
   type NodeState,
 } from './node.ts';
 import type { NodeId } from './operation.ts';
-import type { StepEnvironment, Input, Shape } from './protocol.ts';
+import type { StepEnvironment, Input, Output, Shape } from './protocol.ts';
 
 /** Request IDs encode the client's incarnation, so that replies to a crashed process are ignored. */
 const IDS_PER_INCARNATION = 1_000_000;
@@ -57,6 +57,13 @@ export class NodeStep {
       definition.byHand === undefined
         ? step(definition.protocol, node, input, this.#environment()).outputs
         : new ByHandStep(definition, node, host, this.#at).take(input, this.#environment());
+    this.execute(outputs);
+  }
+
+  /** Executes a replica's outputs. */
+  execute(outputs: readonly Output<Shape>[]): void {
+    const node = this.#node;
+    const host = this.#host;
     for (const output of outputs) {
       switch (output.kind) {
         case 'send':
@@ -74,6 +81,9 @@ export class NodeStep {
           break;
         case 'mark':
           host.mark(node, output.mark);
+          break;
+        case 'pipe':
+          host.pipe?.(node, output.line);
           break;
         case 'close':
           host.close(node, output.to, output.lane);

@@ -1,6 +1,7 @@
 import type { StoppedPart } from './command.ts';
 import type { OpenDecision } from './decision.ts';
 import type { Driver } from './driver.ts';
+import type { ProgramOutput } from './emit.ts';
 import { membersOf } from './members.ts';
 import type { NodeId, Operation, OperationRequest, Outcome } from './operation.ts';
 import type { Config, Input, Mark, Protocol, Shape } from './protocol.ts';
@@ -98,6 +99,7 @@ export type NodeInput =
   | { readonly kind: 'pause'; readonly only?: StoppedPart }
   | { readonly kind: 'resume' }
   | { readonly kind: 'decide'; readonly option: string }
+  | { readonly kind: 'emit'; readonly output: ProgramOutput }
   | { readonly kind: 'skew'; readonly offset: number; readonly drift?: number }
   | { readonly kind: 'jump'; readonly by: number };
 
@@ -113,6 +115,8 @@ export interface NodeHost {
   /** `owner`: cancel only the replica's or only the driver's timers. */
   cancelAllTimers(node: NodeState, owner?: Owner): void;
   mark(node: NodeState, mark: Mark): void;
+  /** Absent in a mirror, which has no program. */
+  pipe?(node: NodeState, line: string | null): void;
   invoked(node: NodeState, operation: Operation): void;
   finished(node: NodeState, id: string, outcome: Outcome): void;
 }

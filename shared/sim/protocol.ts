@@ -1,6 +1,7 @@
 import type { Table } from '../base/table.ts';
 import type { StoppedPart } from './command.ts';
 import type { Decision, Move } from './decision.ts';
+import type { ProgramOutput } from './emit.ts';
 import type { NodeId, Value } from './operation.ts';
 
 /** The types of one protocol, gathered so that everything else has a single parameter. All are plain data. */
@@ -51,6 +52,8 @@ export type Output<P extends Shape> =
   | { readonly kind: 'cancel-timer'; readonly timer: P['timer'] }
   | { readonly kind: 'reply'; readonly to: NodeId; readonly id: number; readonly reply: P['reply'] }
   | { readonly kind: 'mark'; readonly mark: Mark }
+  /** Hands a line to the node's program, which runs outside the engine. Null: the program's timer is due. */
+  | { readonly kind: 'pipe'; readonly line: string | null }
   /** Closes a connection: its queued messages are lost and the peer is notified. The next message reconnects. */
   | { readonly kind: 'close'; readonly to: NodeId; readonly lane: number }
   /** The process aborts, as real ones do when their disk contradicts their peers. This counts as a crash. */
@@ -106,7 +109,9 @@ export type MarkName =
   | 'prepare'
   | 'abort'
   /** A decision that was left to a person has taken effect. */
-  | 'decision';
+  | 'decision'
+  /** A program wrote to its standard error. */
+  | 'note';
 
 /** Supplied by the world with each input. */
 export interface StepEnvironment {
@@ -221,6 +226,8 @@ export interface Protocol<P extends Shape = Shape> {
    */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
   step(state: P['state'], input: Input<P>, env: StepEnvironment): Effects<P>;
+  /** Only where a program outside the engine does the work: turns what it printed into outputs. */
+  emit?(state: P['state'], output: ProgramOutput): readonly Output<P>[];
   /** Whether a step with this input may call `choose`. Only such steps can be suspended, which costs a state copy. */
   mayDecide?(state: P['state'], input: Input<P>): boolean;
   /** The state on disk, which survives a crash. A step that changes it must set `saves`. */

@@ -1,6 +1,7 @@
 import { lookUp } from '../base/table.ts';
 import { LEADER, type ClusterCommand, type Side } from './command.ts';
 import type { OpenDecision } from './decision.ts';
+import type { EmitCommand } from './emit.ts';
 import type { Fault } from './faults.ts';
 import { isAboutNode, type NodeId, type OperationRequest } from './operation.ts';
 import type { Protocol } from './protocol.ts';
@@ -12,7 +13,7 @@ import type { Table } from '../base/table.ts';
 interface CommandContext {
   readonly setup: {
     readonly nodes: readonly NodeId[];
-    readonly protocol: Pick<Protocol, 'name' | 'electionTimer'>;
+    readonly protocol: Pick<Protocol, 'name' | 'electionTimer' | 'emit'>;
   };
   readonly groups: Readonly<Table<NodeId[]>>;
   readonly faults: readonly Fault[];
@@ -21,12 +22,14 @@ interface CommandContext {
 }
 
 /** Why a command cannot be applied, naming the field and value; null if it can. */
-export function refuse(world: CommandContext, command: ClusterCommand): string | null {
+export function refuse(world: CommandContext, command: ClusterCommand | EmitCommand): string | null {
   switch (command.kind) {
     case 'operate':
       return unknownNode(world, 'node', command.node) ?? refuseOperation(world, command.operation);
     case 'decide':
       return unknownNode(world, 'node', command.node) ?? refuseChoice(world, command);
+    case 'emit':
+      return unknownNode(world, 'node', command.node) ?? refuseEmit(world, command.node);
     case 'cut':
     case 'link':
       return unknownSide(world, 'from', command.from) ?? unknownSide(world, 'to', command.to);
@@ -115,6 +118,12 @@ function refuseCrash(
 function refuseTimeout(world: CommandContext, node: NodeId): string | null {
   const { name, electionTimer } = world.setup.protocol;
   if (electionTimer === undefined) return `node: ${name} has no election timer to fire`;
+  if (!isUp(world, node)) return `node: ${node} is down`;
+  return world.node(node).paused ? `node: ${node} is paused` : null;
+}
+
+function refuseEmit(world: CommandContext, node: NodeId): string | null {
+  if (world.setup.protocol.emit === undefined) return `node: ${node} does not run a program`;
   if (!isUp(world, node)) return `node: ${node} is down`;
   return world.node(node).paused ? `node: ${node} is paused` : null;
 }

@@ -41,6 +41,12 @@ export function takeInput(
     case 'decide':
       recordChoice(node, input.option);
       return;
+    case 'emit': {
+      const step = new NodeStep(definition, node, at, random, host);
+      step.execute(definition.protocol.emit?.(node.replica, input.output) ?? []);
+      step.settle();
+      return;
+    }
     case 'crash':
       new NodeStep(definition, node, at, random, host).crash(input);
       return;

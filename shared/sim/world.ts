@@ -6,6 +6,7 @@ import { openDecisionOf } from './by-hand.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterCommand, Traffic } from './command.ts';
 import type { Move, OpenDecision } from './decision.ts';
+import type { EmitCommand } from './emit.ts';
 import type { Fault, Quality } from './faults.ts';
 import type { Counts, Leadership } from './ledger.ts';
 import { configOf, type NodeState } from './node.ts';
@@ -63,6 +64,16 @@ export class World {
   /** Called for every input of every node, in order. Students' browsers are sent these. Null to unsubscribe. */
   set onInput(listener: ((node: NodeId, input: SeatInput) => void) | null) {
     this.#cluster.onInput = listener;
+  }
+
+  /** Called for every input of a node's program: a line, or null when its timer is due. */
+  set onPipe(listener: ((node: NodeId, line: string | null) => void) | null) {
+    this.#cluster.onPipe = listener;
+  }
+
+  /** No event is due before this time. Undefined if none is scheduled. */
+  get nextAt(): number | undefined {
+    return this.#cluster.eventQueue.nextAt;
   }
 
   get groups(): Readonly<Table<NodeId[]>> {
@@ -178,15 +189,20 @@ export class World {
   }
 
   /** Why a command cannot be applied now, naming the field; null if it can. */
-  refuse(command: ClusterCommand): string | null {
+  refuse(command: ClusterCommand | EmitCommand): string | null {
     return refuse(this, command);
   }
 
   /** Applies a command now. It must pass `refuse`. */
-  apply(command: ClusterCommand): void {
+  apply(command: ClusterCommand | EmitCommand): void {
     const refusal = this.refuse(command);
     assert(refusal === null, `a refused command is applied: ${refusal ?? ''}`);
     const cluster = this.#cluster;
+    if (command.kind === 'emit') {
+      // Observers see the messages that result. The command is nobody's action.
+      cluster.input(cluster.slot(command.node), { kind: 'emit', output: command.output });
+      return;
+    }
     cluster.observe?.({ kind: 'command', at: cluster.now, command });
     switch (command.kind) {
       case 'operate':

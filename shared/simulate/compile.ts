@@ -113,6 +113,7 @@ function storesOf(stores: NonNullable<Script['stores']>): NonNullable<Header['st
 
 function checkHeader(header: Header): Plan {
   const plan = planFrom(header);
+  if (plan.system.isExternal) throw new ScriptError(`system: ${header.system} runs only in challenges`);
   const both = keysOf(header.groups).find((name) => header.nodes.includes(name));
   if (both !== undefined) throw new ScriptError(`groups.${both}: is also the name of a node`);
   return plan;

@@ -68,6 +68,11 @@ export interface System {
   readonly options: readonly OperationOption[];
   readonly errors: readonly ErrorEntry[];
   readonly hasLeader: boolean;
+  /**
+   * True if a program outside the engine does the work. Its output is recorded and cannot react to a change, so such a
+   * run can only be replayed as it was. What its nodes store, and which sides accept writes, is unknown.
+   */
+  readonly isExternal?: true;
   /** Why these settings are invalid for this number of nodes, naming the setting; null if they are valid. */
   refuseKnobs(knobs: Knobs, nodes: number): string | null;
   /**

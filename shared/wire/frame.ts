@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { unreachable } from '../base/assert.ts';
+import { impossible, unreachable } from '../base/assert.ts';
 import { Request } from '../sim/operation.ts';
 import type { Body, NodeInput, Owner } from '../sim/node.ts';
 import type { SeatInput } from '../sim/timeline.ts';
@@ -61,6 +61,8 @@ export function flatten(input: SeatInput, flat: unknown[]): void {
     case 'decide':
       flat.push(18, given.option);
       return;
+    case 'emit':
+      return impossible('a class runs no programs');
     case 'skew':
       if (given.drift === undefined) flat.push(11, given.offset);
       else flat.push(12, given.offset, given.drift);

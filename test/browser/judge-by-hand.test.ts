@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
+import { recordingText } from '../../shared/recording/recording-text.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

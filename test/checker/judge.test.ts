@@ -7,7 +7,7 @@ import { keyMinutes } from '../../client/src/features/report/key-minutes.ts';
 import { pack, unpack } from '../../client/src/features/report/packed.ts';
 import { reportHtml } from '../../client/src/features/report/report.ts';
 import type { KeyMoment } from '../../client/src/moments/key-moments.ts';
-import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
+import { recordingText } from '../../shared/recording/recording-text.ts';
 import type { ServiceTargets } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { readRecording } from '../../shared/recording/read.ts';

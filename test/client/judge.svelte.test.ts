@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { afterEach, describe, expect, test } from 'vitest';
 import { Analysis, type Bench } from '../../client/src/features/analysis/analysis.svelte.ts';
 import { LiveJudge } from '../../client/src/features/analysis/live-judge.svelte.ts';
-import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
+import { recordingText } from '../../shared/recording/recording-text.ts';
 import { Backfill } from '../../client/src/features/analysis/backfill.svelte.ts';
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
 import { promisedIn, targetFieldsOf } from '../../client/src/features/analysis/targets.ts';

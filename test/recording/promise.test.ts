@@ -5,7 +5,7 @@ import type { Command } from '../../shared/engine/command.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { InstructorCommand } from '../../shared/wire/watch.ts';
-import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
+import { recordingText } from '../../shared/recording/recording-text.ts';
 import { headerFor } from '../support/recordings.ts';
 
 const PROMISE = { kind: 'promise', availabilityPerMille: 990, window: 500 } as const satisfies Command;

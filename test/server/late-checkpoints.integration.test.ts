@@ -1,7 +1,7 @@
 import { cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { recordingText } from '../../client/src/features/analysis/recording-text.ts';
+import { recordingText } from '../../shared/recording/recording-text.ts';
 import type { Line } from '../../shared/recording/codec.ts';
 import { setupOf } from '../../shared/engine/setup.ts';
 import { readRecording } from '../../shared/recording/read.ts';

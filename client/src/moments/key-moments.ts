@@ -44,6 +44,7 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
     switch (command.kind) {
       case 'operate':
       case 'decide':
+      case 'emit':
       case 'horizon':
       case 'seat':
         return [];
@@ -122,6 +123,7 @@ export function momentOfMark(at: number, node: NodeId, mark: Mark): KeyMoment | 
     case 'trust':
     case 'lease':
     case 'prepare':
+    case 'note':
       return null;
     default:
       return unreachable(mark.name);

@@ -10,6 +10,8 @@ export function describeCommand(command: Command): string {
       return `${command.node} requests: ${operationText(command.operation)}`;
     case 'decide':
       return `${command.node} chooses: ${command.option}`;
+    case 'emit':
+      return `Output of the program at ${command.node}`;
     case 'cut':
       return `Cut ${linksName(command)}${howText(command)}`;
     case 'shape':

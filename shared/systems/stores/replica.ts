@@ -94,6 +94,7 @@ function tagOutput(store: string, output: Output<Shape>, lanes: Lanes): Output<S
       return { ...output, mark: { ...output.mark, text: named(store, output.mark.text) } };
     case 'close':
       return { ...output, lane: lanes.tag(store, output.lane) };
+    case 'pipe':
     case 'halt':
       return output;
   }

@@ -59,6 +59,7 @@ function styleOfMark({ name }: Mark): SignStyle {
     case 'lease':
     case 'prepare':
     case 'decision':
+    case 'note':
       return 'note';
     default:
       return unreachable(name);

@@ -143,4 +143,5 @@ const MARKS: Readonly<Record<MarkName, string>> = {
   prepare: 'prepared',
   abort: 'aborted',
   decision: 'decides',
+  note: 'note',
 };

@@ -45,7 +45,7 @@ export function runOf(simulation: Simulation, intervals: readonly StableInterval
     operations: world.operations,
     intervals,
     groups: groupsIn(simulation),
-    held: heldBy(simulation),
+    held: simulation.plan.system.isExternal ? null : heldBy(simulation),
     damage,
   };
 }

@@ -3,7 +3,7 @@
   import type { Recording } from '../../../../shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
   import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
-  import { recordingText } from '../analysis/recording-text.ts';
+  import { recordingText } from '../../../../shared/recording/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../analysis/words.ts';
   import type { QuestionView } from '../../text/questions.ts';

@@ -17,7 +17,7 @@
   import { revealFor } from '../../features/analysis/reveal.ts';
   import { Analysis } from '../../features/analysis/analysis.svelte.ts';
   import { promisedIn } from '../../features/analysis/targets.ts';
-  import { recordingText } from '../../features/analysis/recording-text.ts';
+  import { recordingText } from '../../../../shared/recording/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../../features/analysis/words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -103,7 +103,9 @@
         names={{}}
         record={() => Promise.resolve(run.recording)}
       />
-      <div><MakeLesson load={() => Promise.resolve(run.recording)} /></div>
+      {#if !planOf(header).system.isExternal}
+        <div><MakeLesson load={() => Promise.resolve(run.recording)} /></div>
+      {/if}
     {/if}
   </section>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { planOf } from '../../../../shared/engine/engines.ts';
   import { judgeWords } from '../../features/analysis/words.ts';
   import { replayWords as words } from './words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -20,6 +21,10 @@
   let { run, tab = $bindable(), beside = $bindable(), judge }: Props = $props();
 
   const nodes = $derived(run.recording.header.nodes);
+  const changedRunTabs = [
+    { value: 'what-if' as const, label: judgeWords.whatIf },
+    { value: 'compare' as const, label: judgeWords.compare },
+  ];
   const tabs = $derived([
     { value: 'moments' as const, label: words.moments },
     { value: 'operations' as const, label: words.operations },
@@ -27,8 +32,7 @@
       ? []
       : [
           { value: 'judge' as const, label: judgeWords.title },
-          { value: 'what-if' as const, label: judgeWords.whatIf },
-          { value: 'compare' as const, label: judgeWords.compare },
+          ...(planOf(run.recording.header).system.isExternal ? [] : changedRunTabs),
           { value: 'report' as const, label: judgeWords.files },
         ]),
   ]);

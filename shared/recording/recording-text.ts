@@ -1,11 +1,5 @@
-import { CHAIN_START, encodeLine, type Line } from '../../../../shared/recording/codec.ts';
-import {
-  checkpointLine,
-  entryLine,
-  headerLine,
-  writtenAfter,
-  type Recording,
-} from '../../../../shared/recording/recording.ts';
+import { CHAIN_START, encodeLine, type Line } from './codec.ts';
+import { checkpointLine, entryLine, headerLine, writtenAfter, type Recording } from './recording.ts';
 
 /** The parts of a recording's text. Without checkpoints a replay works them out. */
 type Written = Pick<Recording, 'header' | 'entries'> & Partial<Pick<Recording, 'checkpoints'>>;

@@ -30,6 +30,7 @@ const SLIDE_MOVES: Readonly<Record<SlideCue['move'], string>> = {
   next: 'Shows the next slide. While a scene is playing, it only resumes paused clusters.',
   back: 'Shows the previous slide, without changing the clusters.',
   'skip-cards': 'Has bots play the pending cards and make the open decisions.',
+  'play-again': 'Plays the motion of the slide again on every screen. Nothing runs again in the clusters.',
   'vote-again': 'Opens a second vote on the lesson’s current question.',
   restart: 'Starts the lesson again in new clusters.',
   'free-play': 'Leaves the lesson for free play, in new clusters of the same system.',

@@ -28,6 +28,21 @@ export const whoMayWrite: LessonFacts = {
       { at: 42000, do: 'read', node: 'n2', key: 'colour' },
     ],
   },
+  runs: {
+    seven: {
+      nodes: 7,
+      groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5'], C: ['n6', 'n7'] },
+      until: 20000,
+      steps: [
+        { at: 4000, do: 'lead', node: 'n1' },
+        { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 8000, do: 'cut', between: ['A', 'B'] },
+        { at: 8000, do: 'cut', between: ['A', 'C'] },
+        { at: 8000, do: 'cut', between: ['B', 'C'] },
+        { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      ],
+    },
+  },
   view: { kind: 'quorum', keys: ['colour'] },
   slides: [
     { kind: 'scene', id: 'cluster', until: 6000, focus: ['n1'] },
@@ -65,7 +80,9 @@ export const whoMayWrite: LessonFacts = {
         ],
       },
     },
-    { kind: 'result', at: 33000 },
+    { kind: 'result', votesOnly: true, at: 33000 },
+    { kind: 'recap', id: 'both-writes', from: 8000, until: 22000, when: { all: [{ not: blue }, green] } },
+    { kind: 'term', id: 'quorum' },
   ],
   choices: [
     { all: [{ not: blue }, { not: green }] },
@@ -75,5 +92,11 @@ export const whoMayWrite: LessonFacts = {
   ],
   expected: 1,
   also: { all: [{ verdict: 'linearizable' }, { divergence: { min: 5000 } }] },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'seven', at: 8000 },
+    preview: [8000],
+    recap: { id: 'no-majority', run: 'seven', from: 8200, until: 8700, when: { not: blue } },
+  },
+  summary: { from: 20000, until: 22000 },
 };

@@ -12,7 +12,6 @@ import { checkLimits, LESSON_LIMITS, withinLimit } from './limits.ts';
 import type { Measure } from './measure.ts';
 import { planOf } from './plan.ts';
 import { rehearse, type Rehearsal } from './rehearsal.ts';
-import { MAIN } from './scripts.ts';
 
 const DEPTH_MAX = 32;
 
@@ -56,7 +55,7 @@ export function checkLesson(lesson: Lesson, onPlayed?: (rehearsal: Rehearsal) =>
  * choice it does no harm, and files that have always worked must continue to. Throws LessonError.
  */
 function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): void {
-  const { choices, number, goal, expected, slides = [] } = lesson;
+  const { choices, number, goal, expected } = lesson;
   if (choices !== undefined && answer !== expected) {
     // The choice that should have come true is the likeliest place of the mistake.
     const indexes = [...choices.keys()].sort((a, b) => Number(b === expected) - Number(a === expected));
@@ -69,14 +68,11 @@ function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): vo
   }
   // Students may reach a goal with keys and values of their own.
   if (goal !== undefined && answer === null) checkNames(goal, 'goal', runs, false);
-  slides.forEach((slide, i) => {
-    if (!('when' in slide) || slide.when === undefined || stills[i + 1]?.holds === true) return;
-    const main = runOf(runs, slide.kind === 'scene' ? slide.run : MAIN) ?? runs.main;
-    checkNames(slide.when, `slides[${i}].when`, slide.kind === 'scene' ? { main } : runs);
-    throw new LessonError(
-      `slides[${i}].when`,
-      'is not true at the end of this slide when bots play the script',
-    );
+  planOf(lesson).slides.forEach(({ spec, section, run }, i) => {
+    if (!('when' in spec) || spec.when === undefined || stills[i]?.holds === true) return;
+    const place = section === 'apply' ? 'apply.recap.when' : `slides[${i - 1}].when`;
+    checkNames(spec.when, place, spec.kind === 'compare' ? runs : { main: runOf(runs, run) ?? runs.main });
+    throw new LessonError(place, 'is not true at the end of this slide when bots play the script');
   });
 }
 

@@ -2,13 +2,14 @@ import { keysOf, lookUp } from '../base/table.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
 import { isByHand, MAIN, runNames, scriptOf } from './scripts.ts';
-import type { SlideSpec } from './slide-spec.ts';
+import type { Excerpt, SlideSpec } from './slide-spec.ts';
 
 const BUILT_IN_IDS = ['lobby', 'question', 'result', 'apply', 'apply-result', 'summary'];
 
 /** Refuses slides that do not fit each other, their runs or their words. Throws LessonError. */
 export function checkSlides(lesson: Lesson): void {
   checkApply(lesson);
+  checkClosingPictures(lesson);
   const { slides } = lesson;
   if (slides === undefined) return;
   if (lesson.asks !== undefined) throw new LessonError('asks', 'leave it out: `slides` place the question');
@@ -19,7 +20,7 @@ export function checkSlides(lesson: Lesson): void {
       'there must be one slide of kind question, and after it one of kind result',
     );
   }
-  const ids = [...BUILT_IN_IDS];
+  const ids = [...BUILT_IN_IDS, ...(lesson.apply?.recap === undefined ? [] : [lesson.apply.recap.id])];
   const shownUntil = new Map<string, number>();
   const result = slides.findIndex(({ kind }) => kind === 'result');
   slides.forEach((slide, i) => {
@@ -31,6 +32,8 @@ export function checkSlides(lesson: Lesson): void {
     checkRuns(lesson, slide, place);
     checkWords(lesson, slide, place);
     checkByHand(lesson, slide, slides.slice(0, i), place);
+    if (slide.kind === 'term') checkTerm(lesson, i > result, place);
+    if (slide.kind === 'recap') checkRecap(lesson, slide, i > result, shownUntil.get(MAIN) ?? 0, place);
     if (slide.kind !== 'scene') return;
     const run = slide.run ?? MAIN;
     if (run === MAIN && i > result)
@@ -56,6 +59,50 @@ function checkApply({ apply, words }: Lesson): void {
   if (apply.expected >= length) throw new LessonError('apply.expected', `must be from 0 to ${length - 1}`);
 }
 
+function checkClosingPictures(lesson: Lesson): void {
+  const { about, recap, preview, view, focus } = lesson.apply ?? {};
+  if (about !== undefined) checkAbout(lesson, about, 'apply');
+  else if ((preview ?? view ?? focus) !== undefined)
+    throw new LessonError('apply.about', 'is missing: say which run the picture shows, and at what time');
+  if (recap !== undefined) {
+    if (BUILT_IN_IDS.includes(recap.id))
+      throw new LessonError('apply.recap.id', `${recap.id} is taken: choose another`);
+    checkExcerpt(lesson, recap, 'apply.recap');
+    checkWords(lesson, { kind: 'recap', ...recap }, 'apply.recap');
+  }
+  if (lesson.summary === undefined) return;
+  checkExcerpt(lesson, lesson.summary, 'summary');
+  if (lesson.words.slides?.['summary']?.takeaway === undefined)
+    throw new LessonError('words.slides.summary.takeaway', 'is missing: a summary with a picture needs one');
+}
+
+function checkExcerpt(lesson: Lesson, { run = MAIN, from = 0, until }: Excerpt, place: string): void {
+  checkKnown(lesson, [run], `${place}.run`);
+  const end = scriptOf(lesson, run).until;
+  if ((until ?? end) > end) throw new LessonError(`${place}.until`, `must be at most ${end}, not ${until}`);
+  if (from > (until ?? end))
+    throw new LessonError(`${place}.from`, `must be at most ${until ?? end}, not ${from}`);
+}
+
+/** Before the result, a recap of the class's own run must not show what the class has yet to play. */
+function checkRecap(
+  lesson: Lesson,
+  recap: Excerpt,
+  isAfterResult: boolean,
+  played: number,
+  place: string,
+): void {
+  checkExcerpt(lesson, recap, place);
+  if (isAfterResult || (recap.run ?? MAIN) !== MAIN || (recap.until ?? lesson.script.until) <= played) return;
+  throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`);
+}
+
+function checkTerm({ words }: Lesson, isAfterResult: boolean, place: string): void {
+  if (!isAfterResult) throw new LessonError(place, 'must come after the result');
+  if (words.term === undefined)
+    throw new LessonError('words.term', 'is missing: a slide of kind term shows it');
+}
+
 function checkAbout(lesson: Lesson, { run, at }: { run: string; at: number }, place: string): void {
   if (run === MAIN || !runNames(lesson).includes(run))
     throw new LessonError(`${place}.about.run`, `must be one of the lesson's \`runs\`, not ${run}`);
@@ -67,7 +114,8 @@ type Named = Extract<SlideSpec, { id: string }>;
 
 /** Refuses slides about decisions that have nothing to show. */
 function checkByHand(lesson: Lesson, slide: Named, before: readonly SlideSpec[], place: string): void {
-  if (slide.kind === 'compare' || (slide.kind === 'scene' && slide.hidden !== true)) return;
+  if (['compare', 'recap', 'term'].includes(slide.kind)) return;
+  if (slide.kind === 'scene' && slide.hidden !== true) return;
   if (!isByHand(lesson.script) || lesson.goal !== undefined)
     throw new LessonError(place, 'needs a lesson with `byHand` in script.knobs, and without a goal');
   if (slide.kind === 'scene') {
@@ -86,12 +134,15 @@ function checkByHand(lesson: Lesson, slide: Named, before: readonly SlideSpec[],
 }
 
 function checkRuns(lesson: Lesson, slide: Named, place: string): void {
-  if (slide.kind === 'debrief' || slide.kind === 'moment') return;
+  if (slide.kind === 'scene') checkKnown(lesson, [slide.run ?? MAIN], `${place}.run`);
+  if ('runs' in slide) checkKnown(lesson, slide.runs, `${place}.runs`);
+}
+
+function checkKnown(lesson: Lesson, runs: readonly string[], place: string): void {
   const known = runNames(lesson);
-  const [field, runs] = slide.kind === 'scene' ? ['run', [slide.run ?? MAIN]] : ['runs', slide.runs];
   const unknown = runs.find((run) => !known.includes(run));
   if (unknown !== undefined)
-    throw new LessonError(`${place}.${field}`, `there is no run ${unknown}, only ${known.join(', ')}`);
+    throw new LessonError(place, `there is no run ${unknown}, only ${known.join(', ')}`);
 }
 
 function checkWords(lesson: Lesson, slide: Named, place: string): void {

@@ -1,7 +1,7 @@
 import type { Table } from '../base/table.ts';
+import { comparedRuns } from './compared-runs.ts';
 import { faultsAfter } from './grading.ts';
 import type { Lesson } from './lesson.ts';
-import { runNames } from './scripts.ts';
 import type { SlideSpec, SlideWords } from './slide-spec.ts';
 import type { Step } from './steps.ts';
 import { defaultWords, stepCaption } from './words.ts';
@@ -35,7 +35,7 @@ export function defaultStaging(lesson: Lesson, steps: readonly Step[], askedAt: 
       return { kind: 'scene', id, until: chunks[i + 1]?.[0]?.at ?? until };
     });
   };
-  const runs = runNames(lesson);
+  const runs = comparedRuns(lesson);
   const comparison: SlideSpec[] = runs.length > 1 ? [{ kind: 'compare', id: 'runs', runs, checks: [] }] : [];
   words['runs'] = { caption: defaultWords.compare };
   const slides: SlideSpec[] = [

@@ -5,12 +5,14 @@ import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
 import type { Lesson } from './lesson.ts';
 import { compileRun, isByHand, MAIN, scriptOf } from './scripts.ts';
-import type { SlideSpec, SlideWords } from './slide-spec.ts';
+import type { Excerpt, SlideSpec, SlideWords } from './slide-spec.ts';
 import type { Section } from './slide.ts';
 import { stepsOf, type Step } from './steps.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
 const PREVIEW_MAX = 3;
+
+type QuestionPicture = Omit<Extract<SlideSpec, { kind: 'question' }>, 'kind'>;
 
 /** A request that a student sends, in the words of the story. */
 export type Card = {
@@ -31,6 +33,8 @@ export type PlannedSlide = {
   readonly stepsEnd: number;
   /** Time then runs on without a limit, for a goal or for free play. */
   readonly isFree: boolean;
+  /** False for a comparison too, which pictures several runs. */
+  readonly isPictured: boolean;
   /** The run that the picture shows, and the script time at which it shows it. */
   readonly run: string;
   readonly pictureAt: number;
@@ -125,32 +129,46 @@ class SlideBuilder {
   }
 
   build(): PlannedSlide[] {
-    const apply = this.#lesson.apply === undefined ? [] : (['apply', 'apply-result'] as const);
-    return [
-      this.#slide({ kind: 'lobby' }, 'lobby'),
-      ...this.#staging.slides.map((spec) => this.#staged(spec)),
-      ...apply.map((kind) => this.#slide({ kind }, 'apply')),
-      this.#slide({ kind: 'summary' }, 'summary'),
-    ];
+    const slides = [this.#slide({ kind: 'lobby' }, 'lobby')];
+    for (const spec of this.#staging.slides) slides.push(this.#staged(spec, slides.at(-1)));
+    return [...slides, ...this.#closing(), this.#summary()];
   }
 
-  #staged(spec: SlideSpec): PlannedSlide {
+  #closing(): PlannedSlide[] {
+    const { apply } = this.#lesson;
+    if (apply === undefined) return [];
+    const { about, recap } = apply;
+    const asked = this.#slide({ kind: 'apply' }, 'apply', about?.run);
+    const slides = [
+      about === undefined ? asked : this.#asking(asked, apply),
+      this.#slide({ kind: 'apply-result' }, 'apply'),
+    ];
+    if (recap === undefined) return slides;
+    return [...slides, this.#showing(this.#slide({ kind: 'recap', ...recap }, 'apply', recap.run), recap)];
+  }
+
+  #summary(): PlannedSlide {
+    const { summary } = this.#lesson;
+    const slide = this.#slide({ kind: 'summary' }, 'summary', summary?.run);
+    return summary === undefined ? slide : this.#showing(slide, summary);
+  }
+
+  #staged(spec: SlideSpec, previous: PlannedSlide | undefined): PlannedSlide {
+    // The beats from the votes to the term are all part of the result.
+    const isBeat = previous?.section === 'result' && previous.spec.kind !== 'term';
+    const beatSection = isBeat ? 'result' : this.#section;
     switch (spec.kind) {
       case 'scene':
         return this.#scene(spec);
       case 'question': {
         this.#section = 'run';
         this.#until = Math.min(this.#askedAt, this.#lesson.script.until);
-        const slide = this.#slide(spec, 'predict', spec.about?.run);
-        const at = spec.about?.at ?? this.#until;
-        const coming = this.#preview(spec);
-        const [planned, plannedAt] = [coming.map(({ command }) => command), coming.map((step) => step.at)];
-        return {
-          ...slide,
-          pictureAt: at,
-          picture: { ...slide.picture, since: at, planned, plannedAt, isQuestion: true },
-        };
+        return this.#asking(this.#slide(spec, 'predict', spec.about?.run), spec);
       }
+      case 'recap':
+        return this.#showing(this.#slide(spec, beatSection, spec.run), spec);
+      case 'term':
+        return this.#slide(spec, beatSection);
       case 'result': {
         this.#section = 'fix';
         this.#stepsEnd = this.#steps.length;
@@ -169,6 +187,38 @@ class SlideBuilder {
       case 'compare':
         return this.#slide(spec, this.#section);
     }
+  }
+
+  /** Gives a slide the picture of a question. */
+  #asking(slide: PlannedSlide, asked: QuestionPicture): PlannedSlide {
+    const at = asked.about?.at ?? this.#until;
+    const coming = this.#preview(asked);
+    const [planned, plannedAt] = [coming.map(({ command }) => command), coming.map((step) => step.at)];
+    const picture = { ...this.#pictureOf(slide, asked, coming), planned, plannedAt, isQuestion: true };
+    return { ...slide, isPictured: true, pictureAt: at, picture: { ...picture, since: at } };
+  }
+
+  /** Gives a slide the picture of a part of its run. */
+  #showing(slide: PlannedSlide, excerpt: Excerpt): PlannedSlide {
+    const { until = scriptOf(this.#lesson, slide.run).until } = excerpt;
+    const { from = slide.run === MAIN && this.#askedAt < until ? this.#askedAt : 0 } = excerpt;
+    const shown = stepsOf(compileRun(this.#lesson, slide.run)).filter(({ at }) => at >= from && at <= until);
+    const picture = { ...this.#pictureOf(slide, excerpt, shown), since: from };
+    return { ...slide, isPictured: true, pictureAt: until, picture };
+  }
+
+  /** The slide's `cards` name the requests among `steps`, unless the class has had them as cards. */
+  #pictureOf(
+    { run, words, picture }: PlannedSlide,
+    { view, focus = [] }: Pick<Excerpt, 'view' | 'focus'>,
+    steps: readonly Step[],
+  ): SceneOptions {
+    const named = steps
+      .flatMap((step, index) => (run === MAIN ? [] : cardOf(step, index, words)))
+      .filter(({ node }) => lookUp(words.cards ?? {}, node) !== undefined)
+      .map(({ node, request, button }) => ({ node, request, label: button }));
+    this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...named]);
+    return { ...picture, view: view ?? picture.view, focus, requests: [...named, ...picture.requests] };
   }
 
   #scene(spec: Extract<SlideSpec, { kind: 'scene' }>): PlannedSlide {
@@ -216,6 +266,7 @@ class SlideBuilder {
       until: this.#until,
       stepsEnd: this.#stepsEnd,
       isFree: this.#isFree(),
+      isPictured: ['lobby', 'scene', 'result'].includes(spec.kind),
       run,
       pictureAt: this.#section === 'fix' ? this.#lesson.script.until : this.#until,
       picture: {
@@ -247,7 +298,7 @@ class SlideBuilder {
     return lookUp(this.#staging.words, 'id' in spec ? spec.id : spec.kind) ?? {};
   }
 
-  #preview({ preview: times, about }: Extract<SlideSpec, { kind: 'question' }>): Step[] {
+  #preview({ preview: times, about }: QuestionPicture): Step[] {
     const later =
       about === undefined
         ? this.#steps.slice(this.#stepsEnd)

@@ -107,7 +107,7 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
       const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier });
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') earlier.push(scene);
-      if (slide.spec.kind !== 'scene' || slide.spec.when === undefined) continue;
+      if (slide.spec.kind === 'compare' || !('when' in slide.spec) || slide.spec.when === undefined) continue;
       const { when } = slide.spec;
       markPlace(place);
       const main = evidenceOf(simulation, faults, observation.intervals);
@@ -145,17 +145,19 @@ function evaluateQuestion({ choices = [], number, goal }: Lesson, runs: Runs): v
 }
 
 /** The lobby comes before the slides of the file. Default slides have no place of their own. */
-function placeOfSlide({ lesson }: LessonPlan, index: number): string {
+function placeOfSlide({ lesson, slides }: LessonPlan, index: number): string {
+  if (slides[index]?.section === 'apply') return 'apply.recap';
   return lesson.slides === undefined ? '' : `slides[${index - 1}]`;
 }
 
 /** When a slide needs a picture of a run; null if it needs none. */
-function pictureTime({ spec, run: own, pictureAt }: PlannedSlide, run: string, end: number): number | null {
+function pictureTime(slide: PlannedSlide, run: string, end: number): number | null {
+  const { spec } = slide;
   if (spec.kind === 'compare') {
     const isPictured = spec.runs.length <= PICTURED_RUNS_MAX && spec.runs.includes(run);
-    return isPictured ? Math.min(spec.at ?? end, end) : null;
+    return isPictured && spec.tableOnly !== true ? Math.min(spec.at ?? end, end) : null;
   }
-  return own === run && ['lobby', 'scene', 'question', 'result'].includes(spec.kind) ? pictureAt : null;
+  return slide.run === run && slide.isPictured ? slide.pictureAt : null;
 }
 
 /** In a comparison each run keeps the request labels of its own scenes. */

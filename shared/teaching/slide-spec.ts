@@ -21,6 +21,34 @@ const PICTURE = {
   focus: v.optional(v.array(Name)),
 };
 
+/** A part of a run that bots have played. */
+const EXCERPT = {
+  /** Default: the class's own run. */
+  run: v.optional(Name),
+  /** Default: the time of the question in the class's own run, and the start of any other. */
+  from: v.optional(Time),
+  /** Default: the end of the run. */
+  until: v.optional(Time),
+  ...PICTURE,
+};
+const Excerpt = v.strictObject(EXCERPT);
+export type Excerpt = v.InferOutput<typeof Excerpt>;
+
+const RECAP = {
+  id: Id,
+  /** The slide's `outcome` is shown only if this is true of its run at `until`. */
+  when: v.optional(Fact),
+  ...EXCERPT,
+};
+
+const QUESTION_PICTURE = {
+  /** The times of the coming steps that the picture announces. */
+  preview: v.optional(v.array(Time)),
+  /** For a question about one of the lesson's `runs`: the picture shows that run just before `at`. */
+  about: v.optional(v.strictObject({ run: Name, at: Time })),
+  ...PICTURE,
+};
+
 /** One press of Next, as a lesson file describes it. */
 const SlideSpec = v.variant('kind', [
   /** Plays the steps of a run from the end of its previous scene to just before `until`. */
@@ -56,6 +84,8 @@ const SlideSpec = v.variant('kind', [
     decision: v.optional(Name),
     /** If no move did damage: show a move with this option. Default: any move. */
     otherwise: v.optional(Name),
+    /** Shows only what the node saw, or only the cluster as it really was. Default: both, side by side. */
+    side: v.optional(v.picklist(['node', 'cluster'])),
   }),
   /** Every cluster's successful requests against its damage, for each debrief so far, beside the bots of `runs`. */
   v.strictObject({
@@ -63,25 +93,26 @@ const SlideSpec = v.variant('kind', [
     id: Id,
     runs: v.pipe(v.array(Name), v.maxLength(PLOTTED_RUNS_MAX)),
   }),
-  v.strictObject({
-    kind: v.literal('question'),
-    /** The times of the coming steps that the picture announces. */
-    preview: v.optional(v.array(Time)),
-    /** For a question about one of the lesson's `runs`: the picture shows that run just before `at`. */
-    about: v.optional(v.strictObject({ run: Name, at: Time })),
-    ...PICTURE,
-  }),
+  v.strictObject({ kind: v.literal('question'), ...QUESTION_PICTURE }),
   v.strictObject({
     kind: v.literal('result'),
+    /** Shows the answer and the votes, and leaves the rest to a `recap` and a `term` slide. */
+    votesOnly: v.optional(v.boolean()),
     /** The moment that the picture shows. Default: the end of the run. */
     at: v.optional(Time),
     ...PICTURE,
   }),
+  /** Shows a part of any run at full size. The class's clusters do not move. */
+  v.strictObject({ kind: v.literal('recap'), ...RECAP }),
+  /** The lesson's term and its definition. The caption says why the run came out as it did. */
+  v.strictObject({ kind: v.literal('term'), id: Id }),
   /** Finished runs side by side. Each check is evaluated on each run, and true is the good outcome. */
   v.strictObject({
     kind: v.literal('compare'),
     id: Id,
     runs: v.pipe(v.array(Name), v.minLength(2)),
+    /** Leaves out the pictures. */
+    tableOnly: v.optional(v.boolean()),
     /** The moment that the pictures show. Default: the end of each run. */
     at: v.optional(Time),
     checks: v.pipe(v.array(v.strictObject({ id: Id, when: Fact })), v.maxLength(CHECKS_MAX)),
@@ -96,8 +127,18 @@ export const STAGING_FACTS = {
   view: v.optional(View),
   /** Default: slides derived from the script's steps. */
   slides: v.optional(v.pipe(v.array(SlideSpec), v.maxLength(SLIDES_MAX))),
-  /** The closing question, which applies the idea to a new case: the index of its right choice. */
-  apply: v.optional(v.strictObject({ expected: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
+  /** The closing question, which applies the idea to a new case. It has a picture if it has `about`. */
+  apply: v.optional(
+    v.strictObject({
+      /** The index of the right choice. */
+      expected: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+      ...QUESTION_PICTURE,
+      /** A slide after the votes that shows the answer happening. */
+      recap: v.optional(v.strictObject(RECAP)),
+    }),
+  ),
+  /** The picture of the summary. */
+  summary: v.optional(Excerpt),
 };
 
 const SlideWords = v.strictObject({
@@ -105,6 +146,10 @@ const SlideWords = v.strictObject({
   caption: v.optional(words(CAPTION_MAX)),
   /** What came of it. Needs a `when` in the slide. */
   outcome: v.optional(words(CAPTION_MAX)),
+  /** For `question` and `apply`: the fact that decides the answer, which stays in view during the vote. */
+  given: v.optional(words(CAPTION_MAX)),
+  /** For `summary`: the one sentence to remember. It replaces the answer and its explanation. */
+  takeaway: v.optional(words(CAPTION_MAX)),
   /** For a debrief: the name of its round, on plots and phones. */
   label: v.optional(words(LABEL_MAX)),
   /** What the teacher might say. */

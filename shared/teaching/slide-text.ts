@@ -5,12 +5,13 @@ import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isRight } from './answers.ts';
 import type { AskedQuestion } from './asked-question.ts';
+import { comparedRuns } from './compared-runs.ts';
 import { describeOperation, storedOutcomeKind, type DecidingRequest } from './deciding-request.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './plan.ts';
 import { allGrades, answerText } from './question-results.ts';
-import { MAIN, runNames } from './scripts.ts';
-import type { EvidenceLine, LessonLabel } from './slide.ts';
+import { MAIN } from './scripts.ts';
+import type { EvidenceLine, LessonLabel, Term } from './slide.ts';
 import { defaultWords } from './words.ts';
 
 export function labelOf({ id, minutes, words }: Lesson): LessonLabel {
@@ -28,7 +29,13 @@ export function runLabel(lesson: Lesson, run: string): string {
 
 /** The name of a run where it has to be told apart from others. */
 export function runLabelIfSeveral(lesson: Lesson, run: string): string | null {
-  return runNames(lesson).length > 1 ? runLabel(lesson, run) : null;
+  const compared = comparedRuns(lesson);
+  return compared.length > 1 && compared.includes(run) ? runLabel(lesson, run) : null;
+}
+
+/** The lesson's term, unless a slide of its own introduces it later than the slide at `index`. */
+export function termAt({ lesson, slides }: LessonPlan, index: number): Term | null {
+  return slides.findIndex(({ spec }) => spec.kind === 'term') > index ? null : (lesson.words.term ?? null);
 }
 
 /** The right choice or number of a graded question; for a goal, 0 if some cluster has reached it. */

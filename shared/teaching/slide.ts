@@ -92,6 +92,8 @@ export type SlideContent =
       readonly caption: string;
       /** Null until the scene is over, and whenever it is not true of the run on the wall. */
       readonly outcome: string | null;
+      /** The lesson has an outcome for this slide, so the wall keeps a line free for it. */
+      readonly hasOutcome: boolean;
       /** Null for a moment after a restart, while the server replays the lesson. */
       readonly scene: Scene | null;
       /** The name of the run; null in a lesson that has only one. */
@@ -140,6 +142,8 @@ export type SlideContent =
       readonly caption: string;
       readonly cluster: ShownCluster;
       readonly isLoading: boolean;
+      /** Only if the slide shows one of the two. */
+      readonly side?: 'node' | 'cluster';
       /** Null if the round had no decision. */
       readonly moment: {
         readonly move: SeenMove;
@@ -154,15 +158,19 @@ export type SlideContent =
       readonly panels: readonly PlotPanel[];
     }
   | {
-      /** The prediction, or with no `scene` the closing question. */
+      /** The prediction, or the closing question. */
       readonly kind: 'question';
       readonly question: SlideQuestion;
+      /** The fact that decides the answer. */
+      readonly given: string | null;
       readonly scene: Scene | null;
       readonly goal: GoalProgress | null;
     }
   | {
       /** The answer to the prediction, or to the closing question. */
       readonly kind: 'result';
+      /** The one part that this slide shows; null for all at once. With `term`, `explanation` is the slide's own. */
+      readonly beat: 'votes' | 'term' | null;
       readonly headline: string;
       readonly question: SlideQuestion;
       /** Index into `question.choices`; null for a goal, or where the run gave no answer. */
@@ -184,11 +192,14 @@ export type SlideContent =
       readonly outcome: string | null;
       readonly checks: readonly string[];
       readonly runs: readonly ComparedRun[];
-      /** Only after the result. */
+      /** Only after the result, and not if the term has a slide of its own. */
       readonly term: Term | null;
     }
   | {
       readonly kind: 'summary';
+      /** If there is one, it is shown in place of `headline` and `explanation`. */
+      readonly takeaway: string | null;
+      readonly scene: Scene | null;
       readonly headline: string;
       readonly explanation: string;
       readonly term: Term | null;
@@ -207,6 +218,8 @@ export type Slide = {
   readonly isReview: boolean;
   /** A question of the teacher's own is on top of the lesson. The `question` event has it. */
   readonly hasPoll: boolean;
+  /** Changes whenever the teacher asks to see the slide's motion again. */
+  readonly repeats: number;
   readonly content: SlideContent;
 };
 
@@ -231,7 +244,12 @@ export type PresenterNotes = {
    * until the scene is over. `resume`: releases paused clusters. `end`: nothing, the lesson is over.
    */
   readonly next:
-    | { readonly does: 'slide'; readonly to: SlideContent['kind']; readonly closesSparseVote: boolean }
+    | {
+        readonly does: 'slide';
+        readonly to: SlideContent['kind']; /** Only if the next slide introduces the term. */
+        readonly beat?: 'term';
+        readonly closesSparseVote: boolean;
+      }
     | { readonly does: 'skip-cards' | 'wait' | 'resume' | 'end' };
   readonly canVoteAgain: boolean;
 };

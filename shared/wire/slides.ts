@@ -6,7 +6,7 @@ import { Count, Deep, type ServerEvent } from './event.ts';
 export const SlideCue = v.strictObject({
   kind: v.literal('slide'),
   /** `restart` starts the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
-  move: v.picklist(['next', 'back', 'skip-cards', 'vote-again', 'restart', 'free-play']),
+  move: v.picklist(['next', 'back', 'skip-cards', 'vote-again', 'play-again', 'restart', 'free-play']),
   act: Count,
   from: Count,
 });

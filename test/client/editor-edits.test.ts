@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeFact, factOf, formOf } from '../../client/src/pages/editor/conditions.ts';
 import * as edits from '../../client/src/pages/editor/edits.ts';
+import { longSlides } from '../../client/src/pages/editor/long-slides.ts';
 import { locateProblem } from '../../client/src/pages/editor/problems.ts';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
@@ -92,4 +93,30 @@ test('the rules of the built-in lessons survive their forms and read as sentence
     'every read at n1 during the fault returns red',
   );
   expect(describeFact({ ops: { value: 'blue', class: 'ok' }, count: 0 })).toBe('no request of blue succeeds');
+});
+
+describe('slides with one idea each', () => {
+  test('the closing question keeps its pictures when its answer changes, and loses them with their run', () => {
+    const lesson = builtIn(1);
+    const { about, recap } = lesson.apply;
+    edits.setClosingAnswer(lesson, 0);
+    expect(lesson.apply).toMatchObject({ expected: 0, about, recap });
+    edits.useAutomaticSlides(lesson);
+    edits.useOwnSlides(lesson);
+    edits.removeRun(lesson, about.run);
+    expect(play(lesson).problem).toBeNull();
+  });
+
+  test('a crowded result is warned about until it is split', () => {
+    const lesson = builtIn(1);
+    edits.useAutomaticSlides(lesson);
+    edits.useOwnSlides(lesson);
+    lesson.words.term.definition = 'one of the words '.repeat(8).trim();
+    const result = lesson.slides.findIndex(({ kind }) => kind === 'result');
+    expect(longSlides(lesson).map(({ name }) => name)).toEqual([`Slide ${result + 1}`]);
+    edits.splitResult(lesson);
+    expect(lesson.slides.slice(result).map(({ kind }) => kind)).toEqual(['result', 'recap', 'term']);
+    expect(longSlides(lesson)).toEqual([]);
+    expect(play(lesson).problem).toBeNull();
+  });
 });

@@ -12,7 +12,17 @@ export const TERM = {
 
 export function slideOf(content: SlideContent, changes: Partial<Slide> = {}): Slide {
   const lesson = { id: '01-who-may-write', title: 'Quorums', minutes: 8 };
-  return { lesson, index: 3, count: 9, section: 'run', isReview: false, hasPoll: false, content, ...changes };
+  return {
+    lesson,
+    index: 3,
+    count: 9,
+    section: 'run',
+    isReview: false,
+    hasPoll: false,
+    repeats: 0,
+    content,
+    ...changes,
+  };
 }
 
 export function questionOf(changes: Partial<SlideQuestion> = {}): SlideQuestion {
@@ -34,6 +44,7 @@ export function sceneContent(changes: Partial<Content<'scene'>> = {}): Content<'
     kind: 'scene',
     caption: 'A partition splits the cluster.',
     outcome: null,
+    hasOutcome: true,
     scene: null,
     run: null,
     isPlaying: false,
@@ -48,6 +59,7 @@ export function sceneContent(changes: Partial<Content<'scene'>> = {}): Content<'
 export function resultContent(changes: Partial<Content<'result'>> = {}): Content<'result'> {
   return {
     kind: 'result',
+    beat: null,
     headline: 'Only the majority can write.',
     question: questionOf({ isOpen: false }),
     rightChoice: 1,

@@ -51,15 +51,16 @@ test('a scene says who is being waited for, and then its outcome', () => {
 
 test('other clusters are compared only once all have finished', () => {
   const tally = { shown: 1, clusters: 6, finished: 4, same: 4 };
-  expect(show(sceneContent({ tally }))).toContain('4 of 6 finished');
+  expect(show(sceneContent({ tally }))).toContain('4 of 6 clusters finished');
   expect(show(sceneContent({ tally: { ...tally, finished: 6, same: 5 } }))).toContain(
-    '5 of 6 clusters match',
+    'This is cluster 1. 1 other ended differently.',
   );
+  expect(show(sceneContent({ tally: { ...tally, finished: 6, same: 6 } }))).not.toMatch(/cluster 1|of 6/i);
 });
 
 test.each([
   [{ round: 1, isOpen: true }, 'Vote on your phone.'],
-  [{ round: 2, isOpen: true }, 'Discuss it with a neighbour, then vote again.'],
+  [{ round: 2, isOpen: true }, 'Discuss, then vote again.'],
   [{ round: 2, isOpen: false }, 'Voting is closed.'],
 ] as const)('choices are numbered and stay visible: %o', (state, instruction) => {
   const question = questionOf({ choices: ['Red', 'Blue'], ...state });

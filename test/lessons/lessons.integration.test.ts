@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { isRight } from '../../shared/teaching/answers.ts';
+import { comparedRuns } from '../../shared/teaching/compared-runs.ts';
 import { playTo } from '../../shared/teaching/debrief.ts';
 import { find } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
@@ -76,7 +77,8 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
       new Set(slides.flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run])));
     const names = runNames(lesson);
     expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
-    if (names.length > 1) expect(Object.keys(runs).toSorted()).toEqual(names.toSorted());
+    const compared = comparedRuns(lesson);
+    if (compared.length > 1) expect(Object.keys(runs).toSorted()).toEqual(compared.toSorted());
     const before = shown(plan.slides.slice(0, plan.resultSlide));
     expect(rehearsal.evidence.filter(({ run }) => !before.has(run))).toEqual([]);
   });

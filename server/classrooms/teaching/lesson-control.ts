@@ -80,6 +80,9 @@ export class LessonControl {
         case 'skip-cards':
           if (isCurrent) driver.skipCards();
           return OK;
+        case 'play-again':
+          if (isCurrent) driver.playAgain();
+          return OK;
         case 'vote-again':
           await driver.voteAgain();
           return OK;

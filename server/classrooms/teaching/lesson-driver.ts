@@ -68,6 +68,7 @@ export class LessonDriver {
   readonly #rehearsing: Promise<RehearsalSummary | null>;
   #rehearsal: RehearsalSummary | null = null;
   #position: LessonPosition;
+  #repeats = 0;
   /** For clusters that have left the script: whether the `when` of a slide was true at its end. */
   readonly #outcomes = new WeakMap<ScriptPlayer, { readonly slide: number; readonly holds: boolean }>();
   /** Outcomes are found one at a time. */
@@ -95,6 +96,11 @@ export class LessonDriver {
 
   get position(): LessonPosition {
     return this.#position;
+  }
+
+  /** How often the teacher has asked to see a slide's motion again. It is not stored: screens only watch it change. */
+  get repeats(): number {
+    return this.#repeats;
   }
 
   /** Null until bots have played the lesson. */
@@ -192,6 +198,10 @@ export class LessonDriver {
 
   back(): Promise<void> {
     return this.#show(this.#position.shown - 1);
+  }
+
+  playAgain(): void {
+    this.#repeats++;
   }
 
   skipCards(): void {

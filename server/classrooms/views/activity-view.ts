@@ -4,7 +4,7 @@ import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
-import { headlineOf, labelOf, storyName } from '../../../shared/teaching/slide-text.ts';
+import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
@@ -91,7 +91,7 @@ function resultOf(driver: LessonDriver, { person, clusters, player }: Participan
     mine: mine === null ? null : answerText(question, mine),
     isRight: question.goal === undefined ? isAnswerRight(asked, mine, clusters) : right !== null,
     explanation: question.explains ?? '',
-    term: lesson.words.term ?? null,
+    term: termAt(driver.plan, driver.position.reached),
     changed: asked.changed.includes(player.cluster.id),
   };
 }

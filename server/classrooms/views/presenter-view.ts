@@ -12,6 +12,8 @@ const CONTENT_KINDS: Readonly<Record<PlannedSlide['spec']['kind'], SlideContent[
   scene: 'scene',
   question: 'question',
   result: 'result',
+  recap: 'scene',
+  term: 'result',
   compare: 'compare',
   debrief: 'debrief',
   moment: 'moment',
@@ -29,6 +31,7 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
   // A lesson without notes for its slides still has these.
   const fallbacks: Partial<Record<PlannedSlide['spec']['kind'], string | undefined>> = {
     result: words.explains,
+    term: words.explains,
     'apply-result': words.apply?.explains,
     summary: words.hint,
   };
@@ -91,6 +94,7 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
   return {
     does: 'slide',
     to: next.spec.kind === 'scene' && next.spec.hidden === true ? 'round' : CONTENT_KINDS[next.spec.kind],
+    ...(next.spec.kind === 'term' ? { beat: 'term' } : {}),
     closesSparseVote: vote !== null && 2 * voters < connected,
   };
 }

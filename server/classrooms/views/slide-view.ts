@@ -2,6 +2,7 @@ import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
 import type { Still } from '../../../shared/teaching/rehearsal.ts';
@@ -15,6 +16,7 @@ import {
   runLabel,
   runLabelIfSeveral,
   storyName,
+  termAt,
 } from '../../../shared/teaching/slide-text.ts';
 import type {
   ComparedRun,
@@ -58,6 +60,7 @@ export function slideView(sources: SlideSources): Slide | null {
     section: slide.section,
     isReview: position.shown < position.reached,
     hasPoll: sources.hasPoll,
+    repeats: sources.driver.repeats,
     content,
   };
 }
@@ -72,29 +75,35 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   if (spec.kind === 'lobby') return { kind: 'lobby', students: roster.size, scene };
   if (spec.kind === 'scene' && spec.hidden === true) return roundContent(slide, driver);
   if (spec.kind === 'debrief') return debriefContent(slide, driver, sources.chosen);
-  if (spec.kind === 'moment') return momentContent(slide, driver, sources.chosen);
+  if (spec.kind === 'moment')
+    return { ...momentContent(slide, driver, sources.chosen), ...(spec.side && { side: spec.side }) };
   if (spec.kind === 'plot') return plotContent(slide, spec.runs, driver);
   if (spec.kind === 'scene') return sceneContent(slide, still, sources);
+  if (spec.kind === 'recap') return stillContent(slide, still, lesson);
   if (spec.kind === 'compare') return compareContent(slide, spec, still, driver);
   const asked = spec.kind === 'apply' || spec.kind === 'apply-result' ? apply : prediction;
   if (asked === null) return null;
   const question = slideQuestion(asked, roster);
   const goal = asked === prediction ? goalProgress(driver) : null;
-  if (spec.kind === 'question' || spec.kind === 'apply') return { kind: 'question', question, scene, goal };
+  if (spec.kind === 'question' || spec.kind === 'apply')
+    return { kind: 'question', question, given: slide.words.given ?? null, scene, goal };
   const votesOf = (one: AskedQuestion | null): VoteResult[] =>
     one === null || one.question.goal !== undefined
       ? []
       : voteResults(one, (person) => roster.clustersOf(person));
   const lessonsPoint = {
     headline: headlineOf(lesson, asked),
-    explanation: asked.question.explains ?? '',
-    term: lesson.words.term ?? null,
+    explanation: (spec.kind === 'term' ? slide.words.caption : asked.question.explains) ?? '',
+    term: termAt(driver.plan, driver.position.shown),
   };
-  if (spec.kind === 'summary')
-    return { kind: 'summary', ...lessonsPoint, prediction: votesOf(asked), apply: votesOf(apply) };
+  if (spec.kind === 'summary') {
+    const votes = { prediction: votesOf(asked), apply: votesOf(apply) };
+    return { kind: 'summary', ...lessonsPoint, takeaway: slide.words.takeaway ?? null, scene, ...votes };
+  }
   const right = rightAnswer(asked);
   return {
     kind: 'result',
+    beat: beatOf(slide, lesson),
     ...lessonsPoint,
     question,
     rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
@@ -106,6 +115,15 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
     clusters: driver.players.length,
     goal,
   };
+}
+
+function beatOf(
+  { spec }: PlannedSlide,
+  { apply }: Lesson,
+): Extract<SlideContent, { kind: 'result' }>['beat'] {
+  if (spec.kind === 'term') return 'term';
+  const isVotesOnly = spec.kind === 'result' ? spec.votesOnly === true : apply?.recap !== undefined;
+  return isVotesOnly ? 'votes' : null;
 }
 
 function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {
@@ -152,13 +170,26 @@ function isDisturbed({ progress, timeline, isFree }: ScriptPlayer): boolean {
   return progress?.isDisturbed === true && timeline === undefined && !isFree;
 }
 
+/** A slide as bots played it. */
+function stillContent({ words, run }: PlannedSlide, still: Still | undefined, lesson: Lesson): SceneContent {
+  return {
+    kind: 'scene',
+    caption: words.caption ?? '',
+    outcome: still?.holds === true ? (words.outcome ?? null) : null,
+    hasOutcome: words.outcome !== undefined,
+    scene: still?.scenes.get(run) ?? null,
+    run: runLabelIfSeveral(lesson, run),
+    ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
+  };
+}
+
 function sceneContent(
   slide: PlannedSlide,
   still: Still | undefined,
   { driver, chosen }: SlideSources,
 ): SceneContent {
   const { plan, position, players } = driver;
-  const { caption = '', outcome = null } = slide.words;
+  const { outcome = null } = slide.words;
   const featured =
     driver.playerOf(chosen ?? '') ??
     debriefedPlayer(driver) ??
@@ -166,32 +197,18 @@ function sceneContent(
     players[0];
   const isOwn = slide.run === MAIN;
   const common = {
-    kind: 'scene',
-    caption,
-    run: plan.isByHand && isOwn ? null : runLabelIfSeveral(plan.lesson, slide.run),
-  } as const;
-  const goal = isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null;
+    ...stillContent(slide, still, plan.lesson),
+    ...(plan.isByHand && isOwn ? { run: null } : {}),
+    goal: isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null,
+  };
   if (plan.isByHand && isOwn && featured !== undefined && position.shown < position.reached) {
     // The rehearsal lacks the students' moves.
     const scene = driver.debriefs.sceneOf(featured.cluster, position.shown);
-    return {
-      ...common,
-      outcome: null,
-      scene,
-      deciding: 0,
-      isPlaying: false,
-      waiting: [],
-      tally: null,
-      goal,
-      disturbance: null,
-    };
+    return { ...common, outcome: null, scene, deciding: 0 };
   }
   if (featured === undefined || !isOwn || position.shown < position.reached) {
     return {
       ...common,
-      outcome: still?.holds === true ? outcome : null,
-      scene: still?.scenes.get(slide.run) ?? null,
-      ...{ isPlaying: false, waiting: [], tally: null, goal },
       disturbance: isOwn && featured !== undefined && isDisturbed(featured) ? 'replaced' : null,
     };
   }
@@ -219,7 +236,6 @@ function sceneContent(
         ? { ...tally, same: plan.isByHand && !hasFact ? null : finished.filter(isSame).length }
         : null,
     disturbance: isDisturbed(featured) ? 'live' : null,
-    goal,
   };
 }
 
@@ -245,7 +261,7 @@ function compareContent(
   { words, section }: PlannedSlide,
   { runs, checks }: Extract<SlideSpec, { kind: 'compare' }>,
   still: Still | undefined,
-  { plan: { lesson }, rehearsal }: LessonDriver,
+  { plan: { lesson, slides }, rehearsal }: LessonDriver,
 ): SlideContent {
   const texts = checks.map(({ id }) => words.checks?.[id] ?? { label: id, yes: '', no: '' });
   const compared = runs.map((run): ComparedRun => {
@@ -262,6 +278,9 @@ function compareContent(
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     checks: texts.map(({ label }) => label),
     runs: compared,
-    term: section === 'fix' ? (lesson.words.term ?? null) : null,
+    term:
+      section === 'fix' && !slides.some(({ spec }) => spec.kind === 'term')
+        ? (lesson.words.term ?? null)
+        : null,
   };
 }

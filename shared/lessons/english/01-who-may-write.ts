@@ -2,9 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
-  question:
-    'A network partition separates A from B. Then n1 writes blue and n4 writes green. Which write succeeds?',
-  choices: ['Neither', 'Only green, on the larger side', 'Only blue, on the leader’s side', 'Both'],
+  question: 'After the partition, n1 writes blue and n4 writes green. Which write succeeds?',
+  choices: ['Neither', 'Only green (larger side)', 'Only blue (leader’s side)', 'Both'],
   headline: 'Only green succeeds: B has three of the five nodes.',
   term: {
     name: 'Quorum',
@@ -33,6 +32,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
+      given: 'A write needs 3 of the 5 nodes.',
       say: 'A network partition means that all nodes keep running, but some cannot reach the others. Vote on your own first, then compare with a neighbour.',
     },
     partition: {
@@ -96,11 +96,26 @@ export const whoMayWrite: LessonWords = {
         },
       ],
     },
+    'both-writes': {
+      caption: 'Blue reached two nodes. Green reached three.',
+      outcome: 'Only green had a majority.',
+      say: 'Follow each write and count the nodes that answer.',
+    },
+    quorum: {
+      caption: 'Only one side can have a majority, so the two sides never give conflicting answers.',
+      say: 'Any two majorities share a node. That is why it is safe for B to carry on without A.',
+    },
+    'no-majority': {
+      caption: 'The leader reaches three of the seven nodes.',
+      outcome: 'A majority is four, so no group can write.',
+      say: 'Being the largest group is not enough, and neither is having the leader.',
+      cards: { n1: { button: 'Write blue' } },
+    },
+    summary: { takeaway: 'During a partition, only a side with a majority can write.' },
   },
   apply: {
-    question:
-      'A partition splits seven nodes into groups of three, two and two. The leader is among the three. Who can write?',
-    choices: ['Only the group of three', 'All three groups', 'None of the groups'],
+    question: 'Seven nodes split into three, two and two. Who can write?',
+    choices: ['The leader’s group of three', 'Every group', 'No group'],
     explains:
       'A majority of seven is four. Being the largest group is not enough, and neither is having the leader.',
   },

@@ -19,7 +19,7 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
-    padding: 0.8em 1.8em;
+    padding: 0.55em 1.3em 0.5em;
     overflow: hidden;
     background: var(--ground);
     color: var(--ink);
@@ -30,9 +30,9 @@
   /* Homework on a phone. Slides stack their columns under the same condition. */
   @container (orientation: portrait) and (max-width: 32rem) {
     .canvas {
-      --unit: min(2.6cqh, 3.7cqw);
-      --headline-room: 1.5;
-      padding-inline: 0.8em;
+      --unit: min(2.8cqh, 4.11cqw);
+      --headline-room: 1.4;
+      padding-inline: 0.6em;
     }
   }
 </style>

@@ -1,28 +1,37 @@
 <script lang="ts">
   import Fitted from './Fitted.svelte';
 
-  /** What happens, and below it what came of it. The height is fixed, so the picture stays put when the outcome arrives. */
-  const { caption, outcome }: { readonly caption: string; readonly outcome: string | null } = $props();
+  /** What happens, and below it what came of it. Each has a fixed height, so nothing moves when the outcome arrives. */
+  type Props = {
+    readonly caption: string;
+    readonly outcome: string | null;
+    /** Keeps the outcome's line free before it arrives. */
+    readonly expectsOutcome?: boolean;
+  };
+  const { caption, outcome, expectsOutcome = false }: Props = $props();
 </script>
 
-<div class="caption" aria-live="polite">
-  <Fitted>
-    <div>
-      <h2 dir="auto">{caption}</h2>
-      {#if outcome !== null}<p dir="auto">{outcome}</p>{/if}
-    </div>
-  </Fitted>
+<div class="caption" aria-live="polite" data-caption>
+  <Fitted><h2 dir="auto">{caption}</h2></Fitted>
+  {#if expectsOutcome || outcome !== null}
+    <Fitted
+      >{#if outcome !== null}<p dir="auto">{outcome}</p>{/if}</Fitted
+    >
+  {/if}
 </div>
 
 <style>
   .caption {
     display: grid;
-    grid-template: 4.6em / minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: minmax(0, 1fr);
+    height: 4.1em;
   }
   h2,
   p {
+    align-self: center;
     padding-block: 0.05em;
-    font-size: 1.75em;
+    font-size: 1.65em;
     font-weight: 720;
     letter-spacing: -0.022em;
     line-height: 1.12;
@@ -39,7 +48,11 @@
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .caption {
-      grid-template-rows: 8.5em;
+      height: 6.2em;
+    }
+    h2,
+    p {
+      font-size: 1.3em;
     }
   }
 </style>

@@ -21,7 +21,7 @@
   }
   h3 {
     color: var(--ink-faint);
-    font-size: 0.92em;
+    font-size: 1em;
     font-weight: 650;
     letter-spacing: 0;
   }

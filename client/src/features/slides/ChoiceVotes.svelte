@@ -1,6 +1,5 @@
 <script lang="ts">
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { choiceColour } from './choice-colour.ts';
   import { slideWords as words } from './words.ts';
 
   /** How the class voted, choice by choice. */
@@ -22,7 +21,7 @@
 <ol>
   {#each choices as text, index (index)}
     {@const clusters = right[index] ?? 0}
-    <li class={{ right: clusters > 0 }} style:--colour={choiceColour(isNumbered ? index : 0)}>
+    <li class={{ right: clusters > 0 }}>
       {#if isNumbered}<b class="number">{index + 1}</b>{/if}
       <div class="choice">
         <p dir="auto">
@@ -76,7 +75,7 @@
     width: 1.5em;
     height: 1.5em;
     border-radius: 50%;
-    background: var(--colour);
+    background: var(--choice);
     color: var(--on-choice);
     font-weight: 750;
   }
@@ -89,7 +88,10 @@
     min-width: 0.25em;
     height: 0.3em;
     border-radius: var(--radius-pill);
-    background: var(--colour);
+    background: var(--choice);
+  }
+  .right i {
+    background: var(--ok);
   }
   .earlier {
     opacity: 0.4;
@@ -99,14 +101,15 @@
     font-style: normal;
   }
   strong {
-    display: grid;
-    justify-items: end;
-    gap: 0.1em;
+    display: flex;
     flex: none;
-    min-width: 1.4em;
+    align-items: center;
+    justify-content: end;
+    gap: 0.3em;
+    min-width: 3em;
     font-weight: 650;
   }
   .both {
-    min-width: 4.1em;
+    min-width: 5.6em;
   }
 </style>

@@ -80,6 +80,5 @@
   }
   .check {
     color: var(--ink-soft);
-    font-size: 0.88em;
   }
 </style>

@@ -10,13 +10,16 @@
 
   /** With more rows than this, a cell has only its mark, and the column's heading explains the marks. */
   const WORDED_ROWS_MAX = 8;
+  const ROOMY_ROWS_MAX = 4;
   const rows = $derived(rowsOf(runs));
   const isGrouped = $derived(rows.length < runs.length);
   const isMarksOnly = $derived(rows.length > WORDED_ROWS_MAX && runs.some(({ cells }) => cells.length > 0));
 </script>
 
 <div class="paper">
-  <table class={{ grouped: isGrouped, dense: rows.length > WORDED_ROWS_MAX }}>
+  <table
+    class={{ roomy: rows.length <= ROOMY_ROWS_MAX, grouped: isGrouped, dense: rows.length > WORDED_ROWS_MAX }}
+  >
     <thead>
       <tr>
         <th scope="col">{words.runs}</th>
@@ -67,7 +70,7 @@
   thead th {
     height: 1.8em;
     color: var(--ink-soft);
-    font-size: 0.85em;
+    font-size: 0.87em;
     font-weight: 600;
   }
   tbody tr {
@@ -78,6 +81,9 @@
     flex-wrap: wrap;
     gap: 0.25em;
     font-weight: 650;
+  }
+  .roomy {
+    font-size: 1.45em;
   }
   .mark {
     display: flex;
@@ -93,5 +99,18 @@
     border-radius: 0.35em;
     background: var(--sunken);
     font-size: 0.88em;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .paper {
+      padding-inline: 0.1em;
+    }
+    table,
+    .roomy {
+      font-size: 1em;
+    }
+    th,
+    td {
+      padding-inline: 0.25em;
+    }
   }
 </style>

@@ -49,7 +49,6 @@
   .run {
     display: block;
     color: var(--ink-soft);
-    font-size: 0.9em;
   }
   .fail {
     color: var(--fail);
@@ -59,11 +58,8 @@
   }
   small {
     display: block;
-    overflow: hidden;
     color: var(--ink-faint);
-    font-size: 0.8em;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    font-size: 1em;
   }
   p {
     min-width: 0;

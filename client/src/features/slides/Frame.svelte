@@ -27,7 +27,7 @@
         style:width="{(100 * progress.step) / progress.steps}%"
       ></div>
     {/if}
-    <div class="top">
+    <div class="top" data-slide-header>
       <p class="section">{section}</p>
       <p class="title"><bdi>{title}</bdi></p>
       {#if !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
@@ -48,7 +48,7 @@
   .frame {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.5em;
+    gap: 0.3em;
   }
   .progress {
     position: absolute;
@@ -89,5 +89,11 @@
     font-weight: 750;
     letter-spacing: 0.03em;
     white-space: nowrap;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .top {
+      grid-template-columns: auto minmax(0, 1fr) auto;
+      font-size: 0.8em;
+    }
   }
 </style>

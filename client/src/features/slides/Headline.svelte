@@ -5,7 +5,9 @@
   const { text, height = 4.6 }: { readonly text: string; readonly height?: number } = $props();
 </script>
 
-<Fitted maxHeight="calc({height} * var(--headline-room, 1) * var(--unit))"><h2 dir="auto">{text}</h2></Fitted>
+<Fitted maxHeight="calc({height} * var(--headline-room, 1) * var(--unit))"
+  ><h2 data-caption dir="auto">{text}</h2></Fitted
+>
 
 <style>
   h2 {
@@ -15,5 +17,10 @@
     letter-spacing: -0.025em;
     line-height: 1.14;
     text-wrap: pretty;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    h2 {
+      font-size: 1.45em;
+    }
   }
 </style>

@@ -101,4 +101,16 @@
     font-size: 1.6em;
     font-weight: 650;
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .how {
+      grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
+      gap: 0.5em;
+    }
+    .code {
+      font-size: 4em;
+    }
+    .qr-cell {
+      place-items: center;
+    }
+  }
 </style>

@@ -7,11 +7,10 @@
 
 <style>
   p {
-    padding: 0.2em 0.7em;
+    padding: 0.1em 0.7em;
     border-radius: 0.5em;
     background: var(--info-tint);
     color: var(--info);
-    font-size: 0.92em;
     font-weight: 650;
   }
 </style>

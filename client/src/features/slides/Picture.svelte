@@ -4,8 +4,14 @@
   import { slideWords as words } from './words.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
-  const { scene, isCompact = false }: { readonly scene: Scene | null; readonly isCompact?: boolean } =
-    $props();
+  type Props = {
+    readonly scene: Scene | null;
+    readonly isCompact?: boolean;
+    readonly onmotion?: (isMoving: boolean) => void;
+  };
+  const { scene, isCompact = false, onmotion }: Props = $props();
+
+  $effect(() => onmotion?.(false));
 </script>
 
 <div class="cell">

@@ -55,6 +55,7 @@
     <QuestionSlide
       content={{
         kind: 'question',
+        given: null,
         scene: null,
         goal: null,
         question: {

@@ -1,6 +1,4 @@
 <script lang="ts">
-  import { hasRequests } from '../../../../shared/scene/condense.ts';
-  import { choiceColour } from './choice-colour.ts';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
@@ -10,14 +8,16 @@
 
   const { content }: { readonly content: ContentOf<'question'> } = $props();
 
-  /** Up to three choices of this length fit in one row. */
-  const SHORT_CHOICE = 44;
-  const { question, scene, goal } = $derived(content);
+  /** Choices share one row if each fits two lines there: about this many characters, divided by their number. */
+  const ROW_CHARACTERS = 132;
+  // During an upgrade, the class can belong to an older server, which sends no `given`.
+  const { question, given = null, scene, goal } = $derived(content);
   const columns = $derived.by(() => {
     const { choices } = question;
-    const isShort = choices.every(({ length }) => length <= SHORT_CHOICE);
-    if (scene === null && choices.length <= 3) return 1;
-    return isShort && choices.length !== 2 && choices.length !== 4 ? 3 : 2;
+    if (scene === null) return choices.length <= 3 ? 1 : 2;
+    const longest = Math.max(...choices.map(({ length }) => length));
+    if (longest * choices.length <= ROW_CHARACTERS) return choices.length;
+    return choices.length > 4 && longest * 3 <= ROW_CHARACTERS ? 3 : 2;
   });
   const instruction = $derived.by(() => {
     if (question.kind === 'goal') return words.tryGoal;
@@ -27,13 +27,20 @@
 </script>
 
 <div class={['question', { pictured: scene !== null }]}>
-  <Headline text={question.text} height={scene === null ? 7.2 : question.text.length > 170 ? 5.2 : 4.2} />
-  {#if scene !== null}<Picture {scene} isCompact={!hasRequests(scene)} />{/if}
-  <Fitted maxHeight={scene === null ? 'none' : 'calc(9.5 * var(--unit))'}>
+  <div class="asked">
+    <Headline text={question.text} height={scene === null ? 7.2 : question.text.length > 170 ? 5.2 : 3.7} />
+    {#if given !== null}
+      <Fitted maxHeight="calc(3 * var(--unit))">
+        <p class="given" data-caption><b>{words.given}</b> <bdi>{given}</bdi></p>
+      </Fitted>
+    {/if}
+  </div>
+  {#if scene !== null}<Picture {scene} />{/if}
+  <Fitted maxHeight={scene === null ? 'none' : 'calc(9.5 * var(--headline-room, 1) * var(--unit))'}>
     {#if question.kind === 'choice'}
       <ol style:--columns={columns}>
         {#each question.choices as text, index (index)}
-          <li style:background={choiceColour(index)}><b>{index + 1}</b> <span dir="auto">{text}</span></li>
+          <li><b>{index + 1}</b> <span dir="auto">{text}</span></li>
         {/each}
       </ol>
     {:else if question.range !== null}
@@ -62,7 +69,12 @@
   }
   .pictured {
     grid-template-rows: auto minmax(0, 1fr) auto auto;
-    gap: 0.4em;
+    gap: 0.3em;
+  }
+  .given {
+    color: var(--accent);
+    font-size: 1.15em;
+    font-weight: 600;
   }
   ol {
     display: grid;
@@ -72,14 +84,16 @@
     font-size: 1.5em;
   }
   .pictured ol {
-    font-size: 1.15em;
+    gap: 0.3em;
+    font-size: 1.05em;
   }
   li {
     display: flex;
     align-items: center;
     gap: 0.55em;
-    padding: 0.4em 0.65em;
+    padding: 0.25em 0.55em;
     border-radius: 0.5em;
+    background: var(--choice);
     color: var(--on-choice);
     font-weight: 620;
     line-height: 1.15;
@@ -102,9 +116,9 @@
     align-self: center;
   }
   .number {
-    padding: 0.5em 1em;
+    padding: 0.25em 1em;
     border-radius: 0.45em;
-    background: var(--choice-1);
+    background: var(--choice);
     color: var(--on-choice);
     font-size: 1.4em;
     font-weight: 650;
@@ -114,7 +128,6 @@
     display: flex;
     align-items: center;
     gap: 0.7em;
-    min-height: 1.6em;
     color: var(--ink-soft);
   }
   .discuss {
@@ -142,6 +155,22 @@
   @container (orientation: portrait) and (max-width: 32rem) {
     ol {
       grid-template-columns: minmax(0, 1fr);
+      grid-auto-rows: auto;
+      font-size: 1.2em;
+    }
+    .pictured ol,
+    .given {
+      font-size: 1em;
+    }
+    .pictured li {
+      padding-block: 0.15em;
+    }
+    .meter {
+      display: none;
+    }
+    .count {
+      flex: none;
+      margin-inline-start: auto;
     }
   }
 </style>

@@ -1,26 +1,21 @@
 <script lang="ts">
   import Card from './Card.svelte';
-  import ChoiceVotes from './ChoiceVotes.svelte';
+  import ClassAnswers from './ClassAnswers.svelte';
   import type { ContentOf } from './content.ts';
   import Evidence from './Evidence.svelte';
   import Fitted from './Fitted.svelte';
-  import GoalBar from './GoalBar.svelte';
   import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
   import TermCard from './TermCard.svelte';
   import { slideWords as words } from './words.ts';
 
+  /** A whole result on one slide, for lessons that do not reveal it in beats. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
 
-  const { question, votes, evidence, goal } = $derived(content);
+  const { evidence } = $derived(content);
   /** The picture is of one run, so it is left out where the answer rests on several. */
   const scene = $derived(new Set(evidence.map(({ run }) => run)).size > 1 ? null : content.scene);
-  const score = $derived.by(() => {
-    const [first, second] = votes.filter(({ voters }) => voters > 0);
-    if (first === undefined) return null;
-    return second === undefined ? words.wereRight(first) : words.improved(first, second);
-  });
 </script>
 
 <div class="result">
@@ -44,21 +39,8 @@
       </div>
     {/if}
     <Fitted>
-      <div class="answers">
-        <!-- The answer to a closing question makes no sense without it. -->
-        {#if scene === null}<p class="asked" dir="auto">{question.text}</p>{/if}
-        {#if question.kind !== 'goal'}
-          <ChoiceVotes
-            choices={question.choices}
-            isNumbered={question.kind === 'choice'}
-            counts={votes.map(({ counts }) => counts)}
-            right={question.choices.map((_, index) => Number(index === content.rightChoice))}
-          />
-          {#if score !== null}<p class="score tabular">{score}</p>{/if}
-        {:else if goal !== null}
-          <div><GoalBar {goal} showsText={false} /></div>
-        {/if}
-      </div>
+      <!-- The answer to a closing question makes no sense without it. -->
+      <ClassAnswers {content} showsQuestion={scene === null} />
     </Fitted>
   </div>
   {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
@@ -98,23 +80,6 @@
   .quoted .why {
     padding-bottom: 0;
     font-size: 1em;
-  }
-  .answers {
-    display: flex;
-    flex-direction: column;
-    gap: 0.4em;
-  }
-  .answers > :global(ol) {
-    flex: 1 0 auto;
-  }
-  .score {
-    color: var(--ok);
-    font-weight: 680;
-    text-align: center;
-    white-space: pre-line;
-  }
-  .asked {
-    color: var(--ink-soft);
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .columns {

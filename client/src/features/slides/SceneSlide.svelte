@@ -7,7 +7,12 @@
   import Picture from './Picture.svelte';
   import { slideWords as words } from './words.ts';
 
-  const { content }: { readonly content: ContentOf<'scene'> } = $props();
+  /** `showing` changes whenever the motion is to start from its beginning. */
+  const { content, showing }: { readonly content: ContentOf<'scene'>; readonly showing: string } = $props();
+
+  /** The showing whose motion has come to rest. */
+  let rested = $state<string | null>(null);
+  const outcome = $derived(rested === showing ? content.outcome : null);
 
   const NAMED_MAX = 3;
   const waiting = $derived.by(() => {
@@ -21,15 +26,17 @@
   const tally = $derived.by(() => {
     if (content.tally === null) return '';
     const { shown, clusters, finished, same } = content.tally;
-    return finished < clusters || same === null
-      ? words.finished(shown, finished, clusters)
-      : words.same(shown, same, clusters);
+    if (finished < clusters) return words.finished(finished, clusters);
+    if (same === null) return words.shownCluster(shown, clusters);
+    return same === clusters ? '' : words.endedDifferently(shown, clusters - same);
   });
 </script>
 
 <div class="scene">
-  <Caption caption={content.caption} outcome={content.outcome} />
-  <Picture scene={content.scene} isCompact={content.deciding !== undefined} />
+  <Caption caption={content.caption} {outcome} expectsOutcome={content.hasOutcome} />
+  {#key showing}
+    <Picture scene={content.scene} onmotion={(isMoving) => (rested = isMoving ? null : showing)} />
+  {/key}
   <div class="below">
     {#if content.goal !== null}<GoalBar goal={content.goal} showsText />{/if}
     <div class="status">
@@ -49,7 +56,7 @@
   .scene {
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    gap: 0.4em;
+    gap: 0.25em;
   }
   .below {
     display: grid;
@@ -57,7 +64,7 @@
   }
   .status {
     display: grid;
-    grid-template: 1.8em / minmax(0, 1fr);
+    grid-template: 1.55em / minmax(0, 1fr);
   }
   .line {
     display: flex;
@@ -65,22 +72,32 @@
     gap: 0.8em;
   }
   .run {
-    padding: 0.2em 0.8em;
+    padding: 0.1em 0.8em;
     border-radius: 0.5em;
     background: var(--ink);
     color: var(--on-ink);
   }
   .waiting {
-    padding: 0.15em 0.7em;
+    padding: 0.1em 0.7em;
     border-radius: 0.5em;
     background: var(--accent);
     color: var(--surface);
-    font-size: 1.12em;
     font-weight: 650;
   }
   .tally {
     flex: none;
     margin-inline-start: auto;
     color: var(--ink-soft);
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .status {
+      grid-template-rows: 2.8em;
+    }
+    .line {
+      gap: 0.4em;
+    }
+    .tally {
+      flex: initial;
+    }
   }
 </style>

@@ -21,7 +21,7 @@
     display: grid;
     grid-template-columns: auto minmax(2em, 1fr) auto;
     align-items: center;
-    gap: 0.25em 0.8em;
+    gap: 0 0.8em;
   }
   p {
     display: contents;

@@ -13,6 +13,8 @@
   import ResultSlide from './ResultSlide.svelte';
   import SceneSlide from './SceneSlide.svelte';
   import SummarySlide from './SummarySlide.svelte';
+  import TermSlide from './TermSlide.svelte';
+  import VotesSlide from './VotesSlide.svelte';
   import { slideWords as words } from './words.ts';
 
   /** A lesson's slide. It fills its box, which needs a height, and scales with it. */
@@ -29,6 +31,7 @@
 
   const { content, lesson } = $derived(slide);
   const join = $derived({ code, url: joinUrl, isNewAddress });
+  const showing = $derived([lesson.id, slide.index, slide.repeats].join());
 </script>
 
 {#if slide.hasPoll && poll !== null}
@@ -43,23 +46,32 @@
     {join}
   >
     {#if content.kind === 'scene'}
-      <SceneSlide {content} />
-    {:else if content.kind === 'round'}
-      <RoundSlide {content} />
-    {:else if content.kind === 'debrief'}
-      <DebriefSlide {content} />
-    {:else if content.kind === 'moment'}
-      <MomentSlide {content} />
-    {:else if content.kind === 'plot'}
-      <PlotSlide {content} />
-    {:else if content.kind === 'question'}
-      <QuestionSlide {content} />
-    {:else if content.kind === 'result'}
-      <ResultSlide {content} />
-    {:else if content.kind === 'compare'}
-      <CompareSlide {content} />
+      <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
+      <SceneSlide {content} {showing} />
     {:else}
-      <SummarySlide {content} />
+      {#key showing}
+        {#if content.kind === 'round'}
+          <RoundSlide {content} />
+        {:else if content.kind === 'debrief'}
+          <DebriefSlide {content} />
+        {:else if content.kind === 'moment'}
+          <MomentSlide {content} />
+        {:else if content.kind === 'plot'}
+          <PlotSlide {content} />
+        {:else if content.kind === 'question'}
+          <QuestionSlide {content} />
+        {:else if content.kind === 'compare'}
+          <CompareSlide {content} />
+        {:else if content.kind === 'summary'}
+          <SummarySlide {content} />
+        {:else if content.beat === 'votes'}
+          <VotesSlide {content} />
+        {:else if content.beat === 'term' && content.term !== null}
+          <TermSlide term={content.term} why={content.explanation} />
+        {:else}
+          <ResultSlide {content} />
+        {/if}
+      {/key}
     {/if}
   </Frame>
 {/if}

@@ -2,12 +2,15 @@
   import type { Term } from '../../../../shared/teaching/slide.ts';
   import Fitted from './Fitted.svelte';
 
-  const { term }: { readonly term: Term } = $props();
+  const { term, isNameOnly = false }: { readonly term: Term; readonly isNameOnly?: boolean } = $props();
 </script>
 
 <div class="term">
-  <Fitted maxHeight="calc(2.9 * var(--unit))">
-    <p dir="auto"><dfn>{term.name}</dfn> <span>{term.definition}</span></p>
+  <Fitted maxHeight="calc(2.9 * var(--term-room, 1) * var(--unit))">
+    <p dir="auto">
+      <dfn>{term.name}</dfn>
+      {#if !isNameOnly}<span>{term.definition}</span>{/if}
+    </p>
   </Fitted>
 </div>
 
@@ -24,6 +27,9 @@
     gap: 0.9em;
     font-size: 1.08em;
   }
+  dfn:only-child {
+    max-width: none;
+  }
   dfn {
     flex: none;
     max-width: 42%;
@@ -31,5 +37,19 @@
     font-style: normal;
     font-weight: 780;
     letter-spacing: -0.02em;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .term {
+      --term-room: 2.4;
+      padding-block: 0.35em;
+    }
+    p {
+      display: grid;
+      gap: 0;
+      font-size: 1em;
+    }
+    dfn {
+      max-width: none;
+    }
   }
 </style>

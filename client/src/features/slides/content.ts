@@ -1,3 +1,25 @@
 import type { SlideContent } from '../../../../shared/teaching/slide.ts';
 
 export type ContentOf<Kind extends SlideContent['kind']> = Extract<SlideContent, { kind: Kind }>;
+
+/** Whether a slide draws a cluster in which something has happened. */
+export function hasMotion(content: SlideContent): boolean {
+  switch (content.kind) {
+    case 'scene':
+    case 'debrief':
+      return true;
+    case 'moment':
+      return content.side !== 'node';
+    case 'result':
+      return content.beat === null && content.scene !== null;
+    case 'summary':
+      return content.scene !== null;
+    case 'compare':
+      return content.runs.every(({ scene }) => scene !== null);
+    case 'lobby':
+    case 'question':
+    case 'round':
+    case 'plot':
+      return false;
+  }
+}

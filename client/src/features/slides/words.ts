@@ -41,10 +41,10 @@ export const slideWords = {
     `${counted(count, { one: 'student is', other: 'students are' })} deciding. Check your phone.`,
   loadingPicture: 'Loading the picture…',
   run: 'Run:',
-  finished: (shown: number, finished: number, of: number): string =>
-    `Cluster ${shown} · ${finished} of ${of} finished`,
-  same: (shown: number, same: number, of: number): string =>
-    `Cluster ${shown} · ${same} of ${of} clusters match`,
+  finished: (finished: number, of: number): string => `${finished} of ${of} clusters finished`,
+  shownCluster: (shown: number, of: number): string => `Cluster ${shown} of ${of}`,
+  endedDifferently: (shown: number, others: number): string =>
+    `This is cluster ${shown}. ${counted(others, { one: 'other', other: 'others' })} ended differently.`,
   disturbance: {
     live: 'Extra requests or faults reached this cluster.',
     replaced: 'Showing the run without the extra requests or faults.',
@@ -58,7 +58,7 @@ export const slideWords = {
   },
 
   vote: 'Vote on your phone.',
-  discuss: 'Discuss it with a neighbour, then vote again.',
+  discuss: 'Discuss, then vote again.',
   closed: 'Voting is closed.',
   tryGoal: 'Use your phone to make it happen.',
   answered: (count: number, of: number): string => `${count} of ${of} answered`,
@@ -70,7 +70,7 @@ export const slideWords = {
   bothVotes: 'First vote → after discussion',
   wereRight: ({ right, voters }: VoteResult): string => `${right} of ${voters} answered right`,
   improved: (first: VoteResult, second: VoteResult): string =>
-    `${first.right} of ${first.voters} right at first,\n${second.right} of ${second.voters} after discussion`,
+    `${first.right} of ${first.voters} right at first, ${second.right} of ${second.voters} after discussion`,
   rightOnce: 'Answered right',
   rightFirst: 'Right at first',
   rightSecond: 'After discussion',
@@ -82,6 +82,7 @@ export const slideWords = {
   moreRequests: (count: number): string =>
     `and ${counted(count, { one: 'earlier request', other: 'earlier requests' })}`,
   why: 'Why',
+  given: 'Remember:',
   noGrade: 'The run did not decide this question.',
   clustersDiffer: 'The outcome differed between clusters.',
   goalReachedIn: (count: number): string => `Reached in ${clusters(count)}.`,

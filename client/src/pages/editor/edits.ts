@@ -104,6 +104,7 @@ export function setStep(lesson: Lesson, index: number, step: Step): void {
   // A picture of a key that no request names any more would be empty.
   for (const view of [
     lesson.view,
+    ...[lesson.apply, lesson.apply?.recap, lesson.summary].map((pictured) => pictured?.view),
     ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : undefined)),
   ])
     if (view?.keys?.includes(old.key) === true) view.keys = undefined;
@@ -119,6 +120,7 @@ export function slideWords({ words }: Lesson, id: string): SlideWords {
 export function removeOutcome(lesson: Lesson, id: string): void {
   const slide = lesson.slides?.find((one) => 'id' in one && one.id === id);
   if (slide !== undefined && 'when' in slide) slide.when = undefined;
+  if (lesson.apply?.recap?.id === id) lesson.apply.recap.when = undefined;
   slideWords(lesson, id).outcome = undefined;
 }
 
@@ -137,6 +139,39 @@ export function splitScene(lesson: Lesson, index: number): void {
   const until = Math.round((sceneStart(lesson, index) + slide.until) / 2);
   lesson.slides?.splice(index, 0, { kind: 'scene', id, until, run: slide.run });
   slideWords(lesson, id).caption = defaults.caption;
+}
+
+/** Reveals the result in beats: the votes, what happened, and the term if the lesson has one. */
+export function splitResult(lesson: Lesson): void {
+  const { slides = [], words } = lesson;
+  const index = slides.findIndex(({ kind }) => kind === 'result');
+  const result = slides[index];
+  if (result?.kind !== 'result') return;
+  const captioned = (stem: string, caption: string): string => {
+    const id = unusedName(stem, Object.keys(words.slides ?? {}));
+    slideWords(lesson, id).caption = caption;
+    return id;
+  };
+  const { at: until, view, focus } = result;
+  const beats: SlideSpec[] = [{ kind: 'recap', id: captioned('recap', defaults.recap), until, view, focus }];
+  if (words.term !== undefined) beats.push({ kind: 'term', id: captioned('term', defaults.why) });
+  result.votesOnly = true;
+  slides.splice(index + 1, 0, ...beats);
+}
+
+export function setClosingAnswer(lesson: Lesson, expected: number): void {
+  lesson.apply = { ...lesson.apply, expected };
+}
+
+export function removeClosingQuestion(lesson: Lesson): void {
+  removeClosingRecap(lesson);
+  lesson.apply = lesson.words.apply = undefined;
+}
+
+function removeClosingRecap({ apply, words }: Lesson): void {
+  if (apply?.recap === undefined) return;
+  delete words.slides?.[apply.recap.id];
+  apply.recap = undefined;
 }
 
 /** The script time at which the scene at this index begins. */
@@ -162,9 +197,9 @@ export function useAutomaticSlides(lesson: Lesson): void {
 /** Turns the automatic slides into slides that can be edited. Throws LessonError. */
 export function useOwnSlides(lesson: Lesson): void {
   const slides: SlideSpec[] = [];
-  for (const { spec, words } of planOf(parseLesson(JSON.parse(JSON.stringify(lesson)))).slides) {
+  for (const { spec, words, section } of planOf(parseLesson(JSON.parse(JSON.stringify(lesson)))).slides) {
     if (spec.kind === 'question' || spec.kind === 'result') slides.push(spec);
-    if (!('id' in spec)) continue;
+    if (!('id' in spec) || section === 'apply') continue;
     slides.push(spec.kind === 'scene' ? { ...spec, until: Math.min(spec.until, lesson.script.until) } : spec);
     slideWords(lesson, spec.id).caption = words.caption;
   }
@@ -191,8 +226,12 @@ export function removeRun(lesson: Lesson, name: string): void {
     if ('runs' in slide) slide.runs = slide.runs.filter((run) => run !== name);
     if (slide.kind === 'question' && slide.about?.run === name) slide.about = slide.preview = undefined;
   }
+  const { apply } = lesson;
+  if (apply?.about?.run === name) apply.about = apply.preview = apply.view = apply.focus = undefined;
+  if (apply?.recap?.run === name) removeClosingRecap(lesson);
+  if (lesson.summary?.run === name) lesson.summary = undefined;
   removeSlides(lesson, (slide) =>
-    slide.kind === 'scene' ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,
+    'run' in slide ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,
   );
 }
 

@@ -200,6 +200,23 @@ export const formWords = {
     Record<string, string | undefined>
   >,
   untrue: 'Outcome not true',
+  given: 'Fact to keep in view during the vote (optional)',
+  takeaway: 'Summary in one sentence (optional)',
+  closingCaption: 'Caption of the answer’s picture',
+  recapTimes: { from: 'Shows from (s)', until: 'Shows until (s)' },
+  splitResult: 'Split into votes, picture and term',
+  tooLong:
+    'These slides may be hard to read from the last row. Shorten or split them, or their text will shrink.',
+  wordCount: (slide: string, words: number, max: number): string =>
+    `${slide}: ${words} words; about ${max} fit.`,
+  unnumbered: {
+    question: 'The question',
+    result: 'The result',
+    apply: 'The closing question',
+    'apply-result': 'The answer to the closing question',
+    'apply-recap': 'The picture of that answer',
+    summary: 'The summary',
+  },
   caption: 'Caption',
   until: 'Plays until (s)',
   outcome: 'Outcome, shown when the slide has played',
@@ -337,6 +354,8 @@ export const conditionWords = {
 
 /** The first text of things that the editor adds to a lesson. */
 export const defaults = {
+  recap: 'This is what happened.',
+  why: 'Say in one sentence why it came out this way.',
   choices: ['Every request succeeds', 'No request succeeds'],
   choice: 'A confirmed write is lost',
   unit: 'requests',

@@ -123,7 +123,9 @@
   });
 
   function onkeydown(event: KeyboardEvent): void {
-    if (lesson !== null && page === null && homework === null) pressSlideKey(event, controls, false);
+    if (lesson === null || page !== null) return;
+    // Homework must not skip a turn or a question, so its keys do not move through the lesson.
+    if (homework === null || event.key.toLowerCase() === 'r') pressSlideKey(event, controls, false);
   }
 </script>
 

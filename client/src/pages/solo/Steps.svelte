@@ -1,4 +1,5 @@
 <script lang="ts">
+  import PlayAgainButton from '../console/presenter/PlayAgainButton.svelte';
   import StepButtons from '../console/presenter/StepButtons.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
   import Button from '../../ui/Button.svelte';
@@ -43,6 +44,7 @@
     >
       {t.back}
     </Button>
+    <PlayAgainButton {controls} />
     <Button
       tone={primary.press === null ? 'plain' : 'primary'}
       wide
@@ -56,10 +58,16 @@
 
 <style>
   div {
-    display: grid;
-    grid-template-columns: auto minmax(0, 26rem);
-    justify-content: space-between;
+    display: flex;
     gap: var(--space-2);
+  }
+  div > :global(:last-child) {
+    flex: 0 1 26rem;
+    min-width: 0;
+    margin-inline-start: auto;
+  }
+  div > :global(:not(:last-child)) {
+    flex: none;
   }
   section :global(.steps.bar .next) {
     flex: 0 1 26rem;

@@ -26,10 +26,10 @@
     line-height: 1;
   }
   .square {
-    border: 0.2em solid var(--choice-2);
+    border: 0.2em solid var(--ink);
   }
   .diamond {
-    border: 0.2em solid var(--choice-3);
+    border: 0.2em solid var(--info);
     rotate: 45deg;
   }
 </style>

@@ -11,40 +11,46 @@
   /** One decision as it stood on its student's phone, beside what the node could not know. */
   const { content }: { readonly content: ContentOf<'moment'> } = $props();
 
-  const { moment } = $derived(content);
+  const { moment, side } = $derived(content);
   const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
   const outcome = $derived.by(() => {
     if (moment === null || text === null) return null;
     const { move, damage } = moment;
-    return `${words.move(move)} ${damage === null ? text.option(move.option).effect : describeDamage(damage)}`;
+    const effect = damage === null ? text.option(move.option).effect : describeDamage(damage);
+    if (side === undefined) return `${words.move(move)} ${effect}`;
+    return side === 'node' ? words.move(move) : effect;
   });
 </script>
 
 <div class="moment">
-  <Caption caption={content.caption} {outcome} />
+  <Caption caption={content.caption} {outcome} expectsOutcome />
   {#if moment === null || text === null}
     <p class="empty" role="status">{content.isLoading ? words.loading : words.noMoment}</p>
   {:else}
-    <div class="sides">
-      <h3>{words.saw(moment.move.node)}</h3>
-      <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
-      <div class="phone">
-        <Fitted>
-          <div class="screen">
-            <p class="title">{text.title}</p>
-            <div class="facts"><DecisionFacts facts={text.facts} /></div>
-            <ul>
-              {#each moment.move.options as option (option)}
-                {@const isChosen = option === moment.move.option}
-                <li class={{ chosen: isChosen }}>
-                  {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
-                </li>
-              {/each}
-            </ul>
+    <div class={['sides', { both: side === undefined }]}>
+      {#if side !== 'cluster'}<div class="side node">
+          <h3>{words.saw(moment.move.node)}</h3>
+          <div class="phone">
+            <Fitted>
+              <div class="screen">
+                <p class="title">{text.title}</p>
+                <div class="facts"><DecisionFacts facts={text.facts} /></div>
+                <ul>
+                  {#each moment.move.options as option (option)}
+                    {@const isChosen = option === moment.move.option}
+                    <li class={{ chosen: isChosen }}>
+                      {text.option(option).button}{#if isChosen}<small>{words.chosen}</small>{/if}
+                    </li>
+                  {/each}
+                </ul>
+              </div>
+            </Fitted>
           </div>
-        </Fitted>
-      </div>
-      <Picture scene={moment.scene} isCompact />
+        </div>{/if}
+      {#if side !== 'node'}<div class="side">
+          <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
+          <Picture scene={moment.scene} isCompact />
+        </div>{/if}
     </div>
   {/if}
 </div>
@@ -61,8 +67,21 @@
   }
   .sides {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / 15em minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.3em 1em;
+  }
+  .both {
+    grid-template-columns: 16em minmax(0, 1fr);
+  }
+  .side {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.3em;
+  }
+  .node:only-child {
+    justify-self: center;
+    width: min(100%, 24em);
+    font-size: 1.2em;
   }
   h3 {
     display: flex;
@@ -72,7 +91,7 @@
   }
   h3 span {
     color: var(--ink-soft);
-    font-size: 0.8em;
+    font-size: 0.87em;
     font-weight: 550;
   }
   .phone {
@@ -118,10 +137,21 @@
   }
   small {
     margin-inline-start: 0.6em;
-    font-size: 0.85em;
+    font-size: 1em;
     font-weight: 500;
   }
   small::before {
     content: '← ';
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .both {
+      grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
+    }
+    .node:only-child {
+      font-size: 1em;
+    }
+    .phone {
+      padding: 0.4em;
+    }
   }
 </style>

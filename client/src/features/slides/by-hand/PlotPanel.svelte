@@ -135,7 +135,7 @@
     position: absolute;
     bottom: 100%;
     left: 50%;
-    font-size: 0.65em;
+    font-size: 0.67em;
     font-weight: 700;
     translate: -50% 0;
     white-space: nowrap;

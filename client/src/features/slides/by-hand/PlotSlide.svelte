@@ -76,4 +76,14 @@
     align-items: center;
     gap: 0.5em;
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .panels {
+      flex-direction: column;
+      gap: 0.3em;
+      font-size: 0.8em;
+    }
+    ul {
+      font-size: 0.85em;
+    }
+  }
 </style>

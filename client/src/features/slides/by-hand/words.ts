@@ -15,12 +15,12 @@ export const roundWords = {
   loading: 'Replaying the round…',
   shown: ({ shown, clusters }: ShownCluster): string =>
     clusters > 1 ? `Cluster ${shown} of ${clusters}` : '',
-  inClass: (count: number): string => `${count} in the class`,
+  inClass: (count: number): string => `(class: ${count})`,
   noDamage: ({ fail }: RoundScore, labels: ScoreLabels): string =>
     fail === 0 ? 'Nothing broke.' : `Nothing broke, but there was a price. ${labels.fail}: ${fail}.`,
   move: moveText,
   byRule: 'The rule would have done that too.',
-  moreDamage: (count: number): string => `and ${count} more`,
+  moreDamage: (count: number): string => `(and ${count} more)`,
 
   saw: (node: string): string => `What ${node} saw`,
   truth: 'What was really going on',

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
-  import { choiceColour } from '../../../features/slides/choice-colour.ts';
   import { presenterWords as t } from './words.ts';
 
   /** The lesson's question. Votes and answer are shown only on request: students may see this screen. */
@@ -17,7 +16,7 @@
   <ol>
     {#each question.choices as choice, index (index)}
       <li class={{ expected: choice === question.expected }}>
-        <b style:background={choiceColour(index)}>{index + 1}</b>
+        <b>{index + 1}</b>
         <span dir="auto">{choice}</span>
         {#if question.counts.length > 0}<strong class="tabular">
             <span class="unseen">{t.votesLabel}:</span>
@@ -57,6 +56,7 @@
   }
   b {
     border-radius: var(--radius-s);
+    background: var(--choice);
     color: var(--on-choice);
     text-align: center;
   }

@@ -4,6 +4,7 @@
   import type { Snippet } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import { nextLabel } from './next-label.ts';
+  import PlayAgainButton from './PlayAgainButton.svelte';
   import type { LessonProps } from './props.ts';
   import { presenterWords as t } from './words.ts';
 
@@ -48,6 +49,7 @@
       {controls.isConfirmingClose ? t.keepVoting : t.back}
     </Button>
   </span>
+  <PlayAgainButton {controls} {size} {tone} />
   {@render children?.()}
   <div class="message">
     {#if message !== null}<p role="alert">{message}</p>{/if}
@@ -149,7 +151,7 @@
     }
   }
   @media (max-width: 24rem) {
-    .steps :global(svg) {
+    span :global(svg) {
       display: none;
     }
   }

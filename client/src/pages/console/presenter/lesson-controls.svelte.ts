@@ -1,5 +1,6 @@
 import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
+import { hasMotion } from '../../../features/slides/content.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import type { Cues } from '../state/cues.svelte.ts';
@@ -91,6 +92,16 @@ export class LessonControls {
     }
   }
 
+  /** Whether the slide on the wall has a picture, whose motion can be played again. */
+  get canPlayAgain(): boolean {
+    const { slide } = this.#classroom;
+    return slide !== null && !slide.hasPoll && hasMotion(slide.content);
+  }
+
+  playAgain(): void {
+    if (this.canPlayAgain && !this.isBusy) this.#move('play-again');
+  }
+
   voteAgain(): void {
     if (!this.isBusy) this.#move('vote-again');
   }
@@ -120,7 +131,8 @@ export class LessonControls {
   #move(move: SlideCue['move']): void {
     const { slide, notes } = this.#classroom;
     if (slide === null || notes === null) return;
-    this.#doublePress.start(DOUBLE_PRESS_MS);
+    // Next never waits for the motion.
+    if (move !== 'play-again') this.#doublePress.start(DOUBLE_PRESS_MS);
     void this.#cues.slide({ kind: 'slide', move, act: notes.act, from: slide.index });
   }
 

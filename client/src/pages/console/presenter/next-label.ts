@@ -16,5 +16,5 @@ export function nextLabel(
   if (content.kind === 'lobby') return t.start;
   const isVoting = content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal';
   if (isVoting) return next.to === 'result' ? t.closeAndAnswer : t.closeAndRun;
-  return t.to[next.to];
+  return next.beat === 'term' ? t.term : t.to[next.to];
 }

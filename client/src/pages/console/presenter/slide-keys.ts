@@ -1,20 +1,22 @@
 import type { LessonControls } from './lesson-controls.svelte.ts';
 
 /** Clickers send PageDown and PageUp, or one pair of arrow keys. */
-const MOVES: Readonly<Record<string, 'next' | 'back' | undefined>> = {
+const MOVES: Readonly<Record<string, 'next' | 'back' | 'playAgain' | undefined>> = {
   PageDown: 'next',
   PageUp: 'back',
   ArrowRight: 'next',
   ArrowLeft: 'back',
   ArrowDown: 'next',
   ArrowUp: 'back',
+  r: 'playAgain',
+  R: 'playAgain',
 };
 const FIELDS = 'input, textarea, select, [contenteditable]';
 
 /** Navigates the lesson by keyboard or clicker. Up and Down still scroll the page or a `data-scrolls` element. */
 export function pressSlideKey(
   event: KeyboardEvent,
-  controls: Pick<LessonControls, 'next' | 'back'>,
+  controls: Pick<LessonControls, 'next' | 'back' | 'playAgain'>,
   pageScrolls: boolean,
 ): void {
   const target = event.target instanceof Element ? event.target : null;

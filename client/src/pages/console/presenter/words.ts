@@ -23,6 +23,8 @@ export const presenterWords = {
 
   steps: 'Lesson controls',
   back: 'Back',
+  playAgain: 'Play again',
+  playAgainHint: 'Play the slide’s motion again (R)',
   keepVoting: 'Keep voting',
   voteAgain: 'Discuss and vote again',
   next: {
@@ -40,6 +42,7 @@ export const presenterWords = {
       compare: 'Next: compare the runs',
       summary: 'Next: summary',
     } satisfies Record<SlideContent['kind'], string>,
+    term: 'Next: name it',
     closeAndRun: 'Close the vote and run it',
     closeAndAnswer: 'Close the vote and show the answer',
     closeAnyway: 'Close the vote anyway',

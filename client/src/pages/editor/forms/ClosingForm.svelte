@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CHOICES_MAX } from '../../../../../shared/teaching/question.ts';
   import Button from '../../../ui/Button.svelte';
-  import { indexAfterRemoval } from '../edits.ts';
+  import { indexAfterRemoval, removeClosingQuestion, setClosingAnswer, slideWords } from '../edits.ts';
   import Place from '../fields/Place.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import RightAnswer from '../fields/RightAnswer.svelte';
@@ -10,33 +10,40 @@
   import TextInput from '../fields/TextInput.svelte';
   import { letterOf } from '../problems.ts';
   import { getSession } from '../session.svelte.ts';
+  import { unlessEmpty } from '../values.ts';
   import { fieldLabels, formWords as t } from '../words.ts';
 
   const session = getSession();
   const { lesson } = $derived(session);
   const { apply } = $derived(lesson.words);
+  const recap = $derived(lesson.apply?.recap?.id);
 
-  function setPresent(isPresent: boolean): void {
-    lesson.apply = isPresent ? { expected: 0 } : undefined;
-    lesson.words.apply = isPresent ? { question: '', choices: ['', ''], explains: '' } : undefined;
+  function add(): void {
+    lesson.apply = { expected: 0 };
+    lesson.words.apply = { question: '', choices: ['', ''], explains: '' };
   }
 
   function removeAnswer(index: number): void {
     apply?.choices.splice(index, 1);
-    lesson.apply = { expected: indexAfterRemoval(lesson.apply?.expected ?? 0, index) };
+    setClosingAnswer(lesson, indexAfterRemoval(lesson.apply?.expected ?? 0, index));
   }
 </script>
 
 <Section title={fieldLabels['words.apply']} text={t.closingText}>
   <Place at="words.apply">
     {#if apply === undefined}
-      <Row><Button size="s" onclick={() => setPresent(true)}>{t.addClosing}</Button></Row>
+      <Row><Button size="s" onclick={add}>{t.addClosing}</Button></Row>
     {:else}
       <TextInput
         label={t.closingQuestion}
         rows={2}
         value={apply.question}
         onchange={(text) => (apply.question = text)}
+      />
+      <TextInput
+        label={t.given}
+        value={lesson.words.slides?.['apply']?.given}
+        onchange={(text) => (slideWords(lesson, 'apply').given = unlessEmpty(text))}
       />
       {#each apply.choices as choice, i (i)}
         {@const label = t.closingAnswer(letterOf(i))}
@@ -46,7 +53,7 @@
             group="closing"
             {label}
             checked={lesson.apply?.expected === i}
-            onchange={() => (lesson.apply = { expected: i })}
+            onchange={() => setClosingAnswer(lesson, i)}
           />
           <RemoveButton
             label={t.removeNamed(label)}
@@ -61,11 +68,26 @@
         value={apply.explains}
         onchange={(text) => (apply.explains = text)}
       />
+      {#if recap !== undefined}
+        {@const words = lesson.words.slides?.[recap]}
+        <TextInput
+          label={t.closingCaption}
+          value={words?.caption}
+          onchange={(text) => (slideWords(lesson, recap).caption = text)}
+        />
+        {#if lesson.apply?.recap?.when !== undefined}
+          <TextInput
+            label={t.outcome}
+            value={words?.outcome}
+            onchange={(text) => (slideWords(lesson, recap).outcome = unlessEmpty(text))}
+          />
+        {/if}
+      {/if}
       <Row>
         <Button size="s" disabled={apply.choices.length >= CHOICES_MAX} onclick={() => apply.choices.push('')}
           >{t.addAnswer}</Button
         >
-        <Button size="s" onclick={() => setPresent(false)}>{t.removeClosing}</Button>
+        <Button size="s" onclick={() => removeClosingQuestion(lesson)}>{t.removeClosing}</Button>
       </Row>
     {/if}
   </Place>

@@ -4,7 +4,7 @@
   import type { SlideSpec, SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
-  import { removeOutcome, removeSlides, sceneStart, slideWords, splitScene } from '../edits.ts';
+  import { removeOutcome, removeSlides, sceneStart, slideWords, splitResult, splitScene } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import Row from '../fields/Row.svelte';
@@ -49,7 +49,7 @@
   }
 
   function addOutcome(): void {
-    if (slide.kind !== 'scene' && slide.kind !== 'compare') return;
+    if (slide.kind !== 'scene' && slide.kind !== 'recap' && slide.kind !== 'compare') return;
     slide.when = requestCondition('every');
     edit().outcome = defaults.outcome;
   }
@@ -60,6 +60,22 @@
 {/if}
 {#if slide.kind === 'scene'}
   <NumberInput label={t.until} scale={1000} value={slide.until} onchange={(until) => (slide.until = until)} />
+{:else if slide.kind === 'recap'}
+  <Row>
+    {#each ['from', 'until'] as const as end (end)}
+      <NumberInput
+        label={t.recapTimes[end]}
+        scale={1000}
+        value={slide[end]}
+        onchange={(time) => (slide[end] = time)}
+        onclear={() => (slide[end] = undefined)}
+      />
+    {/each}
+  </Row>
+{:else if slide.kind === 'question'}
+  <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
+{:else if slide.kind === 'result' && slide.votesOnly !== true}
+  <Row><Button size="s" onclick={() => splitResult(lesson)}>{t.splitResult}</Button></Row>
 {/if}
 {#if 'when' in slide && slide.when !== undefined}
   <TextInput
@@ -116,7 +132,7 @@
   <Row>
     {#if 'when' in slide && slide.when !== undefined}
       <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t.removeOutcome}</Button>
-    {:else if slide.kind === 'scene' || slide.kind === 'compare'}
+    {:else if slide.kind === 'scene' || slide.kind === 'recap' || slide.kind === 'compare'}
       <Button size="s" onclick={addOutcome}>{t.addOutcome}</Button>
     {/if}
     {#if slide.kind === 'scene'}<Button size="s" onclick={() => splitScene(lesson, index)}>{t.split}</Button

@@ -22,7 +22,7 @@
     </summary>
     {#if open}
       <div class="fields">
-        {#if ['scene', 'question', 'result'].includes(session.lesson.slides?.[index]?.kind ?? '')}
+        {#if ['scene', 'recap', 'question', 'result'].includes(session.lesson.slides?.[index]?.kind ?? '')}
           <div class="picture">
             {#if played?.scene != null}<ScenePicture scene={played.scene} />{/if}
           </div>

@@ -6,6 +6,7 @@
   import Row from '../fields/Row.svelte';
   import Section from '../fields/Section.svelte';
   import TextInput from '../fields/TextInput.svelte';
+  import { longSlides } from '../long-slides.ts';
   import { getSession } from '../session.svelte.ts';
   import { unlessEmpty } from '../values.ts';
   import { formWords as t } from '../words.ts';
@@ -16,6 +17,7 @@
   const automatic = $derived(
     played?.slides.flatMap(({ kind, words }) => words.caption ?? t.slideKinds[kind] ?? []) ?? [],
   );
+  const tooLong = $derived(longSlides(lesson));
 </script>
 
 <Section title={t.slides} text={lesson.slides === undefined ? t.automatic : t.staged}>
@@ -49,6 +51,19 @@
       {/each}
       <Row><Button size="s" onclick={() => useAutomaticSlides(lesson)}>{t.automaticSlides}</Button></Row>
     {/if}
+    <TextInput
+      label={t.takeaway}
+      value={lesson.words.slides?.['summary']?.takeaway}
+      onchange={(text) => (slideWords(lesson, 'summary').takeaway = unlessEmpty(text))}
+    />
+    {#if tooLong.length > 0}
+      <div class="warning">
+        <p>{t.tooLong}</p>
+        <ul>
+          {#each tooLong as { name, words, max } (name)}<li>{t.wordCount(name, words, max)}</li>{/each}
+        </ul>
+      </div>
+    {/if}
   </Place>
 </Section>
 
@@ -58,5 +73,15 @@
     font-size: var(--text-s);
     list-style: decimal;
     overflow-wrap: anywhere;
+  }
+  .warning {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-s);
+    background: var(--info-tint);
+    color: var(--info);
+    font-size: var(--text-s);
+  }
+  .warning p {
+    font-weight: 600;
   }
 </style>

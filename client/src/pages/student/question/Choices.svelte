@@ -18,7 +18,6 @@
       <button
         type="button"
         class={{ filled: mine === null ? isOpen : index === mine }}
-        style:--choice="var(--choice-{index + 1})"
         aria-pressed={index === mine}
         disabled={!isOpen}
         onclick={() => onanswer(index)}

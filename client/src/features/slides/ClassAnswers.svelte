@@ -1,0 +1,52 @@
+<script lang="ts">
+  import ChoiceVotes from './ChoiceVotes.svelte';
+  import type { ContentOf } from './content.ts';
+  import GoalBar from './GoalBar.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** How the class voted and how many were right, or how many clusters reached the goal. */
+  type Props = { readonly content: ContentOf<'result'>; readonly showsQuestion: boolean };
+  const { content, showsQuestion }: Props = $props();
+
+  const { question, votes, goal } = $derived(content);
+  const score = $derived.by(() => {
+    const [first, second] = votes.filter(({ voters }) => voters > 0);
+    if (first === undefined) return null;
+    return second === undefined ? words.wereRight(first) : words.improved(first, second);
+  });
+</script>
+
+<div class="answers">
+  {#if showsQuestion}<p class="asked" dir="auto">{question.text}</p>{/if}
+  {#if question.kind !== 'goal'}
+    <ChoiceVotes
+      choices={question.choices}
+      isNumbered={question.kind === 'choice'}
+      counts={votes.map(({ counts }) => counts)}
+      right={question.choices.map((_, index) => Number(index === content.rightChoice))}
+    />
+    {#if score !== null}<p class="score tabular">{score}</p>{/if}
+  {:else if goal !== null}
+    <div><GoalBar {goal} showsText={false} /></div>
+  {/if}
+</div>
+
+<style>
+  .answers {
+    display: flex;
+    flex-direction: column;
+    gap: 0.4em;
+  }
+  .answers > :global(ol) {
+    flex: 1 0 auto;
+  }
+  .score {
+    color: var(--ok);
+    font-weight: 680;
+    text-align: center;
+    text-wrap: balance;
+  }
+  .asked {
+    color: var(--ink-soft);
+  }
+</style>

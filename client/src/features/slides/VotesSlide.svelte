@@ -1,0 +1,36 @@
+<script lang="ts">
+  import ClassAnswers from './ClassAnswers.svelte';
+  import type { ContentOf } from './content.ts';
+  import Fitted from './Fitted.svelte';
+  import Headline from './Headline.svelte';
+  import Notice from './Notice.svelte';
+  import { slideWords as words } from './words.ts';
+
+  /** The first beat of a result: the answer, and how the class voted. */
+  const { content }: { readonly content: ContentOf<'result'> } = $props();
+</script>
+
+<div class="votes">
+  <Headline text={content.headline} />
+  <div class="large"><Fitted><ClassAnswers {content} showsQuestion /></Fitted></div>
+  {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
+</div>
+
+<style>
+  .votes {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.5em;
+    padding-block: 0.3em 0.5em;
+  }
+  .large {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    font-size: 1.35em;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .large {
+      font-size: 1.05em;
+    }
+  }
+</style>

@@ -1,0 +1,16 @@
+import type { Lesson } from './lesson.ts';
+import { MAIN, runNames } from './scripts.ts';
+import type { SlideSpec } from './slide-spec.ts';
+
+/** The runs that a lesson compares: all but those that only picture its closing question. */
+export function comparedRuns(lesson: Lesson): string[] {
+  const closing = [lesson.apply?.about?.run, lesson.apply?.recap?.run];
+  const staged = [MAIN, ...(lesson.slides ?? []).flatMap(runsOf)];
+  return runNames(lesson).filter((run) => staged.includes(run) || !closing.includes(run));
+}
+
+function runsOf(slide: SlideSpec): string[] {
+  if ('runs' in slide) return slide.runs;
+  if (slide.kind === 'question') return [slide.about?.run ?? MAIN];
+  return ['run' in slide ? (slide.run ?? MAIN) : MAIN];
+}

@@ -1,0 +1,8 @@
+/** What the last row can read: limits for one slide at 1280×720, below its header and including its picture. */
+export const SLIDE_WORDS_MAX = 60;
+export const SLIDE_TEXT_MIN_PX = 24;
+
+/** Numbers and symbols are not counted. */
+export function countWords(text: string): number {
+  return text.split(/\s+/).filter((token) => /\p{L}/u.test(token)).length;
+}

@@ -1,29 +1,32 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { textOfFile } from '../shared/base/file-text.ts';
 import { english } from '../shared/lessons/english/index.ts';
 import { LESSONS } from '../shared/lessons/index.ts';
 import { Camera } from './support/storyboard/camera.ts';
-import { giveLesson } from './support/storyboard/give-lesson.ts';
 import { buildPages } from './support/storyboard/pages.ts';
-import { startServer, type Server } from './support/storyboard/server.ts';
+import type { Row } from './support/storyboard/report.ts';
+import { saveStoryboard, type Job, type StoryboardOptions } from './support/storyboard/save-storyboard.ts';
+import { startServer } from './support/storyboard/server.ts';
 import { BROWSER, find } from './test-tools.mjs';
 
 const STUDENTS_MAX = 120;
-const USAGE = `Usage: npm run storyboard -- [LESSON…] [--students 30] [--dark] --out DIR
+const USAGE = `Usage: npm run storyboard -- [LESSON…] [OPTION…]
 
-Gives lessons to simulated students and saves the wall at the end of every slide:
-DIR/NAME/NN-KIND.png, and the contact sheet DIR/NAME.png.
-A LESSON is a number from 1 to ${LESSONS.length} or a lesson file. Default: all built-in lessons.`;
+Gives lessons to simulated students, and reports each slide's words, its smallest text,
+and anything that is clipped or overlaps.
+A LESSON is a number from 1 to ${LESSONS.length} or a lesson file. Default: all built-in lessons.
 
-type Job = { readonly name: string; readonly file: unknown };
-type Options = {
-  readonly jobs: readonly Job[];
-  readonly students: number;
-  readonly isDark: boolean;
-  readonly out: string;
-};
+  --out DIR         save DIR/NAME/NN-KIND.png, and sheets of six: DIR/NAME.png, DIR/NAME.2.png …
+  --filmstrip       also save the motion of each slide as DIR/NAME/NN-KIND-film.png
+  --slides 3,7-9    only these slides; the lobby is 0
+  --blank-captions  hide captions, outcomes and headlines
+  --phone           390×664 instead of 1280×720
+  --dark            the dark theme
+  --students 30     the size of the class`;
+
+type Options = StoryboardOptions & { readonly jobs: readonly Job[] };
 
 process.exitCode = await main();
 
@@ -46,19 +49,25 @@ async function main(): Promise<number> {
   }
   const server = await startServer(await buildPages(path.dirname(import.meta.dirname)));
   let camera: Camera | undefined;
+  const rows: Row[] = [];
   let failures = 0;
   try {
-    camera = await Camera.start(chromium, options.isDark);
+    camera = await Camera.start(chromium, options);
     for (const job of options.jobs) {
-      await saveStoryboard(server, camera, job, options).catch((error: unknown) => {
+      try {
+        rows.push(...(await saveStoryboard(server, camera, job, options)));
+      } catch (error) {
         console.error(`${job.name}: ${messageOf(error)}`);
         failures++;
-      });
+      }
     }
   } finally {
     await camera?.close();
     await server.stop();
   }
+  console.log(
+    `Slides with problems: ${rows.filter(({ hasProblems }) => hasProblems).length} of ${rows.length}`,
+  );
   return failures === 0 ? 0 : 1;
 }
 
@@ -69,19 +78,39 @@ function readOptions(): Options | null {
     options: {
       students: { type: 'string', default: '30' },
       dark: { type: 'boolean', default: false },
+      phone: { type: 'boolean', default: false },
+      filmstrip: { type: 'boolean', default: false },
+      'blank-captions': { type: 'boolean', default: false },
+      slides: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', default: false },
     },
   });
   if (values.help) return null;
-  if (values.out === undefined) throw new Error('--out is missing.');
+  if (values.filmstrip && values.out === undefined) throw new Error('--filmstrip needs --out.');
   const students = Number(values.students);
   if (!Number.isInteger(students) || students < 1 || students > STUDENTS_MAX) {
     throw new Error(`--students must be a whole number from 1 to ${STUDENTS_MAX}.`);
   }
   const names =
     positionals.length > 0 ? positionals : LESSONS.map(({ id }) => String(Number.parseInt(id, 10)));
-  return { jobs: names.map(jobOf), students, isDark: values.dark, out: userPath(values.out) };
+  return {
+    jobs: names.map(jobOf),
+    students,
+    isDark: values.dark,
+    isPhone: values.phone,
+    hasMotion: values.filmstrip,
+    blanksCaptions: values['blank-captions'],
+    slides: values.slides?.split(',').map(rangeOf) ?? [[0, Infinity]],
+    out: values.out === undefined ? null : userPath(values.out),
+  };
+}
+
+function rangeOf(text: string): [number, number] {
+  const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
+  if (from === undefined || Number(from) > Number(to))
+    throw new Error(`--slides takes numbers and ranges such as 3,7-9, not "${text}".`);
+  return [Number(from), Number(to)];
 }
 
 function jobOf(argument: string): Job {
@@ -103,25 +132,6 @@ function jobOf(argument: string): Job {
 /** npm runs scripts in the project's folder, but people mean the one they are in. */
 function userPath(given: string): string {
   return path.resolve(process.env['INIT_CWD'] ?? '.', given);
-}
-
-async function saveStoryboard(server: Server, camera: Camera, job: Job, options: Options): Promise<void> {
-  const folder = path.join(options.out, job.name);
-  mkdirSync(folder, { recursive: true });
-  // An earlier version of the lesson may have had more slides.
-  for (const file of readdirSync(folder)) {
-    if (/^\d\d-[a-z]+\.png$/.test(file)) rmSync(path.join(folder, file));
-  }
-  const pictures: Buffer[] = [];
-  for await (const { slide, png } of giveLesson(server, camera, job.file, options.students)) {
-    writeFileSync(
-      path.join(folder, `${String(slide.index).padStart(2, '0')}-${slide.content.kind}.png`),
-      png,
-    );
-    pictures.push(png);
-  }
-  writeFileSync(`${folder}.png`, await camera.contactSheet(pictures));
-  console.log(`${folder}.png (${pictures.length} slides)`);
 }
 
 function messageOf(error: unknown): string {

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../support/app.ts';
 
 const OLDER_FILE = 'test/fixtures/releases/0.2.0/lessons/13-press-pay-again.json';
 
-function storyboard(...args: string[]): { status: number | null; stderr: string } {
+function storyboard(...args: string[]): { status: number | null; stdout: string; stderr: string } {
   return spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/storyboard.ts', ...args], {
     encoding: 'utf8',
   });

@@ -1,67 +1,151 @@
-import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import path from 'node:path';
+import { chromium, type Browser, type CDPSession, type Page } from 'playwright-core';
 import type { Slide } from '../../../shared/teaching/slide.ts';
+import type { Inspection } from './report.ts';
 
-const WALL = { width: 1280, height: 720 };
-const SHEET = { columns: 3, pictureWidth: 640, gap: 8 };
+const WALL = { width: 1280, height: 720, sheetColumns: 2, sheetScale: 0.5 };
+const PHONE = { width: 390, height: 664, sheetColumns: 3, sheetScale: 0.85 };
+/** More frames on one sheet would be too small to read. */
+export const FRAMES_PER_SHEET = 6;
+/** A motion up to this long gets a filmstrip of four frames. */
+const SHORT_MOTION_MS = 2500;
 const TIMEOUT_MS = 120_000;
-/** Text is fitted to its box in the frame after the font has loaded. As text: this file has no DOM types. */
+
+// Code for the page is text, because this file has no DOM types.
+
+/** Text is fitted to its box in the frame after the font has loaded. */
 const DRAWN = `document.fonts.ready.then(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))`;
+/** The page's animation time stands still at `filmTime`. Its timers keep running, so that it stays connected. */
+const STOP_TIME = `{
+  window.filmTime = 0;
+  performance.now = () => filmTime;
+  const request = requestAnimationFrame;
+  window.requestAnimationFrame = (draw) => request(() => draw(filmTime));
+}`;
+const MOTION_MS = `Math.max(0, ...[...document.querySelectorAll('[data-stage][data-moving="true"]')].map((stage) => Number(stage.dataset.motionMs)))`;
+const NO_TRANSITIONS = '*, ::before, ::after { transition: none !important; animation: none !important }';
+const NO_CAPTIONS = '[data-caption], [data-slide-header] .title { filter: opacity(0) }';
+
+export type CameraOptions = {
+  readonly isDark: boolean;
+  readonly isPhone: boolean;
+  /** Without it the wall has reduced motion, and shows each slide's last frame at once. */
+  readonly hasMotion: boolean;
+  readonly blanksCaptions: boolean;
+};
+
+export type Frame = { readonly label: string; readonly png: Buffer };
 
 /** One browser that shows the real wall and takes pictures of it. */
 export class Camera {
   readonly #browser: Browser;
-  readonly #context: BrowserContext;
-  readonly #page: Page;
+  readonly #wall: Tab;
+  readonly #options: CameraOptions;
+  #sheet: Tab | undefined;
 
-  static async start(executablePath: string, isDark: boolean): Promise<Camera> {
+  static async start(executablePath: string, options: CameraOptions): Promise<Camera> {
     const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
     const browser = await chromium.launch({ executablePath, args });
-    const context = await browser.newContext({ viewport: WALL, reducedMotion: 'reduce' });
+    const { width, height } = options.isPhone ? PHONE : WALL;
+    const reducedMotion = options.hasMotion ? 'no-preference' : 'reduce';
+    const context = await browser.newContext({ viewport: { width, height }, reducedMotion });
     context.setDefaultTimeout(TIMEOUT_MS);
     const page = await context.newPage();
-    if (isDark) await page.addInitScript(`localStorage.setItem('quorum-call:theme', 'dark')`);
+    await page.addInitScript({ path: path.join(import.meta.dirname, 'inspect-slide.js') });
+    if (options.hasMotion) await page.addInitScript(STOP_TIME);
+    if (options.isDark) await page.addInitScript(`localStorage.setItem('quorum-call:theme', 'dark')`);
     page.on('pageerror', (error) => console.error(`The wall reported an error: ${error.message}`));
-    return new Camera(browser, context, page);
+    return new Camera(browser, await tabOf(page), options);
   }
 
-  private constructor(browser: Browser, context: BrowserContext, page: Page) {
+  private constructor(browser: Browser, wall: Tab, options: CameraOptions) {
     this.#browser = browser;
-    this.#context = context;
-    this.#page = page;
+    this.#wall = wall;
+    this.#options = options;
   }
 
   async openWall(url: string): Promise<void> {
-    await this.#page.goto(url);
-    await this.#page.waitForSelector('[data-slide]');
-  }
-
-  /** Waits until the wall has caught up with this slide. */
-  async shoot({ index, content }: Slide): Promise<Buffer> {
-    let shown = this.#page.locator(`[data-slide="${index}"][data-playing="false"]`);
-    if (content.kind === 'lobby') shown = shown.filter({ hasText: `${content.students} student` });
-    if (content.kind === 'question' && content.question.kind !== 'goal') {
-      shown = shown.filter({ hasText: `${content.question.answered} of ${content.question.students}` });
-    }
-    await shown.waitFor();
-    await this.#page.evaluate(DRAWN);
-    return this.#page.screenshot();
-  }
-
-  async contactSheet(pictures: readonly Buffer[]): Promise<Buffer> {
-    const { columns, pictureWidth, gap } = SHEET;
-    const images = pictures.map(
-      (png) => `<img width="${pictureWidth}" src="data:image/png;base64,${png.toString('base64')}">`,
+    const { page } = this.#wall;
+    await page.goto(url);
+    const css = NO_TRANSITIONS + (this.#options.blanksCaptions ? NO_CAPTIONS : '');
+    // A constructed style sheet, because the page's content security policy may forbid a style element.
+    await page.evaluate(
+      `{ const sheet = new CSSStyleSheet(); sheet.replaceSync(${JSON.stringify(css)}); document.adoptedStyleSheets.push(sheet); }`,
     );
-    const grid = `display:grid;grid-template-columns:repeat(${columns},auto);gap:${gap}px;width:max-content;margin:${gap}px`;
-    const page = await this.#context.newPage();
-    await page.setViewportSize({ width: columns * (pictureWidth + gap) + gap, height: 100 });
-    await page.setContent(`<!doctype html><body style="${grid};background:gray">${images.join('')}`);
-    const sheet = await page.screenshot({ fullPage: true });
-    await page.close();
-    return sheet;
+    await page.waitForSelector('[data-slide]');
+  }
+
+  /** Waits until the wall has caught up with this slide. Its motion has then not begun. */
+  async catchUp({ index, content }: Slide): Promise<void> {
+    const { page } = this.#wall;
+    let text = '';
+    if (content.kind === 'lobby') text = `${content.students} student`;
+    if (content.kind === 'question' && content.question.kind !== 'goal')
+      text = `${content.question.answered} of ${content.question.students}`;
+    const shown = `document.querySelector('[data-slide="${index}"][data-playing="false"]')`;
+    // Not waitForFunction: the page's content security policy forbids its eval.
+    await page.evaluate(`new Promise((done, fail) => {
+      setTimeout(() => fail(new Error('the wall did not reach slide ${index}')), ${TIMEOUT_MS});
+      const look = () => (${shown}?.textContent.includes(${JSON.stringify(text)}) ? done() : setTimeout(look, 10));
+      look();
+    }).then(() => ${DRAWN})`);
+  }
+
+  /** Steps through the slide's motion to its end, and returns the frames before the last. None if nothing moves. */
+  async film(): Promise<Frame[]> {
+    const { page } = this.#wall;
+    const duration = await page.evaluate<number>(MOTION_MS);
+    if (duration === 0) return [];
+    const count = duration <= SHORT_MOTION_MS ? 4 : FRAMES_PER_SHEET;
+    const frames: Frame[] = [];
+    for (let frame = 1; frame <= count; frame++) {
+      await page.evaluate(`filmTime += ${Math.ceil(duration / count) + 1}; ${DRAWN}`);
+      const label = `${((frame * duration) / count / 1000).toFixed(1)} s`;
+      if (frame < count) frames.push({ label, png: await this.shoot() });
+    }
+    return frames;
+  }
+
+  inspect(): Promise<Inspection> {
+    return this.#wall.page.evaluate<Inspection>('inspectSlide()');
+  }
+
+  shoot(): Promise<Buffer> {
+    return capture(this.#wall);
+  }
+
+  /** At most FRAMES_PER_SHEET labelled frames in one image. */
+  async sheet(frames: readonly Frame[]): Promise<Buffer> {
+    const { width, height, sheetColumns: columns, sheetScale: scale } = this.#options.isPhone ? PHONE : WALL;
+    const [cellWidth, cellHeight] = [Math.round(width * scale) + 8, Math.round(height * scale) + 28];
+    const cells = frames.map(
+      ({ label, png }) =>
+        `<div>${label}<br><img width="${cellWidth - 8}" src="data:image/png;base64,${png.toString('base64')}"></div>`,
+    );
+    const grid = `display:grid;grid-template-columns:repeat(${columns},${cellWidth}px);grid-auto-rows:${cellHeight}px`;
+    const style = `${grid};margin:0 0 0 8px;overflow:hidden;background:#444;color:white;font:bold 16px/24px sans-serif`;
+    this.#sheet ??= await tabOf(await this.#browser.newPage());
+    const { page } = this.#sheet;
+    const rows = Math.ceil(frames.length / columns);
+    await page.setViewportSize({ width: columns * cellWidth + 8, height: rows * cellHeight + 4 });
+    await page.setContent(`<!doctype html><body style="${style}">${cells.join('')}`);
+    await page.evaluate('Promise.all([...document.images].map((image) => image.decode()))');
+    return capture(this.#sheet);
   }
 
   async close(): Promise<void> {
     await this.#browser.close();
   }
+}
+
+type Tab = { readonly page: Page; readonly session: CDPSession };
+
+async function tabOf(page: Page): Promise<Tab> {
+  return { page, session: await page.context().newCDPSession(page) };
+}
+
+/** Playwright's own screenshot spends more time on compression. */
+async function capture({ session }: Tab): Promise<Buffer> {
+  const { data } = await session.send('Page.captureScreenshot', { optimizeForSpeed: true });
+  return Buffer.from(data, 'base64');
 }

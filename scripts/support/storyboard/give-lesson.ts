@@ -11,15 +11,13 @@ import { SimulatedClass } from './simulated-class.ts';
 /** Views are sent four times a second, and the server takes two presses a second. */
 const SETTLE_MS = 500;
 
-export type Picture = { readonly slide: Slide; readonly png: Buffer };
-
-/** Gives a lesson from its lobby to its summary, and yields the wall at the end of each slide. */
+/** Gives a lesson from its lobby to its summary, and yields each slide at its end, with its ID. The caller may stop early. */
 export async function* giveLesson(
   server: Server,
   camera: Camera,
   file: unknown,
   students: number,
-): AsyncGenerator<Picture> {
+): AsyncGenerator<{ readonly slide: Slide; readonly id: string }> {
   const { clock, origin } = server;
   const simulated = await SimulatedClass.open(server, file);
   try {
@@ -31,13 +29,13 @@ export async function* giveLesson(
       await clock.until(`the end of slide ${simulated.view.slide.index}`, () => isOver(simulated));
       await answer(server, simulated, lesson);
       const { slide, notes } = simulated.view;
-      yield { slide, png: await camera.shoot(slide) };
+      const { spec = slide.content } = planOf(lesson).slides[slide.index] ?? {};
+      yield { slide, id: 'id' in spec ? spec.id : spec.kind };
       if (notes.next.does === 'end') break;
       await simulated.move('next');
     }
-    await simulated.end();
   } finally {
-    simulated.disconnect();
+    await simulated.end().finally(() => simulated.disconnect());
   }
 }
 

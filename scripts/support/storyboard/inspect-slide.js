@@ -1,0 +1,81 @@
+/* global document, getComputedStyle, innerHeight, innerWidth, NodeFilter, window */
+
+// Runs in the wall's page, and adds `window.inspectSlide()`. Its result is the `Inspection` of report.ts.
+(() => {
+  /** Pixels by which boxes may cross before it counts. */
+  const SLACK = 2;
+  /** The share of a line's box that lies above or below its letters. */
+  const LEADING = 0.2;
+
+  const isShown = (element) =>
+    element.closest('[data-slide-header], .unseen, title, desc') === null &&
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+  const nameOf = (node) => `"${node.textContent.trim().replace(/\s+/g, ' ').slice(0, 24)}"`;
+
+  function linesOf(node) {
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    return [...range.getClientRects()]
+      .filter(({ width }) => width > SLACK)
+      .map(({ left, right, top, bottom, height }) => {
+        return { left, right, top: top + LEADING * height, bottom: bottom - LEADING * height };
+      });
+  }
+
+  /** The font size on the screen, after any scaling by a transform or an SVG's viewBox. */
+  function sizeOf(element) {
+    const size = parseFloat(getComputedStyle(element).fontSize);
+    const matrix = element.getScreenCTM?.();
+    if (matrix) return size * Math.hypot(matrix.a, matrix.b);
+    const { offsetWidth } = element;
+    const scale = offsetWidth > 0 ? element.getBoundingClientRect().width / offsetWidth : 1;
+    // offsetWidth is rounded to whole pixels.
+    return (1 - scale) * offsetWidth > 1 ? size * scale : size;
+  }
+
+  function isClipped(element, rectangles) {
+    const bounds = [{ left: 0, top: 0, right: innerWidth, bottom: innerHeight }];
+    for (let outer = element; outer !== document.body; outer = outer.parentElement) {
+      if (getComputedStyle(outer).overflow !== 'visible') bounds.push(outer.getBoundingClientRect());
+    }
+    return rectangles.some((a) =>
+      bounds.some(
+        (b) => Math.max(b.left - a.left, b.top - a.top, a.right - b.right, a.bottom - b.bottom) > SLACK,
+      ),
+    );
+  }
+
+  const cross = (a, b) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
+
+  const overlapsAmong = (items) =>
+    items.flatMap((a, i) =>
+      items
+        .slice(i + 1)
+        .filter((b) => !a.node.contains(b.node) && !b.node.contains(a.node))
+        .filter((b) => a.rectangles.some((one) => b.rectangles.some((other) => cross(one, other))))
+        .map((b) => `${nameOf(a.node)} and ${nameOf(b.node)}`),
+    );
+
+  window.inspectSlide = () => {
+    const root = document.querySelector('[data-slide]') ?? document.body;
+    const texts = [];
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const element = node.parentElement;
+      const rectangles = node.data.trim() !== '' && isShown(element) ? linesOf(node) : [];
+      if (rectangles.length > 0) texts.push({ node, element, rectangles });
+    }
+    const boxes = [...root.querySelectorAll('[data-box]')]
+      .filter(isShown)
+      .map((node) => ({ node, element: node, rectangles: [node.getBoundingClientRect()] }));
+    return {
+      texts: texts.map(({ node, element }) => ({ text: node.data.trim(), size: sizeOf(element) })),
+      clipped: [...texts, ...boxes]
+        .filter(({ element, rectangles }) => isClipped(element, rectangles))
+        .map(({ node }) => nameOf(node)),
+      overlapping: [...overlapsAmong(boxes), ...overlapsAmong(texts)],
+    };
+  };
+})();

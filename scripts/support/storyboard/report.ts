@@ -1,0 +1,38 @@
+import { countWords, SLIDE_TEXT_MIN_PX, SLIDE_WORDS_MAX } from '../../../shared/teaching/legibility.ts';
+
+const PHONE_TEXT_MIN_PX = 12;
+/** Clipped or overlapping elements that one row names. */
+const NAMED_MAX = 2;
+
+/** What inspect-slide.js finds below a slide's header. */
+export type Inspection = {
+  readonly texts: readonly { readonly text: string; readonly size: number }[];
+  readonly clipped: readonly string[];
+  readonly overlapping: readonly string[];
+};
+
+export type Row = { readonly text: string; readonly hasProblems: boolean };
+
+export const HEADING = `${'slide'.padEnd(32)} words  px  problems`;
+
+/** One slide's line in the table. */
+export function rowOf(name: string, { texts, clipped, overlapping }: Inspection, isPhone: boolean): Row {
+  const words = countWords(texts.map(({ text }) => text).join(' '));
+  const [smallest = { text: '', size: 0 }] = texts.toSorted((a, b) => a.size - b.size);
+  const size = Math.round(smallest.size);
+  const problems = [
+    ...(words > SLIDE_WORDS_MAX ? [`over ${SLIDE_WORDS_MAX} words`] : []),
+    ...(size < (isPhone ? PHONE_TEXT_MIN_PX : SLIDE_TEXT_MIN_PX)
+      ? [`small: "${smallest.text.slice(0, 24)}"`]
+      : []),
+    ...listed('clipped', clipped),
+    ...listed('overlap', overlapping),
+  ];
+  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}  ${problems.join('; ')}`;
+  return { text: text.trimEnd(), hasProblems: problems.length > 0 };
+}
+
+function listed(problem: string, names: readonly string[]): string[] {
+  const more = names.length > NAMED_MAX ? ` (+${names.length - NAMED_MAX})` : '';
+  return names.length === 0 ? [] : [`${problem}: ${names.slice(0, NAMED_MAX).join(', ')}${more}`];
+}

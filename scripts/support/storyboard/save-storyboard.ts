@@ -1,0 +1,77 @@
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
+import { giveLesson } from './give-lesson.ts';
+import { HEADING, rowOf, type Row } from './report.ts';
+import type { Server } from './server.ts';
+
+export type Job = { readonly name: string; readonly file: unknown };
+
+export type StoryboardOptions = CameraOptions & {
+  readonly students: number;
+  /** Null: report only. */
+  readonly out: string | null;
+  /** Ranges of slide indexes, both ends included. */
+  readonly slides: readonly (readonly [number, number])[];
+};
+
+/** Gives one lesson, prints its table and saves its pictures. */
+export async function saveStoryboard(
+  server: Server,
+  camera: Camera,
+  job: Job,
+  options: StoryboardOptions,
+): Promise<Row[]> {
+  const folder = options.out === null ? null : path.join(options.out, job.name);
+  if (folder !== null) clear(folder);
+  const last = Math.max(...options.slides.map(([, to]) => to));
+  const rows: Row[] = [];
+  const stills: Frame[] = [];
+  for await (const { slide, id } of giveLesson(server, camera, job.file, options.students)) {
+    const { index, content } = slide;
+    if (!options.slides.some(([from, to]) => from <= index && index <= to)) continue;
+    const stem = `${String(index).padStart(2, '0')}-${content.kind}`;
+    const label = id === content.kind ? stem : `${stem} ${id}`;
+    await camera.catchUp(slide);
+    const frames = options.hasMotion ? await camera.film() : [];
+    rows.push(rowOf(label, await camera.inspect(), options.isPhone));
+    if (folder !== null) {
+      const png = await camera.shoot();
+      // An ID can say as much as a caption.
+      stills.push({ label: options.blanksCaptions ? stem : label, png });
+      writeFileSync(path.join(folder, `${stem}.png`), png);
+      if (frames.length > 0) {
+        const strip = await camera.sheet([...frames, { label: 'end', png }]);
+        writeFileSync(path.join(folder, `${stem}-film.png`), strip);
+      }
+    }
+    if (index >= last) break;
+  }
+  if (rows.length === 0) throw new Error('it has none of the slides in --slides');
+  console.log([job.name, HEADING, ...rows.map(({ text }) => text)].join('\n'));
+  if (folder !== null) await saveSheets(camera, folder, stills);
+  return rows;
+}
+
+async function saveSheets(camera: Camera, folder: string, stills: readonly Frame[]): Promise<void> {
+  for (let page = 0; page * FRAMES_PER_SHEET < stills.length; page++) {
+    const file = page === 0 ? `${folder}.png` : `${folder}.${page + 1}.png`;
+    writeFileSync(
+      file,
+      await camera.sheet(stills.slice(page * FRAMES_PER_SHEET, (page + 1) * FRAMES_PER_SHEET)),
+    );
+    console.log(file);
+  }
+}
+
+/** Removes the pictures of an earlier run, which may have had more slides. */
+function clear(folder: string): void {
+  mkdirSync(folder, { recursive: true });
+  for (const file of readdirSync(folder)) {
+    if (/^\d\d-[a-z]+(-film)?\.png$/.test(file)) rmSync(path.join(folder, file));
+  }
+  const { dir, base } = path.parse(folder);
+  for (const file of readdirSync(dir)) {
+    if (file.startsWith(base) && /^\.\d\.png$/.test(file.slice(base.length))) rmSync(path.join(dir, file));
+  }
+}

@@ -1,10 +1,10 @@
 import { keysOf, lookUp } from '../base/table.ts';
-import type { Simulation } from '../engine/api.ts';
 import type { NodeId, Stored } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
 import type { Workload } from '../workloads/workload.ts';
+import { upgradeView, type Run } from './legacy-views.ts';
 
 /** One node's copy of a key. No values: nobody has written it there yet. */
 export type Copy = {
@@ -13,23 +13,25 @@ export type Copy = {
   readonly isStandIn: boolean;
 };
 
-type Run = Pick<Simulation, 'header' | 'world' | 'plan'>;
-
 /** Roles of nodes that keep no copy of anything. */
 const WITHOUT_COPIES = ['client', 'spare', 'arbiter', 'lock service'];
 
 /** The copies of a key among the nodes whose views are given. Nodes that keep none are absent. */
 export function copiesOf(key: string, run: Run, views: ReadonlyMap<NodeId, ReplicaView>): Map<NodeId, Copy> {
   const { system, knobs } = run.plan;
-  const found = [...views].map(([node, view]) => ({ node, view, values: storedIn(view, key) }));
+  const found = [...views].map(([node, reported]) => {
+    const view = upgradeView(reported, node, run);
+    return { node, view, values: storedIn(view, key) };
+  });
   const isSomewhere = found.some(({ values }) => values.length > 0);
   const owners = system.placement?.(key, run.header.nodes, knobs) ?? null;
   const copies = new Map<NodeId, Copy>();
   for (const { node, view, values } of found) {
     const isOwner = owners?.includes(node) ?? (systemFor(system, key).judgeKey === undefined || !isSomewhere);
-    const standIn = storedForOthers(view).includes(key) ? lastHeard(key, node, run) : undefined;
-    if (values.length > 0) copies.set(node, { values, isStandIn: false });
-    else if (standIn !== undefined) copies.set(node, { values: [standIn], isStandIn: true });
+    const hint = view.hints?.findLast((one) => one.key === key && one.values.length > 0);
+    const isStandIn = hint !== undefined && owners?.includes(node) !== true;
+    if (values.length > 0) copies.set(node, { values, isStandIn });
+    else if (isStandIn) copies.set(node, { values: hint.values, isStandIn });
     else if (isOwner && !WITHOUT_COPIES.includes(view.role)) copies.set(node, { values, isStandIn: false });
   }
   return copies;
@@ -43,36 +45,25 @@ export function openingValue({ offers }: Workload, key: string): number | null {
   return kind === 'like' ? 0 : null;
 }
 
-/** The keys that a node stores for unreachable nodes: Dynamo's stand-ins, Cassandra's hints. */
-export function storedForOthers({ facts }: ReplicaView): readonly string[] {
-  return facts.flatMap(([label, text]) => (/^(kept|hints) for /.test(label) ? text.split(', ') : []));
+/** The keys that any node stores for unreachable nodes: Dynamo's stand-ins, Cassandra's hints. */
+export function storedForOthers(run: Run): string[] {
+  return run.header.nodes
+    .flatMap((node) => upgradeView(run.world.view(node), node, run).hints ?? [])
+    .map(({ key }) => key);
 }
 
-/** A stand-in's values, which no view tells: those that were answered last, to somebody whom it can hear. */
-function lastHeard(key: string, node: NodeId, { world }: Run): Stored | undefined {
-  const last = world.operations.findLast(
-    (asked) =>
-      asked.key === key && asked.returned !== null && asked.class === 'ok' && !world.isCut(asked.node, node),
-  );
-  return last?.result?.value ?? (last?.kind === 'write' ? last.value : undefined);
-}
-
-/** The values of a key; of a lock that is a queue of entries, or a fact of the lock service, whoever holds it. */
-function storedIn({ data, facts }: ReplicaView, key: string): readonly Stored[] {
+/** The values of a key; of a lock that is a lease or a queue of entries, whoever holds it. */
+function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly Stored[] {
   const held = lookUp(data, key)?.values ?? [];
   if (held.length > 0) return held;
-  const fact = facts.find(([label]) => label === `lock ${key}`)?.[1];
-  if (fact !== undefined) return [fact.split(',')[0] ?? fact];
+  const lease = lookUp(leases, key);
+  if (lease !== undefined) return [lease.holder];
   const queue = keysOf(data).filter((entry) => entry.startsWith(`${key}/`));
-  const [first] = queue
-    .map((entry) => ({ entry, place: placeIn(entry, lookUp(data, entry)?.version ?? '') }))
-    .sort((a, b) => a.place - b.place);
-  return first === undefined ? [] : (lookUp(data, first.entry)?.values ?? []).map(requester);
-}
-
-/** ZooKeeper counts the entries of a queue in their names, etcd by revision. */
-function placeIn(entry: string, version: string): number {
-  return Number(/-(\d{10})$/.exec(entry)?.[1] ?? /(?:^|\D)(\d+)$/.exec(version)?.[1] ?? 0);
+  // Without revisions, the entries are numbered in their names.
+  const placeOf = (entry: string): number =>
+    lookUp(data, entry)?.revision ?? Number(/\d+$/.exec(entry)?.[0] ?? 0);
+  const [first] = queue.sort((a, b) => placeOf(a) - placeOf(b));
+  return first === undefined ? [] : (lookUp(data, first)?.values ?? []).map(requester);
 }
 
 /** etcd's locks hold the id of the operation that took them: the node is what people know. */

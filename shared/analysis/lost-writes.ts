@@ -16,9 +16,7 @@ export function lostLately(simulation: Simulation): ReadonlySet<string> {
   const { parts } = judgeableOf({ header: simulation.header, operations });
   const lost = parts.flatMap(({ history }) => lostWrites(history, held));
   // What a node keeps for another one is on its way, though no replica has it.
-  const onTheWay = new Set(
-    simulation.header.nodes.flatMap((node) => storedForOthers(simulation.world.view(node))),
-  );
+  const onTheWay = new Set(storedForOthers(simulation));
   const found = lost.flatMap(({ at }) => operations[at] ?? []);
   return new Set(found.flatMap(({ id, key }) => (onTheWay.has(key) ? [] : [id])));
 }

@@ -100,7 +100,18 @@ export type Holding = {
   readonly isChanged: boolean;
   /** The value that the change replaced, unless it is too long to repeat. */
   readonly was: string | null;
+  /** Stored beside its values: a write that is not committed, or one that was dropped since the previous picture. */
+  readonly pending?: SceneValue;
+  /** What it keeps for other nodes, besides its own copy. The tag names them. */
+  readonly hint?: SceneValue;
+  /** Items that its cart had in the previous picture and has no more. */
+  readonly removed?: readonly string[];
+  /** The system that holds the key, in a cluster with several stores. */
+  readonly store?: string;
 };
+
+/** What a value stands for in its workload. */
+export type Thing = 'cart' | 'chat' | 'money' | 'stock' | 'likes' | 'seat';
 
 export type SceneValue = {
   readonly text: string;
@@ -109,12 +120,21 @@ export type SceneValue = {
   readonly isEmpty: boolean;
   /** Its timestamp, version or lock. */
   readonly tag: Note | null;
+  readonly thing?: Thing;
+  /** Default: committed. */
+  readonly state?: LogEntry['state'];
+  /** For a chat: who sent each item; null where that is not known. */
+  readonly senders?: readonly (string | null)[];
+  /** Items that are back in a cart although they were removed. */
+  readonly resurrected?: readonly string[];
 };
 
 export type LogEntry = {
   readonly label: string | null;
   readonly text: string;
   readonly state: 'committed' | 'uncommitted' | 'rolled-back';
+  /** Its position, in a log that all replicas share. */
+  readonly index?: number;
 };
 
 /** What the client heard. `unanswered`: no reply, or one that leaves the outcome unknown. */
@@ -147,6 +167,17 @@ export type Note = {
   readonly icon?: 'clock' | 'lock' | 'planned';
   /** A small picture can do without it. */
   readonly isDetail?: boolean;
+  /** Drawn instead of the text, which remains its text equivalent. */
+  readonly badge?: Badge;
+  /** For a clock: how far it is ahead, in milliseconds. */
+  readonly skew?: number;
+};
+
+/** An icon with a word or two, alone or on a seat or a slip of paper. */
+export type Badge = {
+  readonly icon: 'ok' | 'refused' | 'unanswered' | 'waiting' | 'anomaly' | 'lock' | 'unlocked' | 'hint';
+  readonly text: string;
+  readonly shape?: 'seat' | 'slip';
 };
 
 export type Meter = { readonly text: string; readonly tone: Tone } & (

@@ -1,10 +1,12 @@
+import { lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId } from '../sim/operation.ts';
-import { STATE_FACT } from '../systems/redis-cluster/view.ts';
-import type { Holding, Note, SceneNode, SceneRequest } from './model.ts';
+import type { ReplicaView } from '../sim/protocol.ts';
+import { MAIN } from '../systems/stores/parts.ts';
+import { holdingsOf, logCells, reportOf } from './holdings.ts';
+import type { LogEntry, Note, SceneNode, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
-import { shownValues, textOf } from './values.ts';
 import { sceneWords as words } from './words.ts';
 
 const LEADING_ROLES = ['leader', 'primary', 'master'];
@@ -18,21 +20,18 @@ export function sceneNode(
   requests: readonly SceneRequest[],
 ): SceneNode {
   const status = statusOf(subject, node);
-  const { notes = [], role = roleOf(subject, node), ...detail } = overlay.node?.(node) ?? {};
+  const view = viewInFocus(subject, node);
+  const { notes = [], role = roleOf(subject, node, view), ...detail } = overlay.node?.(node) ?? {};
   return {
     ids: [node],
     label: subject.label(node),
     status,
     role: status === 'up' ? role : words.status[status],
-    isLeader:
-      status === 'up' &&
-      LEADING_ROLES.includes(subject.view(node).role) &&
-      !isOtherShard(subject, node) &&
-      !isStopped(subject, node),
+    isLeader: status === 'up' && LEADING_ROLES.includes(view.role) && view.isRefusing !== true,
     isClient: subject.view(node).role === 'client',
     isFocused: subject.options.focus.includes(node),
-    holdings: holdingsOf(subject, overlay, node),
-    log: [],
+    holdings: holdingsOf(subject, node, overlay.tag),
+    log: loggedOnly(subject, node),
     meter: null,
     ...detail,
     notes: [...notes, ...subject.options.planned.flatMap((command) => plannedNote(subject, command, node))],
@@ -47,72 +46,42 @@ function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
   return subject.view(node).role === 'spare' ? 'spare' : 'up';
 }
 
-/** In a system where each key has one owner, a node that keeps none of the keys in view plays no part. */
-function isOtherShard(subject: Subject, node: NodeId): boolean {
-  return (
-    subject.simulation.plan.system.family === 'owner' &&
-    subject.keys.every((key) => !subject.copies(key).has(node))
+/** A node has a role in each of its stores. If all keys in view belong to one, only that one counts. */
+function viewInFocus(subject: Subject, node: NodeId): ReplicaView {
+  const view = reportOf(subject, node);
+  const parts = view.parts ?? {};
+  const [part, ...others] = new Set(
+    subject.keys.map(
+      (key) => lookUp(parts, key.slice(0, Math.max(0, key.indexOf('/')))) ?? lookUp(parts, MAIN),
+    ),
   );
+  return others.length === 0 ? (part ?? view) : view;
 }
 
-/** A Redis Cluster node that refuses every request, as one does on the minority side of a partition. */
-function isStopped(subject: Subject, node: NodeId): boolean {
-  return subject.fact(node, STATE_FACT) === 'fail';
-}
-
-function roleOf(subject: Subject, node: NodeId): string | null {
-  const { role, leader } = subject.view(node);
+function roleOf(subject: Subject, node: NodeId, view: ReplicaView): string | null {
+  const { role, roleName = role, leader } = view;
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
-  if (role === 'leader') return words.leaders[subject.simulation.plan.system.id] ?? role;
-  if (role === 'master' && isOtherShard(subject, node)) return null;
-  if (role === 'master' && isStopped(subject, node)) return words.stoppedMaster;
-  if (role === 'client' && subject.storyName(node) !== undefined) return null;
-  // Where there are several masters, a replica means little without its own.
+  if (LEADING_ROLES.includes(role) && view.isRefusing === true) return words.stopped(roleName);
+  // A story's name for a node can say its role already.
+  const name = subject.storyName(node);
+  if (name !== undefined && (role === 'client' || name.toLowerCase() === role)) return null;
+  // Where each key has its own master, a replica matters only for the keys that it copies.
   if (role === 'replica' && leader !== null && subject.simulation.plan.system.family === 'owner')
-    return isOtherShard(subject, node) ? null : words.replicaOf(subject.label(leader));
-  return ORDINARY_ROLES.includes(role) ? null : role;
+    return subject.keys.some((key) => subject.copies(key).has(node))
+      ? words.replicaOf(subject.label(leader))
+      : null;
+  return ORDINARY_ROLES.includes(role) ? null : roleName;
 }
 
-function holdingsOf(subject: Subject, overlay: Overlay, node: NodeId): Holding[] {
-  const earlier = subject.options.earlier?.at(-1)?.groups.flatMap(({ nodes }) => nodes) ?? [];
-  const before = earlier.find(({ ids }) => ids.includes(node));
-  const hadNoCopy = before?.holdings.length === 1 && before.holdings[0]?.values.length === 0;
-  const holdings = subject.keys.flatMap((key): Holding[] => {
-    const copy = subject.copies(key).get(node);
-    if (copy === undefined) return [];
-    const values = shownValues(subject, key, copy.values).map((value) => {
-      const standIn: Note = { text: words.standIn, tone: 'warning' };
-      if (copy.isStandIn) return { ...value, tag: standIn };
-      return value.isEmpty ? value : { ...value, tag: overlay.tag?.(node, key) ?? null };
-    });
-    const old = before?.holdings.find((holding) => holding.key === key)?.values ?? [];
-    const wasInView = earlier.some((other) => other.holdings.some((holding) => holding.key === key));
-    const isChanged = old.length > 0 ? textOf(old) !== textOf(values) : hadNoCopy && wasInView;
-    const isReplaced = [old, values].every(
-      ([first, second]) => first?.items === null && second === undefined,
-    );
-    const isInStore = key.includes('/') && subject.storyName(key) !== undefined;
-    const needsLabel =
-      subject.keys.length > 1 || isInStore || values.some(({ text }) => /^-?\d+$/.test(text));
-    return [
-      {
-        key,
-        label: needsLabel ? keyLabel(subject, key) : null,
-        values,
-        isChanged,
-        was: isChanged && isReplaced && old[0]?.isEmpty === false ? textOf(old) : null,
-      },
-    ];
-  });
-  const [key] = subject.keys;
-  const isExpected = !['client', 'coordinator'].includes(subject.view(node).role);
-  if (holdings.length > 0 || key === undefined || !isExpected) return holdings;
-  return [{ key, label: null, values: [], isChanged: false, was: null }];
-}
-
-/** A key without the name of its store. */
-export function keyLabel(subject: Subject, key: string): string {
-  return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
+/** The last write of each key that a node has in its log without serving it, such as another server's write-ahead log. */
+function loggedOnly(subject: Subject, node: NodeId): LogEntry[] {
+  const { log = [] } = subject.view(node);
+  const others = subject.keys.filter((key) => (subject.copies(key).get(node)?.values.length ?? 0) === 0);
+  const last = others.flatMap((key) => log.findLast((entry) => entry.key === key) ?? []);
+  return logCells(
+    subject,
+    last.filter(({ state, value }) => state === 'committed' && value !== null),
+  );
 }
 
 function plannedNote({ simulation }: Subject, command: Command, node: NodeId): Note[] {

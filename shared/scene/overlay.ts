@@ -1,5 +1,5 @@
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import type { LogEntry, Meter, Note, SceneNode, VersionTable } from './model.ts';
+import type { Badge, LogEntry, Meter, Note, SceneNode, Tone, VersionTable } from './model.ts';
 
 /** Nodes that are drawn together, under a group's name if they have one. */
 export type Block = { readonly name: string | null; readonly nodes: readonly NodeId[] };
@@ -31,3 +31,8 @@ export type Overlay = {
   readonly versions?: VersionTable | null;
   readonly meter?: Meter | null;
 };
+
+/** A note on a slip of paper: a vote or a decision. `short` is what fits on it. */
+export function slip(text: string, icon: Badge['icon'], tone: Tone, short = text): Note {
+  return { text, tone, badge: { icon, text: short, shape: 'slip' } };
+}

@@ -8,10 +8,9 @@ import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation
 import { readAnomaly, valuesRead } from './anomalies.ts';
 import { importanceOf } from './condense.ts';
 import type { SceneOutcome, SceneRequest } from './model.ts';
-import { keyLabel } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
-import { shorten, shownValues } from './values.ts';
+import { keyLabel, shorten, shownValues } from './values.ts';
 import { sceneWords } from './words.ts';
 
 const words = sceneWords.request;

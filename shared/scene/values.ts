@@ -2,22 +2,35 @@ import { openingValue } from '../analysis/copies.ts';
 import type { Stored } from '../sim/operation.ts';
 import type { SceneValue } from './model.ts';
 import type { Subject } from './subject.ts';
+import { resurrectedIn, thingOf } from './things.ts';
 import { sceneWords as words } from './words.ts';
 
-const ITEMS_MAX = 5;
+export const ITEMS_MAX = 5;
 const SIBLINGS_MAX = 3;
 const TEXT_MAX = 32;
 
 /** Stored values as people read them. A key that holds nothing gives one value that says so. */
 export function shownValues(subject: Subject, key: string, stored: readonly Stored[]): SceneValue[] {
   const { workload } = subject.simulation.plan;
-  const isSet = workload.offers.some(({ kind, keys }) => kind === 'add' && keys.includes(key));
+  const thing = thingOf(workload, key);
   const values = stored.length === 0 ? [null] : stored;
-  const shown = values
-    .slice(0, SIBLINGS_MAX)
-    .map((value) => shownValue(value ?? openingValue(workload, key), isSet));
+  const shown = values.slice(0, SIBLINGS_MAX).map((held): SceneValue => {
+    const value = shownValue(held ?? openingValue(workload, key), thing === 'cart');
+    if (thing === undefined) return value;
+    if (value.isEmpty) return { ...value, thing, ...(thing === 'seat' ? { text: words.seats.free } : {}) };
+    if (value.items === null) return thing === 'cart' || thing === 'chat' ? value : { ...value, thing };
+    if (thing === 'chat')
+      return { ...value, thing, senders: value.items.map((item) => senderOf(subject, key, item)) };
+    const back = resurrectedIn(subject, key).map((item) => shorten(String(item)));
+    return { ...value, thing, resurrected: value.items.filter((item) => back.includes(item)) };
+  });
   const rest = values.length - shown.length;
   return rest === 0 ? shown : [...shown, { ...shownValue(null, false), text: words.moreItems(rest) }];
+}
+
+/** A key without the name of its store. */
+export function keyLabel(subject: Subject, key: string): string {
+  return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
 }
 
 export function shorten(text: string): string {
@@ -27,6 +40,15 @@ export function shorten(text: string): string {
 
 export function textOf(values: readonly SceneValue[]): string {
   return values.map(({ text }) => text).join(' | ');
+}
+
+/** Null if several nodes have sent the same text. */
+function senderOf(subject: Subject, key: string, text: string): string | null {
+  const sent = subject.history.filter(
+    (one) => one.key === key && one.kind !== 'read' && shorten(String(one.value)) === text,
+  );
+  const [sender, ...others] = new Set(sent.map(({ node }) => node));
+  return sender === undefined || others.length > 0 ? null : subject.label(sender);
 }
 
 function shownValue(value: Stored, isSet: boolean): SceneValue {

@@ -25,7 +25,7 @@ export const VIEW_KINDS = [
   'lease',
   /** Two-phase commit: the coordinator's votes, the accounts that are prepared and locked, and their total. */
   'locks',
-  /** The latest log entries of each node: committed, uncommitted or rolled back (etcd, MongoDB). Otherwise `copies`. */
+  /** The latest log entries of each node: committed, uncommitted or rolled back (etcd, MongoDB, ZooKeeper, HBase). Otherwise `copies`. */
   'log',
   /** For a request without an answer: whether it arrived, whether its reply was lost, and whether it took effect. */
   'replies',
@@ -35,9 +35,9 @@ export const VIEW_KINDS = [
   'latency',
   /** Each node's sales and refusals; after a heal, who has the seats that were sold twice in each node's copy. */
   'seats',
-  /** Two-phase commit by hand: every account, the total, and each guess beside the coordinator's decision. */
+  /** Two-phase commit by hand: every account, the total, and each guess, marked right or wrong. */
   'accounts',
-  /** A Raft election by hand: whom each node voted for, and each candidate's votes. */
+  /** A Raft election by hand: each node's log and ballots, and each candidate's votes. */
   'votes',
 ] as const;
 

@@ -8,15 +8,15 @@ export const sceneWords = {
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
   nodes: (count: number): string => plural(count, 'node'),
   status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
-  /** What a system calls its leader. */
-  leaders: { mongodb: 'primary', hbase: 'master' } as Readonly<Record<string, string | undefined>>,
   noLeader: 'no leader',
-  stoppedMaster: 'stopped master',
+  stopped: (role: string): string => `stopped ${role}`,
   replicaOf: (node: string): string => `replica of ${node}`,
   empty: 'empty',
-  standIn: 'stand-in',
+  keptFor: (owners: readonly string[]): string =>
+    `for ${owners.length > 2 ? plural(owners.length, 'node') : owners.join(', ')}`,
   moreItems: (count: number): string => `+${count} more`,
   total: (sum: number): string => `total ${sum}`,
+  was: (sum: number, opening: number): string => `${sum}, was ${opening}`,
   totalWas: (sum: number, opening: number): string => `total ${sum}, was ${opening}`,
   confirmed: (key: string, sum: number): string => `${key}: ${sum} confirmed`,
   sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} of ${stock} sold`,
@@ -27,6 +27,8 @@ export const sceneWords = {
     sold: (seat: string): string => `sold\u00a0${seat}`,
     refused: (seat: string): string => `refused\u00a0${seat}`,
     unknown: (seat: string): string => `${seat}\u00a0${outcomeWords.unknown.short}`,
+    double: (seat: string): string => `${seat}\u00a0×2`,
+    soldTwice: (seat: string): string => `sold\u00a0${seat}, which was sold twice`,
     noneTwice: 'No seat was sold twice',
     twice: (seats: readonly string[]): string => `Sold twice: ${seats.join(', ')}`,
     waited: (customers: number, helped: number): string =>
@@ -90,13 +92,10 @@ export const sceneWords = {
   },
   siblings: {
     conflict: (count: number): string => `${count} siblings: concurrent versions, kept side by side`,
-    versions: (names: readonly string[]): string =>
-      `2 siblings: ${names.map((name) => `[${name}]`).join(' and ')}`,
     clocks: (key: string | null): string => (key === null ? 'Writes seen from' : `${key}: writes seen from`),
     concurrent: 'concurrent',
     outdated: 'outdated',
     replaced: 'replaced',
-    removed: (item: string): string => `removed: ${item}`,
     merged: (versions: readonly string[], result: string): string =>
       `${versions.map((version) => `[${version}]`).join(' + ')} became [${result}]`,
   },
@@ -110,13 +109,13 @@ export const sceneWords = {
     expired: 'lease expired',
     token: (token: number): string => `token ${token}`,
     highestToken: (token: number): string => `rejects tokens below\u00a0${token}`,
+    lowestToken: (token: number): string => `token ≥ ${token}`,
     checksTokens: 'checks tokens',
     rivals: (count: number): string => `${count} clients believe they hold the lock`,
   },
   locks: {
     locked: 'locked',
     prepared: 'voted yes',
-    pending: (value: string): string => `${value} if committed`,
     votes: (have: number, of: number): string => `${have} of ${of} votes`,
     undecided: 'no decision',
     committed: 'decided: commit',
@@ -141,8 +140,9 @@ export const sceneWords = {
   votes: {
     candidate: 'candidate',
     itself: 'itself',
-    votedFor: (names: readonly string[]): string => `voted for ${names.join(' and ')}`,
-    denied: (names: readonly string[]): string => `denied ${names.join(' and ')}`,
+    votedFor: (name: string): string => `voted for ${name}`,
+    denied: (name: string): string => `denied ${name}`,
+    ballot: (name: string): string => `for ${name}`,
     declined: 'chose not to lead',
     noLeader: 'No leader',
     leaders: (names: readonly string[], term: number): string =>
@@ -160,7 +160,7 @@ export const sceneWords = {
     silent: (time: number, limit: number): string =>
       time >= limit
         ? `silent for over ${duration(limit)}`
-        : `silent for ${duration(time)} of\u00a0${duration(limit).replace(' ', '\u00a0')}`,
+        : `silent ${duration(time)} of\u00a0${duration(limit).replace(' ', '\u00a0')}`,
     ofTimeout: (time: number, timeout: number): string =>
       time >= timeout
         ? `over ${duration(timeout)}`

@@ -130,6 +130,10 @@ export type ReplicaView = {
    * not joined the cluster or has left it.
    */
   readonly role: string;
+  /** The system's own word for the role, where it has one: MongoDB's leader is its `primary`. */
+  readonly roleName?: string;
+  /** It runs but refuses every request, as a Redis Cluster node does without a majority of masters. */
+  readonly isRefusing?: boolean;
   readonly term: number | null;
   /** The leader according to this replica; null if it is unknown or there is none. */
   readonly leader: NodeId | null;
@@ -140,6 +144,16 @@ export type ReplicaView = {
   readonly members?: MembersView;
   /** The latest writes in its log, oldest first, where the system shows them. */
   readonly log?: readonly LogView[];
+  /** Writes that it keeps for replicas that it could not reach. */
+  readonly hints?: readonly HintView[];
+  /** Writes that it has promised to apply if it is told to, in systems without a log. */
+  readonly prepared?: readonly PreparedView[];
+  /** Its part in an atomic commit that is not over. */
+  readonly transaction?: TransactionView;
+  /** The leases that it has granted as a lock service, by lock. */
+  readonly leases?: Table<LeaseView>;
+  /** The highest fencing token that it has seen as a resource. */
+  readonly highestToken?: number;
   /** For a node with several stores: the view of each, by its name. */
   readonly parts?: Table<ReplicaView>;
 };
@@ -152,7 +166,26 @@ export type LogView = {
   readonly key: string;
   readonly value: Value | readonly Value[];
   readonly state: 'committed' | 'uncommitted' | 'rolled-back';
+  /** Its position, in a log that all replicas share. */
+  readonly index?: number;
 };
+
+/** The values of a key, kept for its replica `owner`. None: a deletion. */
+export type HintView = { readonly key: string; readonly owner: NodeId; readonly values: DataView['values'] };
+
+export type PreparedView = Pick<LogView, 'key' | 'value'>;
+
+export type TransactionView = {
+  /** As a coordinator that has not decided: the yes votes so far. */
+  readonly votes?: { readonly have: number; readonly of: number };
+  /** As a coordinator: it has decided to commit, and not every participant has confirmed. */
+  readonly isCommitting?: boolean;
+  /** As a participant that voted yes: it waits for the decision, or has guessed it. */
+  readonly doubt?: 'wait' | 'commit' | 'abort';
+};
+
+/** `until` is by the lock service's clock, in milliseconds. */
+export type LeaseView = { readonly holder: string; readonly token: number; readonly until: number };
 
 /** The cluster's membership according to one replica. */
 export type MembersView = {
@@ -167,6 +200,14 @@ export type DataView = {
   readonly values: readonly (Value | readonly Value[])[];
   /** A short label, such as `rev 5` or `n1:2 n3:1`. */
   readonly version: string;
+  /** The writer's clock in milliseconds, where the later timestamp wins. */
+  readonly timestamp?: number;
+  /** The store's revision at the key's last change, where revisions order the keys. */
+  readonly revision?: number;
+  /** Readers can see it, but it may still be rolled back. */
+  readonly isUncommitted?: boolean;
+  /** A prepared transaction holds its lock. */
+  readonly isLocked?: boolean;
 };
 
 /** Rules for a connection that does not behave like a default socket. Times are in milliseconds. */

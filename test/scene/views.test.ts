@@ -99,7 +99,7 @@ describe('the base picture', () => {
     expect(nodesIn(drawn(['r1']))).toHaveLength(5);
   });
 
-  test('a Redis master that has lost its majority is stopped, and other shards have no role', () => {
+  test('a Redis master that has lost its majority is stopped, and every master is marked', () => {
     const groups = { A: ['n2', 'n4'], B: ['n1', 'n3', 'n5', 'n6'] };
     const redis = run({
       system: 'redis-cluster',
@@ -113,10 +113,14 @@ describe('the base picture', () => {
       );
     expect(roles(9000)).toEqual([
       ['n2', 'master', true],
+      ['n1', 'master', true],
+      ['n3', 'master', true],
       ['n5', 'replica of n2', false],
     ]);
     expect(roles(46_000)).toEqual([
       ['n2', 'stopped master', false],
+      ['n1', 'master', true],
+      ['n3', 'master', true],
       ['n5', 'master', true],
     ]);
   });
@@ -136,7 +140,7 @@ describe('the base picture', () => {
       steps: [cut(1000), pay(2000, 'n1', 'bob'), pay(3000, 'n4', 'carol'), heal(5000)],
     });
     expect(nodeIn(bank.at(4000), 'n1').notes).toEqual([{ text: 'total 300', tone: 'plain' }]);
-    expect(nodeIn(bank.at(20_000), 'n1').notes).toEqual([{ text: 'total 400, was 300', tone: 'bad' }]);
+    expect(nodeIn(bank.at(20_000), 'n1').notes).toMatchObject([{ text: 'total 400, was 300', tone: 'bad' }]);
   });
 });
 
@@ -259,27 +263,33 @@ describe('views', () => {
     expect(texts(conflict.summary)).toEqual(['5 siblings: concurrent versions, kept side by side']);
   });
 
-  test.each([
-    ['riak', 'removed: apples'],
-    ['dynamo', undefined],
-  ])('siblings: only a set that remembers a removal shows it (%s)', (system, tag) => {
-    const cart = { node: 'n1', key: 'cart' };
-    const scene = run({
-      system,
-      workload: 'cart',
-      knobs: { n: 5 },
-      steps: [
-        { at: 1000, do: 'add', value: 'apples', ...cart },
-        { at: 2000, do: 'add', value: 'bread', ...cart },
-        cut(3000),
-        { at: 86_000, do: 'remove', value: 'apples', ...cart },
-      ],
-    }).at(90_000, { view: { kind: 'siblings' } });
-    expect(['n1', 'n4'].map((node) => nodeIn(scene, node).holdings[0]?.values[0]?.tag?.text)).toEqual([
-      tag,
-      undefined,
-    ]);
-  });
+  test.each(['riak', 'dynamo'])(
+    'siblings: a removal is shown as a change, not as stored data (%s)',
+    (system) => {
+      const cart = { node: 'n1', key: 'cart' };
+      const view = { kind: 'siblings' } as const;
+      const shop = run({
+        system,
+        workload: 'cart',
+        knobs: { n: 5 },
+        steps: [
+          { at: 1000, do: 'add', value: 'apples', ...cart },
+          { at: 2000, do: 'add', value: 'bread', ...cart },
+          cut(3000),
+          { at: 86_000, do: 'remove', value: 'apples', ...cart },
+        ],
+      });
+      const earlier = [shop.at(85_000, { view })];
+      const scene = shop.at(90_000, { view, earlier });
+      expect(['n1', 'n4'].map((node) => nodeIn(scene, node).holdings[0]?.removed)).toEqual([
+        ['apples'],
+        undefined,
+      ]);
+      expect(
+        JSON.stringify(nodeIn(shop.at(91_000, { view, earlier: [scene] }), 'n1').holdings),
+      ).not.toContain('apples');
+    },
+  );
 
   test.each([false, true])('lease: two clients believe they hold the lock (fencing: %s)', (checkTokens) => {
     const scene = run({
@@ -320,7 +330,7 @@ describe('views', () => {
     expect(nodeIn(scene, 'n3').holdings).toMatchObject([
       { values: [{ text: '100', tag: { text: 'locked' } }] },
     ]);
-    expect(texts(nodeIn(scene, 'n3').notes)).toContain('75 if committed');
+    expect(nodeIn(scene, 'n3').holdings[0]?.pending).toMatchObject({ text: '75', state: 'uncommitted' });
     expect(nodeIn(scene, 'n2').requests).toMatchObject([
       { fate: 'waiting', notes: [{ text: 'account is locked' }] },
     ]);

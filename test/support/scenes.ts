@@ -1,4 +1,5 @@
 import { createSimulation } from '../../shared/engine/engines.ts';
+import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../../shared/scene/scene.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import type { Script } from '../../shared/simulate/script.ts';
@@ -6,10 +7,10 @@ import type { Script } from '../../shared/simulate/script.ts';
 export const PLAIN: SceneOptions = { view: null, focus: [], since: 0, labels: {}, requests: [], planned: [] };
 
 /** Five nodes in two groups, unless the script says otherwise. */
-export function run(script: Partial<Script> & Pick<Script, 'system' | 'steps'>) {
+export function run(script: Partial<Script> & Pick<Script, 'system' | 'steps'>, engine = ENGINE_NUMBER) {
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
   const { header, entries } = compileScript({ seed: 1, nodes: 5, groups, until: 200_000, ...script });
-  const simulation = createSimulation(header);
+  const simulation = createSimulation({ ...header, engine });
   const coming = [...entries];
   return {
     simulation,

@@ -1,16 +1,17 @@
 import { accountsOf, type Account } from '../../analysis/balances.ts';
-import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { known } from '../../systems/decisions.ts';
+import { pendingOf, reportOf } from '../holdings.ts';
 import type { Holding, Note } from '../model.ts';
-import type { Overlay } from '../overlay.ts';
+import { slip, type Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
-import { locks } from './locks.ts';
+import { isLocked, LOCKED, locks } from './locks.ts';
 
 const words = sceneWords.accounts;
 const ACCOUNTS_PER_NODE = 2;
+const OVERDRAWN: Note = { text: words.overdrawn, tone: 'bad', badge: { icon: 'anomaly', text: '' } };
 
 /** Two-phase commit by hand: every account and their total, and each guess beside what the coordinator had decided. */
 export function accounts(subject: Subject): Overlay {
@@ -19,17 +20,20 @@ export function accounts(subject: Subject): Overlay {
   const reads = subject.history.filter(
     ({ kind, invoked }) => kind === 'read' && invoked >= subject.options.since,
   );
-  const isLocked = ({ node, key }: Account): boolean =>
-    lookUp(subject.view(node).data, key)?.version.startsWith('locked') === true;
+  const isHeld = ({ node, key }: Account): boolean => isLocked(subject, node, key);
   const holdingOf = (account: Account): Holding => {
-    const { key, balance } = account;
-    const tag: Note | null = isLocked(account)
-      ? { text: sceneWords.locks.locked, tone: 'bad', icon: 'lock' }
-      : balance < 0
-        ? { text: words.overdrawn, tone: 'bad' }
-        : null;
+    const { node, key, balance } = account;
+    const tag = isHeld(account) ? LOCKED : balance < 0 ? OVERDRAWN : null;
     const values = shownValues(subject, key, [balance]).map((value) => ({ ...value, tag }));
-    return { key, label: subject.label(key), values, isChanged: false, was: null };
+    const pending = pendingOf(subject, reportOf(subject, node), key);
+    return {
+      key,
+      label: subject.label(key),
+      values,
+      isChanged: false,
+      was: null,
+      ...(pending && { pending }),
+    };
   };
   const chosen = all.filter(({ key }) => subject.options.view?.keys?.includes(key) === true);
   const holders = subject.simulation.world.nodes.filter((node) =>
@@ -53,7 +57,7 @@ export function accounts(subject: Subject): Overlay {
             label: words.pays(subject.label(key), subject.label(to), String(value)),
             notes: votesOn(subject, node, returned),
           },
-    summary: [totalOf(all, chosen.length > 0, all.some(isLocked))],
+    summary: [totalOf(all, chosen.length > 0, all.some(isHeld))],
   };
 }
 
@@ -87,10 +91,11 @@ function doubtAt({ simulation, options }: Subject, node: NodeId): Note[] {
   const decided = moves.find(
     ({ kind, facts }) => kind === 'outcome' && facts['transaction'] === doubt.facts['transaction'],
   );
-  const tone = decided === undefined ? 'plain' : decided.option === doubt.option ? 'good' : 'bad';
-  const own: Note =
-    doubt.option === 'wait'
-      ? { text: words.waited, tone: 'warning' }
-      : { text: words.guessed(doubt.option), tone };
-  return decided === undefined ? [own] : [own, { text: words.decided(decided.option), tone: 'plain' }];
+  const own = doubt.option === 'wait' ? words.waited : words.guessed(doubt.option);
+  const text = decided === undefined ? own : `${own}, ${words.decided(decided.option)}`;
+  if (doubt.option === 'wait') return [slip(text, 'waiting', 'warning', own)];
+  if (decided === undefined) return [slip(text, 'unanswered', 'plain', own)];
+  return [
+    decided.option === doubt.option ? slip(text, 'ok', 'good', own) : slip(text, 'refused', 'bad', own),
+  ];
 }

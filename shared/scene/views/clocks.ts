@@ -1,6 +1,8 @@
+import { timestampIn } from '../../analysis/legacy-views.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isOverwritten, tookPlace, valuesHeld } from '../anomalies.ts';
+import { reportOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
@@ -19,7 +21,10 @@ export function clocks(subject: Subject): Overlay {
   return {
     // Clocks that agree add nothing to the timestamps on the values.
     node: (node) => ({ notes: isSkewed || subject.history.length === 0 ? clockNotes(subject, node) : [] }),
-    tag: (node, shown) => stampNote(timestampIn(subject, lookUp(subject.view(node).data, shown)?.version)),
+    tag: (node, shown) => {
+      const time = timestampAt(subject, node, shown);
+      return time === null ? null : { text: timeOfDay(time), tone: 'plain' };
+    },
     request: (operation) => {
       const stamp = operation.kind === 'read' ? null : stampNote(stampOf(subject, operation));
       // Without a partition, replacing a value is what a later write is for.
@@ -38,30 +43,23 @@ function clockNotes(subject: Subject, node: NodeId): Note[] {
   const { now } = subject.simulation;
   const offset = subject.clock(node) - now;
   const text = timeOfDay(now + offset);
-  if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock' }];
+  if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock', skew: 0 }];
   return [
-    { text, tone: 'bad', icon: 'clock' },
-    { text: words.skew(offset), tone: 'bad' },
+    { text, tone: 'warning', icon: 'clock', skew: offset },
+    { text: words.skew(offset), tone: 'warning' },
   ];
 }
 
-/** The wall-clock time in a version, in milliseconds; null for versions that are counters or vectors. */
-function timestampIn({ simulation: { plan } }: Subject, version = ''): number | null {
-  const seconds = /^@(-?[\d.]+) s$/.exec(version)?.[1];
-  if (seconds !== undefined) return Math.round(Number(seconds) * 1000);
-  const pattern = plan.knobs['clock'] === 'wall' ? /^(-?\d+) by / : /^@(-?\d+)$/;
-  const milliseconds = pattern.exec(version)?.[1];
-  return milliseconds === undefined ? null : Number(milliseconds);
+function timestampAt(subject: Subject, node: NodeId, key: string): number | null {
+  return lookUp(reportOf(subject, node).data, key)?.timestamp ?? null;
 }
 
 function stampOf(subject: Subject, operation: OperationRecord): number | null {
   const { key, node, invoked, result } = operation;
   if (!tookPlace(operation)) return null;
-  if (result?.version !== undefined) return timestampIn(subject, result.version);
+  if (result?.version !== undefined) return timestampIn(result.version, subject.simulation);
   // Some systems stamp values without telling the client.
-  const isStamped = [...subject.views.values()].some(
-    ({ data }) => timestampIn(subject, lookUp(data, key)?.version) !== null,
-  );
+  const isStamped = [...subject.views.keys()].some((holder) => timestampAt(subject, holder, key) !== null);
   return isStamped ? subject.clock(node, invoked) : null;
 }
 

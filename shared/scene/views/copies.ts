@@ -1,11 +1,16 @@
 import { openingValue } from '../../analysis/copies.ts';
+import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { amountOf, tookPlace } from '../anomalies.ts';
+import { holdingsOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
-import { keyLabel } from '../nodes.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
+import { keyLabel } from '../values.ts';
 import { sceneWords as words } from '../words.ts';
+
+/** With more balances in a picture, most nodes show only the first account. */
+const BALANCES_MAX = 10;
 
 /** Adds the totals that an application's invariant is about. */
 export function copies(subject: Subject): Overlay {
@@ -15,10 +20,29 @@ export function copies(subject: Subject): Overlay {
     subject.isHistoryComplete &&
     keys.length > 1 &&
     transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
+  const tellers =
+    hasAllAccounts && keys.length * subject.nodes.size > BALANCES_MAX ? tellersOf(subject) : null;
   return {
-    node: (node) => ({ notes: hasAllAccounts ? moneyAt(subject, node) : [] }),
+    node: (node) => {
+      const notes = hasAllAccounts ? moneyAt(subject, node) : [];
+      if (notes.length === 0 || tellers === null || tellers.has(node)) return { notes };
+      return { holdings: holdingsOf(subject, node).slice(0, 1) };
+    },
     summary: subject.isHistoryComplete ? keys.flatMap((key) => confirmedTotal(subject, key)) : [],
   };
+}
+
+/** The nodes that show every account: those in focus, and in each group the first that takes a transfer. */
+function tellersOf({ simulation: { world }, options, history, nodes }: Subject): Set<NodeId> {
+  const senders = [
+    ...history.filter(({ kind }) => kind === 'transfer'),
+    ...options.requests.filter(({ request }) => request.kind === 'transfer'),
+  ].map(({ node }) => node);
+  const groups = keysOf(world.groups).map((name) => lookUp(world.groups, name) ?? []);
+  const first = (groups.length > 0 ? groups : [world.nodes]).flatMap(
+    (members) => [...senders, ...members].find((node) => members.includes(node) && nodes.has(node)) ?? [],
+  );
+  return new Set([...first, ...options.focus]);
 }
 
 function moneyAt(subject: Subject, node: NodeId): Note[] {
@@ -37,7 +61,11 @@ function moneyAt(subject: Subject, node: NodeId): Note[] {
   return [
     sum === opening
       ? { text: words.total(sum), tone: 'plain' }
-      : { text: words.totalWas(sum, opening), tone: 'bad' },
+      : {
+          text: words.totalWas(sum, opening),
+          tone: 'bad',
+          badge: { icon: 'anomaly', text: words.was(sum, opening) },
+        },
   ];
 }
 

@@ -1,6 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isOverwritten } from '../anomalies.ts';
+import { reportOf } from '../holdings.ts';
 import type { Meter, Note } from '../model.ts';
 import type { Block, NodeDetail, Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
@@ -22,12 +23,11 @@ export function lease(subject: Subject): Overlay {
   const hasRivals = believers.filter((node) => subject.isRunning(node)).length > 1;
   const summary: Note[] =
     hasRivals && !subject.isQuestion ? [{ text: words.rivals(believers.length), tone: 'bad' }] : [];
-  const hasService = simulation.plan.system.id === 'lease';
-  const belief = (node: NodeId): Note[] =>
-    believers.includes(node) ? [{ text: words.belief, tone: 'plain', isDetail: hasService }] : [];
   const withRole = (role: string): NodeId | undefined =>
     simulation.world.nodes.find((node) => subject.view(node).role === role);
   const [service, resource] = [withRole('lock service'), withRole('resource')];
+  const belief = (node: NodeId): Note[] =>
+    believers.includes(node) ? [{ text: words.belief, tone: 'plain', isDetail: service !== undefined }] : [];
   if (service === undefined || resource === undefined)
     return { summary, node: (node) => ({ notes: belief(node) }) };
 
@@ -51,14 +51,25 @@ export function lease(subject: Subject): Overlay {
     node: (node) => {
       if (node === resource) return resourceDetail(subject, node, isFenced);
       if (node !== service) return client(node);
-      const text = current === null ? words.free : words.holder(clientName(subject, current.holder));
+      const holder = current && clientName(subject, current.holder);
+      const state: Note =
+        holder === null
+          ? {
+              text: words.free,
+              tone: 'plain',
+              badge: { icon: 'unlocked', text: sceneWords.seats.free, shape: 'slip' },
+            }
+          : {
+              text: words.holder(holder),
+              tone: 'plain',
+              icon: 'lock',
+              badge: { icon: 'lock', text: holder, shape: 'slip' },
+            };
       return {
         label: subject.storyName(node) ?? words.service,
         role: null,
         holdings: [],
-        notes: [{ text, tone: 'plain', icon: 'lock' } as const, ...tokenNotes(current?.token)].map(
-          (note) => ({ ...note, isDetail: true }),
-        ),
+        notes: [state, ...tokenNotes(current?.token)].map((note) => ({ ...note, isDetail: true })),
       };
     },
     request: (operation) => {
@@ -89,10 +100,11 @@ function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): 
 
 /** Null if the lock is free, or its lease has run out. */
 function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null {
-  const [, holder, token, until] =
-    /^([^#,]+)(?:#\d+)?, token (\d+), until (-?\d+)$/.exec(subject.fact(service, `lock ${lock}`) ?? '') ?? [];
-  const left = Number(until) - subject.clock(service);
-  return holder === undefined || left <= 0 ? null : { holder, token: Number(token), left };
+  const granted = lookUp(reportOf(subject, service).leases ?? {}, lock);
+  if (granted === undefined) return null;
+  const left = granted.until - subject.clock(service);
+  // A holder's name can carry the number of its acquisition.
+  return left <= 0 ? null : { holder: granted.holder.replace(/#\d+$/, ''), token: granted.token, left };
 }
 
 function leaseMeter({ simulation }: Subject, own: Lease | null): Meter {
@@ -102,12 +114,15 @@ function leaseMeter({ simulation }: Subject, own: Lease | null): Meter {
 }
 
 function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): NodeDetail {
-  const seen = Number(subject.fact(node, 'newest token seen') ?? 0);
-  const text = seen > 0 ? words.highestToken(seen) : words.checksTokens;
+  const seen = reportOf(subject, node).highestToken ?? 0;
+  const check: Pick<Note, 'text' | 'badge'> =
+    seen > 0
+      ? { text: words.highestToken(seen), badge: { icon: 'ok', text: words.lowestToken(seen) } }
+      : { text: words.checksTokens };
   return {
     label: subject.storyName(node) ?? words.resource,
     role: null,
-    notes: isFenced ? [{ text, tone: 'plain', isDetail: true }] : [],
+    notes: isFenced ? [{ ...check, tone: 'plain', isDetail: true }] : [],
   };
 }
 

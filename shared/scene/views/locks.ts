@@ -3,19 +3,29 @@ import { lookUp } from '../../base/table.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { valuesHeld } from '../anomalies.ts';
+import { reportOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
-import type { NodeDetail, Overlay } from '../overlay.ts';
+import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.locks;
 
+export const LOCKED: Note = {
+  text: words.locked,
+  tone: 'bad',
+  icon: 'lock',
+  badge: { icon: 'lock', text: '' },
+};
+
+export function isLocked(subject: Subject, node: NodeId, key: string): boolean {
+  return lookUp(reportOf(subject, node).data, key)?.isLocked === true;
+}
+
 export function locks(subject: Subject): Overlay {
-  const isLocked = (node: NodeId, key: string): boolean =>
-    lookUp(subject.view(node).data, key)?.version.startsWith('locked') === true;
   const { nodes } = subject.simulation.world;
   const isInDoubt = nodes.some((node) => subject.view(node).role === 'in doubt');
-  const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(node, key));
+  const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(subject, node, key));
   const doubt: Note[] = isInDoubt ? [{ text: words.inDoubt, tone: 'plain', isDetail: true }] : [];
   return {
     node: (node) => ({
@@ -24,8 +34,7 @@ export function locks(subject: Subject): Overlay {
       ...(subject.keys.some((key) => subject.copies(key).has(node)) ? {} : { holdings: [] }),
     }),
     // Whether an account can still be read is what a question here asks.
-    tag: (node, key) =>
-      isLocked(node, key) && !subject.isQuestion ? { text: words.locked, tone: 'bad', icon: 'lock' } : null,
+    tag: (node, key) => (isLocked(subject, node, key) && !subject.isQuestion ? LOCKED : null),
     request: (operation) => {
       const outcome = outcomeOf(operation);
       const cause = 'cause' in outcome ? outcome.cause : null;
@@ -59,8 +68,7 @@ function totalOf(subject: Subject): Note[] {
 }
 
 function detailOf(subject: Subject, node: NodeId): NodeDetail {
-  const { facts } = subject.view(node);
-  const find = (pattern: RegExp): string | undefined => facts.find(([label]) => pattern.test(label))?.[1];
+  const { votes, doubt, isCommitting } = reportOf(subject, node).transaction ?? {};
   const notes: Note[] = [];
   const willCrash = subject.options.planned.some(
     (command) =>
@@ -69,21 +77,12 @@ function detailOf(subject: Subject, node: NodeId): NodeDetail {
       command.operation.options?.['crash'] !== undefined,
   );
   if (willCrash) notes.push({ text: sceneWords.planned.crash, tone: 'warning', icon: 'planned' });
-  const prepared = find(/^prepared for /);
-  const guess = /^decided for itself: (\w+)/.exec(prepared ?? '')?.[1];
-  if (guess !== undefined)
-    return { role: null, notes: [{ text: sceneWords.accounts.guessed(guess), tone: 'warning' }] };
-  if (prepared !== undefined) {
-    const pending = [...prepared.matchAll(/=(-?\d+)/g)].map(([, balance]) => balance).join(', ');
-    notes.push({ text: words.prepared, tone: 'plain' });
-    if (pending !== '') notes.push({ text: words.pending(pending), tone: 'plain' });
-  }
-  if (find(/ is committed, /) !== undefined) notes.push({ text: words.committed, tone: 'good' });
-  const [have, of] =
-    find(/^votes for /)
-      ?.split(' of ')
-      .map(Number) ?? [];
-  if (have === undefined || of === undefined) return { notes };
+  if (doubt === 'wait') notes.push(slip(words.prepared, 'ok', 'plain'));
+  else if (doubt !== undefined)
+    return { role: null, notes: [slip(sceneWords.accounts.guessed(doubt), 'unanswered', 'warning')] };
+  if (isCommitting === true) notes.push(slip(words.committed, 'ok', 'good'));
+  if (votes === undefined) return { notes };
+  const { have, of } = votes;
   notes.push({ text: words.undecided, tone: 'warning' });
   return { notes, meter: { kind: 'count', have, need: of, of, text: words.votes(have, of), tone: 'plain' } };
 }

@@ -2,10 +2,9 @@ import { openingValue } from '../../analysis/copies.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';
-import { keyLabel } from '../nodes.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
-import { shownValues, textOf } from '../values.ts';
+import { keyLabel, shownValues, textOf } from '../values.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.replies;

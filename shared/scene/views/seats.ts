@@ -1,7 +1,7 @@
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { known } from '../../systems/decisions.ts';
-import type { Holding, Note } from '../model.ts';
+import type { Badge, Holding, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { shownValues, textOf } from '../values.ts';
@@ -28,10 +28,16 @@ export function seats(subject: Subject): Overlay {
   const noteOf = (order: OperationRecord): Note => {
     const { key } = order;
     const { kind } = outcomeOf(order);
-    if (kind === 'pending') return { text: words.wanted(key), tone: 'plain' };
-    if (kind === 'unknown') return { text: words.unknown(key), tone: 'warning' };
-    if (kind !== 'ok') return { text: words.refused(key), tone: 'warning' };
-    return { text: words.sold(key), tone: twice.includes(key) ? 'bad' : 'plain' };
+    const seat = (text: string, icon: Badge['icon'], tone: Tone, short = key): Note => ({
+      text,
+      tone,
+      badge: { icon, text: short, shape: 'seat' },
+    });
+    if (kind === 'pending') return seat(words.wanted(key), 'waiting', 'plain');
+    if (kind === 'unknown') return seat(words.unknown(key), 'unanswered', 'warning');
+    if (kind !== 'ok') return seat(words.refused(key), 'refused', 'warning');
+    if (twice.includes(key)) return seat(words.soldTwice(key), 'anomaly', 'bad', words.double(key));
+    return seat(words.sold(key), 'ok', 'plain');
   };
   return {
     hidesLoad: true,
@@ -53,8 +59,7 @@ export function seats(subject: Subject): Overlay {
 }
 
 function holdingAt(subject: Subject, node: NodeId, key: string): Holding {
-  const held = shownValues(subject, key, subject.copies(key).get(node)?.values ?? []);
-  const values = held.map((value) => (value.isEmpty ? { ...value, text: words.free } : value));
+  const values = shownValues(subject, key, subject.copies(key).get(node)?.values ?? []);
   return { key, label: subject.label(key), values, isChanged: false, was: null };
 }
 

@@ -1,8 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { Note, SceneValue, VersionTable } from '../model.ts';
-import { keyLabel } from '../nodes.ts';
 import type { Subject } from '../subject.ts';
-import { shownValues } from '../values.ts';
+import { keyLabel, shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.siblings;

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { known } from '../../systems/decisions.ts';
 import type { Meter, Note } from '../model.ts';
-import type { NodeDetail, Overlay } from '../overlay.ts';
+import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
 import type { Subject } from '../subject.ts';
 import { sceneWords } from '../words.ts';
+import { logOf } from './log.ts';
 
 const words = sceneWords.votes;
 
@@ -27,20 +28,27 @@ export function votes(subject: Subject): Overlay {
     const text = sceneWords.locks.votes(have, nodes.length);
     const tone = have >= need ? 'good' : role === 'leader' ? 'bad' : 'plain';
     const meter: Meter = { kind: 'count', have, need, of: nodes.length, text, tone };
-    const names = chosen.map((candidate) => (candidate === node ? words.itself : subject.label(candidate)));
     const own = moves.filter(
       (move) => move.node === node && 'term' in move.facts && move.facts.term === term,
     );
     const denied = own.flatMap((move) => (move.kind === 'vote' ? [subject.label(move.facts.candidate)] : []));
-    const notes: Note[] = [];
-    if (chosen.length > 0)
-      notes.push({ text: words.votedFor(names), tone: chosen.length > 1 ? 'bad' : 'plain' });
-    else if (denied.length > 0) notes.push({ text: words.denied(denied), tone: 'plain' });
+    const notes = chosen.map((candidate) => {
+      const name = candidate === node ? words.itself : subject.label(candidate);
+      return slip(
+        words.votedFor(name),
+        'ok',
+        chosen.length > 1 ? 'bad' : 'plain',
+        words.ballot(subject.label(candidate)),
+      );
+    });
+    if (chosen.length === 0)
+      notes.push(...[...new Set(denied)].map((name) => slip(words.denied(name), 'refused', 'plain')));
     if (role !== 'leader' && have >= need && own.some(({ option }) => option === 'decline'))
       notes.push({ text: words.declined, tone: 'warning' });
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
       ...(hasData ? {} : { holdings: [] }),
+      ...logOf(subject, node),
       notes,
       meter: have === 0 ? null : meter,
     };

@@ -1,6 +1,6 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import { liveNames, newestTimestamp } from '../../data/cells.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import { liveNames, newestTimestamp, type Cells } from '../../data/cells.ts';
+import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { namedColumns, read } from './columns.ts';
 import { describeTime, describeValue } from './describe.ts';
 import { isServing, statusOf } from './statuses.ts';
@@ -18,7 +18,14 @@ export function view(state: CassandraState): ReplicaView {
     const row = rowOf(state, key);
     if (isForeign(state, key)) foreign.push(key);
     else if (liveNames(row).length === 0) deleted.push(key);
-    else data[key] = { values: valuesOf(state, key), version: describeTime(newestTimestamp(row)) };
+    else {
+      const micros = newestTimestamp(row);
+      data[key] = {
+        values: valuesOf(row),
+        version: describeTime(micros),
+        timestamp: Math.round(micros / 1000),
+      };
+    }
   }
   const facts: [string, string][] = [];
   for (const owner of keysOf(hints)) {
@@ -28,10 +35,9 @@ export function view(state: CassandraState): ReplicaView {
   if (down.length > 0) facts.push(['thought down', down.join(', ')]);
   if (deleted.length > 0) facts.push(['tombstones', deleted.join(', ')]);
   if (foreign.length > 0) facts.push(['left until nodetool cleanup', foreign.join(', ')]);
+  const plain = { term: null, leader: null, data, facts, hints: hintsOf(state) };
   const { statuses } = state.durable;
-  if (statuses === undefined && state.members === undefined) {
-    return { role: 'replica', term: null, leader: null, data, facts };
-  }
+  if (statuses === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const status = statusOf(state, state.self);
   if (status !== null && status !== 'NORMAL') facts.push(['status', status]);
   const version = keysOf(statuses ?? {}).reduce(
@@ -39,7 +45,17 @@ export function view(state: CassandraState): ReplicaView {
     0,
   );
   const role = isServing(state) ? 'replica' : 'spare';
-  return { role, term: null, leader: null, data, facts, members: { version, voters: ringOf(state) } };
+  return { role, ...plain, members: { version, voters: ringOf(state) } };
+}
+
+function hintsOf({ durable: { hints } }: CassandraState): HintView[] {
+  return keysOf(hints).flatMap((owner) => {
+    const shelf = lookUp(hints, owner) ?? {};
+    return keysOf(shelf).map((key) => {
+      const cells = lookUp(shelf, key)?.cells ?? {};
+      return { key, owner, values: liveNames(cells).length === 0 ? [] : valuesOf(cells) };
+    });
+  });
 }
 
 /** A row that moved to others stays here, and nobody asks for it. */
@@ -49,8 +65,7 @@ function isForeign(state: CassandraState, key: string): boolean {
 }
 
 /** A row as people see it: its value, and the columns that they named. */
-function valuesOf(state: CassandraState, key: string): DataView['values'] {
-  const row = rowOf(state, key);
+function valuesOf(row: Cells): DataView['values'] {
   const columns = namedColumns(row);
   const named = keysOf(columns).map((name) => `${name}=${describeValue(lookUp(columns, name) ?? null)}`);
   const value = read(row, null);

@@ -1,9 +1,9 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { describeVersions } from '../../data/versions.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isMember, ringOf } from './membership.ts';
 import { resolve } from './storage.ts';
-import type { QuorumState } from './types.ts';
+import type { Copies, QuorumState } from './types.ts';
 
 /** A replica as it looks from outside: its own keys as data, what it keeps for others as a fact. */
 export function view(state: QuorumState): ReplicaView {
@@ -11,20 +11,28 @@ export function view(state: QuorumState): ReplicaView {
   const shown: Table<DataView> = {};
   for (const key of keysOf(data)) {
     const versions = resolve(state.knobs, lookUp(data, key) ?? []);
-    const values = versions.filter((version) => !version.deleted).map((version) => version.value);
+    const values = liveValues(versions);
     if (values.length > 0) shown[key] = { values, version: describeVersions(versions) };
   }
   const facts: [string, string][] = [];
+  const kept: HintView[] = [];
   for (const owner of keysOf(hints)) {
-    facts.push([`kept for ${owner}`, keysOf(lookUp(hints, owner) ?? {}).join(', ')]);
+    const shelf = lookUp(hints, owner) ?? {};
+    facts.push([`kept for ${owner}`, keysOf(shelf).join(', ')]);
+    for (const key of keysOf(shelf))
+      kept.push({ key, owner, values: liveValues(resolve(state.knobs, lookUp(shelf, key) ?? [])) });
   }
   const down = keysOf(state.down);
   if (down.length > 0) facts.push(['thought down', down.join(', ')]);
-  const plain = { term: null, leader: null, data: shown, facts };
+  const plain = { term: null, leader: null, data: shown, facts, hints: kept };
   const { changes } = state.durable;
   if (changes === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const times = keysOf(changes ?? {}).map((node) => lookUp(changes ?? {}, node)?.at ?? 0);
   const version = Math.max(0, ...times);
   const role = isMember(state) ? 'replica' : 'spare';
   return { role, ...plain, members: { version, voters: ringOf(state) } };
+}
+
+function liveValues(versions: Copies): DataView['values'] {
+  return versions.filter(({ deleted }) => !deleted).map(({ value }) => value);
 }

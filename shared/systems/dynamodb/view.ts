@@ -22,7 +22,8 @@ export function view(state: DynamoDbState): ReplicaView {
     const { items } = diskOf(state, group);
     for (const key of keysOf(items)) {
       const value = valueOf(lookUp(items, key)?.committed);
-      if (value !== null) data[key] = { values: [value], version: `@${items[key]?.committed?.at ?? 0}` };
+      const timestamp = items[key]?.committed?.at ?? 0;
+      if (value !== null) data[key] = { values: [value], version: `@${timestamp}`, timestamp };
     }
   }
   const facts: [string, string][] = [];

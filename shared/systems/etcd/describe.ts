@@ -10,7 +10,8 @@ export function view(state: RaftState): ReplicaView {
   const data: Table<DataView> = {};
   for (const key of keysOf(state.store.keys)) {
     const found = state.store.keys[key];
-    if (found !== undefined) data[key] = { values: [found.value], version: `rev ${found.modified}` };
+    if (found !== undefined)
+      data[key] = { values: [found.value], version: `rev ${found.modified}`, revision: found.modified };
   }
   return {
     role: roleOf(state),
@@ -34,7 +35,7 @@ function logOf({ log, commit }: RaftState): LogView[] {
     const command = proposal?.command;
     if (command === undefined || !('key' in command) || command.kind === 'lock') return [];
     const value = 'value' in command ? command.value : null;
-    return [{ key: command.key, value, state: index <= commit ? 'committed' : 'uncommitted' }];
+    return [{ key: command.key, value, index, state: index <= commit ? 'committed' : 'uncommitted' }];
   });
   return writes.slice(-LOG_VIEW.writes);
 }

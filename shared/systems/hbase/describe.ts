@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { isServed } from './region-moves.ts';
 import { describeFrame } from './words.ts';
 import type { Ensemble, HBaseMessage, HBaseState } from './types.ts';
@@ -21,6 +21,7 @@ export function view(ensemble: Ensemble, state: HBaseState): ReplicaView {
   const member = state.ensemble === null ? null : ensemble.view(state.ensemble);
   return {
     role: roleOf(state),
+    ...(master?.active === true ? { roleName: 'master' } : {}),
     term: null,
     leader: master?.active === true ? state.self : null,
     data,
@@ -34,7 +35,23 @@ export function view(ensemble: Ensemble, state: HBaseState): ReplicaView {
         `${server.wal.synced} of ${server.wal.entries.length} synced on ${server.wal.pipeline.join(' ')}`,
       ],
     ],
+    log: logOf(state),
   };
+}
+
+/** The edits in its copies of other servers' write-ahead logs, then those in its own. */
+function logOf({ logs, server: { id, wal } }: HBaseState): LogView[] {
+  const edits = (entries: readonly WalEntry[], synced: number): LogView[] => {
+    const skipped = Math.max(0, entries.length - LOG_VIEW.entries);
+    return entries.slice(skipped).flatMap((entry, i): LogView[] => {
+      const state = skipped + i < synced ? 'committed' : 'uncommitted';
+      return entry.kind === 'edit' ? [{ key: entry.key, value: entry.cell.value, state }] : [];
+    });
+  };
+  const copies = keysOf(logs).flatMap((name) =>
+    name === id ? [] : edits(logs[name]?.entries ?? [], Infinity),
+  );
+  return [...copies, ...edits(wal.entries, wal.synced)].slice(-LOG_VIEW.writes);
 }
 
 export function describeState(state: HBaseState): string {

@@ -17,12 +17,14 @@ export function view(state: MemberState): ReplicaView {
   for (const key of keysOf(documents)) {
     const found = documents[key];
     if (found === undefined) continue;
-    const majority = found.at.index <= state.commit ? '' : ', on no majority yet';
-    data[key] = { values: [found.value], version: `${describePlace(found.at)}${majority}` };
+    const isUncommitted = found.at.index > state.commit;
+    const majority = isUncommitted ? ', on no majority yet' : '';
+    data[key] = { values: [found.value], version: `${describePlace(found.at)}${majority}`, isUncommitted };
   }
   const { version, term } = placeOf(state);
   return {
     role: roleOf(state),
+    ...(state.role === 'primary' ? { roleName: 'primary' } : {}),
     term: termOf(state),
     leader: state.primary,
     data,
@@ -36,7 +38,7 @@ export function view(state: MemberState): ReplicaView {
 function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
   const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, change }): LogView[] => {
     const state = index <= commit ? 'committed' : 'uncommitted';
-    return change === null ? [] : [{ key: change.key, value: change.after?.value ?? null, state }];
+    return change === null ? [] : [{ key: change.key, value: change.after?.value ?? null, index, state }];
   });
   const removed = (rollbackFiles.at(-1)?.documents ?? []).slice(-1);
   return [...writes, ...removed.map((document): LogView => ({ ...document, state: 'rolled-back' }))].slice(

@@ -44,6 +44,7 @@ export function view(state: RedisState): ReplicaView {
   const isAlone = state.nodes.length === 1 && slots.length === 0;
   return {
     role: !durable.isMember || isAlone ? 'spare' : amMaster ? 'master' : 'replica',
+    isRefusing: !state.isClusterOk,
     term: durable.currentEpoch,
     leader: masterOf(state, self),
     data,

@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isEmpty, valueOf } from './data-types.ts';
 import { EMPTY, type Entry, liveValues, mergeEntries } from './entry.ts';
 import { isSpare, membersOf, ownersOf, peersOf } from './membership.ts';
@@ -32,7 +32,8 @@ export function view(state: RiakState): ReplicaView {
   const role = isSpare(state) ? 'spare' : 'replica';
   const version = isSpare(state) ? -1 : state.durable.ring ? ageOf(state.durable.ring) : 0;
   const members = { version, voters: membersOf(state) };
-  return { role, term: null, leader: null, data, facts: factsOf(state), members };
+  const hints = hintsOf(state);
+  return { role, term: null, leader: null, data, facts: factsOf(state, hints), members, hints };
 }
 
 /**
@@ -48,12 +49,22 @@ export function visibleValues({ object, types }: Entry): Stored[] {
   return held === undefined ? [] : [valueOf(held)];
 }
 
-function factsOf(state: RiakState): [string, string][] {
-  const kept: Table<string[]> = {};
-  for (const partition of fallbacks(state)) {
+/** The contents of its fallback vnodes. */
+function hintsOf(state: RiakState): HintView[] {
+  return fallbacks(state).flatMap((partition) => {
     const owner = ownersOf(state)[partition] ?? 'nobody';
-    (kept[owner] ??= []).push(...keysOf(lookUp(state.durable.vnodes, String(partition)) ?? {}));
-  }
+    const shelf = lookUp(state.durable.vnodes, String(partition)) ?? {};
+    return keysOf(shelf).map((key) => ({
+      key,
+      owner,
+      values: visibleValues(lookUp(shelf, key)?.entry ?? EMPTY),
+    }));
+  });
+}
+
+function factsOf(state: RiakState, hints: readonly HintView[]): [string, string][] {
+  const kept: Table<string[]> = {};
+  for (const { key, owner } of hints) (kept[owner] ??= []).push(key);
   const facts = keysOf(kept).map((owner): [string, string] => {
     return [`kept for ${owner}`, [...new Set(lookUp(kept, owner))].sort().join(', ')];
   });

@@ -108,12 +108,16 @@ function merge(names: readonly string[], viewIn: (name: string) => ReplicaView):
   assert(leading !== undefined, 'there is no store');
   return {
     role: leading.role,
+    ...(leading.roleName === undefined ? {} : { roleName: leading.roleName }),
     term: leading.term,
     leader: leading.leader,
     data: Object.assign({}, ...views.map(({ data }) => data)) as ReplicaView['data'],
     facts: names.flatMap((name) =>
       partOf(parts, name).facts.map(([label, text]) => [named(name, label), text] as const),
     ),
+    log: views.flatMap(({ log = [] }) => log),
+    hints: views.flatMap(({ hints = [] }) => hints),
+    prepared: views.flatMap(({ prepared = [] }) => prepared),
     parts,
   };
 }

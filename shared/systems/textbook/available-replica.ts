@@ -26,6 +26,8 @@ export type MeetingRules<Held extends Json> = {
   /** The values that a reader gets: one, or siblings. */
   valuesIn(held: Held): readonly Stored[];
   describe(held: Held): string;
+  /** Only where timestamps decide. */
+  timestampOf?(held: Held): number;
   /** The words for two copies that met and of which neither was the later one; null when that was not so. */
   conflictIn(before: Held, arrived: Held, after: Held): string | null;
 };
@@ -115,7 +117,13 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
       for (const key of keysOf(disk.data)) {
         const held = lookUp(disk.data, key);
         const values = held === undefined ? [] : rules.valuesIn(held);
-        if (held !== undefined && values.length > 0) data[key] = { values, version: rules.describe(held) };
+        if (held === undefined || values.length === 0) continue;
+        const timestamp = rules.timestampOf?.(held);
+        data[key] = {
+          values,
+          version: rules.describe(held),
+          ...(timestamp === undefined ? {} : { timestamp }),
+        };
       }
       const facts = keysOf(disk.owed).map((peer): [string, string] => {
         return [`not confirmed by ${peer}`, keysOf(lookUp(disk.owed, peer) ?? {}).join(', ')];

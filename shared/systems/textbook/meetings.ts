@@ -20,6 +20,7 @@ const lastWriteWins: MeetingRules<LwwRegister<Stored>> = {
   merge: mergeLww,
   valuesIn: ({ value }) => (value === null ? [] : [value]),
   describe: ({ at, writer }) => `${at} by ${writer}`,
+  timestampOf: ({ at }) => at,
   conflictIn: (before, arrived, after) => {
     if (equal(before, arrived) || arrived.writer === before.writer) return null;
     const lost = equal(after, before) ? arrived : before;

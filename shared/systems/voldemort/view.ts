@@ -23,7 +23,14 @@ export function view(state: VoldemortState): ReplicaView {
     `slops for ${owner}`,
     [...new Set((lookUp(durable.slops, owner) ?? []).map(({ key }) => key))].join(', '),
   ]);
-  const plain = { term: null, leader: null, data, facts };
+  const hints = keysOf(durable.slops).flatMap((owner) =>
+    (lookUp(durable.slops, owner) ?? []).map(({ key, write }) => ({
+      key,
+      owner,
+      values: 'deleted' in write ? [] : [write.value],
+    })),
+  );
+  const plain = { term: null, leader: null, data, facts, hints };
   if (durable.cluster === undefined && members === undefined) return { role: 'server', ...plain };
   if (durable.rebalancing !== undefined && isRebalancing(state)) {
     const donors = durable.rebalancing.tasks.map(({ donor }) => donor);

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
-import type { DataView, ReplicaView } from '../../sim/protocol.ts';
+import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import type { LeaderBody, LearnerBody, ServerState, Transaction, ZabMessage, ZabState } from './types.ts';
 import { currentVoters, isFixed, isVoter } from './configuration.ts';
 import { appliedZxid, lastZxid } from './log.ts';
@@ -29,7 +29,21 @@ export function view(state: ZabState): ReplicaView {
       ['sessions', keysOf(tree.sessions).join(' ') || 'none'],
     ],
     members: { version: current.zxid, voters: current.voters },
+    log: logOf(state),
   };
+}
+
+function logOf({ log, applied }: ZabState): LogView[] {
+  const skipped = Math.max(0, log.length - LOG_VIEW.entries);
+  const writes = log.slice(skipped).flatMap(({ change }, i): LogView[] => {
+    if (change.kind !== 'create' && change.kind !== 'set' && change.kind !== 'delete') return [];
+    // The name of a sequential znode is not known before it is applied.
+    if (change.kind === 'create' && change.sequential) return [];
+    const index = skipped + i + 1;
+    const value = change.kind === 'delete' ? null : change.value;
+    return [{ key: change.path, value, index, state: index <= applied ? 'committed' : 'uncommitted' }];
+  });
+  return writes.slice(-LOG_VIEW.writes);
 }
 
 function roleOf(state: ZabState): string {

@@ -41,7 +41,9 @@ export const leaseService: Protocol<LeaseShape> = {
     });
     const seen: [string, string] = ['newest token seen', String(disk.seen)];
     const facts = [...(self === service ? locks : []), ...(self === resource ? [seen] : [])];
-    return { role: roleOf(state), term: null, leader: service, data, facts };
+    const granted = self === service ? { leases: { ...disk.leases } } : {};
+    const fenced = self === resource ? { highestToken: disk.seen } : {};
+    return { role: roleOf(state), term: null, leader: service, data, facts, ...granted, ...fenced };
   },
   describeMessage: () => 'nothing',
   describeState: (state) => {

@@ -1,8 +1,8 @@
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
-import type { DataView, ReplicaView } from '../../../sim/protocol.ts';
-import { valueOf, type Entry } from '../../common/store.ts';
+import type { DataView, PreparedView, ReplicaView } from '../../../sim/protocol.ts';
+import { execute, valueOf, type Entry } from '../../common/store.ts';
 import { isPrimary } from './step-context.ts';
 import type { Message, PrimaryState, Reply, Request } from './types.ts';
 
@@ -21,7 +21,23 @@ export function view(state: PrimaryState): ReplicaView {
   if (!isPrimary(state)) facts.push(['primary last heard', `${state.heardAt} ms`]);
   const prepared = keysOf(durable.prepared);
   if (prepared.length > 0) facts.push(['promised', String(prepared.length)]);
-  return { role, term: durable.term.epoch, leader: durable.term.primary, data, facts };
+  return {
+    role,
+    term: durable.term.epoch,
+    leader: durable.term.primary,
+    data,
+    facts,
+    prepared: preparedOf(state),
+  };
+}
+
+function preparedOf({ durable: { prepared, data } }: PrimaryState): PreparedView[] {
+  return keysOf(prepared).flatMap((id) => {
+    const command = lookUp(prepared, id);
+    const effect = command && execute(data, command);
+    if (command === undefined || effect?.kind !== 'done' || effect.entry === undefined) return [];
+    return [{ key: command.key, value: valueOf(effect.entry ?? undefined) }];
+  });
 }
 
 /** One line about a message between nodes. */

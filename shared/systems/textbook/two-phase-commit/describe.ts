@@ -1,7 +1,7 @@
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
-import type { DataView, ReplicaView } from '../../../sim/protocol.ts';
+import type { DataView, ReplicaView, TransactionView } from '../../../sim/protocol.ts';
 import { valueOf } from '../../common/store.ts';
 import { lockHolder } from './locks.ts';
 import type { Branch, Knowledge, Message, Move, Reply, Request, TwoPhaseState } from './types.ts';
@@ -14,7 +14,7 @@ export function view(state: TwoPhaseState): ReplicaView {
   for (const key of [...keysOf(durable.data), ...locked]) {
     const holder = lockHolder(state, key);
     const version = holder === null ? 'free' : `locked by ${holder}`;
-    data[key] = { values: [valueOf(lookUp(durable.data, key))], version };
+    data[key] = { values: [valueOf(lookUp(durable.data, key))], version, isLocked: holder !== null };
   }
   const facts = keysOf(durable.prepared).map((id): [string, string] => [
     `prepared for ${id}`,
@@ -29,7 +29,32 @@ export function view(state: TwoPhaseState): ReplicaView {
   }
   if (waiting.length > 0) facts.push(['waiting for locks', String(waiting.length)]);
   const leader = knobs.coordinator === 'first' ? (nodes[0] ?? self) : null;
-  return { role: roleOf(state), term: null, leader, data, facts };
+  const prepared = keysOf(durable.prepared).flatMap((id) => {
+    const { balances = {}, heuristic = null } = lookUp(durable.prepared, id) ?? {};
+    return heuristic === null
+      ? keysOf(balances).map((key) => ({ key, value: lookUp(balances, key) ?? null }))
+      : [];
+  });
+  return {
+    role: roleOf(state),
+    term: null,
+    leader,
+    data,
+    facts,
+    prepared,
+    transaction: transactionOf(state),
+  };
+}
+
+/** Of several transactions in the same phase, the first. */
+function transactionOf({ open, durable: { prepared, decided } }: TwoPhaseState): TransactionView {
+  const voting = lookUp(open, keysOf(open)[0] ?? '');
+  const branch = lookUp(prepared, keysOf(prepared)[0] ?? '');
+  return {
+    ...(voting && { votes: { have: keysOf(voting.votes).length, of: voting.participants.length } }),
+    ...(branch && { doubt: branch.heuristic ?? 'wait' }),
+    isCommitting: keysOf(decided).length > 0,
+  };
 }
 
 /** One line about a message between nodes. */

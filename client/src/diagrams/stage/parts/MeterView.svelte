@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Meter } from '../../../../../shared/scene/model.ts';
+  import { TONE_COLOURS } from './tones.ts';
 
   /** `isInline`: the text stands beside the gauge instead of under it. */
   const { meter, isInline = false }: { readonly meter: Meter; readonly isInline?: boolean } = $props();
@@ -11,7 +12,7 @@
   );
 </script>
 
-<div class="meter" class:inline={isInline} data-tone={meter.tone}>
+<div class="meter" class:inline={isInline} data-tone={meter.tone} style:color={TONE_COLOURS[meter.tone]}>
   {#if meter.kind === 'count' && meter.of <= DOTS_MAX}
     <span class="dots">
       {#each { length: meter.of }, i}
@@ -36,7 +37,6 @@
     align-items: center;
     justify-content: center;
     align-self: stretch;
-    color: var(--tone);
     font-weight: 700;
   }
   .inline {
@@ -52,7 +52,6 @@
     height: 0.8em;
     border: 0.11em solid;
     border-radius: 50%;
-    transition: background-color var(--move);
   }
   .filled,
   .fill {
@@ -79,7 +78,6 @@
   .fill {
     display: block;
     height: 100%;
-    transition: width var(--move) linear;
   }
   .bar .threshold {
     position: absolute;

@@ -4,58 +4,79 @@
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';
   import ValueChip from './ValueChip.svelte';
-  import { pictureWords as words } from '../scene/words.ts';
+  import { partWords as words } from './words.ts';
 
+  /** Takes its natural size, or fills a larger parent. `--edge` colours its outline. */
   const { node }: { readonly node: SceneNode } = $props();
 
-  const isSingle = $derived(node.holdings.length === 1 && node.holdings[0]?.values.length === 1);
+  /** Characters. */
+  const STRIP_MAX = 15;
+
+  const holdings = $derived(node.holdings.filter(({ values }) => values.length > 0));
+  /** Numbered cells stand side by side if they fit. */
+  const isStrip = $derived(
+    node.log.every(({ label, text }) => label === null && text.length * node.log.length <= STRIP_MAX),
+  );
+  const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
 </script>
 
-<div class={['machine', node.status]} class:focused={node.isFocused} class:bundle={node.ids.length > 1}>
+<div
+  class={[
+    'machine',
+    node.status,
+    { client: node.isClient, focused: node.isFocused, bundle: node.ids.length > 1 },
+  ]}
+>
+  {#if node.isClient}<span class="person"><SceneIcon name="client" /></span>{/if}
   <div class="head" class:leader={node.isLeader}>
-    <span class="name">{node.label}</span>
-    {#if node.role !== null}
-      <span class="role">
-        {#if node.isLeader}<SceneIcon name="leader" />{:else if node.status === 'crashed'}<SceneIcon
-            name="refused"
-          />{:else if node.status === 'frozen'}<SceneIcon name="frozen" />{/if}{node.role}
-      </span>
-    {/if}
+    <span>
+      <span class="name">{node.label}</span>
+      {#if node.role !== null}
+        <span class="role"
+          >{#if node.status === 'crashed'}<SceneIcon
+              name="refused"
+            />{:else if node.status === 'frozen'}<SceneIcon name="frozen" />{/if}{node.role}</span
+        >
+      {/if}
+    </span>
   </div>
   <div class="body">
-    {#if node.isClient && node.notes.length === 0 && node.meter === null}
-      <span class="person"><SceneIcon name="client" /></span>
-    {/if}
-    {#each node.holdings as holding (holding.key)}
-      <div class="holding" class:changed={holding.isChanged}>
-        {#if holding.label !== null}<span class="key">{holding.label}</span>{/if}
-        {#each holding.values as value, i (i)}
-          <div class="value">
-            <span class:large={isSingle && value.items === null && value.text.length < 8}
-              ><ValueChip {value} /></span
-            >
+    {#each holdings as { key, label, store, values, pending, removed, hint, isChanged }, at (key)}
+      {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">{store}</div>{/if}
+      <div
+        class="row"
+        class:changed={isChanged}
+        class:ledger={holdings.length > 1 && label !== null && store === undefined}
+      >
+        {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}<span class="key"
+            >{label}</span
+          >{/if}
+        {#each values as value, i (i)}
+          <div class="value" class:inline={value.tag?.badge?.text === ''}>
+            <ValueChip {value} />
             {#if value.tag !== null}<NoteLine note={value.tag} />{/if}
           </div>
-        {:else}
-          <span class="key">{words.noCopy}</span>
         {/each}
-        {#if holding.was !== null}
-          <span class="was"
-            >{#if isSingle}{words.was(holding.was)}{:else}<s>{holding.was}</s>{/if}</span
-          >
-        {/if}
+        {#if pending !== undefined}<ValueChip value={pending} />{/if}
+        {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
       </div>
+      {#if hint?.tag}<div class="row hint"><ValueChip value={hint} /><NoteLine note={hint.tag} /></div>{/if}
     {/each}
-    {#each node.log as entry, i (i)}
-      <div class={['entry', entry.state]}>
-        {#if entry.label !== null}<span class="key">{entry.label}</span>{/if}
-        <span class="written"><ValueChip value={{ text: entry.text, items: null, isEmpty: false }} /></span>
-        {#if entry.state === 'committed'}<SceneIcon name="ok" />{:else}<span>{words.log[entry.state]}</span
-          >{/if}
+    {#if node.log.length > 0}
+      <div class="row log" class:column={!isStrip}>
+        {#each node.log as { label, text, state, index }, i (i)}
+          <div class={isStrip ? 'value' : 'row'}>
+            <span class="key"
+              >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{index ?? words.log}{/if}
+              {label}</span
+            >
+            <ValueChip value={{ text, state, items: null, isEmpty: false }} />
+          </div>
+        {/each}
       </div>
-    {/each}
+    {/if}
     {#if node.notes.length > 0}
-      <div class="notes">
+      <div class={hasSeats ? 'seats' : 'value'}>
         {#each node.notes as note, i (i)}<NoteLine {note} />{/each}
       </div>
     {/if}
@@ -64,25 +85,27 @@
 </div>
 
 <style>
-  .machine {
+  .machine,
+  .body,
+  .value {
     display: flex;
     flex-direction: column;
-    height: 100%;
-    border: 0.1em solid var(--edge);
+    align-items: center;
+  }
+  .machine {
+    min-width: 5.5em;
+    min-height: 100%;
+    border: 0.08em solid var(--edge, var(--line-strong));
     border-radius: 0.55em;
     background: var(--surface);
-    transition:
-      box-shadow var(--move),
-      background-color var(--move);
+    color: var(--ink);
+    line-height: 1.15;
+    text-align: center;
   }
   .bundle {
     box-shadow:
       0.14em -0.14em 0 -0.04em var(--surface),
-      0.18em -0.18em 0 0 var(--edge);
-  }
-  .focused {
-    border-color: var(--ink);
-    box-shadow: 0 0 0 0.12em var(--ink);
+      0.18em -0.18em 0 0 var(--line-strong);
   }
   .crashed,
   .frozen,
@@ -90,94 +113,126 @@
     border-style: dashed;
     background: var(--sunken);
   }
-  .head {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 0.4em;
-    align-items: baseline;
+  .focused {
+    border: 0.08em solid var(--ink);
+    box-shadow: 0 0 0 0.1em var(--ink);
+  }
+  .crashed .row {
+    opacity: 0.75;
+  }
+  .crashed .role {
+    color: var(--fail);
+  }
+  .frozen .role,
+  .frozen .person {
+    color: var(--pending);
+  }
+  .client {
     justify-content: center;
-    padding: 0.15em 0.3em;
-    border-radius: 0.42em 0.42em 0 0;
-    transition:
-      background-color var(--move),
-      color var(--move);
-  }
-  .name {
-    font-size: 1.15em;
-    font-weight: 800;
-  }
-  .role {
-    font-weight: 600;
-  }
-  .leader {
-    background-color: var(--ink);
-    color: var(--on-ink);
-  }
-  .crashed .head {
-    background-color: var(--fail);
-    color: var(--on-ink);
-  }
-  .frozen .head {
-    background-color: var(--pending);
-    color: var(--on-ink);
-  }
-  .body {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    gap: 0.2em;
-    align-items: center;
-    justify-content: center;
-    padding: 0.25em 0.25em 0.35em;
-  }
-  .holding,
-  .entry {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.1em 0.3em;
-    align-items: baseline;
-    justify-content: center;
-    align-self: stretch;
-    padding: 0.1em;
-    border-radius: 0.35em;
-    transition: background-color var(--move);
-  }
-  .changed {
-    background-color: var(--info-tint);
-    outline: 0.08em dotted var(--info);
-  }
-  .notes {
-    display: grid;
-    gap: var(--note-gap, 0);
+    border-color: transparent;
+    background: none;
+    box-shadow: none;
   }
   .person {
     margin-right: -0.25em;
-    color: var(--ink-faint);
     font-size: 1.8em;
+    line-height: 1;
   }
-  .large {
-    font-size: 1.3em;
+  .person :global(svg) {
+    fill: currentColor;
+    stroke-width: 0;
   }
-  .key {
+  .head {
+    align-self: stretch;
+    padding: 0.12em 0.35em;
+    border-radius: 0.45em 0.45em 0 0;
+    font-weight: 600;
+  }
+  .head > span,
+  .body {
+    width: max-content;
+    max-width: 10em;
+  }
+  .head > span {
+    display: inline-block;
+    overflow-wrap: anywhere;
+  }
+  .name {
+    font-weight: 800;
+  }
+  .role {
+    white-space: nowrap;
+  }
+  .leader {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .body {
+    flex: 1 0 auto;
+    gap: 0.1em;
+    justify-content: center;
+    min-height: 2em;
+    padding: 0.15em 0.2em 0.25em;
+  }
+  .client .body {
+    flex: none;
+    min-height: 0;
+    padding-block: 0;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.12em 0.2em;
+    align-items: center;
+    justify-content: center;
+    border-radius: 0.35em;
+  }
+  .changed {
+    box-shadow: 0 0 0 0.15em var(--accent-tint);
+    background: var(--accent-tint);
+  }
+  .ledger,
+  .store {
+    align-self: stretch;
+  }
+  .ledger > .key:first-child {
+    margin-right: auto;
+  }
+  .inline {
+    flex-direction: row;
+    gap: 0.1em;
+    margin-right: -0.2em;
+  }
+  .key,
+  .store {
     color: var(--ink-faint);
+    overflow-wrap: anywhere;
   }
-  .was {
-    color: var(--info);
-    font-weight: 600;
+  .store {
+    border-top: 0.06em solid var(--line-strong);
   }
-  .entry {
-    color: var(--ok);
-    font-weight: 600;
+  .hint {
+    padding-top: 0.12em;
+    border-top: 0.06em solid var(--line);
+    border-radius: 0;
   }
-  .uncommitted {
-    outline: 0.08em dashed;
-    color: var(--info);
+  .log {
+    column-gap: 0.08em;
+    align-items: end;
   }
-  .rolled-back {
-    background-color: var(--fail-tint);
-    color: var(--fail);
+  .log :global(.chip) {
+    border-radius: 0;
   }
-  .rolled-back .written :global(span) {
-    text-decoration: line-through 0.12em;
+  .column {
+    flex-direction: column;
+  }
+  .seats {
+    display: grid;
+    grid-template-columns: auto auto;
+    gap: 0.15em;
+  }
+  /* A second value needs the room of the icons. */
+  .row:has(> :global(.chip)) :global(.chip > svg) {
+    display: none;
   }
 </style>

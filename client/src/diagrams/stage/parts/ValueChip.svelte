@@ -1,60 +1,159 @@
 <script lang="ts">
   import type { SceneValue } from '../../../../../shared/scene/model.ts';
+  import SceneIcon from './SceneIcon.svelte';
   import { namedColour } from './value-colours.ts';
 
-  const { value }: { readonly value: Pick<SceneValue, 'text' | 'items' | 'isEmpty'> } = $props();
+  const { value }: { readonly value: Omit<SceneValue, 'tag'> } = $props();
 
-  const colour = $derived(namedColour(value.text));
-  /** Short items share a line; messages get one each. */
-  const isStacked = $derived(value.items?.some((item) => item.includes(' ')) === true);
+  const { text, items, thing, state = 'committed' } = $derived(value);
+  const colour = $derived(namedColour(text));
+  const isSwitch = $derived(text === 'on' || text === 'off');
 
   function inkOn(fill: string): string {
     const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => parseInt(fill.slice(at, at + 2), 16));
     return 0.299 * red + 0.587 * green + 0.114 * blue > 135 ? '#000000' : '#ffffff';
   }
+
+  /** "Phone A" is A, "n2" is n2 and "Grace" is G. */
+  function initial(name: string): string {
+    const last = [...(name.split(' ').at(-1) ?? '')];
+    return last.length <= 3 ? last.join('') : ([...name][0] ?? '');
+  }
 </script>
 
-{#key value.text}
-  <span
-    class="chip"
-    class:empty={value.isEmpty}
-    style:background-color={colour}
-    style:color={colour === undefined ? undefined : inkOn(colour)}
-  >
-    {#if isStacked}
-      {#each value.items ?? [] as item, i (i)}<span class="item">{item}</span>{/each}
-    {:else}
-      {value.text}
-    {/if}
-  </span>
-{/key}
+<span
+  class={['chip', thing, state, { empty: value.isEmpty, list: items, on: text === 'on' }]}
+  style:--named={colour}
+  style:--on-fill={colour === undefined ? undefined : inkOn(colour)}
+>
+  {#if isSwitch}<span class="switch"
+    ></span>{:else if thing === 'money' || thing === 'stock' || thing === 'likes'}<SceneIcon
+      name={thing}
+    />{/if}{#each items ?? [text] as item, i (i)}
+    {@const sender = value.senders?.[i]}
+    {@const isBack = value.resurrected?.includes(item) === true}
+    <span class="item" class:back={isBack}>
+      {#if sender}<span class="sender">{initial(sender)}</span>{/if}<span class="text"
+        >{#if isBack}<SceneIcon name="back" />{/if}{item}{state === 'uncommitted' &&
+        i === (items?.length ?? 1) - 1
+          ? '?'
+          : ''}</span
+      >
+    </span>
+  {/each}
+</span>
 
 <style>
   .chip {
-    display: inline-block;
-    padding: 0.08em 0.4em;
-    border: 0.05em solid var(--line-strong);
+    --fill: var(--named, var(--sunken));
+    --on-fill: var(--ink);
+    --outline: var(--line-strong);
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    max-width: 9.2em;
+    padding: 0.05em 0.35em;
+    border: 0.06em solid var(--outline);
     border-radius: 0.35em;
-    background-color: var(--sunken);
-    color: var(--ink);
+    background: var(--fill);
+    color: var(--on-fill);
     font-weight: 700;
-    animation: flip var(--move) ease-out;
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+  }
+  .list {
+    flex-direction: column;
+    align-items: stretch;
   }
   .empty {
-    border-style: dashed;
-    background-color: transparent;
-    color: var(--ink-faint);
+    --fill: transparent;
+    --on-fill: var(--ink-faint);
+    --outline: var(--line);
     font-weight: 500;
   }
-  .item {
-    display: block;
+  .on {
+    --fill: var(--ink);
+    --on-fill: var(--on-ink);
   }
-  .item + .item {
-    border-top: 0.05em solid var(--line-strong);
+  .switch {
+    flex: none;
+    width: 1.4em;
+    height: 0.8em;
+    margin-right: 0.25em;
+    border: 0.09em solid;
+    border-radius: 0.4em;
+    background: radial-gradient(circle at var(--knob, 25%), currentColor 0.22em, transparent 0.25em);
   }
-  @keyframes flip {
-    from {
-      transform: rotateX(90deg);
-    }
+  .on .switch {
+    --knob: 75%;
+  }
+  .seat {
+    border-bottom-width: 0.25em;
+    border-radius: 0.6em 0.6em 0.15em 0.15em;
+  }
+  /* A basket with a handle and two wheels. */
+  .cart {
+    margin: 0.1em 0 0.45em 0.3em;
+    padding-inline: 0.2em;
+    border: 0.1em solid var(--ink-soft);
+    border-top: 0;
+    border-radius: 0 0 0.6em 0.6em;
+  }
+  .cart::before,
+  .cart::after {
+    position: absolute;
+    content: '';
+  }
+  .cart::before {
+    inset: -0.05em 100% auto -0.45em;
+    border-top: 0.12em solid var(--ink-soft);
+  }
+  .cart::after {
+    inset: calc(100% + 0.12em) 0 auto;
+    height: 0.42em;
+    background: radial-gradient(circle, var(--ink-soft) 0.18em, transparent 0.21em) 0 0 / 50% 100%;
+  }
+  .back {
+    border-radius: 0.2em;
+    background: var(--fail-tint);
+    color: var(--fail);
+    white-space: nowrap;
+  }
+  .chat.list {
+    gap: 0.12em;
+    padding: 0;
+    border-color: transparent;
+    background: none;
+    font-weight: 600;
+    text-align: left;
+  }
+  .chat .item {
+    display: flex;
+    gap: 0.2em;
+    align-items: end;
+  }
+  .chat.list .text {
+    padding: 0.05em 0.35em;
+    border-radius: 0.6em 0.6em 0.6em 0;
+    background: var(--surface);
+    box-shadow: inset 0 0 0 0.06em var(--accent);
+  }
+  .sender {
+    flex: none;
+    min-width: 1.25em;
+    padding: 0.05em 0.15em;
+    border-radius: 0.65em;
+    background: var(--accent);
+    color: var(--on-ink);
+    text-align: center;
+  }
+  .chip.uncommitted,
+  .chip.rolled-back {
+    border: 0.09em dashed;
+    background: var(--surface);
+    color: color-mix(in srgb, var(--named, var(--ink)) 65%, var(--ink));
+  }
+  .rolled-back .text {
+    text-decoration: line-through 0.12em;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { VersionTable } from '../../../../../shared/scene/model.ts';
-  import NoteLine from '../parts/NoteLine.svelte';
-  import ValueChip from '../parts/ValueChip.svelte';
+  import NoteLine from './NoteLine.svelte';
+  import ValueChip from './ValueChip.svelte';
 
   const { table }: { readonly table: VersionTable } = $props();
 </script>
@@ -32,9 +32,15 @@
 <style>
   table {
     flex: none;
-    margin: 0.35em auto 0;
-    border-spacing: 0.15em 0.1em;
+    margin: 0 auto;
+    border-spacing: 0.15em 0.06em;
+    line-height: 1.1;
+    text-align: center;
     white-space: nowrap;
+  }
+  th,
+  td {
+    padding: 0;
   }
   thead {
     color: var(--ink-soft);
@@ -44,7 +50,7 @@
     text-align: right;
   }
   .count {
-    width: 2em;
+    width: 1.7em;
     border-radius: 0.3em;
     background: var(--sunken);
     font-weight: 800;
@@ -58,7 +64,6 @@
     color: var(--on-ink);
   }
   .relation {
-    width: 6em;
     padding-left: 0.4em;
     text-align: left;
   }

@@ -1,11 +1,5 @@
-import type {
-  Holding,
-  Scene,
-  SceneGroup,
-  SceneNode,
-  SceneRequest,
-  VersionTable,
-} from '../../../../../shared/scene/model.ts';
+import type { Scene, SceneGroup, SceneRequest, VersionTable } from '../../../../../shared/scene/model.ts';
+import { describeNode, describeValue, join } from '../parts/describe-node.ts';
 import { pictureWords as words } from './words.ts';
 
 /** Everything that a picture shows, as sentences for a screen reader. */
@@ -23,12 +17,6 @@ export function describeScene({ groups, links, summary, meter, versions }: Scene
   return `${join(sentences, '. ')}.`;
 }
 
-type Part = string | null | undefined;
-
-function join(parts: readonly Part[], separator: string): string {
-  return parts.filter((part) => typeof part === 'string' && part !== '').join(separator);
-}
-
 function describeGroup({ label, nodes, meter }: SceneGroup): string[] {
   const requests = nodes.flatMap((node) => node.requests);
   return [join([label, meter?.text], ', '), ...nodes.map(describeNode), ...requests.map(describeRequest)];
@@ -41,27 +29,8 @@ function describeVersions({ writers, rows }: VersionTable): string[] {
   });
 }
 
-function describeNode({ label, role, holdings: nodeValues, log, notes, meter }: SceneNode): string {
-  const entries = log.map((entry) => join([entry.label, entry.text, words.log[entry.state]], ' '));
-  const facts = [
-    role,
-    ...nodeValues.map(describeHolding),
-    ...entries,
-    ...notes.map(({ text }) => text),
-    meter?.text,
-  ];
-  return join([label, join(facts, ', ')], ': ');
-}
-
-function describeHolding({ label, values, isChanged, was }: Holding): string {
-  if (values.length === 0) return words.noCopy;
-  const texts = values.map(({ text, tag }) => (tag === null ? text : `${text} (${tag.text})`));
-  const change = was === null ? isChanged && words.changed : words.was(was);
-  return join([words.holds(join([label, words.siblings(texts)], ' ')), change || null], ', ');
-}
-
 function describeRequest({ sender, label, fate, outcome, got, anomaly, notes, meter }: SceneRequest): string {
-  const result = join([outcome, words.siblings(got.map(({ text }) => text))], ' ');
+  const result = join([outcome, words.siblings(got.map(describeValue))], ' ');
   const facts = join([result, anomaly, ...notes.map(({ text }) => text), meter?.text], ', ');
   return join([(fate === 'planned' ? words.willSend : words.sends)(sender, label), facts], ': ');
 }

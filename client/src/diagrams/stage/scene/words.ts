@@ -1,4 +1,4 @@
-import type { LogEntry, SceneLink } from '../../../../../shared/scene/model.ts';
+import type { SceneLink } from '../../../../../shared/scene/model.ts';
 import type { ViewChoice } from './view-choice.ts';
 
 const ORDINALS = ['1st', '2nd', '3rd'];
@@ -23,17 +23,7 @@ export const pictureWords = {
     votes: 'Votes by hand',
   } satisfies Record<ViewChoice, string>,
 
-  noCopy: 'no copy',
-  was: (value: string): string => `was ${value}`,
-  changed: 'changed',
   ordinal: (order: number): string => ORDINALS[order - 1] ?? `${order}th`,
-  log: {
-    committed: 'committed',
-    uncommitted: 'uncommitted',
-    'rolled-back': 'rolled back',
-  } satisfies Record<LogEntry['state'], string>,
-
-  holds: (what: string): string => `holds ${what}`,
   siblings: (values: readonly string[]): string => values.join(' and '),
   vectorClock: (value: string, clock: string): string => `${value} has the vector clock ${clock}`,
   sends: (sender: string, label: string): string => `${sender} sends “${label}”`,

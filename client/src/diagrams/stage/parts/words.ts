@@ -1,0 +1,21 @@
+import type { LogEntry } from '../../../../../shared/scene/model.ts';
+
+export const partWords = {
+  log: 'log',
+  noCopy: 'no copy',
+  changed: 'changed',
+  was: (value: string): string => `was ${value}`,
+  holds: (what: string): string => `holds ${what}`,
+  inStore: (store: string): string => `in ${store}`,
+  keeps: (what: string): string => `keeps ${what}`,
+  removed: (item: string): string => `${item} removed`,
+  resurrected: (item: string): string => `${item} is back`,
+  from: (text: string, sender: string): string => `${text} from ${sender}`,
+  entry: (index: number | undefined): string => (index === undefined ? 'log entry' : `log entry ${index}:`),
+  siblings: (values: readonly string[]): string => values.join(' and '),
+  states: {
+    committed: 'committed',
+    uncommitted: 'uncommitted',
+    'rolled-back': 'rolled back',
+  } satisfies Record<LogEntry['state'], string>,
+};

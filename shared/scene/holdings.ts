@@ -1,0 +1,131 @@
+import { upgradeView } from '../analysis/legacy-views.ts';
+import { lookUp } from '../base/table.ts';
+import type { NodeId } from '../sim/operation.ts';
+import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
+import { systemFor } from '../systems/system.ts';
+import type { Holding, LogEntry, Note, SceneValue } from './model.ts';
+import type { Overlay } from './overlay.ts';
+import type { Subject } from './subject.ts';
+import { ITEMS_MAX, keyLabel, shorten, shownValues, textOf } from './values.ts';
+import { sceneWords as words } from './words.ts';
+
+/** As many log cells as fit on a card. */
+const CELLS_MAX = 3;
+const NUMBER = /^-?\d+$/;
+
+/** What a node reports about itself, in the same terms whichever engine runs it. */
+export function reportOf(subject: Subject, node: NodeId): ReplicaView {
+  return upgradeView(subject.view(node), node, subject.simulation);
+}
+
+/** What a node holds under the keys in view. */
+export function holdingsOf(subject: Subject, node: NodeId, tagOf?: Overlay['tag']): Holding[] {
+  const view = reportOf(subject, node);
+  const earlier = subject.options.earlier?.at(-1)?.groups.flatMap(({ nodes }) => nodes) ?? [];
+  const before = earlier.find(({ ids }) => ids.includes(node))?.holdings ?? [];
+  const hadNoCopy = before.length === 1 && before[0]?.values.length === 0;
+  const holdings = subject.keys.flatMap((key): Holding[] => {
+    const copy = subject.copies(key).get(node);
+    if (copy === undefined) return [];
+    const hint = hintOf(subject, view, key);
+    const state = lookUp(view.data, key)?.isUncommitted === true ? { state: 'uncommitted' as const } : {};
+    const values = shownValues(subject, key, copy.values).map((value, i, { length }) => {
+      if (copy.isStandIn) return { ...value, tag: i === length - 1 ? (hint?.tag ?? null) : null };
+      return value.isEmpty ? value : { ...value, ...state, tag: tagOf?.(node, key) ?? null };
+    });
+    const old = before.find((holding) => holding.key === key);
+    const wasInView = earlier.some((other) => other.holdings.some((holding) => holding.key === key));
+    const pending = pendingOf(subject, view, key) ?? droppedOf(view, values, old);
+    const isInStore = key.includes('/') && subject.storyName(key) !== undefined;
+    const needsLabel = subject.keys.length > 1 || isInStore || values.some(({ text }) => NUMBER.test(text));
+    // A second cart would double the card.
+    const showsHint = hint !== undefined && !copy.isStandIn && hint.items === null;
+    return [
+      {
+        key,
+        label: needsLabel ? keyLabel(subject, key) : null,
+        values,
+        ...changeOf(old?.values ?? [], values, hadNoCopy && wasInView),
+        ...(pending && { pending }),
+        ...(showsHint && { hint }),
+        ...(view.parts && { store: storeName(subject, key) }),
+      },
+    ];
+  });
+  const [key] = subject.keys;
+  const isExpected = !['client', 'coordinator'].includes(view.role);
+  if (holdings.length > 0 || key === undefined || !isExpected) return holdings;
+  return [{ key, label: null, values: [], isChanged: false, was: null }];
+}
+
+/** The latest of these log entries that are about the keys in view. */
+export function logCells(subject: Subject, entries: readonly LogView[]): LogEntry[] {
+  return entries
+    .filter(({ key }) => subject.keys.includes(key))
+    .slice(-CELLS_MAX)
+    .map(({ key, value, ...cell }) => {
+      const text = textOf(shownValues(subject, key, [value]));
+      // A word stands for itself; a bare number needs its key.
+      return {
+        ...cell,
+        text,
+        label: NUMBER.test(text) && subject.keys.length > 1 ? keyLabel(subject, key) : null,
+      };
+    });
+}
+
+/** A write that a node has stored beside its value, in its log or as a promise. */
+export function pendingOf(subject: Subject, view: ReplicaView, key: string): SceneValue | undefined {
+  // The value itself is that write.
+  if (lookUp(view.data, key)?.isUncommitted === true) return undefined;
+  const uncommitted = (view.log ?? []).filter(({ state }) => state === 'uncommitted');
+  const write = [...uncommitted, ...(view.prepared ?? [])].findLast((one) => one.key === key);
+  const [value] = write === undefined ? [] : shownValues(subject, key, [write.value]);
+  return value && { ...value, state: 'uncommitted' };
+}
+
+/** The write that was uncommitted in the previous picture, if the log has lost it. */
+function droppedOf(
+  { log = [] }: ReplicaView,
+  values: readonly SceneValue[],
+  old?: Holding,
+): SceneValue | undefined {
+  const write = [old?.pending, ...(old?.values ?? [])].find((value) => value?.state === 'uncommitted');
+  // A view shows only the end of a longer log, so an entry that is missing there proves nothing.
+  if (write?.items !== null || log.length === 0 || log.length >= LOG_VIEW.writes) return undefined;
+  const kept = log.filter(({ key, state }) => key === old?.key && state !== 'rolled-back');
+  const isKept =
+    write.isEmpty ||
+    [textOf(values), ...kept.map(({ value }) => shorten(String(value)))].includes(write.text);
+  return isKept ? undefined : { ...write, tag: null, state: 'rolled-back' };
+}
+
+function hintOf(subject: Subject, { hints = [] }: ReplicaView, key: string): SceneValue | undefined {
+  const own = hints.filter((hint) => hint.key === key);
+  const last = own.at(-1);
+  const [value] = last === undefined ? [] : shownValues(subject, key, last.values);
+  const text = words.keptFor([...new Set(own.map(({ owner }) => subject.label(owner)))]);
+  const tag: Note = { text, tone: 'warning', badge: { icon: 'hint', text } };
+  return value && { ...value, tag };
+}
+
+function changeOf(
+  old: readonly SceneValue[],
+  values: readonly SceneValue[],
+  isNewCopy: boolean,
+): Pick<Holding, 'isChanged' | 'was' | 'removed'> {
+  const isChanged = old.length > 0 ? textOf(old) !== textOf(values) : isNewCopy;
+  const isReplaced = [old, values].every(([first, second]) => first?.items === null && second === undefined);
+  const was = isChanged && isReplaced && old[0]?.isEmpty === false ? textOf(old) : null;
+  const itemsIn = (carts: readonly SceneValue[]): string[] =>
+    carts.flatMap(({ thing, items }) => (thing === 'cart' ? (items ?? []) : []));
+  // A long cart hides some items, which must not look removed.
+  const isWhole = [...old, ...values].every(({ items }) => (items?.length ?? 0) < ITEMS_MAX);
+  const removed = [...new Set(itemsIn(old))].filter((item) => !itemsIn(values).includes(item));
+  return { isChanged, was, ...(isWhole && removed.length > 0 && { removed }) };
+}
+
+/** The title of a key's system, without its prefix or remark. */
+function storeName({ simulation }: Subject, key: string): string {
+  return systemFor(simulation.plan.system, key).title.replace(/^.*: | \(.*$/g, '');
+}

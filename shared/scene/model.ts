@@ -2,6 +2,7 @@ import type { Table } from '../base/table.ts';
 import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { NodeSet, Story } from './story/model.ts';
 import type { View } from './view.ts';
 
 export type SceneOptions = {
@@ -25,17 +26,32 @@ export type SceneOptions = {
   readonly plannedAt?: readonly number[];
   /** The picture of a question leaves out every verdict that could give the answer away. */
   readonly isQuestion?: boolean;
+  /** Outside a lesson: the picture follows the latest few of the students' requests, and samples the other messages. */
+  readonly isLive?: boolean;
   /** The pictures of this run so far, oldest first. A cluster has no memory of what it held or could reach before. */
   readonly earlier?: readonly Scene[];
 };
 
-/** A picture of a cluster at one moment, as plain data: a row of groups, the links between them, and a summary below. */
+/** A picture of a cluster at one moment, as plain data: groups of nodes, the links between them, and a summary. */
 export type Scene = {
   readonly groups: readonly SceneGroup[];
   readonly links: readonly SceneLink[];
   readonly summary: readonly Note[];
   readonly meter: Meter | null;
   readonly versions: VersionTable | null;
+  /** Where the nodes stand. Unlike `groups`, it does not depend on faults. Default: the groups. */
+  readonly regions?: readonly SceneRegion[];
+  readonly sets?: readonly NodeSet[];
+  /** The messages that led here. */
+  readonly story?: Story;
+};
+
+/** A named group of nodes, or without a name all those that stand together. */
+export type SceneRegion = {
+  readonly name: string | null;
+  readonly label: string | null;
+  /** `place`: where the lesson wants the node, in per cent of the region's width and height. */
+  readonly nodes: readonly { readonly id: NodeId; readonly place?: readonly [number, number] }[];
 };
 
 /** The vector clocks of one key: a row per version, a counter per node. */
@@ -62,7 +78,7 @@ export type SceneGroup = {
   readonly meter: Meter | null;
 };
 
-/** The network between two groups, by index with `from` < `to`. All neighbours have one; others only where it is a surprise. */
+/** The network between two groups, by index with `from` < `to`. All neighbours have one; others only if it has a label. */
 export type SceneLink = {
   readonly from: number;
   readonly to: number;
@@ -74,7 +90,7 @@ export type SceneLink = {
 };
 
 export type SceneNode = {
-  /** More than one where nodes that look alike are drawn as one. */
+  /** In a large cluster, nodes that look alike are listed as one, with several IDs. */
   readonly ids: readonly NodeId[];
   readonly label: string;
   readonly status: 'up' | 'crashed' | 'frozen' | 'spare';
@@ -147,6 +163,8 @@ export type SceneRequest = {
   /** Its place among the requests in the picture, from 1; null where it is the only one. */
   readonly order: number | null;
   readonly isRead: boolean;
+  /** When it was sent, in virtual time, and the milliseconds until its outcome or until now. Absent if it is planned. */
+  readonly timing?: { readonly sentAt: number; readonly ms: number };
   readonly fate: SceneOutcome;
   /** Null for a planned request, as is `outcome`. */
   readonly outcomeKind: OutcomeKind | null;

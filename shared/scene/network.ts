@@ -3,19 +3,17 @@ import type { Command } from '../engine/command.ts';
 import type { Traffic } from '../sim/command.ts';
 import { Faults, type Quality } from '../sim/faults.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { Note, SceneLink } from './model.ts';
+import type { Note, Scene, SceneLink } from './model.ts';
 import type { Block } from './overlay.ts';
 import type { Subject } from './subject.ts';
 import { duration, sceneWords } from './words.ts';
 
 const words = sceneWords.link;
 
-/** More blocks than this do not fit side by side. */
-const BLOCKS_MAX = 7;
+/** The links between blocks grow with the square of their number. */
+const BLOCKS_MAX = 24;
 /** In a larger cluster, nodes are compared by their links to a sample of this size. */
 const PROBES_MAX = 16;
-/** Links between groups that are not neighbours. */
-const DISTANT_LINKS_MAX = 3;
 
 /** The links of a cluster as they are, together with the faults that a question announces. */
 export class SceneNetwork {
@@ -47,7 +45,7 @@ export class SceneNetwork {
         for (const node of nodes) taken.add(node);
         return true;
       });
-    if (blocks.length < 2 || blocks.length >= BLOCKS_MAX) return [{ name: null, nodes: world.nodes }];
+    if (blocks.length < 2 || blocks.length > BLOCKS_MAX / 2) return [{ name: null, nodes: world.nodes }];
     const isLettered = blocks.every(({ name }) => name.length === 1);
     const place = ({ name, nodes }: (typeof blocks)[number]): number =>
       isLettered ? name.charCodeAt(0) : world.nodes.indexOf(nodes[0] ?? '');
@@ -86,18 +84,10 @@ export class SceneNetwork {
       to,
       ...this.#link(first[from] ?? '', first[to] ?? ''),
     });
-    const near = first.slice(1).map((_, i) => this.#markHealed(between(i, i + 1), first.length === 2));
-    const distant = first.flatMap((_, from) =>
-      first.slice(from + 2).flatMap((__, i): SceneLink[] => {
-        const link = between(from, from + 2 + i);
-        const path = near.slice(from, link.to);
-        if (link.cut !== 'none') return path.some(({ cut }) => cut === link.cut) ? [] : [link];
-        if (path.some(({ cut }) => cut === 'both'))
-          return [{ ...link, label: link.label ?? words.connected }];
-        return link.isSlow && path.every(({ label }) => label !== link.label) ? [link] : [];
-      }),
-    );
-    return [...near, ...distant.slice(0, DISTANT_LINKS_MAX)];
+    const all = first.flatMap((_, from) => first.slice(from + 1).map((__, i) => between(from, from + 1 + i)));
+    return all
+      .map((link) => this.#markHealed(link, blocks))
+      .filter(({ from, to, label }) => to === from + 1 || label !== null);
   }
 
   /** Slow links inside the only block, which have no gap to be drawn in. */
@@ -198,16 +188,19 @@ export class SceneNetwork {
   }
 
   /** Names the heal where there was a partition. Between two groups it can have been nowhere else. */
-  #markHealed(link: SceneLink, isOnlyLink: boolean): SceneLink {
+  #markHealed(link: SceneLink, blocks: readonly Block[]): SceneLink {
+    if (link.label !== null) return link;
     const { simulation, options } = this.#subject;
+    const ends = [link.from, link.to].map((block) => blocks[block]?.nodes[0] ?? '');
+    const wasCutIn = ({ groups, links }: Scene): boolean => {
+      const [from, to] = ends
+        .map((end) => groups.findIndex(({ nodes }) => nodes.some(({ ids }) => ids.includes(end))))
+        .sort((a, b) => a - b);
+      return links.some((old) => old.from === from && old.to === to && old.cut !== 'none' && !old.isPlanned);
+    };
     const wasCut =
-      (isOnlyLink && (simulation.world.wholeSince ?? 0) > 0) ||
-      (options.earlier ?? []).some(({ links }) =>
-        links.some(
-          ({ from, to, cut, isPlanned }) =>
-            from === link.from && to === link.to && cut !== 'none' && !isPlanned,
-        ),
-      );
-    return wasCut && link.label === null ? { ...link, label: words.healed } : link;
+      (blocks.length === 2 && (simulation.world.wholeSince ?? 0) > 0) ||
+      (options.earlier ?? []).some(wasCutIn);
+    return wasCut ? { ...link, label: words.healed } : link;
   }
 }

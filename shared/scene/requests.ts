@@ -1,12 +1,12 @@
 import { lostLately } from '../analysis/lost-writes.ts';
 import { equal } from '../base/json.ts';
+import { keysOf, lookUp } from '../base/table.ts';
 import type { FailureCause } from '../describe/failure.ts';
 import { outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
 import { outcomeLabel } from '../describe/outcome-words.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
-import { importanceOf } from './condense.ts';
 import type { SceneOutcome, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
@@ -22,6 +22,8 @@ const REQUESTS_MAX = 6;
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 export const SLOW = 5000;
+/** Live play follows this many requests. With more than `calmMax` recent ones, it takes the first of each time slot. */
+const LIVE = { requests: 3, calmMax: 8, slotMs: 2000 };
 const NO_REPLY: readonly FailureCause[] = ['timeout', 'disconnected'];
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
@@ -52,6 +54,12 @@ function choose(all: readonly Sent[]): Sent[] {
   return all.filter((sent) => kept.includes(sent));
 }
 
+/** Which requests give way first where there is no room for all: the lowest. */
+function importanceOf({ fate, anomaly, isRead }: SceneRequest): number {
+  const surprise = anomaly !== null || fate === 'planned' ? 4 : fate === 'ok' ? 0 : 2;
+  return surprise + (isRead ? 0 : 1);
+}
+
 /** Roughly: long labels wrap. */
 function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
   const items = got.filter((value) => value.items !== null).length;
@@ -66,7 +74,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
           (operation) => storyLabelOf(subject, operation.node, operation, []) !== undefined,
         )
       : simulation.world.operations;
-  const operations = candidates
+  const operations = (options.isLive === true ? followedRequests(subject) : candidates)
     .slice(-CANDIDATES_MAX)
     .filter(({ kind }) => kind !== 'lead')
     .filter(
@@ -98,6 +106,7 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       label: story?.label ?? detail.label ?? defaultLabel(subject, operation),
       order: null,
       isRead: kind === 'read',
+      timing: { sentAt: operation.invoked, ms: (operation.returned ?? simulation.now) - operation.invoked },
       fate: payloadFate(outcome),
       outcomeKind: outcome.kind,
       outcome: outcomeText(operation, outcome, detail.meter?.kind === 'bar'),
@@ -108,6 +117,21 @@ function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     };
     return [{ node, at: operation.invoked, request }];
   });
+}
+
+/** In live play: the latest few requests of students, or of bots if the cluster has no students. */
+function followedRequests({ simulation, history, options }: Subject): OperationRecord[] {
+  const { seats } = simulation.class;
+  const students = new Set(keysOf(seats).filter((node) => lookUp(seats, node)?.by === 'student'));
+  const recent = history.filter(
+    ({ node, returned }) =>
+      (students.size === 0 || students.has(node)) && (returned ?? Infinity) > options.since,
+  );
+  // In a busy class, taking the very latest would replace each request before it can be read.
+  const slotOf = (operation?: OperationRecord): number =>
+    Math.floor((operation?.invoked ?? -Infinity) / LIVE.slotMs);
+  const isBusy = recent.length > LIVE.calmMax;
+  return recent.filter((one, i) => !isBusy || slotOf(one) !== slotOf(recent[i - 1])).slice(-LIVE.requests);
 }
 
 function plannedRequests(subject: Subject): Sent[] {

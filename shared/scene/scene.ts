@@ -1,10 +1,14 @@
+import { lookUp } from '../base/table.ts';
 import type { Simulation } from '../engine/api.ts';
-import { condense } from './condense.ts';
-import type { Note, Scene, SceneOptions } from './model.ts';
+import { bundled } from './bundles.ts';
+import type { Note, Scene, SceneNode, SceneOptions } from './model.ts';
 import { SceneNetwork } from './network.ts';
 import { sceneNode } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import { requestsOf } from './requests.ts';
+import { nodeSetsOf } from './story/sets.ts';
+import { storyOf } from './story/story.ts';
+import type { Trace } from './story/trace.ts';
 import { Subject } from './subject.ts';
 import type { View } from './view.ts';
 import { accounts } from './views/accounts.ts';
@@ -24,9 +28,8 @@ import { sceneWords as words } from './words.ts';
 
 export type { Scene, SceneOptions };
 
-/** In a larger cluster, nodes that look alike are drawn as one. */
-const NODES_MAX = 9;
-const REQUESTS_PER_BUNDLE = 2;
+/** In a larger cluster, nodes that look alike are listed as one. */
+const UNBUNDLED_MAX = 9;
 
 const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = {
   copies,
@@ -44,9 +47,39 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   votes,
 };
 
-/** The scene for a cluster's current state. Does not change the simulation. */
-export function sceneOf(simulation: Simulation, options: SceneOptions): Scene {
+/**
+ * The scene for a cluster's current state. With a trace of the simulation, it includes the messages that led there.
+ * Does not change the simulation.
+ */
+export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Trace | null = null): Scene {
   const subject = new Subject(simulation, options);
+  const still = stillOf(subject);
+  const scene = trace === null ? still : withMessages(subject, still, trace);
+  if (subject.nodes.size <= UNBUNDLED_MAX) return scene;
+  const { groups, story } = scene;
+  const bundle = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({
+    ...part,
+    nodes: bundled(part.nodes),
+  });
+  return {
+    ...scene,
+    groups: groups.map(bundle),
+    ...(story === undefined ? {} : { story: { ...story, keyframes: story.keyframes.map(bundle) } }),
+  };
+}
+
+function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
+  const { options } = subject;
+  trace.settle();
+  const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
+  if (subject.isQuestion) return { ...scene, ...sets };
+  // Marking changes in the middle of a story would announce its end.
+  const draw = (past: Simulation): Scene => stillOf(new Subject(past, { ...options, earlier: [] }));
+  return { ...scene, ...sets, story: storyOf(subject, scene, trace, draw) };
+}
+
+function stillOf(subject: Subject): Scene {
+  const { simulation, options } = subject;
   const overlay = OVERLAYS[options.view?.kind ?? defaultView(simulation)](subject);
   const network = new SceneNetwork(subject);
   const inView = (overlay.blocks ?? network.namedBlocks())
@@ -55,21 +88,29 @@ export function sceneOf(simulation: Simulation, options: SceneOptions): Scene {
   const { blocks, rest } = network.split(inView);
   const requests = requestsOf(subject, overlay);
   const unplaced: Note[] = rest.length === 0 ? [] : [{ text: words.unplaced(rest.length), tone: 'plain' }];
-  const scene: Scene = {
-    groups: blocks.map(({ name, nodes }) => ({
+  const labelOf = (name: string | null): string | null =>
+    name === null ? null : (subject.storyName(name) ?? words.group(name));
+  const sides = rest.length === 0 ? blocks : [...blocks, { name: null, nodes: rest }];
+  return {
+    regions: inView.map(({ name, nodes }) => ({
       name,
-      label: name === null ? null : (subject.storyName(name) ?? words.group(name)),
+      label: labelOf(name),
+      nodes: nodes.map((id) => {
+        const place = lookUp(options.view?.places ?? {}, id);
+        return place === undefined ? { id } : { id, place };
+      }),
+    })),
+    groups: sides.map(({ name, nodes }) => ({
+      name,
+      label: labelOf(name),
       nodes: nodes.map((node) => sceneNode(subject, overlay, node, requests.get(node) ?? [])),
-      meter: overlay.group?.(nodes) ?? null,
+      meter: nodes === rest ? null : (overlay.group?.(nodes) ?? null),
     })),
     links: network.links(blocks),
     summary: [...(overlay.summary ?? []), ...network.notes(blocks), ...unplaced],
     meter: overlay.meter ?? null,
     versions: overlay.versions ?? null,
   };
-  return blocks.flatMap(({ nodes }) => nodes).length > NODES_MAX
-    ? condense(scene, REQUESTS_PER_BUNDLE)
-    : scene;
 }
 
 /** The view that says most about a system and its workload. */

@@ -41,6 +41,9 @@ export const VIEW_KINDS = [
   'votes',
 ] as const;
 
+const Percent = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(100));
+const Words = v.pipe(v.array(v.pipe(v.string(), v.maxLength(20))), v.maxLength(20));
+
 /** Selects what a picture explains. */
 export const View = v.strictObject({
   kind: v.picklist(VIEW_KINDS),
@@ -48,6 +51,21 @@ export const View = v.strictObject({
   keys: v.optional(v.pipe(v.array(Name), v.minLength(1), v.maxLength(3))),
   /** The nodes to draw, for a picture that has little room. Default: all. */
   nodes: v.optional(v.pipe(v.array(Name), v.minLength(1))),
+  /** Moves nodes within their groups, on a landscape screen: per cent of the group's width and height. */
+  places: v.optional(v.record(Name, v.strictTuple([Percent, Percent]))),
+  /** Changes which messages are drawn. */
+  messages: v.optional(
+    v.strictObject({
+      /** The words of messages to add, such as `heartbeat`. `queued` adds those that wait from an earlier slide. */
+      show: v.optional(Words),
+      /** The words of messages to leave out. `all` leaves out every message. */
+      hide: v.optional(Words),
+      /** Leaves out what was sent before this script time. */
+      from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+    }),
+  ),
+  /** Outlines the replicas that confirmed the latest write, and those that answered the latest read. */
+  sets: v.optional(v.boolean()),
   /** For `latency`: how long a client waits, in milliseconds. It fills the bar. */
   timeout: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
   /** For `latency`: a failure detector's wait for a node that stopped at script time `from`, and its `limit` in milliseconds. */

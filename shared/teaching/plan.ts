@@ -1,6 +1,7 @@
 import { lookUp } from '../base/table.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { SceneOptions } from '../scene/scene.ts';
+import type { View } from '../scene/view.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime, type Staging } from './default-slides.ts';
 import type { Lesson } from './lesson.ts';
@@ -270,7 +271,7 @@ class SlideBuilder {
       run,
       pictureAt: this.#section === 'fix' ? this.#lesson.script.until : this.#until,
       picture: {
-        view: staged.view ?? this.#lesson.view ?? null,
+        view: withPlaces(staged.view ?? this.#lesson.view ?? null, this.#lesson.view),
         focus: staged.focus ?? [],
         since: this.#askedAt,
         labels: this.#lesson.words.labels ?? {},
@@ -309,6 +310,11 @@ class SlideBuilder {
     const recoveredAt = recoveryTime(this.#lesson, this.#steps, this.#askedAt);
     return coming.filter(({ at }) => at < recoveredAt).slice(0, PREVIEW_MAX);
   }
+}
+
+/** A slide's own view keeps the nodes where the lesson has put them. */
+function withPlaces(view: SceneOptions['view'], { places }: Partial<View> = {}): SceneOptions['view'] {
+  return view === null || places === undefined ? view : { places, ...view };
 }
 
 function cardOf({ command, kind }: Step, step: number, words: SlideWords): Card[] {

@@ -5,6 +5,7 @@ import { markPlace, spend } from '../base/work-budget.ts';
 import { currentEngine, createSimulation } from '../engine/engines.ts';
 import { sampleTimes } from '../recording/sample-times.ts';
 import { sceneOf, type Scene } from '../scene/scene.ts';
+import { Trace } from '../scene/story/trace.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { advanceMetered } from '../simulate/metered.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
@@ -99,12 +100,13 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
     return at === null ? [] : [{ slide, at, still: stills[i], place: placeOfSlide(plan, i) }];
   });
   const simulation = createSimulation({ ...header, engine });
+  const trace = pictured.length === 0 || stills.length === 0 ? null : Trace.attach(simulation);
   const observation = new Observation();
   const earlier: Scene[] = [];
   function capture(now: number): void {
     for (const { slide, at, still, place } of pictured) {
       if (at !== now || still === undefined) continue;
-      const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier });
+      const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier }, trace);
       still.scenes.set(run, scene);
       if (slide.spec.kind === 'scene') earlier.push(scene);
       if (slide.spec.kind === 'compare' || !('when' in slide.spec) || slide.spec.when === undefined) continue;

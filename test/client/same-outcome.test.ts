@@ -4,7 +4,9 @@ import { flushSync, mount, unmount, type Component } from 'svelte';
 import { parse } from 'valibot';
 import { beforeAll, expect, test } from 'vitest';
 import { Teller } from '../../client/src/diagrams/spacetime/describe.ts';
-import RequestBubble from '../../client/src/diagrams/stage/scene/RequestBubble.svelte';
+import Client from '../../client/src/diagrams/stage/marks/Client.svelte';
+import { STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
+import { requestAt } from '../../client/src/diagrams/stage/motion/frame.ts';
 import { operationRows } from '../../client/src/features/analysis/csv.ts';
 import { revealFor } from '../../client/src/features/analysis/reveal.ts';
 import Reveal from '../../client/src/features/analysis/Reveal.svelte';
@@ -110,9 +112,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   'picture on a slide': ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
     const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node) ?? [];
-    return request === undefined
-      ? null
-      : show(RequestBubble, { request, namesSender: false }, '.verdict', '.bubble');
+    return request === undefined ? null : showOnStage(request);
   },
   'evidence on a slide': ({ record }) =>
     show(Evidence, { lines: [evidenceLine(lessonPlan, 'main', record)] }, 'bdi + b', 'svg'),
@@ -196,12 +196,17 @@ test('a request that is stored with a grade keeps its outcome, on slides and in 
   }
 });
 
+function showOnStage(request: object) {
+  const stateOf = (one: never) => requestAt(one, undefined, STILL, 0);
+  const props = { requests: [request], hasPerson: true, isNamed: false, showsVerdicts: true, stateOf };
+  return show(Client, props as never, '.outcome b', '.request');
+}
+
 test('slides from an older server, which lack `outcomeKind`, are still drawn', () => {
   const { record, simulation } = samples.find((sample) => expectedKind(sample.record) === 'unknown')!;
   const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
   const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node)!;
-  const bubble = { request: { ...request, outcomeKind: undefined }, namesSender: false };
-  expect(show(RequestBubble, bubble as never, '.verdict', '.bubble').mark).toBe('info');
+  expect(showOnStage({ ...request, outcomeKind: undefined }).mark).toBe('info');
   const lines = [{ ...evidenceLine(lessonPlan, 'main', record), outcomeKind: undefined }];
   expect(show(Evidence, { lines } as never, 'bdi + b', 'svg')).toEqual({
     text: 'outcome unknown',

@@ -3,7 +3,7 @@ import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
 import Player from '../../client/src/pages/replay/Player.svelte';
 import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
-import ScenePicture from '../../client/src/diagrams/stage/scene/ScenePicture.svelte';
+import Stage from '../../client/src/diagrams/stage/Stage.svelte';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { golden } from '../support/golden.ts';
 import { run } from '../support/scenes.ts';
@@ -26,7 +26,7 @@ test('the text alternative tells what the picture shows', () => {
     view: { kind: 'copies' },
     labels: { A: 'Paris', n5: 'Ana' },
   });
-  render(ScenePicture, { scene });
+  render(Stage, { scene });
   const text = screen.getByRole('img').getAttribute('aria-label');
   expect(text).toContain('n3: crashed, holds red');
   expect(text).toContain('Ana sends “Read colour”: got red, stale read');
@@ -35,12 +35,12 @@ test('the text alternative tells what the picture shows', () => {
 
 test('the picture follows its scene, and values stay text', async () => {
   const cluster = script();
-  const { container, rerender } = render(ScenePicture, { scene: cluster.at(3000) });
+  const { container, rerender } = render(Stage, { scene: cluster.at(3000) });
   expect(container.textContent).not.toContain('partition');
   await rerender({ scene: cluster.at(6000, { since: 3000 }) });
   for (const text of ['one\u2011way partition', '<b>blue</b>', 'stale read', 'crashed'])
     expect(container.textContent).toContain(text);
-  expect(container.querySelector('b')).toBeNull();
+  expect([...container.querySelectorAll('b')].map((bold) => bold.textContent)).not.toContain('blue');
 });
 
 test('vector clocks are drawn as a table, and read out', () => {
@@ -52,7 +52,7 @@ test('vector clocks are drawn as a table, and read out', () => {
       { at: 2000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
     ],
   }).at(3000);
-  const { container } = render(ScenePicture, { scene });
+  const { container } = render(Stage, { scene });
   const cells = [...container.querySelectorAll('tbody tr:last-child > *')];
   expect(cells.map((cell) => cell.textContent.trim()).join(' ')).toBe('green 0 0 0 1 0 concurrent');
   expect(screen.getByRole('img').getAttribute('aria-label')).toContain(
@@ -65,7 +65,7 @@ test('the replay shows the chosen view at the moment it stands at', async () => 
   const recording = { ...released, header: { ...header, engine: ENGINE_NUMBER }, checkpoints: [] };
   const replay = new ReplayRun(recording);
   const { container } = render(Player, { run: replay });
-  const picture = () => container.querySelector('.scene')?.getAttribute('aria-label');
+  const picture = () => container.querySelector('[data-stage] [role=img]')?.getAttribute('aria-label');
   expect(picture()).toBeUndefined();
   const menu = screen.getByLabelText<HTMLSelectElement>('Show');
   const option = screen.getByRole('option', { name: 'Availability' });

@@ -4,7 +4,6 @@ import type { Simulation } from '../../shared/engine/api.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
-import { miniature } from '../../shared/scene/condense.ts';
 import { sceneOf } from '../../shared/scene/scene.ts';
 import { VIEW_KINDS } from '../../shared/scene/view.ts';
 import { ScriptError } from '../../shared/simulate/script.ts';
@@ -20,12 +19,10 @@ function checkEveryView(simulation: Simulation): void {
     expect(JSON.parse(json)).toEqual(scene);
     expect(json).not.toMatch(/undefined|NaN|Infinity|\[object/);
     expect(json.length).toBeLessThan(15_000);
-    for (const picture of [scene, miniature(scene)]) {
-      const ids = nodesIn(picture).flatMap((node) => node.ids);
-      expect(new Set(ids).size).toBe(ids.length);
-      expect(ids.length).toBeGreaterThan(0);
-      expect(nodesIn(picture).length).toBeLessThanOrEqual(14);
-    }
+    const ids = nodesIn(scene).flatMap((node) => node.ids);
+    expect(ids.toSorted()).toEqual(scene.regions!.flatMap(({ nodes }) => nodes.map(({ id }) => id)).sort());
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(ids.length).toBeGreaterThan(0);
   }
   expect(simulation.digest()).toBe(before);
 }

@@ -70,7 +70,7 @@ describe('the base picture', () => {
   test('an isolated node leaves its group, a bridge is drawn, and groups for grading are not', () => {
     const isolated = run({ system: 'etcd', steps: [{ at: 1, do: 'isolate', node: 'n5' }] }).at(10);
     expect(isolated.groups.map(({ nodes }) => nodes.length)).toEqual([2, 2, 1]);
-    expect(isolated.links.map((link) => link.cut)).toEqual(['none', 'both']);
+    expect(isolated.links.map((link) => link.cut)).toEqual(['none', 'both', 'both']);
     const groups = { A: ['n1'], B: ['n2'], C: ['n3'], all: ['n1', 'n2', 'n3'] };
     const bridge = run({
       system: 'etcd',

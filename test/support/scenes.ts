@@ -1,6 +1,7 @@
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../../shared/scene/scene.ts';
+import { Trace } from '../../shared/scene/story/trace.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import type { Script } from '../../shared/simulate/script.ts';
 
@@ -11,6 +12,7 @@ export function run(script: Partial<Script> & Pick<Script, 'system' | 'steps'>, 
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
   const { header, entries } = compileScript({ seed: 1, nodes: 5, groups, until: 200_000, ...script });
   const simulation = createSimulation({ ...header, engine });
+  const trace = Trace.attach(simulation);
   const coming = [...entries];
   return {
     simulation,
@@ -20,7 +22,7 @@ export function run(script: Partial<Script> & Pick<Script, 'system' | 'steps'>, 
     at(time: number, options: Partial<SceneOptions> = {}): Scene {
       while (coming[0] !== undefined && coming[0].at < time) simulation.apply(coming.shift()!);
       simulation.advance(time);
-      return sceneOf(simulation, { ...PLAIN, ...options });
+      return sceneOf(simulation, { ...PLAIN, ...options }, trace);
     },
   };
 }

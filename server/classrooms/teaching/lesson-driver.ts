@@ -1,5 +1,7 @@
 import type { Table } from '../../../shared/base/table.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
+import { Trace } from '../../../shared/scene/story/trace.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked-question.ts';
 import type { Fact } from '../../../shared/teaching/fact.ts';
@@ -69,6 +71,7 @@ export class LessonDriver {
   #rehearsal: RehearsalSummary | null = null;
   #position: LessonPosition;
   #repeats = 0;
+  #traced: { readonly simulation: Simulation; readonly trace: Trace } | null = null;
   /** For clusters that have left the script: whether the `when` of a slide was true at its end. */
   readonly #outcomes = new WeakMap<ScriptPlayer, { readonly slide: number; readonly holds: boolean }>();
   /** Outcomes are found one at a time. */
@@ -140,6 +143,15 @@ export class LessonDriver {
     return this.#players.get(cluster) ?? null;
   }
 
+  /** The recent messages of the cluster on the wall. Tracing every cluster of a lecture would cost too much. */
+  traceOf({ cluster }: ScriptPlayer): Trace {
+    const { simulation } = cluster.sequencer;
+    if (this.#traced?.simulation === simulation) return this.#traced.trace;
+    this.#stopTracing();
+    this.#traced = { simulation, trace: Trace.attach(simulation) };
+    return this.#traced.trace;
+  }
+
   /** One of the lesson's questions; null until it has been asked. */
   asked(kind: QuestionRole['kind']): AskedQuestion | null {
     const { current } = this.#deps.questions;
@@ -177,6 +189,7 @@ export class LessonDriver {
       onChange: () => this.#playerChanged(player),
     });
     this.#players.set(cluster.id, player);
+    if (this.#traced === null) this.traceOf(player);
     player.update();
   }
 
@@ -257,6 +270,7 @@ export class LessonDriver {
   stop(): void {
     this.#jobs.cancel();
     for (const player of this.players) player.stop();
+    this.#stopTracing();
   }
 
   /** Whether a cluster has left the script and played it to the end. */
@@ -350,5 +364,10 @@ export class LessonDriver {
       if (!(error instanceof Cancelled)) log.error(describeError(error), 'a lesson could not be rehearsed');
     }
     return this.#rehearsal;
+  }
+
+  #stopTracing(): void {
+    if (this.#traced !== null) this.#traced.simulation.world.observe = null;
+    this.#traced = null;
   }
 }

@@ -219,15 +219,23 @@ function sceneContent(
       ? driver.holdsIn(player) === driver.holdsIn(featured)
       : player === featured || !(isDisturbed(player) || isDisturbed(featured));
   const since = slide.picture.since + (featured.timeline?.offset ?? 0);
+  const trace = driver.traceOf(featured);
+  const followsScript =
+    !plan.isByHand && featured.timeline === undefined && !featured.isFree && !isDisturbed(featured);
+  // After a restart, or a change of cluster, only the rehearsal has the slide's messages.
+  const rehearsed =
+    featured.isDone && followsScript && trace.startedAt > since ? still?.scenes.get(MAIN) : undefined;
   const tally = { shown: players.indexOf(featured) + 1, clusters: players.length, finished: finished.length };
   return {
     ...common,
     outcome: featured.isDone && driver.holdsIn(featured) ? outcome : null,
-    scene: sceneOf(featured.cluster.sequencer.simulation, {
-      ...slide.picture,
-      since,
-      earlier: plan.isByHand ? [] : earlierScenes(driver),
-    }),
+    scene:
+      rehearsed ??
+      sceneOf(
+        featured.cluster.sequencer.simulation,
+        { ...slide.picture, since, earlier: plan.isByHand ? [] : earlierScenes(driver) },
+        trace,
+      ),
     isPlaying: driver.isPlaying,
     waiting: waitingCards(driver),
     ...(plan.isByHand ? { deciding: players.flatMap(({ deciding }) => deciding).length } : {}),

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { hasRequests } from '../../../../shared/scene/condense.ts';
   import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
   import { cellsOf } from './comparison.ts';
   import Picture from './Picture.svelte';
@@ -8,17 +7,6 @@
   /** Two or three runs side by side. They share one grid, so that their rows line up. */
   type Props = { readonly columns: readonly string[]; readonly runs: readonly ComparedRun[] };
   const { columns, runs }: Props = $props();
-
-  /** So few cards without requests need no miniature. */
-  const CARDS_MAX = 2;
-  const isCompact = $derived(
-    runs.every(
-      ({ scene }) =>
-        scene !== null &&
-        !hasRequests(scene) &&
-        scene.groups.flatMap(({ nodes }) => nodes).length <= CARDS_MAX,
-    ),
-  );
 </script>
 
 <div class="cards" style:--runs={runs.length} style:--checks={columns.length}>
@@ -26,7 +14,7 @@
     <div class="run" style:--column={index + 1}>
       <div class="paper"></div>
       <h3 dir="auto">{run.label}</h3>
-      <div class="picture"><Picture scene={run.scene} {isCompact} /></div>
+      <div class="picture"><Picture scene={run.scene} /></div>
       {#each cellsOf(run) as cell, row (row)}
         <p style:grid-row={row + 3}>
           <span class="check" dir="auto">{columns[row]}</span>

@@ -1,22 +1,26 @@
 <script lang="ts">
   import type { Scene } from '../../../../shared/scene/scene.ts';
-  import ScenePicture from '../../diagrams/stage/scene/ScenePicture.svelte';
+  import Stage from '../../diagrams/stage/Stage.svelte';
   import { slideWords as words } from './words.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
   type Props = {
     readonly scene: Scene | null;
-    readonly isCompact?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { scene, isCompact = false, onmotion }: Props = $props();
+  const { scene, onmotion }: Props = $props();
 
-  $effect(() => onmotion?.(false));
+  $effect(() => {
+    if (scene === null) onmotion?.(false);
+  });
 </script>
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p>{words.loadingPicture}</p>{:else}<ScenePicture {scene} {isCompact} />{/if}
+    {#if scene === null}<p>{words.loadingPicture}</p>{:else}<Stage
+        {scene}
+        onmotion={(isMoving) => onmotion?.(isMoving)}
+      />{/if}
   </div>
 </div>
 

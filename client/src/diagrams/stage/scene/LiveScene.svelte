@@ -2,7 +2,7 @@
   import type { Simulation } from '../../../../../shared/engine/api.ts';
   import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
   import type { ViewChoice } from './view-choice.ts';
-  import ScenePicture from './ScenePicture.svelte';
+  import Stage from '../Stage.svelte';
 
   /** The picture of a cluster outside a lesson, computed in the browser. */
   type Props = {
@@ -33,4 +33,4 @@
   });
 </script>
 
-<ScenePicture {scene} />
+<Stage {scene} isLive />

@@ -1,7 +1,4 @@
-import type { SceneLink } from '../../../../../shared/scene/model.ts';
 import type { ViewChoice } from './view-choice.ts';
-
-const ORDINALS = ['1st', '2nd', '3rd'];
 
 export const pictureWords = {
   explain: 'Show',
@@ -22,15 +19,4 @@ export const pictureWords = {
     accounts: 'Accounts and guesses',
     votes: 'Votes by hand',
   } satisfies Record<ViewChoice, string>,
-
-  ordinal: (order: number): string => ORDINALS[order - 1] ?? `${order}th`,
-  siblings: (values: readonly string[]): string => values.join(' and '),
-  vectorClock: (value: string, clock: string): string => `${value} has the vector clock ${clock}`,
-  sends: (sender: string, label: string): string => `${sender} sends “${label}”`,
-  willSend: (sender: string, label: string): string => `${sender} is about to send “${label}”`,
-  link: (from: string, to: string, label: string, cut: SceneLink['cut']): string => {
-    const [sender, receiver] = cut === 'forward' ? [from, to] : [to, from];
-    const direction = cut === 'forward' || cut === 'backward' ? `, from ${sender} to ${receiver}` : '';
-    return `Between ${from} and ${to}: ${label}${direction}`;
-  },
 };

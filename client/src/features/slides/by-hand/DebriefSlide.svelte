@@ -23,7 +23,7 @@
   {#if report === null}
     <p class="loading" role="status">{words.loading}</p>
   {:else}
-    <Picture scene={report.scene} isCompact />
+    <Picture scene={report.scene} />
     <Fitted maxHeight="calc(3.2 * var(--headline-room, 1) * var(--unit))">
       <div class="score">
         {#each counts as count (count)}

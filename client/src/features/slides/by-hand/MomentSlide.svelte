@@ -49,7 +49,7 @@
         </div>{/if}
       {#if side !== 'node'}<div class="side">
           <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
-          <Picture scene={moment.scene} isCompact />
+          <Picture scene={moment.scene} />
         </div>{/if}
     </div>
   {/if}

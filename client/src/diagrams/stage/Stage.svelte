@@ -1,0 +1,197 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { nodesOf } from '../../../../shared/scene/contents.ts';
+  import type { Scene } from '../../../../shared/scene/model.ts';
+  import { groupStyle } from '../../ui/groups.ts';
+  import { describeScene } from './describe.ts';
+  import { elementsOf, looksOf } from './elements.ts';
+  import { arrange, type Layout } from './layout/arrange.ts';
+  import { Measurements } from './layout/measurements.svelte.ts';
+  import { detailOf } from './layout/positions.ts';
+  import Backdrop from './marks/Backdrop.svelte';
+  import Client from './marks/Client.svelte';
+  import Crowd from './marks/Crowd.svelte';
+  import Messages from './marks/Messages.svelte';
+  import Placed from './marks/Placed.svelte';
+  import SideLabel from './marks/SideLabel.svelte';
+  import { beatAt, requestAt, stateAt } from './motion/frame.ts';
+  import { Playhead } from './motion/playhead.svelte.ts';
+  import MeterView from './parts/MeterView.svelte';
+  import NodeCard from './parts/NodeCard.svelte';
+  import NoteLine from './parts/NoteLine.svelte';
+  import VersionTableView from './parts/VersionTableView.svelte';
+
+  /**
+   * The picture of a cluster. It fills its box, and its text is as large as the surrounding text unless things would
+   * overlap. It plays the scene's story once, and continues it when the scene grows.
+   */
+  type Props = {
+    readonly scene: Scene;
+    /** The scene follows a running cluster, so the motion must keep up with it. */
+    readonly isLive?: boolean;
+    readonly onmotion?: (isMoving: boolean) => void;
+    /** Drawn on top, in em of the stage, such as controls. */
+    readonly children?: Snippet<[Layout]>;
+  };
+  const { scene, isLive = false, onmotion, children }: Props = $props();
+
+  let field = $state<HTMLElement>();
+  const playhead = new Playhead(
+    () => scene.story,
+    () => isLive,
+  );
+  const measured = new Measurements(
+    () => field,
+    () => scene,
+  );
+
+  const hasCards = $derived(detailOf(nodesOf(scene).length) === 'card');
+  const elements = $derived(elementsOf(scene, hasCards));
+  const layout = $derived(arrange(elements, measured.sizes, measured.box));
+  const beat = $derived(beatAt(playhead.schedule, playhead.time));
+  const { cards, network } = $derived(stateAt(elements, scene.story, beat));
+  /** Verdicts wait for the end of the story. */
+  const showsVerdicts = $derived(isLive || !playhead.isMoving);
+
+  $effect(() => onmotion?.(playhead.isMoving));
+</script>
+
+<div
+  class="stage"
+  class:ready={measured.isReady}
+  data-stage
+  data-moving={playhead.isMoving}
+  data-motion-ms={Math.round(Math.max(0, playhead.schedule.end - playhead.startedAt))}
+  style:font-size="{layout.scale}em"
+>
+  <div class="field" bind:this={field}>
+    <div class="picture" role="img" aria-label={describeScene(scene)}>
+      <Backdrop {elements} {layout} {network} showsSets={showsVerdicts} />
+      {#each elements.regions as { name, label }, i (i)}
+        {#if name !== null}
+          <Placed key="title {i}" {layout}
+            ><b class="title" data-group={groupStyle(name).hue}><bdi>{label}</bdi></b></Placed
+          >
+        {/if}
+      {/each}
+      {#if hasCards}
+        {#each elements.nodes as { ids: [id = ''] } (id)}
+          <Placed key={id} node={id} {layout}>
+            <!-- Every look takes room, so that the card keeps its size while it changes. -->
+            {#each looksOf(scene, id) as look, i (i)}
+              <div class="look" style:visibility={look === cards.get(id) ? null : 'hidden'}>
+                <NodeCard node={look} />
+              </div>
+            {/each}
+          </Placed>
+        {/each}
+      {:else}
+        <Crowd {cards} {layout} />
+      {/if}
+      <Messages {elements} {layout} {playhead} />
+      {#each elements.clients as { key, requests, hasPerson } (key)}
+        <Placed {key} {layout}>
+          <Client
+            {requests}
+            {hasPerson}
+            {showsVerdicts}
+            isNamed={!hasCards}
+            stateOf={(request) => requestAt(request, scene.story, playhead.schedule, playhead.time)}
+          />
+        </Placed>
+      {/each}
+      {#each elements.sides as { key, nodes, meter } (key)}
+        <Placed {key} {layout} isShown={showsVerdicts || !hasCards}>
+          <SideLabel {meter} nodes={hasCards ? [] : nodes} {cards} />
+        </Placed>
+      {/each}
+      {#each elements.linkLabels as { key, link } (key)}
+        <Placed {key} {layout} isShown={network === elements.networks.length - 1}>
+          <b class="link" class:cut={link.cut !== 'none'} class:slow={link.isSlow}>{link.label}</b>
+        </Placed>
+      {/each}
+      {#each elements.sets as { key, kind, label } (key)}
+        <Placed {key} {layout} isShown={showsVerdicts}><b class={['set', kind]}>{label}</b></Placed>
+      {/each}
+      {#if scene.meter !== null || elements.summary.length > 0}
+        <div class="summary" data-measure="summary" style:visibility={showsVerdicts ? null : 'hidden'}>
+          {#if scene.meter !== null}<MeterView meter={scene.meter} isInline />{/if}
+          {#each elements.summary as note, i (i)}<NoteLine {note} />{/each}
+        </div>
+      {/if}
+    </div>
+    {@render children?.(layout)}
+  </div>
+  {#if scene.versions !== null}
+    <div aria-hidden="true" style:visibility={showsVerdicts ? null : 'hidden'}>
+      <VersionTableView table={scene.versions} />
+    </div>
+  {/if}
+</div>
+
+<style>
+  .stage {
+    --write-set: var(--group-e-line);
+    --read-set: var(--accent);
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    width: 100%;
+    height: 100%;
+    color: var(--ink);
+    line-height: 1.15;
+    text-align: center;
+    contain: strict;
+  }
+  .ready {
+    --glide: var(--gentle);
+  }
+  .field {
+    position: relative;
+  }
+  .picture {
+    position: absolute;
+    inset: 0;
+  }
+  .look {
+    display: grid;
+    grid-area: 1 / 1;
+  }
+  .title {
+    max-width: 10em;
+    padding-inline: 0.2em;
+    color: var(--group-line);
+  }
+  .link,
+  .set {
+    max-width: 7.5em;
+    padding: 0.05em 0.3em;
+    border-radius: 0.4em;
+    background: var(--ground);
+    color: var(--ok);
+  }
+  .cut {
+    color: var(--fail);
+  }
+  .slow {
+    color: var(--info);
+  }
+  .set {
+    color: var(--on-ink);
+  }
+  .write {
+    background: var(--write-set);
+  }
+  .read {
+    background: var(--read-set);
+  }
+  .summary {
+    position: absolute;
+    inset: auto 0 0;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1.2em;
+    align-items: center;
+    justify-content: center;
+    padding-top: 0.2em;
+  }
+</style>

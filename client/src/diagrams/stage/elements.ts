@@ -1,0 +1,200 @@
+import { canonical } from '../../../../shared/base/json.ts';
+import type {
+  Meter,
+  Note,
+  Scene,
+  SceneLink,
+  SceneNode,
+  SceneRegion,
+  SceneRequest,
+} from '../../../../shared/scene/model.ts';
+import type { Network, NodeSet, StoryMessage, StoryStep } from '../../../../shared/scene/story/model.ts';
+import { networkOf, nodesOf } from '../../../../shared/scene/contents.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
+
+/** More labels for sides would cover the nodes. */
+const SIDES_MAX = 6;
+
+/** Everything that a scene puts on the stage at any time. Each `key` names one box; a node's key is its ID. */
+export type Elements = {
+  readonly regions: readonly SceneRegion[];
+  /** As they end up. */
+  readonly nodes: readonly SceneNode[];
+  /** Each state of the network, in order. */
+  readonly networks: readonly Network[];
+  readonly clients: readonly {
+    readonly key: string;
+    readonly node: NodeId;
+    readonly requests: readonly SceneRequest[];
+    readonly hasPerson: boolean;
+  }[];
+  readonly trails: readonly Trail[];
+  readonly sides: readonly {
+    readonly key: string;
+    readonly nodes: readonly NodeId[];
+    readonly meter: Meter | null;
+  }[];
+  readonly linkLabels: readonly { readonly key: string; readonly link: SceneLink }[];
+  readonly summary: readonly Note[];
+  readonly sets: readonly (NodeSet & { readonly key: string })[];
+};
+
+/** One arrow, for all that goes the same way and ends alike. */
+export type Trail = {
+  readonly key: string;
+  /** The keys of two boxes. */
+  readonly from: string;
+  readonly to: string;
+  /** 0 if it is the only arrow between them. */
+  readonly lane: number;
+  readonly isStopped: boolean;
+  /** Empty for a request that is only planned, or was sent before the story. */
+  readonly steps: readonly StoryStep[];
+  readonly labels: readonly TrailLabel[];
+  /** Only between a client and its node: the latest request that went this way. */
+  readonly request: SceneRequest | null;
+};
+
+export type TrailLabel = {
+  readonly key: string;
+  /** The first that it stands for. */
+  readonly message: StoryMessage;
+  /** The same for the messages of a fan-out, and for the answers to one. */
+  readonly family: string;
+  /** Its place in the story, where an arrow has several labels. */
+  readonly order: number | null;
+};
+
+type MessageStep = Extract<StoryStep, { kind: 'message' }>;
+
+/** `hasCards`: otherwise the nodes are too small for values, and each side names them. */
+export function elementsOf(scene: Scene, hasCards: boolean): Elements {
+  const nodes = nodesOf(scene);
+  const steps = scene.story?.steps ?? [];
+  const network = networkOf(scene);
+  const clients = nodes
+    .filter(({ requests }) => requests.length > 0)
+    .map(({ ids: [node = ''], requests, isClient }) => ({
+      key: `client ${node}`,
+      node,
+      requests: hasCards ? requests : requests.slice(-1).map(brief),
+      hasPerson: !(isClient && hasCards),
+    }))
+    .sort((a, b) => (a.requests[0]?.order ?? 0) - (b.requests[0]?.order ?? 0));
+  const trails = [
+    ...messageTrails(
+      steps.filter((step) => step.kind === 'message'),
+      hasCards,
+    ),
+    ...clients.filter(({ hasPerson }) => hasPerson).flatMap((client) => clientTrails(client, steps)),
+  ];
+  return {
+    regions: regionsOf(scene),
+    nodes,
+    networks: [...(scene.story?.keyframes ?? []).flatMap((keyframe) => keyframe.network ?? []), network],
+    clients,
+    trails: trails.map((trail) => ({ ...trail, lane: laneOf(trail, trails) })),
+    sides: scene.groups
+      .map(({ meter }, i) => ({ key: `side ${i}`, nodes: network.sides[i] ?? [], meter }))
+      .filter(({ meter }) => meter !== null || !hasCards)
+      .sort((a, b) => b.nodes.length - a.nodes.length)
+      .slice(0, SIDES_MAX),
+    linkLabels: scene.links
+      .filter(
+        (link, i) =>
+          link.label !== null &&
+          (link.isSlow || scene.links.findIndex(({ label }) => label === link.label) === i),
+      )
+      .slice(0, SIDES_MAX)
+      .map((link) => ({ key: `link ${link.from} ${link.to}`, link })),
+    // A rule in words is for pictures that do not show it at work.
+    summary: scene.summary.filter(
+      ({ isDetail }) => isDetail !== true || (hasCards && !steps.some(({ kind }) => kind === 'message')),
+    ),
+    sets: (scene.sets ?? []).map((set) => ({ ...set, key: `set ${set.kind}` })),
+  };
+}
+
+/** Every card that a node shows during the story. */
+export function looksOf(scene: Scene, node: NodeId): SceneNode[] {
+  const earlier = (scene.story?.keyframes ?? []).flatMap(({ nodes }) => nodes);
+  return [...earlier, ...nodesOf(scene)].filter(({ ids }) => ids[0] === node);
+}
+
+function regionsOf({ regions, groups }: Scene): readonly SceneRegion[] {
+  return (
+    regions ??
+    groups.map(({ name, label, nodes }) => ({
+      name,
+      label,
+      nodes: nodes.map(({ ids: [id = ''] }) => ({ id })),
+    }))
+  );
+}
+
+/** Among many nodes, a client has to be small. */
+function brief(request: SceneRequest): SceneRequest {
+  return { ...request, order: null, notes: [], meter: null };
+}
+
+function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Trail[] {
+  const isStopped = ({ id, fate }: MessageStep): boolean =>
+    ['queued', 'blocked', 'lost'].includes(fate) && !messages.some((other) => other.id === `${id} resumed`);
+  const keyOf = (message: MessageStep): string => `${message.from}>${message.to} ${isStopped(message)}`;
+  const textOf = ({ word, values }: MessageStep): string => canonical([word, values.map(({ text }) => text)]);
+  const familyOf = (message: MessageStep): string =>
+    `${textOf(message)} ${message.role === 'ack' || message.role === 'refusal' ? message.to : message.from} ${message.start}`;
+  const trails = [...new Set(messages.map(keyOf))].map((key) => {
+    const steps = messages.filter((message) => keyOf(message) === key);
+    // Upkeep is seen to move, but the still picture has better things to say on that arrow.
+    const main = steps.filter(({ role }) => role !== 'background');
+    const all = main.length > 0 ? main : steps;
+    return {
+      key,
+      steps,
+      labelled: all.filter((step, i) => all.findIndex((other) => textOf(other) === textOf(step)) === i),
+    };
+  });
+  const isNumbered = hasCards && trails.some(({ labelled }) => labelled.length > 1);
+  const starts = [...new Set(trails.flatMap(({ labelled }) => labelled.map(({ start }) => start)))].sort(
+    (a, b) => a - b,
+  );
+  return trails.flatMap(({ key, steps, labelled }) =>
+    steps.slice(0, 1).map((first) => ({
+      ...{ key, from: first.from, to: first.to, lane: 0, isStopped: isStopped(first), steps, request: null },
+      labels: labelled.map((message) => ({
+        key: `label ${message.id}`,
+        message,
+        family: familyOf(message),
+        order: isNumbered ? starts.indexOf(message.start) + 1 : null,
+      })),
+    })),
+  );
+}
+
+/** A reply has an arrow only if one really came. */
+function clientTrails(
+  { key, node, requests }: Elements['clients'][number],
+  steps: readonly StoryStep[],
+): Trail[] {
+  const answered = requests.filter(({ fate }) => fate === 'ok' || fate === 'refused');
+  const ways = [
+    { from: key, to: node, kind: 'request', requests },
+    { from: node, to: key, kind: 'outcome', requests: answered },
+  ];
+  return ways.flatMap(({ from, to, kind, requests: own }) =>
+    own.slice(-1).map((request) => ({
+      ...{ key: `${from}>${to}`, from, to, lane: 0, isStopped: false, labels: [], request },
+      steps: steps.filter(
+        (step) => step.kind === kind && own.some(({ id }) => 'request' in step && step.request === id),
+      ),
+    })),
+  );
+}
+
+function laneOf(trail: Trail, trails: readonly Trail[]): number {
+  const sameWay = trails.filter(({ from, to }) => from === trail.from && to === trail.to);
+  const isTwoWay =
+    trail.request !== null || trails.some(({ from, to }) => from === trail.to && to === trail.from);
+  return sameWay.indexOf(trail) + Number(isTwoWay);
+}

@@ -1,0 +1,357 @@
+import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { Elements, Trail } from '../elements.ts';
+import { bordersOf, type Border } from './borders.ts';
+import {
+  between,
+  centreOf,
+  cheapest,
+  contains,
+  crossing,
+  distance,
+  fitInto,
+  grown,
+  heading,
+  moved,
+  overlap,
+  pathUpTo,
+  pointAt,
+  reach,
+  type Box,
+  type Path,
+  type Point,
+  type Size,
+} from './geometry.ts';
+import { positionsOf, REGION_GAP, type Positions } from './positions.ts';
+import { routeBetween } from './routes.ts';
+
+/** Text shrinks in these steps until nothing overlaps. */
+const SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.5, 0.4];
+/** Overlaps smaller than this, in square em, touch only padding. */
+const OVERLAP_MIN = 0.25;
+const NO_SIZE: Size = { width: 0, height: 0 };
+
+/** Where everything on the stage is, in em of its text, which is `scale` times the size of the surrounding text. */
+export type Layout = Positions & {
+  readonly scale: number;
+  /** Where the regions end and the summary begins. */
+  readonly floor: number;
+  /** The coloured area of each region. */
+  readonly grounds: readonly Box[];
+  /** By the keys of `Elements`. A message's label is left out if there is no room and a sibling has the same. */
+  readonly boxes: ReadonlyMap<string, Box>;
+  /** For each network of the elements. */
+  readonly borders: readonly (readonly Border[])[];
+  /** By trail. `stop`: the share of the way after which a message meets the partition. */
+  readonly routes: ReadonlyMap<string, { readonly path: Path; readonly stop: number }>;
+};
+
+/** `sizes`: of everything that has text, by the keys of `Elements`. `size` is in em of the surrounding text. */
+export function arrange(elements: Elements, sizes: ReadonlyMap<string, Size>, size: Size): Layout {
+  const attempt = (scale: number): Arrangement =>
+    new Arrangement(elements, sizes, { width: size.width / scale, height: size.height / scale }, scale);
+  let arrangement = attempt(1);
+  for (const scale of SCALES.slice(1)) if (arrangement.isCrowded) arrangement = attempt(scale);
+  return arrangement.layout;
+}
+
+/** Places one thing after the other, the most important first, each where it is least in the way. */
+class Arrangement {
+  readonly layout: Layout;
+  isCrowded = false;
+  readonly #elements: Elements;
+  readonly #sizes: ReadonlyMap<string, Size>;
+  readonly #positions: Positions;
+  /** The stage without the summary below it. */
+  readonly #bounds: Box;
+  readonly #boxes = new Map<string, Box>();
+  readonly #routes = new Map<string, { path: Path; stop: number }>();
+  /** Boxes that nothing may cover. Dots are not among them. */
+  readonly #solids: Box[] = [];
+  /** Points that are better left uncovered, with what it costs to cover one. */
+  #lines: (Point & { readonly cost: number })[] = [];
+
+  constructor(elements: Elements, sizes: ReadonlyMap<string, Size>, size: Size, scale: number) {
+    this.#elements = elements;
+    this.#sizes = sizes;
+    const positions = positionsOf(elements.regions, size);
+    this.#positions = positions;
+    const footer = sizes.get('summary')?.height ?? 0;
+    this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
+    const borders = elements.networks.map((network) => bordersOf(network, positions));
+    const grounds = positions.tiles.map((tile) => this.#groundOf(tile));
+    this.layout = {
+      ...positions,
+      scale,
+      floor: this.#bounds.height,
+      grounds,
+      borders,
+      boxes: this.#boxes,
+      routes: this.#routes,
+    };
+
+    for (const [node, point] of positions.nodes) this.#placeNode(node, point);
+    const fixed = this.#fixedLines(borders.flat());
+    const messages = elements.trails.filter(({ from, to }) => this.#boxes.has(from) && this.#boxes.has(to));
+    // The clients avoid the routes that the messages would like, and then the routes avoid the clients.
+    this.#lines = [...fixed];
+    for (const trail of messages) this.#route(trail);
+    for (const { key, node } of elements.clients) this.#placeClient(key, node);
+    this.#lines = [...fixed];
+    for (const trail of elements.trails) this.#route(trail);
+    for (const { key, nodes } of elements.sides) this.#placeSideLabel(key, nodes);
+    for (const { key, link } of elements.linkLabels)
+      this.#placeLinkLabel(
+        key,
+        borders.at(-1)?.find((border) => border.link === link),
+      );
+    for (const [region, ground] of grounds.entries()) this.#placeTitle(`title ${region}`, ground);
+    for (const { key, nodes } of elements.sets) this.#placeSetLabel(key, nodes);
+    this.#placeMessageLabels();
+  }
+
+  #groundOf(tile: Box): Box {
+    const bounds = this.#bounds;
+    const edge = (axis: 'x' | 'y', length: 'width' | 'height', side: number): number => {
+      const [own, limit] = [tile, bounds].map((box) => side * box[axis] + box[length] / 2) as [
+        number,
+        number,
+      ];
+      return side * (own < limit - 0.1 ? own - REGION_GAP / 2 : limit);
+    };
+    const [left, right, top, bottom] = [
+      edge('x', 'width', -1),
+      edge('x', 'width', 1),
+      edge('y', 'height', -1),
+      edge('y', 'height', 1),
+    ];
+    return { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top };
+  }
+
+  #groundAt(node: NodeId): Box {
+    return this.layout.grounds[this.#positions.nodes.get(node)?.region ?? -1] ?? this.#bounds;
+  }
+
+  #fixedLines(borders: readonly Border[]): (Point & { cost: number })[] {
+    const onBorders = borders
+      .flatMap(({ segments }) => segments)
+      .flatMap(([from, to]) => {
+        const count = Math.ceil(distance(from, to));
+        return Array.from({ length: count }, (_, i) => ({ ...between(from, to, i / count), cost: 1.5 }));
+      });
+    const dots = this.#positions.detail === 'dot' ? [...this.#positions.nodes.values()] : [];
+    return [...onBorders, ...dots.map((dot) => ({ ...dot, cost: 0.5 }))];
+  }
+
+  #placeNode(node: NodeId, point: Point): void {
+    const { detail, diameter } = this.#positions;
+    if (detail === 'card') {
+      const size = this.#sizes.get(node) ?? NO_SIZE;
+      const ground = this.#groundAt(node);
+      const box = fitInto(grown(ground, -0.15), point, size);
+      // Arrows need some room between two cards.
+      if (this.#covered(grown(box, 0.5)) > OVERLAP_MIN || size.height > ground.height + 1)
+        this.isCrowded = true;
+      this.#put(node, box);
+      return;
+    }
+    const box = { ...point, width: diameter, height: diameter };
+    this.#boxes.set(node, box);
+    if (detail === 'disc') this.#solids.push(box);
+  }
+
+  #placeClient(key: string, node: NodeId): void {
+    const [card, size = NO_SIZE] = [this.#boxes.get(node), this.#sizes.get(key)];
+    if (card === undefined) return;
+    const ground = grown(this.#groundAt(node), -0.2);
+    const outward = heading(this.#bounds, card).ahead;
+    const isLinked = this.#elements.trails.some(({ from }) => from === key);
+    const wanted = isLinked ? 2 : 0.3;
+    const gapOf = (box: Box): number => {
+      const { ahead } = heading(card, box);
+      return distance(card, box) - reach(card, card, ahead) - reach(box, box, ahead);
+    };
+    const options = [wanted, wanted * 0.65, wanted + 2].flatMap((gap) =>
+      Array.from({ length: 24 }, (_, i) => {
+        const ahead = { x: Math.cos((i * Math.PI) / 12), y: Math.sin((i * Math.PI) / 12) };
+        const away = reach(card, card, ahead) + gap + reach({ ...card, ...size }, card, ahead);
+        return fitInto(ground, moved(card, ahead, away), size);
+      }),
+    );
+    const box = this.#choose(key, options, (option) => {
+      const gap = gapOf(option);
+      const { ahead } = heading(card, option);
+      const isBehind = this.#solids.some(
+        (other) => other !== card && contains(other, moved(card, ahead, reach(card, card, ahead) + gap / 2)),
+      );
+      const tooNear = Math.max(0, wanted * 0.6 - gap);
+      const slant = Math.abs(ahead.x * ahead.y);
+      return 25 * tooNear + 0.7 * Math.abs(gap - wanted) + slant + 8 * Number(isBehind) - ahead.x * outward.x;
+    });
+    // The arrows to its node are no less important than a message's.
+    for (const share of [0.4, 0.5, 0.6]) this.#lines.push({ ...between(card, box, share), cost: 3 });
+  }
+
+  #route(trail: Trail): void {
+    const [from, to] = [this.#boxes.get(trail.from), this.#boxes.get(trail.to)];
+    if (from === undefined || to === undefined) return;
+    const { detail, nodes } = this.#positions;
+    const isClient = !nodes.has(trail.from) || !nodes.has(trail.to);
+    const obstacles = isClient || detail !== 'card' ? [] : this.#solids;
+    const path = routeBetween(
+      from,
+      to,
+      trail.lane * (isClient ? 0.4 : 1),
+      obstacles,
+      grown(this.#bounds, -0.3),
+    );
+    const cuts = this.layout.borders.flat().filter(({ link }) => link.cut !== 'none');
+    const stop =
+      crossing(
+        path,
+        cuts.flatMap(({ segments }) => segments),
+      ) ?? 0.5;
+    this.#routes.set(trail.key, { path, stop });
+    const drawn = pathUpTo(path, trail.isStopped ? stop : 1);
+    const cost = (0.5 * distance(pointAt(path, 0), pointAt(path, 1))) / path.length;
+    this.#lines.push(...drawn.map((point) => ({ ...point, cost })), { ...(drawn.at(-1) ?? to), cost: 6 });
+  }
+
+  #placeSideLabel(key: string, nodes: readonly NodeId[]): void {
+    const ground = grown(this.#groundAt(nodes[0] ?? ''), -0.25);
+    const size = this.#sizes.get(key) ?? NO_SIZE;
+    const centre = centreOf(nodes.flatMap((node) => this.#boxes.get(node) ?? []));
+    const isWholeRegion = this.#elements.regions.some(
+      (region) => region.nodes.length === nodes.length && region.nodes[0]?.id === nodes[0],
+    );
+    const wanted = fitInto(ground, isWholeRegion ? { x: ground.x, y: Infinity } : centre, size);
+    this.#choose(key, gridIn(ground, size), (box) => 0.25 * distance(box, wanted));
+  }
+
+  #placeLinkLabel(key: string, border: Border | undefined): void {
+    if (border === undefined) return;
+    const size = this.#sizes.get(key) ?? NO_SIZE;
+    const longest = [...border.segments].sort((a, b) => distance(...b) - distance(...a)).slice(0, 3);
+    const options = longest.flatMap(([from, to]) =>
+      Array.from({ length: 11 }, (_, i) => fitInto(this.#bounds, between(from, to, i / 10), size)),
+    );
+    this.#choose(key, options, (_, i) => 0.05 * (border.link.isSlow ? 4 * Math.abs(i - 5) : i), false);
+  }
+
+  #placeTitle(key: string, ground: Box): void {
+    const size = this.#sizes.get(key);
+    if (size === undefined) return;
+    const inner = grown(ground, -0.3);
+    const corner = fitInto(
+      inner,
+      { x: ground.x > this.#bounds.x + 1 ? Infinity : -Infinity, y: -Infinity },
+      size,
+    );
+    this.#choose(key, gridIn(inner, size), (box) => 0.2 * distance(box, corner), false);
+  }
+
+  #placeSetLabel(key: string, nodes: readonly NodeId[]): void {
+    const size = this.#sizes.get(key) ?? NO_SIZE;
+    const others = this.#elements.sets.filter((set) => set.key !== key).flatMap((set) => set.nodes);
+    const own = nodes.filter((node) => !others.includes(node));
+    const options = (own.length > 0 ? own : nodes).flatMap((node) => {
+      const card = this.#boxes.get(node) ?? this.#bounds;
+      const [across, down] = [(card.width + size.width) / 2 + 0.4, (card.height + size.height) / 2 + 0.4];
+      const places = [
+        [0, -down],
+        [0, down],
+        [across, 0],
+        [-across, 0],
+        [across, -down / 2],
+        [-across, -down / 2],
+        [across, down / 2],
+        [-across, down / 2],
+      ];
+      return places.map(([x = 0, y = 0]) => fitInto(this.#bounds, { x: card.x + x, y: card.y + y }, size));
+    });
+    this.#choose(key, options, (_, i) => i * 0.05);
+  }
+
+  /** One label of each kind comes first, so that repeats cannot take its room. */
+  #placeMessageLabels(): void {
+    const labels = this.#elements.trails.flatMap((trail) => trail.labels.map((label) => ({ trail, label })));
+    const named = new Set<string>();
+    for (const isLastChance of [false, true]) {
+      for (const { trail, label } of labels) {
+        const route = this.#routes.get(trail.key);
+        const isRepeat = named.has(label.family);
+        if (route === undefined || this.#boxes.has(label.key)) continue;
+        if (isRepeat && (!isLastChance || this.#positions.detail !== 'card')) continue;
+        const size = this.#sizes.get(label.key) ?? NO_SIZE;
+        const { right } = heading(pointAt(route.path, 0), pointAt(route.path, 1));
+        const aside = reach({ x: 0, y: 0, ...size }, { x: 0, y: 0 }, right) - 0.15;
+        const wanted = (trail.labels.indexOf(label) + 1) / (trail.labels.length + 1);
+        const spots = [0, 1, -1].flatMap((side) =>
+          [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map((share) => ({ side, share })),
+        );
+        const options = spots.map(({ side, share }) =>
+          fitInto(
+            this.#bounds,
+            moved(pointAt(route.path, share * (trail.isStopped ? route.stop : 1)), right, side * aside),
+            size,
+          ),
+        );
+        const box = cheapest(options, (option, i) => {
+          const { side = 0, share = 0 } = spots[i] ?? {};
+          return (
+            12 * this.#covered(option) +
+            this.#hidden(option) +
+            (side === 0 ? 0 : 1.2 - 0.3 * side) +
+            2 * Math.abs(share - wanted)
+          );
+        });
+        const isClear =
+          this.#covered(box) < OVERLAP_MIN &&
+          (!isRepeat || (options.indexOf(box) < spots.length / 3 && this.#hidden(box) < 3));
+        if (!isClear && (isRepeat || !isLastChance)) continue;
+        if (this.#covered(box) > 1 && this.#positions.detail === 'card') this.isCrowded = true;
+        named.add(label.family);
+        this.#put(label.key, box);
+      }
+    }
+  }
+
+  /** `isEssential`: if it overlaps something, the text shrinks. Otherwise it is left out. */
+  #choose(
+    key: string,
+    options: readonly Box[],
+    costOf: (box: Box, index: number) => number,
+    isEssential = true,
+  ): Box {
+    const box = cheapest(
+      options,
+      (option, i) => 12 * this.#covered(grown(option, 0.15)) + this.#hidden(option) + costOf(option, i),
+    );
+    const isClear = this.#covered(box) <= OVERLAP_MIN;
+    if (isClear || isEssential) this.#put(key, box);
+    if (!isClear && isEssential && this.#positions.detail === 'card') this.isCrowded = true;
+    return box;
+  }
+
+  #put(key: string, box: Box): void {
+    this.#boxes.set(key, box);
+    this.#solids.push(box);
+  }
+
+  #covered(box: Box): number {
+    return this.#solids.reduce((sum, other) => sum + overlap(box, other), 0);
+  }
+
+  #hidden(box: Box): number {
+    const area = grown(box, 0.25);
+    return this.#lines.reduce((sum, point) => sum + (contains(area, point) ? point.cost : 0), 0);
+  }
+}
+
+/** Boxes of a size all over an area, its edges included. */
+function gridIn(area: Box, size: Size): Box[] {
+  const shares = [-0.5, -0.33, -0.17, 0, 0.17, 0.33, 0.5];
+  const [width, height] = [Math.max(0, area.width - size.width), Math.max(0, area.height - size.height)];
+  return shares.flatMap((down) =>
+    shares.map((across) => ({ x: area.x + across * width, y: area.y + down * height, ...size })),
+  );
+}

@@ -1,0 +1,181 @@
+import type { SceneRegion } from '../../../../../shared/scene/model.ts';
+import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { clamp, distance, type Box, type Point, type Size } from './geometry.ts';
+
+const CARDS_MAX = 7;
+const DISCS_MAX = 40;
+/** The room between two regions, where a partition is drawn. */
+export const REGION_GAP = 1.8;
+const DISC = 2.3;
+
+export type Detail = 'card' | 'disc' | 'dot';
+
+export type Positions = {
+  readonly detail: Detail;
+  /** The whole stage. */
+  readonly bounds: Box;
+  /** One for each region. Together they cover the stage. */
+  readonly tiles: readonly Box[];
+  readonly nodes: ReadonlyMap<NodeId, Point & { readonly region: number }>;
+  /** Of a disc or dot. */
+  readonly diameter: number;
+  /** The least distance between two neighbouring discs or dots. */
+  readonly spacing: number;
+};
+
+export function detailOf(nodes: number): Detail {
+  return nodes <= CARDS_MAX ? 'card' : nodes <= DISCS_MAX ? 'disc' : 'dot';
+}
+
+/** Where everything stands. It depends on the regions and the size alone, so nothing else can move a node. */
+export function positionsOf(regions: readonly SceneRegion[], size: Size): Positions {
+  const count = regions.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const detail = detailOf(count);
+  const bounds = { x: size.width / 2, y: size.height / 2, ...size };
+  const isPortrait = size.height > size.width * 0.9;
+  const tiles = isPortrait ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds);
+  const nodes = new Map<NodeId, Point & { region: number }>();
+  let spacing = Infinity;
+  for (const [region, tile] of tiles.entries()) {
+    const members = regions[region]?.nodes ?? [];
+    const points =
+      detail === 'card'
+        ? cardPoints(members.length, tile, bounds)
+        : crowdPoints(members.length, tile, detail);
+    const [first, second] = points;
+    if (first !== undefined && second !== undefined) spacing = Math.min(spacing, distance(first, second));
+    for (const [i, { id, place }] of members.entries()) {
+      const point =
+        place === undefined || isPortrait ? points[i] : inBox(tile, place[0] / 100, place[1] / 100);
+      nodes.set(id, { ...(point ?? tile), region });
+    }
+  }
+  const diameter = detail === 'dot' ? Math.min(1.4, spacing * 0.78) : Math.min(DISC, spacing * 0.94);
+  return { detail, bounds, tiles, nodes, diameter, spacing };
+}
+
+function transposed({ x, y, width, height }: Box): Box {
+  return { x: y, y: x, width: height, height: width };
+}
+
+function inBox({ x, y, width, height }: Box, across: number, down: number): Point {
+  return { x: x + (across - 0.5) * width, y: y + (down - 0.5) * height };
+}
+
+function split(box: Box, weights: readonly number[]): Box[] {
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  let left = box.x - box.width / 2;
+  return weights.map((weight) => {
+    const width = (box.width * weight) / total;
+    left += width;
+    return { ...box, x: left - width / 2, width };
+  });
+}
+
+/** For a landscape box. Three groups each border on both others, so that any partition between them can be drawn. */
+function tilesOf(regions: readonly SceneRegion[], box: Box): Box[] {
+  const sizes = regions.map(({ nodes }) => nodes.length);
+  const rows = (of: Box, count: number): Box[] =>
+    split(transposed(of), Array<number>(count).fill(1)).map(transposed);
+  if (regions.length <= 2 || regions.every(({ name }) => name === null)) {
+    const total = sizes.reduce((sum, size) => sum + size, 0);
+    return split(
+      box,
+      sizes.map((size) => 1 + (total > CARDS_MAX ? 2 : 0.5) * (size / total)),
+    );
+  }
+  if (regions.length === 3 && sizes.every((size) => size === 1)) {
+    const [top = box, bottom = box] = rows(box, 2);
+    const [left = box, right = box] = split(bottom, [1, 1]);
+    return [left, top, right];
+  }
+  if (regions.length === 3) {
+    const [left = box, right = box] = split(box, [2, 3]);
+    return [left, ...rows(right, 2)];
+  }
+  const lines = rows(box, regions.length > 8 ? 3 : 2);
+  const perLine = Math.ceil(regions.length / lines.length);
+  return lines.flatMap((line, i) =>
+    split(
+      line,
+      sizes.slice(i * perLine, (i + 1) * perLine).map(() => 1),
+    ),
+  );
+}
+
+/** Cards stand on a ring, which leaves the middle to messages and the outside to clients. */
+function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
+  const isPortrait = bounds.height > bounds.width * 0.9;
+  // By the tiling and not by the proportions, so that a slide with less height keeps the figure.
+  const isWide = !isPortrait && (tile.width > 0.9 * bounds.width || tile.height < 0.6 * bounds.height);
+  const outward = {
+    x: Math.sign(Math.round(tile.x - bounds.x)),
+    y: Math.sign(Math.round(tile.y - bounds.y)),
+  };
+  if (count === 1) return [inBox(tile, 0.5 - 0.07 * outward.x, 0.5)];
+  if (count === 2) {
+    const isRow = isWide || (isPortrait && outward.y !== 0);
+    const [across, down] = [0.5 - 0.08 * outward.x, 0.5 - (isPortrait ? 0.14 * outward.y : 0)];
+    const margin = isPortrait || outward.x !== 0 ? 0.22 : 0.31;
+    return isRow
+      ? [inBox(tile, margin, down), inBox(tile, 1 - margin, down)]
+      : [inBox(tile, across, 0.2), inBox(tile, across, 0.7)];
+  }
+  // Beside another region, the odd node stands at the far end, so that messages to it pass between the others.
+  const pointsOutward = count % 2 === 1 && outward.x !== 0 && !isWide;
+  const first = pointsOutward
+    ? 90 - (360 / count) * Math.floor(count / 2)
+    : count % 2 === 0
+      ? -180 / count
+      : 0;
+  const mirror = pointsOutward ? outward.x : 1;
+  const flip = count % 2 === 1 && isPortrait && outward.y > 0 ? -1 : 1;
+  const ring = Array.from({ length: count }, (_, i) => {
+    const angle = ((first + (360 * i) / count) * Math.PI) / 180;
+    return { x: mirror * Math.sin(angle), y: -flip * Math.cos(angle) };
+  });
+  const stretch = (axis: 'x' | 'y', value: number): number => {
+    const all = ring.map((point) => point[axis]);
+    return (value - Math.min(...all)) / (Math.max(...all) - Math.min(...all));
+  };
+  const margin = isWide ? (count < 5 ? 0.29 : 0.21) : clamp(5.6 / tile.width, 0.18, 0.3);
+  const bottom = isWide || isPortrait ? 0.78 : 0.7;
+  return ring.map(({ x, y }) =>
+    inBox(tile, margin + (1 - 2 * margin) * stretch('x', x), 0.2 + (bottom - 0.2) * stretch('y', y)),
+  );
+}
+
+/** Discs stand on a ring while it has room for them; dots fill a block. The strip below is for the side's values. */
+function crowdPoints(count: number, tile: Box, detail: Detail): Point[] {
+  const area = {
+    x: tile.x,
+    y: tile.y - 0.7,
+    width: Math.max(1, tile.width - REGION_GAP - DISC - 1),
+    height: Math.max(1, tile.height - DISC - 4.6),
+  };
+  if (count === 1) return [area];
+  const rim = Array.from({ length: 121 }, (_, i) => {
+    const angle = (i * Math.PI) / 60;
+    const width = Math.min(area.width, Math.max(area.height * 0.7, count * 2.8));
+    return { x: area.x + (width / 2) * Math.sin(angle), y: area.y - (area.height / 2) * Math.cos(angle) };
+  });
+  let length = 0;
+  const lengths = rim.map((point, i) => (length += distance(point, rim[i - 1] ?? point)));
+  if (detail === 'disc' && length / count > DISC * 0.9 && area.height > 2 * DISC)
+    return Array.from(
+      { length: count },
+      (_, i) => rim[lengths.findIndex((at) => at >= (length * i) / count)] ?? area,
+    );
+  const height = area.height * (detail === 'dot' ? 0.8 : 1);
+  const columns = Math.min(count, Math.ceil(Math.sqrt((count * (area.width + 1)) / (height + 1))));
+  const lines = Math.ceil(count / columns);
+  const step = Math.min(
+    2 * DISC,
+    area.width / Math.max(1, columns - 1),
+    lines > 1 ? height / (lines - 1) : Infinity,
+  );
+  return Array.from({ length: count }, (_, i) => ({
+    x: area.x + ((i % columns) - (columns - 1) / 2) * step,
+    y: area.y + (area.height - height) / 2 + (Math.floor(i / columns) - (lines - 1) / 2) * step,
+  }));
+}

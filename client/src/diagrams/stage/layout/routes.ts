@@ -1,0 +1,53 @@
+import {
+  between,
+  cheapest,
+  clamp,
+  contains,
+  distance,
+  grown,
+  heading,
+  moved,
+  reach,
+  type Box,
+  type Path,
+} from './geometry.ts';
+
+const POINTS = 24;
+/** Between an arrow and the box that it leaves or points at. */
+const CLEARANCE = 0.2;
+/** How far a route may bow out, as a share of its length. */
+const BENDS = [0, 0.14, -0.14, 0.28, -0.28, 0.45, -0.45, 0.7, -0.7];
+
+/**
+ * The way from one box to another, around the obstacles. `lane`: 0 for the only route between the two, otherwise how
+ * many steps it keeps to the right.
+ */
+export function routeBetween(from: Box, to: Box, lane: number, obstacles: readonly Box[], bounds: Box): Path {
+  const { right } = heading(from, to);
+  const breadth = Math.min(reach(from, from, right), reach(to, to, right));
+  const offset = Math.min(lane * clamp(breadth * 0.42, 0.15, 1.25), breadth * 0.85);
+  const [start, end] = [moved(from, right, offset), moved(to, right, offset)];
+  const others = obstacles.filter((box) => box !== from && box !== to).map((box) => grown(box, 0.35));
+  const pathFor = (bend: number): Path => {
+    const control = moved(between(start, end, 0.5), right, bend * distance(start, end));
+    const [first, last] = (
+      [
+        [from, start],
+        [to, end],
+      ] as const
+    ).map(([box, point]) => {
+      const { ahead } = heading(point, control);
+      return moved(point, ahead, reach(box, point, ahead) + CLEARANCE);
+    });
+    if (first === undefined || last === undefined) return [];
+    const middle = bend === 0 ? between(first, last, 0.5) : control;
+    return Array.from({ length: POINTS + 1 }, (_, i) =>
+      between(between(first, middle, i / POINTS), between(middle, last, i / POINTS), i / POINTS),
+    );
+  };
+  const hits = (path: Path): number =>
+    path.filter((point) => !contains(bounds, point) || others.some((box) => contains(box, point))).length;
+  const straight = pathFor(0);
+  if (hits(straight) === 0) return straight;
+  return cheapest(BENDS.map(pathFor), (path, i) => hits(path) + 3 * Math.abs(BENDS[i] ?? 0));
+}

@@ -1,0 +1,100 @@
+<script lang="ts">
+  import { groupStyle } from '../../../ui/groups.ts';
+  import type { Elements } from '../elements.ts';
+  import type { Layout } from '../layout/arrange.ts';
+  import { zigzag } from '../layout/borders.ts';
+  import { grown, outlineOf, svgPoints } from '../layout/geometry.ts';
+
+  /** What lies under the nodes: regions, read and write sets, and partitions. `network` is an index into the elements'. */
+  type Props = {
+    readonly elements: Elements;
+    readonly layout: Layout;
+    readonly network: number;
+    readonly showsSets: boolean;
+  };
+  const { elements, layout, network, showsSets }: Props = $props();
+
+  /** They differ, so that both outlines are visible where they share a node. */
+  const SET_MARGINS = { write: 0.4, read: 0.8 };
+</script>
+
+<svg
+  viewBox="0 0 {layout.bounds.width} {layout.floor}"
+  style:width="{layout.bounds.width}em"
+  style:height="{layout.floor}em"
+>
+  {#each layout.grounds as { x, y, width, height }, i (i)}
+    {@const name = elements.regions[i]?.name ?? null}
+    <rect
+      data-group={name === null ? undefined : groupStyle(name).hue}
+      x={x - width / 2}
+      y={y - height / 2}
+      width={Math.max(0, width)}
+      height={Math.max(0, height)}
+      rx="0.8"
+    />
+  {/each}
+  {#each showsSets ? elements.sets : [] as { key, kind, nodes } (key)}
+    {@const boxes = nodes.flatMap((node) => layout.boxes.get(node) ?? [])}
+    <polygon class={kind} points={svgPoints(outlineOf(boxes.map((box) => grown(box, SET_MARGINS[kind]))))} />
+  {/each}
+  {#each layout.borders[network] ?? [] as { link, segments, bridge }, i (i)}
+    {#if bridge !== null}<polyline class="bridge" points={svgPoints(bridge)} />{/if}
+    {#each segments as segment, j (j)}
+      {#if link.cut !== 'none'}
+        <polyline
+          class="cut"
+          class:planned={link.isPlanned}
+          data-partition
+          points={svgPoints(zigzag(segment))}
+        />
+      {:else if link.isSlow}
+        <polyline class="slow" points={svgPoints(segment)} />
+      {/if}
+    {/each}
+  {/each}
+</svg>
+
+<style>
+  svg {
+    position: absolute;
+    top: 0;
+    left: 0;
+    fill: none;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  rect {
+    fill: var(--sunken);
+  }
+  rect[data-group] {
+    fill: var(--group-tint);
+  }
+  polygon {
+    color: var(--write-set);
+    fill: currentColor;
+    fill-opacity: 0.13;
+    stroke: currentColor;
+    stroke-width: 0.14;
+  }
+  .read {
+    color: var(--read-set);
+    stroke-dasharray: 0.5 0.35;
+  }
+  .cut {
+    stroke: var(--fail);
+    stroke-width: 0.2;
+  }
+  .planned {
+    stroke-dasharray: 0.15 0.4;
+  }
+  .slow {
+    stroke: var(--info);
+    stroke-dasharray: 0 0.6;
+    stroke-width: 0.25;
+  }
+  .bridge {
+    stroke: var(--line-strong);
+    stroke-width: 0.06;
+  }
+</style>

@@ -1,0 +1,141 @@
+<script lang="ts">
+  import type { SceneRequest } from '../../../../../shared/scene/model.ts';
+  import MeterView from '../parts/MeterView.svelte';
+  import NoteLine from '../parts/NoteLine.svelte';
+  import SceneIcon from '../parts/SceneIcon.svelte';
+  import { TONE_COLOURS } from '../parts/tones.ts';
+  import ValueChip from '../parts/ValueChip.svelte';
+  import { stageWords as words } from '../words.ts';
+  import { outcomeStyleOf } from './styles.ts';
+
+  /** A person with what they asked and what they were told. What is still to come already takes its room. */
+  type Props = {
+    readonly requests: readonly SceneRequest[];
+    /** False where the node's own card is the person. */
+    readonly hasPerson: boolean;
+    readonly isNamed: boolean;
+    readonly showsVerdicts: boolean;
+    readonly stateOf: (request: SceneRequest) => { waitedMs: number | null } | null;
+  };
+  const { requests, hasPerson, isNamed, showsVerdicts, stateOf }: Props = $props();
+
+  /** A failure that took this long says so. */
+  const LONG_MS = 1000;
+  const hiddenUnless = (isShown: boolean): string | null => (isShown ? null : 'hidden');
+</script>
+
+<div
+  class="client"
+  class:wide={isNamed}
+  style:visibility={hiddenUnless(requests.some((request) => stateOf(request) !== null))}
+>
+  {#each requests as request, i (request.id)}
+    {@const state = stateOf(request)}
+    {@const waitedMs = state?.waitedMs ?? null}
+    {@const isAnswered = state !== null && waitedMs === null}
+    {@const { icon, tone } = outcomeStyleOf(request)}
+    {@const ms = request.timing?.ms ?? 0}
+    <div class="request" data-tone={tone} style:visibility={hiddenUnless(state !== null)}>
+      <b class="label">
+        {#if hasPerson && i === 0}<span class="person"><SceneIcon name="client" /></span>{/if}
+        <span>
+          {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
+          {#if isNamed && i === 0}<bdi class="order">{request.sender}:</bdi>{/if}
+          <bdi>{request.label}</bdi>
+        </span>
+      </b>
+      {#if request.outcome !== null}
+        <div class="outcome">
+          {#if waitedMs !== null}<b class="timer tabular" class:passing={request.fate !== 'waiting'}
+              ><SceneIcon name="waiting" />{words.waiting(waitedMs)}</b
+            >{/if}
+          {#if request.fate !== 'waiting'}
+            <div class="answer" style:visibility={hiddenUnless(isAnswered)}>
+              <b style:color={TONE_COLOURS[tone]}
+                ><SceneIcon
+                  name={icon}
+                />{request.outcome}{#if request.fate === 'unanswered' && ms >= LONG_MS && request.meter?.kind !== 'bar'}{words.after(
+                    ms,
+                  )}{/if}</b
+              >
+              {#each request.got as value, j (j)}<ValueChip {value} />{/each}
+            </div>
+          {/if}
+        </div>
+      {/if}
+      <div class="details" style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}>
+        {#each request.notes as note, j (j)}<NoteLine {note} />{/each}
+        {#if request.meter !== null}<MeterView meter={request.meter} />{/if}
+        {#if request.anomaly !== null}
+          <b class="anomaly" style:visibility={hiddenUnless(showsVerdicts)}
+            ><SceneIcon name="anomaly" />{request.anomaly}</b
+          >
+        {/if}
+      </div>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .client,
+  .request,
+  .details,
+  .outcome {
+    display: grid;
+    justify-items: center;
+  }
+  .client {
+    gap: 0.25em;
+    max-width: 9.6em;
+    padding: 0.15em 0.35em 0.2em;
+    border-radius: 0.55em;
+    background: var(--ground);
+    overflow-wrap: break-word;
+  }
+  .wide {
+    max-width: 14em;
+  }
+  .label,
+  .answer {
+    display: flex;
+    gap: 0.1em 0.2em;
+    align-items: center;
+    justify-content: center;
+  }
+  .answer {
+    flex-wrap: wrap;
+  }
+  .person {
+    margin: 0 -0.25em 0 -0.1em;
+    font-size: 1.6em;
+    line-height: 1;
+  }
+  .person :global(svg) {
+    fill: currentColor;
+    stroke-width: 0;
+  }
+  .order {
+    color: var(--ink-faint);
+    font-weight: 500;
+  }
+  .outcome > * {
+    grid-area: 1 / 1;
+    align-self: start;
+  }
+  .timer {
+    color: var(--pending);
+    white-space: nowrap;
+  }
+  /* While an answer is on its way, the timer must not widen the box. */
+  .passing {
+    position: absolute;
+  }
+  .anomaly {
+    margin-top: 0.1em;
+    padding: 0.05em 0.3em;
+    border: 0.08em solid;
+    border-radius: 0.3em;
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+</style>

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+  import SceneIcon from '../parts/SceneIcon.svelte';
+  import ValueChip from '../parts/ValueChip.svelte';
+  import { messageColour } from './styles.ts';
+
+  /** What a message carries: its value or one word. `order`: its place in the story. */
+  const { message, order = null }: { readonly message: StoryMessage; readonly order?: number | null } =
+    $props();
+
+  const { word, values } = $derived(message);
+</script>
+
+<b
+  class="label"
+  class:bare={word === null && order === null}
+  data-message
+  style:--colour={messageColour(message)}
+>
+  {#if order !== null}<span class="order">{order}</span>{/if}
+  {#if word === 'ok'}<span class="tick"><SceneIcon name="ok" /></span>{:else if word !== null}<span
+      class="word">{word}</span
+    >{/if}
+  {#each values as value, i (i)}<ValueChip {value} />{/each}
+</b>
+
+<style>
+  .label {
+    display: flex;
+    align-items: center;
+    border: 0.08em solid var(--colour);
+    border-radius: 0.7em;
+    background: var(--surface);
+    color: var(--colour);
+    font-weight: 650;
+  }
+  .bare {
+    border: 0;
+    background: none;
+  }
+  /* Rounder than a stored value. */
+  .label :global(.chip:not(.list)) {
+    border-radius: 0.65em;
+  }
+  .word {
+    padding: 0 0.35em;
+    white-space: nowrap;
+  }
+  .tick {
+    margin: 0 -0.13em 0 0.12em;
+  }
+  .order {
+    min-width: 1.15em;
+    border-radius: 0.6em;
+    background: var(--ink-soft);
+    color: var(--on-ink);
+  }
+</style>

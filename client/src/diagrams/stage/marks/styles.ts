@@ -1,0 +1,33 @@
+import { OUTCOME_MARKS, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
+import type { SceneOutcome, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
+import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+import { namedColour } from '../parts/value-colours.ts';
+
+type OutcomeStyle = { readonly icon: SceneOutcome; readonly tone: Tone };
+
+const OUTCOME_STYLES: Readonly<Record<OutcomeClass, OutcomeStyle>> = {
+  open: { icon: 'waiting', tone: 'plain' },
+  ok: { icon: 'ok', tone: 'good' },
+  fail: { icon: 'refused', tone: 'bad' },
+  info: { icon: 'unanswered', tone: 'warning' },
+};
+/** For older servers during an upgrade, which send no `outcomeKind`. */
+const FATE_MARKS = {
+  planned: 'open',
+  waiting: 'open',
+  ok: 'ok',
+  refused: 'fail',
+  unanswered: 'info',
+} as const;
+
+export function outcomeStyleOf({ outcomeKind, fate }: SceneRequest): OutcomeStyle {
+  return OUTCOME_STYLES[outcomeKind == null ? FATE_MARKS[fate] : OUTCOME_MARKS[outcomeKind]];
+}
+
+/** Acknowledgements are grey, because green is a value. */
+export function messageColour({ role, values }: StoryMessage): string {
+  const named = namedColour(values[0]?.text ?? '');
+  if (named !== undefined) return named;
+  if (role === 'refusal') return 'var(--fail)';
+  return role === 'ack' || role === 'background' ? 'var(--ink-faint)' : 'var(--accent)';
+}

@@ -1,0 +1,84 @@
+import { unbundled } from '../../../../../shared/scene/contents.ts';
+import type { SceneNode, SceneRequest } from '../../../../../shared/scene/model.ts';
+import type { Story, StoryStep } from '../../../../../shared/scene/story/model.ts';
+import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { Elements, Trail } from '../elements.ts';
+import { IN_FLIGHT_SHARE, progressOf, type Schedule } from './choreograph.ts';
+
+/* What is on the stage at a time. It depends on the scene, the schedule and that time alone. */
+
+/** The last beat that has been reached; Infinity once the story is over. */
+export function beatAt({ beats, end }: Schedule, time: number): number {
+  return time >= end
+    ? Infinity
+    : Math.max(
+        0,
+        beats.findLastIndex((reached) => reached <= time),
+      );
+}
+
+/** Each node's card, and which of the elements' networks applies. */
+export function stateAt(
+  elements: Elements,
+  story: Story | undefined,
+  beat: number,
+): { cards: Map<NodeId, SceneNode>; network: number } {
+  const keyframes =
+    beat === Infinity ? [] : (story?.keyframes ?? []).filter((keyframe) => keyframe.beat <= beat);
+  const cards = [...elements.nodes, ...unbundled(keyframes.flatMap(({ nodes }) => nodes))];
+  const networks = keyframes.filter(({ network }) => network !== null).length;
+  return {
+    cards: new Map(cards.map((node) => [node.ids[0] ?? '', node])),
+    network: (networks === 0 ? elements.networks.length : networks) - 1,
+  };
+}
+
+/** Null before it is sent. `waitedMs` is virtual time, and null once its outcome has come. */
+export function requestAt(
+  { id, timing, fate }: SceneRequest,
+  story: Story | undefined,
+  schedule: Schedule,
+  time: number,
+): { waitedMs: number | null } | null {
+  if (progressOf(schedule, `request ${id}`, time) === null) return null;
+  const beat = beatAt(schedule, time);
+  if (story === undefined || timing === undefined || beat === Infinity)
+    return { waitedMs: fate === 'waiting' ? (timing?.ms ?? 0) : null };
+  if (fate !== 'waiting' && progressOf(schedule, `outcome ${id}`, time) === 1) return { waitedMs: null };
+  const wait = story.steps.find((step) => step.kind === 'wait' && step.start === beat);
+  const [from = 0, to = from] = story.times.slice(beat);
+  const now = from + (to - from) * (wait === undefined ? 0 : (progressOf(schedule, wait.id, time) ?? 0));
+  return { waitedMs: Math.min(timing.ms, Math.max(0, now - timing.sentAt)) };
+}
+
+export type TrailFrame = {
+  /** The share of its route that has been drawn. */
+  readonly drawn: number;
+  /** The last step that has come to its end, unless a later one has gone further. */
+  readonly ended: StoryStep | null;
+  readonly moving: readonly { readonly step: StoryStep; readonly share: number }[];
+};
+
+/** `stop`: the share of the route at which the partition is. */
+export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time: number): TrailFrame {
+  if (steps.length === 0) return { drawn: 1, ended: null, moving: [] };
+  const begun = steps.flatMap((step) => {
+    const progress = progressOf(schedule, step.id, time);
+    if (progress === null) return [];
+    const isResumed = step.kind === 'message' && step.isResumed;
+    const origin = isResumed ? stop : (schedule.spans.get(step.id)?.origin ?? 0);
+    const eased = progress * progress * (3 - 2 * progress);
+    return [{ step, isOver: progress === 1, share: origin + (goalOf(step, stop) - origin) * eased }];
+  });
+  const drawn = Math.max(0, ...begun.map(({ share }) => share));
+  return {
+    drawn,
+    ended: begun.findLast(({ isOver, share }) => isOver && share >= drawn)?.step ?? null,
+    moving: begun.filter(({ isOver }) => !isOver),
+  };
+}
+
+function goalOf(step: StoryStep, stop: number): number {
+  if (step.kind !== 'message' || step.fate === 'delivered' || step.fate === 'node-down') return 1;
+  return step.fate === 'in-flight' ? Math.max(IN_FLIGHT_SHARE, step.isResumed ? stop : 0) : stop;
+}

@@ -1,0 +1,67 @@
+import type { MessageLabel } from '../../describe/messages/index.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { SceneLink, SceneNode, SceneValue } from '../model.ts';
+
+/**
+ * How a cluster got to a scene. Time is counted in beats: a step that ended before another began has a lower beat, and
+ * one hop takes one beat unless other messages overtake it.
+ */
+export type Story = {
+  /** In the order in which they begin. */
+  readonly steps: readonly StoryStep[];
+  /** By beat, from 0. Each has what differs from the one before; the scene itself follows the last. */
+  readonly keyframes: readonly Keyframe[];
+  /** The virtual time at each beat. */
+  readonly times: readonly number[];
+  /** In live play: a sample of the latest messages that the story does not follow. */
+  readonly activity: readonly Pick<StoryMessage, 'id' | 'from' | 'to' | 'fate'>[];
+};
+
+export type StoryStep = {
+  /** The same in every story of a run, so that a screen can continue a story that has grown. */
+  readonly id: string;
+  readonly start: number;
+  readonly end: number;
+} & (
+  | ({ readonly kind: 'message' } & StoryMessage)
+  /** From a client to its node, and the outcome back. `request` is the ID of a request in the scene. */
+  | { readonly kind: 'request' | 'outcome'; readonly node: NodeId; readonly request: string }
+  /** Nothing moves: a fault begins or ends, or a client waits. */
+  | { readonly kind: 'fault' | 'wait' }
+);
+
+/** `queued` and `blocked` stop at a partition; only the first will be retransmitted. `lost`: packet loss. */
+export type MessageFate = 'delivered' | 'in-flight' | 'queued' | 'blocked' | 'lost' | 'node-down';
+
+export type StoryMessage = {
+  readonly id: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly role: MessageLabel['role'];
+  /** Null where the values say it all. */
+  readonly word: string | null;
+  readonly values: readonly SceneValue[];
+  readonly fate: MessageFate;
+  /** It was queued, and continues from where it stopped. */
+  readonly isResumed: boolean;
+};
+
+export type Keyframe = {
+  readonly beat: number;
+  /** Without their requests. */
+  readonly nodes: readonly SceneNode[];
+  readonly network: Network | null;
+};
+
+/** `links` refer to `sides` by index. */
+export type Network = {
+  readonly sides: readonly (readonly NodeId[])[];
+  readonly links: readonly SceneLink[];
+};
+
+/** The replicas that confirmed a write, or that answered a read. */
+export type NodeSet = {
+  readonly kind: 'write' | 'read';
+  readonly label: string;
+  readonly nodes: readonly NodeId[];
+};

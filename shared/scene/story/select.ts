@@ -1,0 +1,167 @@
+import { canonical, equal } from '../../base/json.ts';
+import { lookUp } from '../../base/table.ts';
+import { isAdministration } from '../../sim/operation.ts';
+import type { Subject } from '../subject.ts';
+import type { MessageFate } from './model.ts';
+import { RECENT_MAX, type Trace, type TracedMessage } from './trace.ts';
+
+/** Older episodes give way once a picture has this many messages. */
+const MESSAGES_WANTED = 16;
+const MESSAGES_MAX = 48;
+/** A larger fan-out is thinned evenly. */
+const FAN_OUT_MAX = 12;
+/** Messages of no request that are further apart belong to different episodes. Virtual milliseconds. */
+const EPISODE_GAP = 500;
+
+/**
+ * The messages worth drawing, in the order in which they were sent: those of the requests in the picture, and those that
+ * change what it shows. `since`: virtual time.
+ */
+export function selectMessages(
+  subject: Subject,
+  trace: Trace,
+  requests: ReadonlySet<string>,
+  since: number,
+): TracedMessage[] {
+  const { show = [], hide = [] } = subject.options.view?.messages ?? {};
+  if (hide.includes('all')) return [];
+  const isEarlier = ({ sent }: TracedMessage): boolean => sent.at < since;
+  const ignored = ignoredRequests(subject, requests, since);
+  const candidates = [...new Set([...trace.messages, ...(show.length > 0 ? trace.background : [])])]
+    .filter((message) => {
+      const { from, to, label, request } = message;
+      if (!subject.nodes.has(from) || !subject.nodes.has(to) || hide.includes(label.word)) return false;
+      if (request !== null && ignored.has(request)) return false;
+      if (isEarlier(message) && !isStillRelevant(message, since, show.includes('queued'))) return false;
+      if (show.includes(label.word)) return true;
+      if (label.role === 'background') return changesPicture(subject, message);
+      return (
+        (request !== null && requests.has(request)) || label.key === null || isInView(subject, label.key)
+      );
+    })
+    .sort((a, b) => a.sent.order - b.sent.order);
+  /** By ID: the message that is drawn for it, which is an earlier one if it is a repeat. */
+  const drawnAs = new Map<string, TracedMessage>();
+  const kept = new Map<string, TracedMessage>();
+  for (const message of thinFanOuts(candidates)) {
+    const { id, from, to, label, request, answers } = message;
+    const question = drawnAs.get(answers ?? '');
+    const isAnswer = label.role === 'ack' || label.role === 'refusal' || label.word === 'value';
+    const isOrphan = answers !== null && question === undefined && !isEarlier(message);
+    // Nobody in the picture waits for this confirmation.
+    const isRoutine =
+      label.word === 'ok' && !requests.has(request ?? '') && (question?.label.values.length ?? 0) === 0;
+    if (isAnswer && (isOrphan || isRoutine) && !changesPicture(subject, message)) continue;
+    const fate = message.resumed === null ? fateOf(message).replace('queued', 'blocked') : 'resumed';
+    const look = canonical([
+      from,
+      to,
+      label.word,
+      label.values,
+      fate,
+      request,
+      isAnswer && (question?.label.word ?? ''),
+    ]);
+    const first = kept.get(look) ?? message;
+    kept.set(look, first);
+    drawnAs.set(id, first);
+  }
+  return latestEpisodes([...kept.values()], requests, since, (message) => changesPicture(subject, message));
+}
+
+export function fateOf({ delivered, stopped, resumed }: TracedMessage): MessageFate {
+  if (delivered !== null) return 'delivered';
+  return stopped === null || resumed !== null ? 'in-flight' : stopped.fate;
+}
+
+/** Requests of the story's time that the picture leaves out, such as background load. */
+function ignoredRequests({ simulation }: Subject, drawn: ReadonlySet<string>, since: number): Set<string> {
+  const ignored = simulation.world.operations
+    .slice(-RECENT_MAX)
+    .filter(
+      ({ id, kind, returned }) => !drawn.has(id) && (isAdministration(kind) || (returned ?? since) >= since),
+    );
+  return new Set(ignored.map(({ id }) => id));
+}
+
+/** For a message that was sent before the story begins. */
+function isStillRelevant(message: TracedMessage, since: number, showsQueued: boolean): boolean {
+  const fate = fateOf(message);
+  if (fate === 'queued') return showsQueued && message.label.values.length > 0;
+  if (fate === 'in-flight') return true;
+  // Of all that piled up behind a partition, only what makes a difference is worth following.
+  const matters = message.stopped === null || (message.effect !== null && message.label.role !== 'ack');
+  return matters && (message.delivered?.at ?? -1) >= since;
+}
+
+function isInView({ keys, history }: Subject, key: string): boolean {
+  return (
+    keys.includes(key) ||
+    history.some((operation) => operation.kind === 'lock' && key.startsWith(operation.key))
+  );
+}
+
+function changesPicture({ keys }: Subject, { effect }: TracedMessage): boolean {
+  if (effect === null) return false;
+  const [before, after] = effect;
+  if (after.leader !== null && after.leader !== before.leader) return true;
+  return keys.some(
+    (key) => !equal(lookUp(before.data, key)?.values ?? [], lookUp(after.data, key)?.values ?? []),
+  );
+}
+
+/** Keeps some of each fate, so that a large cluster still shows both what arrives and what does not. */
+function thinFanOuts(messages: readonly TracedMessage[]): TracedMessage[] {
+  const fanOuts = groupBy(messages, (message) =>
+    canonical([message.from, message.label.word, message.request, fateOf(message)]),
+  );
+  const kept = new Set(
+    fanOuts.flatMap((fanOut) => {
+      const receivers = [...new Set(fanOut.map(({ to }) => to))];
+      const stride = Math.ceil(receivers.length / (FAN_OUT_MAX / 2));
+      const chosen = new Set(receivers.filter((_, i) => i % stride === 0));
+      return fanOut.filter(({ to }) => chosen.has(to));
+    }),
+  );
+  return messages.filter((message) => kept.has(message));
+}
+
+/**
+ * An episode is one request's messages, or a burst such as an election. Requests come first, and then the latest. Of a
+ * burst that does not fit, the messages that change the picture remain.
+ */
+function latestEpisodes(
+  messages: readonly TracedMessage[],
+  requests: ReadonlySet<string>,
+  since: number,
+  isEffective: (message: TracedMessage) => boolean,
+): TracedMessage[] {
+  let [burst, lastAt] = [0, -Infinity];
+  const episodes = groupBy(messages, ({ request, sent, resumed }) => {
+    if (request !== null && requests.has(request)) return request;
+    const at = Math.max(since, resumed?.at ?? sent.at);
+    if (Math.abs(at - lastAt) > EPISODE_GAP) burst++;
+    lastAt = at;
+    return `burst ${burst}`;
+  });
+  const isRequest = ([first]: readonly TracedMessage[]): number => Number(requests.has(first?.request ?? ''));
+  const kept = new Set<TracedMessage>();
+  for (const episode of episodes.reverse().sort((a, b) => isRequest(b) - isRequest(a))) {
+    const fits = kept.size === 0 || kept.size + episode.length <= MESSAGES_WANTED;
+    const essentials =
+      isRequest(episode) === 1 || kept.size > MESSAGES_WANTED ? [] : episode.filter(isEffective);
+    for (const message of (fits ? episode : essentials).slice(0, MESSAGES_MAX)) kept.add(message);
+  }
+  return messages.filter((message) => kept.has(message));
+}
+
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key) ?? [];
+    groups.set(key, group);
+    group.push(item);
+  }
+  return [...groups.values()];
+}

@@ -1,0 +1,133 @@
+import { equal } from '../../base/json.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { isAdministration, type NodeId } from '../../sim/operation.ts';
+import type { Scene, SceneNode } from '../model.ts';
+import type { Subject } from '../subject.ts';
+import { shownValues } from '../values.ts';
+import { assignBeats, type Happening, type Leg } from './beats.ts';
+import type { Keyframe, Story, StoryMessage } from './model.ts';
+import { networkOf, nodesOf } from '../contents.ts';
+import { rewind } from './rewind.ts';
+import { fateOf, selectMessages } from './select.ts';
+import type { Moment, Trace, TracedMessage } from './trace.ts';
+
+/** Words that add nothing to the values beside them. */
+const PLAIN_WORDS = ['write', 'value'];
+/** Earlier faults of a story take no beat of their own. */
+const FAULTS_MAX = 6;
+/** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
+const ACTIVITY = { ms: 300, max: 8 };
+
+/** The story that ends in `scene`. `draw` pictures the same view of an earlier state. */
+export function storyOf(
+  subject: Subject,
+  scene: Scene,
+  trace: Trace,
+  draw: (past: Simulation) => Scene,
+): Story {
+  const { simulation, options } = subject;
+  const since = beginningOf(subject, trace);
+  const senders = new Map(
+    nodesOf(scene).flatMap(({ ids: [node = ''], requests }) => requests.map(({ id }) => [id, node] as const)),
+  );
+  const messages = selectMessages(subject, trace, new Set(senders.keys()), since);
+  const legs = messages.flatMap((message) => legsOf(subject, message, since));
+  const recent = trace.events.filter(({ at }) => at >= since);
+  const happenings: Happening[] = [
+    ...recent.flatMap((event) => (event.kind === 'fault' ? [event] : [])).slice(-FAULTS_MAX),
+    ...recent.flatMap((event): Happening[] => {
+      if (event.kind === 'fault') return [];
+      const node = senders.get(event.request);
+      return node === undefined ? [] : [{ ...event, node }];
+    }),
+  ];
+  const waiting = simulation.world.operations
+    .filter(({ id, invoked, returned }) => senders.has(id) && invoked < since && (returned ?? since) >= since)
+    .map(({ id }) => id);
+  const start = { order: trace.orderBefore(since), at: since };
+  const { steps, moments } = assignBeats(legs, happenings, waiting, start, {
+    order: Infinity,
+    at: simulation.now,
+  });
+  const pictureAt = (moment: Moment): Scene => {
+    const past = rewind(simulation, trace, moment);
+    return past === null ? scene : draw(past);
+  };
+  return {
+    steps,
+    keyframes: keyframesOf(moments.slice(0, -1).map(pictureAt), scene),
+    times: moments.map(({ at }) => at),
+    activity: options.isLive === true ? activityOf(subject, trace, messages) : [],
+  };
+}
+
+/** A cluster's start-up, with its first election, is no part of any story. */
+function beginningOf({ simulation, options }: Subject, trace: Trace): number {
+  const since = Math.max(options.since, options.view?.messages?.from ?? 0, trace.startedAt);
+  if (since > 0) return since;
+  const request = simulation.world.operations.find(({ kind }) => !isAdministration(kind));
+  const fault = trace.events.find(({ kind, at }) => kind === 'fault' && at > 0);
+  return Math.min(request?.invoked ?? Infinity, fault?.at ?? Infinity, simulation.now);
+}
+
+/** A message that was queued and then retransmitted has two legs. */
+function legsOf(subject: Subject, traced: TracedMessage, since: number): Leg[] {
+  const { id, from, to, label, sent, stopped, resumed, delivered } = traced;
+  const values = label.values.length === 0 ? [] : shownValues(subject, label.key ?? '', label.values);
+  const word = values.length > 0 && PLAIN_WORDS.includes(label.word) ? null : label.word;
+  const message: StoryMessage = {
+    id,
+    from,
+    to,
+    role: label.role,
+    word,
+    values,
+    fate: fateOf(traced),
+    isResumed: false,
+  };
+  const inStory = (moment: Moment | null): Moment | null =>
+    moment !== null && moment.at >= since ? moment : null;
+  if (stopped === null) return [{ message, began: inStory(sent), ended: delivered }];
+  const first = { began: inStory(sent), ended: inStory(stopped) };
+  if (resumed === null) return [{ message, ...first }];
+  return [
+    { message: { ...message, fate: 'queued' }, ...first },
+    {
+      message: { ...message, id: `${id} resumed`, isResumed: true },
+      began: inStory(resumed),
+      ended: delivered,
+    },
+  ];
+}
+
+function keyframesOf(pictures: readonly Scene[], last: Scene): Keyframe[] {
+  const cardsOf = (scene: Scene): Map<NodeId, SceneNode> =>
+    new Map(nodesOf(scene).map((node) => [node.ids[0] ?? '', { ...node, requests: [] }]));
+  const keyframes: Keyframe[] = [];
+  let before = { cards: cardsOf(last), network: networkOf(last) };
+  for (const [beat, picture] of pictures.entries()) {
+    const now = { cards: cardsOf(picture), network: networkOf(picture) };
+    const nodes = [...now.cards]
+      .filter(([id, card]) => !equal(card, before.cards.get(id)))
+      .map(([, card]) => card);
+    const network = equal(now.network, before.network) ? null : now.network;
+    if (nodes.length > 0 || network !== null) keyframes.push({ beat, nodes, network });
+    before = now;
+  }
+  return keyframes;
+}
+
+function activityOf(
+  { simulation, nodes }: Subject,
+  trace: Trace,
+  drawn: readonly TracedMessage[],
+): Story['activity'] {
+  const isRecent = ({ sent }: TracedMessage): boolean => sent.at > simulation.now - ACTIVITY.ms;
+  const recent = [trace.messages, trace.background]
+    .flatMap((list) => list.slice(list.findLastIndex((message) => !isRecent(message)) + 1))
+    .filter((message) => nodes.has(message.from) && nodes.has(message.to) && !drawn.includes(message));
+  const stride = Math.ceil(recent.length / ACTIVITY.max);
+  return [...new Set(recent)]
+    .filter((_, i) => i % stride === 0)
+    .map((message) => ({ id: message.id, from: message.from, to: message.to, fate: fateOf(message) }));
+}

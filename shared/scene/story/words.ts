@@ -1,0 +1,3 @@
+export const storyWords = {
+  set: { write: 'write set', read: 'read set' },
+};

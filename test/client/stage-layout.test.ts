@@ -1,0 +1,161 @@
+import { describe, expect, test } from 'vitest';
+import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
+import { arrange } from '../../client/src/diagrams/stage/layout/arrange.ts';
+import {
+  contains,
+  crossing,
+  distance,
+  overlap,
+  pointAt,
+} from '../../client/src/diagrams/stage/layout/geometry.ts';
+import { positionsOf } from '../../client/src/diagrams/stage/layout/positions.ts';
+import { choreograph, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
+import { beatAt, requestAt, stateAt, trailAt } from '../../client/src/diagrams/stage/motion/frame.ts';
+import type { Scene } from '../../shared/scene/scene.ts';
+import { nodeIn, run } from '../support/scenes.ts';
+
+const WALL = { width: 49.7, height: 20 };
+const PHONE = { width: 25, height: 30 };
+
+/** With the sizes that a browser typically measures, unless a card is given another. */
+function layOut(scene: Scene, box = WALL, card = { width: 6, height: 3.6 }) {
+  const elements = elementsOf(scene, true);
+  const sizes = new Map([
+    ...elements.nodes.map(({ ids }) => [ids[0], card]),
+    ...elements.clients.map(({ key }) => [key, { width: 7.5, height: 3 }]),
+    ...elements.trails.flatMap(({ labels }) => labels.map(({ key }) => [key, { width: 3, height: 1.3 }])),
+  ]);
+  return { elements, layout: arrange(elements, sizes, box) };
+}
+
+const minorityWrite = () =>
+  run({
+    system: 'etcd',
+    steps: [
+      { at: 4000, do: 'lead', node: 'n1' },
+      { at: 6000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+      { at: 8000, do: 'cut', between: ['A', 'B'] },
+      { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+    ],
+  });
+
+describe.each([
+  ['wall', WALL],
+  ['phone', PHONE],
+])('on a %s', (_, box) => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 12, 30, 40, 41, 100, 300])(
+    '%i nodes stand apart, in their regions',
+    (count) => {
+      for (const parts of [1, 2, 3, 4].filter((parts) => parts <= count)) {
+        const ids = Array.from({ length: count }, (_, i) => ({ id: `n${i + 1}` }));
+        const regions = [...'ABCD'.slice(0, parts)].map((name, k) => ({
+          name,
+          label: name,
+          nodes: ids.filter((_, i) => i % parts === k),
+        }));
+        const { nodes, tiles, detail, diameter } = positionsOf(regions, box);
+        const points = [...nodes.values()];
+        expect(points).toHaveLength(count);
+        expect(points.filter((point) => !contains(tiles[point.region], point))).toEqual([]);
+        const nearest = Math.min(...points.flatMap((a, i) => points.slice(0, i).map((b) => distance(a, b))));
+        expect(nearest).toBeGreaterThan(detail === 'card' ? 3.6 : diameter * 0.9);
+        expect(diameter).toBeGreaterThan(0.3);
+      }
+    },
+  );
+
+  test('a queued message stops on the partition, and nothing covers anything', () => {
+    const { elements, layout } = layOut(minorityWrite().at(8700, { since: 8200 }), box);
+    const [[{ segments }]] = layout.borders;
+    const axis = box === WALL ? 'x' : 'y';
+    const stopped = elements.trails.filter(({ isStopped }) => isStopped);
+    expect(stopped).toHaveLength(3);
+    for (const { key } of stopped) {
+      const { path, stop } = layout.routes.get(key)!;
+      expect(pointAt(path, stop)[axis]).toBeCloseTo(segments[0][0][axis]);
+    }
+    const boxes = [...layout.boxes.values()];
+    expect(boxes.flatMap((a, i) => boxes.slice(0, i).filter((b) => overlap(a, b) > 0.25))).toEqual([]);
+    expect(layout.scale).toBe(1);
+  });
+
+  test.each([
+    ['one node of a group is isolated', { do: 'isolate', node: 'n4' }],
+    [
+      'the cut runs across both groups',
+      {
+        do: 'cut',
+        between: [
+          ['n1', 'n3'],
+          ['n2', 'n4', 'n5'],
+        ],
+      },
+    ],
+    ['a single link is cut', { do: 'cut', between: [['n2'], ['n4']] }],
+  ])('when %s, no node moves, and a partition lies on every link that is cut', (_, fault) => {
+    const cluster = run({ system: 'cassandra', steps: [{ at: 1000, ...fault }] });
+    const [before, after] = [1000, 2000].map((at) => layOut(cluster.at(at, { since: at }), box).layout);
+    expect(after.nodes).toEqual(before.nodes);
+    const segments = after.borders.at(-1)!.flatMap(({ segments }) => segments);
+    const { world } = cluster.simulation;
+    const cut = world.nodes.flatMap((a) => world.nodes.filter((b) => world.isCut(a, b)).map((b) => [a, b]));
+    expect(cut.length).toBeGreaterThan(0);
+    expect(
+      cut.filter(
+        (ends) =>
+          crossing(
+            ends.map((end) => after.nodes.get(end)),
+            segments,
+          ) === null,
+      ),
+    ).toEqual([]);
+  });
+});
+
+test('cards that do not fit shrink the text instead of overlapping', () => {
+  const { layout } = layOut(minorityWrite().at(8000, { since: 8000 }), WALL, { width: 10, height: 11 });
+  expect(layout.scale).toBeLessThan(1);
+  expect(overlap(layout.boxes.get('n1')!, layout.boxes.get('n2')!)).toBe(0);
+});
+
+describe('motion', () => {
+  test('a value changes when its message arrives, and the outcome comes last', () => {
+    const scene = minorityWrite().at(8000, { since: 6000 });
+    const { elements } = layOut(scene);
+    const schedule = choreograph(scene.story!, 0, 5600, STILL);
+    const commit = scene.story!.steps.find(({ to, word }) => to === 'n5' && word === 'commit')!;
+    const { start, end } = schedule.spans.get(commit.id)!;
+    const heldAt = (time) =>
+      stateAt(elements, scene.story, beatAt(schedule, time)).cards.get('n5')!.holdings[0].values[0].text;
+    expect([end - start, heldAt(end - 1), heldAt(end)]).toEqual([700, 'empty', 'red']);
+    const trail = elements.trails.find(({ to, from }) => from === 'n1' && to === 'n5')!;
+    expect(trailAt(trail, 0.5, schedule, (start + end) / 2).moving).toMatchObject([{ share: 0.5 }]);
+    const [request] = nodeIn(scene, 'n3').requests;
+    const answered = [-1, schedule.end - 1, schedule.end].map((time) =>
+      requestAt(request, scene.story, schedule, time),
+    );
+    expect(answered).toEqual([null, { waitedMs: expect.any(Number) }, { waitedMs: null }]);
+  });
+
+  test.each([5600, 2000])('a long story ends within %i ms', (budget) => {
+    const { story } = minorityWrite().at(20_000, { since: 6000 });
+    expect(story!.times.length).toBeGreaterThan(10);
+    expect(choreograph(story!, 100, budget, STILL).end).toBeCloseTo(100 + budget);
+  });
+
+  test('a story that grows is continued, and its timer runs to the timeout', () => {
+    const cluster = minorityWrite();
+    const first = choreograph(cluster.at(8700, { since: 8200 }).story!, 0, 5600, STILL);
+    const scene = cluster.at(16_000, { since: 8200 });
+    const second = choreograph(scene.story!, 10_000, 5600, first);
+    for (const [id, span] of first.spans) expect(second.spans.get(id)).toEqual(span);
+    const wait = second.spans.get(scene.story!.steps.findLast(({ kind }) => kind === 'wait')!.id)!;
+    expect(wait.start).toBeGreaterThanOrEqual(10_000);
+    const [request] = nodeIn(scene, 'n1').requests;
+    const [early, late] = [wait.start + 1, wait.end].map(
+      (time) => requestAt(request, scene.story, second, time)!.waitedMs,
+    );
+    expect(early).toBeLessThan(late!);
+    expect(late).toBe(7000);
+  });
+});

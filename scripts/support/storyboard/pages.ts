@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'vite';
+import { loaders } from '../loaders.ts';
 
 type Stamp = { readonly sources: readonly string[]; readonly hash: string };
 
@@ -18,20 +19,33 @@ export async function buildPages(project: string): Promise<string> {
   }
   console.error('Building the wall …');
   rmSync(stampFile, { force: true });
-  const files = new Set([path.join(project, 'package-lock.json')]);
+  const files = new Set([path.join(project, 'package-lock.json'), import.meta.filename]);
   const collectSources: Plugin = {
     name: 'collect-sources',
     buildEnd() {
       for (const id of this.getModuleIds()) if (!id.includes('node_modules') && existsSync(id)) files.add(id);
     },
   };
-  const { build } = await import('vite');
+  const [{ build }, { svelte }] = await Promise.all([import('vite'), import('@sveltejs/vite-plugin-svelte')]);
   await build({
-    configFile: path.join(project, 'vite.config.ts'),
+    // The product's configuration would add the manual and the one-tab pages, which contain the server and every lesson.
+    configFile: false,
     root: path.join(project, 'client'),
     logLevel: 'error',
-    plugins: [wallOnly, collectSources],
-    build: { outDir: path.join(root, 'dist/client'), minify: false, reportCompressedSize: false },
+    plugins: [
+      wallOnly,
+      svelte({ configFile: path.join(project, 'svelte.config.js') }),
+      loaders(),
+      collectSources,
+    ],
+    build: {
+      outDir: path.join(root, 'dist/client'),
+      emptyOutDir: true,
+      assetsInlineLimit: 0,
+      minify: false,
+      reportCompressedSize: false,
+    },
+    worker: { format: 'es' },
   });
   const sources = [...files];
   writeFileSync(stampFile, JSON.stringify({ sources, hash: hashOf(sources) } satisfies Stamp));

@@ -1,9 +1,13 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, green] = [succeeds('blue'), succeeds('green')];
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const quorum: View = { kind: 'quorum', keys: ['colour'] };
+const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
 
 export const whoMayWrite: LessonFacts = {
   id: '01-who-may-write',
@@ -43,18 +47,31 @@ export const whoMayWrite: LessonFacts = {
       ],
     },
   },
-  view: { kind: 'quorum', keys: ['colour'] },
+  view: quorum,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 6000, focus: ['n1'] },
+    {
+      kind: 'scene',
+      id: 'cluster',
+      until: 6000,
+      from: 5800,
+      focus: ['n1'],
+      view: { ...copies, messages: { show: ['heartbeat'] } },
+    },
     { kind: 'scene', id: 'red', until: 8000, when: succeeds('red') },
-    { kind: 'question', preview: [8000, 8200, 20000] },
-    { kind: 'scene', id: 'partition', until: 8200 },
+    { kind: 'question', preview: [8000, 8200, 20000], view: copies },
+    {
+      kind: 'scene',
+      id: 'partition',
+      until: 8200,
+      view: { ...copies, messages: { show: ['heartbeat'] } },
+    },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
       kind: 'scene',
       id: 'election',
       until: 20000,
-      focus: ['n3', 'n4', 'n5'],
+      focus: [],
+      view: without(copies, 'leader', 'heartbeat'),
       when: { ops: { value: 'blue' }, are: { class: 'info', took: { max: 11000 } } },
     },
     { kind: 'scene', id: 'green', until: 22000, when: green },
@@ -62,6 +79,7 @@ export const whoMayWrite: LessonFacts = {
       kind: 'scene',
       id: 'reads',
       until: 33000,
+      view: without(copies, 'leader?'),
       when: {
         all: [
           { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
@@ -73,6 +91,7 @@ export const whoMayWrite: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 44000,
+      view: without(copies, 'leader?', 'latest?', 'ok', 'heartbeat', 'vote?', 'leader', 'no'),
       when: {
         all: [
           { held: 'colour', is: 'green' },
@@ -81,7 +100,14 @@ export const whoMayWrite: LessonFacts = {
       },
     },
     { kind: 'result', votesOnly: true, at: 33000 },
-    { kind: 'recap', id: 'both-writes', from: 8000, until: 22000, when: { all: [{ not: blue }, green] } },
+    {
+      kind: 'recap',
+      id: 'both-writes',
+      from: 8200,
+      until: 22000,
+      view: without(quorum, 'vote?', 'vote', 'leader', 'heartbeat'),
+      when: { all: [{ not: blue }, green] },
+    },
     { kind: 'term', id: 'quorum' },
   ],
   choices: [
@@ -96,6 +122,7 @@ export const whoMayWrite: LessonFacts = {
     expected: 2,
     about: { run: 'seven', at: 8000 },
     preview: [8000],
+    view: copies,
     recap: { id: 'no-majority', run: 'seven', from: 8200, until: 8700, when: { not: blue } },
   },
   summary: { from: 20000, until: 22000 },

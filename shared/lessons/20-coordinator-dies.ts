@@ -14,6 +14,9 @@ const interrupted = (crash: string): Step => ({
 });
 const first: Step = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
 const accounts: View = { kind: 'locks', keys: ['alice', 'bob'] };
+/** The coordinator and the two banks, without the messages that have these words. */
+const banks = (...hide: string[]): View => ({ ...accounts, nodes: ['n1', 'n3', 'n4'], messages: { hide } });
+const everyone = (...hide: string[]): View => ({ ...accounts, messages: { hide } });
 const second = { kind: 'transfer', value: 5 } as const;
 const blocked: Fact = { ops: second, are: { class: 'fail' } };
 /** Alice and Bob have 200 between them, whichever transfers were made. */
@@ -49,36 +52,56 @@ export const coordinatorDies: LessonFacts = {
       knobs: { heuristic: 'abort', heuristicAfter: 2000, cooperative: false },
       steps: [first, interrupted('after-telling-one'), ...later],
     },
+    unasked: {
+      until: 8000,
+      steps: [{ at: 1000, do: 'isolate', node: 'n4' }, first],
+    },
   },
-  view: accounts,
+  view: { ...accounts, places: { n1: [44, 17], n2: [72, 17], n3: [18, 80], n4: [70, 80] } },
   slides: [
-    { kind: 'scene', id: 'transfer', until: 4000, when: { ops: { value: 10 }, are: { class: 'ok' } } },
-    { kind: 'scene', id: 'rules', until: 5000 },
+    // Both votes are on their way.
+    { kind: 'scene', id: 'prepare', until: 2019, view: banks() },
+    {
+      kind: 'scene',
+      id: 'commit',
+      until: 5000,
+      view: banks(),
+      when: { ops: { value: 10 }, are: { class: 'ok' } },
+    },
     { kind: 'question', preview: [5000, 9000] },
-    { kind: 'scene', id: 'crash', until: 9000, when: { ops: { value: 25, class: 'ok' }, count: 0 } },
-    { kind: 'scene', id: 'blocked', until: 17000, when: blocked },
-    { kind: 'scene', id: 'restart', until: 24000, when: { held: 'alice', is: 90 } },
+    {
+      kind: 'scene',
+      id: 'crash',
+      until: 5500,
+      view: banks(),
+      when: { ops: { value: 25, class: 'ok' }, count: 0 },
+    },
+    { kind: 'scene', id: 'doubt', until: 9000, view: banks(), focus: ['n3', 'n4'] },
+    { kind: 'scene', id: 'blocked', until: 17000, view: everyone('decision?', 'abort', 'ok'), when: blocked },
+    { kind: 'scene', id: 'restart', until: 24000, view: banks('decision?'), when: { held: 'alice', is: 90 } },
     {
       kind: 'scene',
       id: 'audit',
       until: 26000,
+      view: banks(),
       when: { all: [moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }] },
     },
-    { kind: 'result', at: 17000 },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'blocking' },
     {
       kind: 'scene',
       id: 'guess',
       run: 'guess',
       from: 5000,
       until: 9000,
-      view: { ...accounts, nodes: ['n1', 'n3', 'n4'] },
+      view: banks('prepare', 'yes', 'ok'),
       when: { not: moneyIsRight },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'guess'],
-      view: { ...accounts, nodes: ['n2', 'n3', 'n4'] },
+      tableOnly: true,
       checks: [
         { id: 'available', when: { ops: second, are: { class: 'ok' } } },
         { id: 'correct', when: moneyIsRight },
@@ -109,5 +132,18 @@ export const coordinatorDies: LessonFacts = {
     },
   ],
   expected: 0,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'unasked', at: 2000 },
+    preview: [2000],
+    view: banks(),
+    recap: {
+      id: 'no-vote',
+      run: 'unasked',
+      from: 2000,
+      view: banks('decision?', 'ok'),
+      when: { ops: { value: 10 }, are: { class: 'fail' } },
+    },
+  },
+  summary: { from: 5500, until: 9000, view: banks('unknown') },
 };

@@ -22,7 +22,7 @@ export const whoMayWrite: LessonWords = {
     },
     cluster: {
       caption:
-        'Five nodes keep copies. The leader handles every request. If it goes silent, a majority can elect another.',
+        'Five nodes keep copies. One leads, and sends heartbeats. If they stop, a majority can elect another leader.',
       say: 'This is etcd, the database behind Kubernetes. Right now n1 is the leader. Nodes that stop hearing from their leader call an election.',
     },
     red: {
@@ -36,9 +36,8 @@ export const whoMayWrite: LessonWords = {
       say: 'A network partition means that all nodes keep running, but some cannot reach the others. Vote on your own first, then compare with a neighbour.',
     },
     partition: {
-      caption:
-        'A network partition splits the cluster. Every node is running, but no message crosses between A and B.',
-      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence.',
+      caption: 'A network partition: every node is running, but no message crosses between A and B.',
+      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. The hourglass marks a message that waits to be sent again.',
       faq: [
         {
           question: 'Can a node tell a partition from a crash?',
@@ -73,8 +72,8 @@ export const whoMayWrite: LessonWords = {
     },
     reads: {
       caption: 'Both sides read.',
-      outcome: 'B answers green. A stays silent rather than risk an old value.',
-      say: 'n2 still holds red, but cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
+      outcome: 'B answers green. A fails rather than risk an old value.',
+      say: 'n5 asks its leader whether its copy is the latest. n2 still holds red, but has no leader and cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
       cards: {
         n2: { button: 'Read', prompt: 'Does side A still answer?' },
         n5: { button: 'Read', prompt: 'Does side B still answer?' },

@@ -2,19 +2,19 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
-  question:
-    'Both accounts vote yes to a transfer. The coordinator crashes before deciding. While it is down, Alice tries another payment. What happens to it?',
+  question: 'The coordinator crashes after the votes. What about the next payment?',
   choices: [
     'It waits, then fails',
-    'It succeeds, after the first is committed',
-    'It succeeds, after the first is cancelled',
+    'It succeeds once the first commits',
+    'It succeeds once the first aborts',
   ],
-  headline: 'It fails: both accounts stay locked until the coordinator returns.',
+  headline: 'It fails, because the accounts stay locked.',
   term: {
-    name: 'Blocking in two-phase commit',
-    definition: 'A participant that has voted yes may neither commit nor abort until it learns the decision.',
+    name: 'Blocking',
+    definition:
+      'In two-phase commit, a participant that has voted yes may neither commit nor abort until it learns the decision.',
   },
-  labels: { n1: 'Coordinator', n2: 'Other server', alice: 'Alice', bob: 'Bob' },
+  labels: { n1: 'Coordinator', n2: 'Other server', n3: 'Bank A', n4: 'Bank B', alice: 'Alice', bob: 'Bob' },
   runs: { main: 'Standard protocol', guess: 'Participants give up' },
   decides:
     'The second payment, which failed while the coordinator was down because the accounts were locked.',
@@ -28,29 +28,34 @@ export const coordinatorDies: LessonWords = {
     lobby: {
       say: 'Alice’s and Bob’s accounts are on different servers. A transfer has to change both, or neither.',
     },
-    transfer: {
-      caption: 'A coordinator asks both accounts to vote, then tells them to commit.',
-      outcome: 'Alice pays Bob 10.',
-      say: 'Those are the two phases: first everyone promises, and then one node decides.',
+    prepare: {
+      caption:
+        'Phase 1: the coordinator asks both banks to prepare. A yes locks the account, and promises to obey the decision.',
+      say: 'Alice pays Bob 10. The dashed balances are not committed yet. The lock makes sure that the money is still there if the decision is to commit.',
       cards: { n1: { button: 'Transfer 10', prompt: 'You coordinate this transfer from Alice to Bob.' } },
     },
-    rules: {
-      caption:
-        'Voting yes locks an account. It is a promise to obey the coordinator’s decision, whatever that is.',
-      say: 'The lock makes sure that the money is still there if the decision is to commit.',
+    commit: {
+      caption: 'Phase 2: both voted yes, so it tells both to commit.',
+      outcome: 'The money moves, and the locks are released.',
+      say: 'Those are the two phases: first everyone promises, and then one node decides.',
     },
     question: {
-      say: 'Put yourself in the place of Alice’s server. You have voted yes and then heard nothing. What are you allowed to do?',
+      given: 'It is down for 12 s. Payments give up after 3 s.',
+      say: 'Put yourself in the place of Alice’s bank. You have voted yes and then heard nothing. What are you allowed to do?',
     },
     crash: {
-      caption: 'A transfer of 25: both vote yes, and the coordinator crashes.',
-      outcome: 'Both accounts are locked and in doubt.',
-      say: 'The participants ask each other, but neither has heard a decision.',
+      caption: 'Both banks vote yes, and the coordinator crashes.',
+      outcome: 'The accounts are locked, and no decision comes.',
+      say: 'Each bank has promised to obey a decision that it has not heard.',
       cards: { n1: { button: 'Transfer 25', prompt: 'Collect the votes. Your machine is about to crash.' } },
+    },
+    doubt: {
+      caption: 'The banks ask the coordinator, and each other. Nobody knows the decision, so they must wait.',
+      say: 'A participant in this state is in doubt. For all it knows, the coordinator has already told somebody to commit.',
     },
     blocked: {
       caption: 'Alice tries to pay 5 through another server.',
-      outcome: 'Her account is still locked, so the payment fails.',
+      outcome: 'The locked banks cannot vote, so it fails.',
       say: 'Both account servers are running and can reach each other. They are blocked by a machine that holds no money.',
       faq: [
         {
@@ -62,7 +67,7 @@ export const coordinatorDies: LessonWords = {
       cards: { n2: { button: 'Pay 5', prompt: 'Alice wants to make another payment.' } },
     },
     restart: {
-      caption: 'The coordinator restarts and finds no decision in its log.',
+      caption: 'The coordinator restarts, and finds no decision in its log.',
       outcome: 'It aborts the transfer, which releases the locks.',
       say: 'Only the coordinator could know that nobody had been told to commit.',
     },
@@ -76,12 +81,17 @@ export const coordinatorDies: LessonWords = {
       },
     },
     result: {
-      say: 'Ask why the participants do not simply give up after a while. The next slide tries that.',
+      say: 'Ask why the participants do not simply give up after a while. We will try that.',
+    },
+    blocking: {
+      caption: 'One crashed coordinator can block every payment that needs those accounts.',
+      say: 'The banks were running and could reach each other all the time.',
     },
     guess: {
-      caption: 'What if the decision was commit, and Bob’s server gives up and aborts?',
-      outcome: 'Alice’s server was told to commit: 25 has vanished.',
+      caption: 'What if only Bank A heard “commit”, and Bank B guesses “abort”?',
+      outcome: 'Alice pays, Bob gets nothing: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
+      cards: { n1: { button: 'Transfer 25' } },
       faq: [
         {
           question: 'How do real systems avoid the blocking?',
@@ -99,10 +109,15 @@ export const coordinatorDies: LessonWords = {
         correct: { label: 'Total money', yes: 'Correct', no: 'Wrong' },
       },
     },
+    'no-vote': {
+      caption: 'Without Bank B’s yes, nobody can commit.',
+      outcome: 'The coordinator aborts too, so aborting was safe.',
+      say: 'A participant gives up its right to abort only by voting yes.',
+    },
+    summary: { takeaway: 'After voting yes, a participant must wait for the decision.' },
   },
   apply: {
-    question:
-      'A participant has not voted yet when it loses contact with the coordinator. What may it safely do?',
+    question: 'Bank B is cut off before it votes. What may it safely do?',
     choices: ['Commit', 'Abort', 'Nothing but wait'],
     explains:
       'The coordinator cannot decide to commit without this participant’s yes. Until it has voted yes, it is free to abort.',

@@ -219,7 +219,12 @@ class SlideBuilder {
       .filter(({ node }) => lookUp(words.cards ?? {}, node) !== undefined)
       .map(({ node, request, button }) => ({ node, request, label: button }));
     this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...named]);
-    return { ...picture, view: view ?? picture.view, focus, requests: [...named, ...picture.requests] };
+    return {
+      ...picture,
+      view: withPlaces(view ?? picture.view, this.#lesson.view),
+      focus,
+      requests: [...named, ...picture.requests],
+    };
   }
 
   #scene(spec: Extract<SlideSpec, { kind: 'scene' }>): PlannedSlide {

@@ -32,8 +32,8 @@ export function selectMessages(
       const { from, to, label, request } = message;
       if (!subject.nodes.has(from) || !subject.nodes.has(to) || hide.includes(label.word)) return false;
       if (request !== null && ignored.has(request)) return false;
-      if (isEarlier(message) && !isStillRelevant(message, since, show.includes('queued'))) return false;
-      if (show.includes(label.word)) return true;
+      if (isEarlier(message) && !isStillRelevant(subject, message, since)) return false;
+      if (show.includes(label.word) && message.answers === null) return true;
       if (label.role === 'background') return changesPicture(subject, message);
       return (
         (request !== null && requests.has(request)) || label.key === null || isInView(subject, label.key)
@@ -51,7 +51,9 @@ export function selectMessages(
     // Nobody in the picture waits for this confirmation.
     const isRoutine =
       label.word === 'ok' && !requests.has(request ?? '') && (question?.label.values.length ?? 0) === 0;
-    if (isAnswer && (isOrphan || isRoutine) && !changesPicture(subject, message)) continue;
+    const isDecisive =
+      changesPicture(subject, message) || message.effect?.[0].role !== message.effect?.[1].role;
+    if (isAnswer && (isOrphan || isRoutine) && !isDecisive) continue;
     const fate = message.resumed === null ? fateOf(message).replace('queued', 'blocked') : 'resumed';
     const look = canonical([
       from,
@@ -85,12 +87,13 @@ function ignoredRequests({ simulation }: Subject, drawn: ReadonlySet<string>, si
 }
 
 /** For a message that was sent before the story begins. */
-function isStillRelevant(message: TracedMessage, since: number, showsQueued: boolean): boolean {
+function isStillRelevant(subject: Subject, message: TracedMessage, since: number): boolean {
   const fate = fateOf(message);
+  const showsQueued = subject.options.view?.messages?.show?.includes('queued') === true;
   if (fate === 'queued') return showsQueued && message.label.values.length > 0;
   if (fate === 'in-flight') return true;
   // Of all that piled up behind a partition, only what makes a difference is worth following.
-  const matters = message.stopped === null || (message.effect !== null && message.label.role !== 'ack');
+  const matters = message.stopped === null || changesPicture(subject, message);
   return matters && (message.delivered?.at ?? -1) >= since;
 }
 

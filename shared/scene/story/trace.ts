@@ -2,7 +2,7 @@ import { equal } from '../../base/json.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import type { NodeFacts, Simulation, World } from '../../engine/api.ts';
 import type { ClusterCommand, Traffic } from '../../sim/command.ts';
-import type { NodeId } from '../../sim/operation.ts';
+import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import type { Flight, LossCause, TimelineEvent } from '../../sim/timeline.ts';
 import type { MessageFate } from './model.ts';
@@ -69,7 +69,7 @@ export class Trace {
   readonly #sampledInputs = new Map<NodeId, number>();
   readonly #networkSamples: NetworkSample[] = [];
   readonly #underWay = new Map<string, TracedMessage>();
-  readonly #openRequests = new Map<NodeId, string[]>();
+  readonly #openRequests = new Map<NodeId, Operation[]>();
   /** The first event of each virtual millisecond. */
   readonly #instants: Moment[] = [];
   #order = 0;
@@ -100,7 +100,7 @@ export class Trace {
       case 'command':
         return this.#command(event.command, moment);
       case 'invoked':
-        return this.#invoked(event.node, event.operation.id, moment);
+        return this.#invoked(event.node, event.operation, moment);
       case 'finished':
         return this.#finished(event.node, event.id, moment);
       case 'mark':
@@ -156,16 +156,17 @@ export class Trace {
       append(this.events, { ...moment, kind: 'fault' });
   }
 
-  #invoked(node: NodeId, request: string, moment: Moment): void {
+  #invoked(node: NodeId, operation: Operation, moment: Moment): void {
+    const request = operation.id;
     // The request's effects belong to the moment at which it reaches the node.
     this.#active = { ...this.#inputAt(node, moment), ...moment, request };
-    this.#openRequests.set(node, [...(this.#openRequests.get(node) ?? []), request]);
+    this.#openRequests.set(node, [...(this.#openRequests.get(node) ?? []), operation]);
     append(this.events, { ...moment, kind: 'request', request });
   }
 
   #finished(node: NodeId, request: string, moment: Moment): void {
     this.#inputAt(node, moment);
-    this.#openRequests.set(node, this.#openRequests.get(node)?.filter((open) => open !== request) ?? []);
+    this.#openRequests.set(node, this.#openRequests.get(node)?.filter(({ id }) => id !== request) ?? []);
     append(this.events, { ...moment, kind: 'outcome', request });
   }
 
@@ -176,8 +177,10 @@ export class Trace {
     if (this.#underWay.has(id)) return;
     const label = labelMessage(this.#simulation.header, body);
     const input = this.#inputAt(from, sent);
-    // A client's timer retries the request that it has open.
-    const retried = body.kind === 'request' ? this.#openRequests.get(from)?.at(-1) : undefined;
+    // A timer retries for the request that is open at its node.
+    const open = this.#openRequests.get(from)?.at(-1);
+    const isRetry = body.kind === 'request' || (label.role === 'query' && label.key === open?.key);
+    const retried = isRetry ? open?.id : undefined;
     const message: TracedMessage = {
       ...{ id, from, to, label, sent },
       answers: input.message?.from === to && input.message.label.role !== 'ack' ? input.message.id : null,

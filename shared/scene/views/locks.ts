@@ -21,6 +21,8 @@ export const LOCKED: Note = {
 export function isLocked(subject: Subject, node: NodeId, key: string): boolean {
   return lookUp(reportOf(subject, node).data, key)?.isLocked === true;
 }
+/** A transfer that has been open for less than this is waiting for its own votes, not for another's locks. */
+const OWN_LOCKS_MS = 200;
 
 export function locks(subject: Subject): Overlay {
   const { nodes } = subject.simulation.world;
@@ -36,9 +38,10 @@ export function locks(subject: Subject): Overlay {
     // Whether an account can still be read is what a question here asks.
     tag: (node, key) => (isLocked(subject, node, key) && !subject.isQuestion ? LOCKED : null),
     request: (operation) => {
-      const outcome = outcomeOf(operation);
+      const outcome = outcomeOf(operation, subject.simulation.now);
+      const isWaiting = outcome.kind === 'pending' && outcome.waitedMs > OWN_LOCKS_MS;
       const cause = 'cause' in outcome ? outcome.cause : null;
-      const hasWaited = outcome.kind === 'pending' || cause === 'vote-timeout';
+      const hasWaited = isWaiting || cause === 'vote-timeout';
       const isBlocked = hasWaited ? isKeyLocked(operation.key) : cause === 'locked';
       return { notes: isBlocked ? [{ text: words.blocked, tone: 'bad', icon: 'lock' }] : [] };
     },

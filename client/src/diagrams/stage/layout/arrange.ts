@@ -139,7 +139,13 @@ class Arrangement {
         return Array.from({ length: count }, (_, i) => ({ ...between(from, to, i / count), cost: 1.5 }));
       });
     const dots = this.#positions.detail === 'dot' ? [...this.#positions.nodes.values()] : [];
-    return [...onBorders, ...dots.map((dot) => ({ ...dot, cost: 0.5 }))];
+    const inSets = this.#elements.sets.flatMap(({ nodes }) => {
+      const points = nodes.flatMap((node) => this.#positions.nodes.get(node) ?? []);
+      return points.flatMap((point) =>
+        [0.5, 1].map((share) => ({ ...between(point, centreOf(points), share), cost: 3 })),
+      );
+    });
+    return [...onBorders, ...inSets, ...dots.map((dot) => ({ ...dot, cost: 0.5 }))];
   }
 
   #placeNode(node: NodeId, point: Point): void {
@@ -246,7 +252,7 @@ class Arrangement {
       { x: ground.x > this.#bounds.x + 1 ? Infinity : -Infinity, y: -Infinity },
       size,
     );
-    this.#choose(key, gridIn(inner, size), (box) => 0.2 * distance(box, corner), false);
+    this.#choose(key, gridIn(inner, size, [-0.5, 0.5]), (box) => 0.1 * distance(box, corner), false);
   }
 
   #placeSetLabel(key: string, nodes: readonly NodeId[]): void {
@@ -348,8 +354,7 @@ class Arrangement {
 }
 
 /** Boxes of a size all over an area, its edges included. */
-function gridIn(area: Box, size: Size): Box[] {
-  const shares = [-0.5, -0.33, -0.17, 0, 0.17, 0.33, 0.5];
+function gridIn(area: Box, size: Size, shares = [-0.5, -0.33, -0.17, 0, 0.17, 0.33, 0.5]): Box[] {
   const [width, height] = [Math.max(0, area.width - size.width), Math.max(0, area.height - size.height)];
   return shares.flatMap((down) =>
     shares.map((across) => ({ x: area.x + across * width, y: area.y + down * height, ...size })),

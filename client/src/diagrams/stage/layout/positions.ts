@@ -119,7 +119,7 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
     const margin = isPortrait || outward.x !== 0 ? 0.22 : 0.31;
     return isRow
       ? [inBox(tile, margin, down), inBox(tile, 1 - margin, down)]
-      : [inBox(tile, across, 0.2), inBox(tile, across, 0.7)];
+      : [inBox(tile, across, 0.17), inBox(tile, across, 0.73)];
   }
   // Beside another region, the odd node stands at the far end, so that messages to it pass between the others.
   const pointsOutward = count % 2 === 1 && outward.x !== 0 && !isWide;
@@ -139,9 +139,9 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
     return (value - Math.min(...all)) / (Math.max(...all) - Math.min(...all));
   };
   const margin = isWide ? (count < 5 ? 0.29 : 0.21) : clamp(5.6 / tile.width, 0.18, 0.3);
-  const bottom = isWide || isPortrait ? 0.78 : 0.7;
+  const bottom = isWide || isPortrait ? 0.78 : 0.73;
   return ring.map(({ x, y }) =>
-    inBox(tile, margin + (1 - 2 * margin) * stretch('x', x), 0.2 + (bottom - 0.2) * stretch('y', y)),
+    inBox(tile, margin + (1 - 2 * margin) * stretch('x', x), 0.17 + (bottom - 0.17) * stretch('y', y)),
   );
 }
 

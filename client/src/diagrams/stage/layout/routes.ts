@@ -26,9 +26,9 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
   const { right } = heading(from, to);
   const breadth = Math.min(reach(from, from, right), reach(to, to, right));
   const offset = Math.min(lane * clamp(breadth * 0.42, 0.15, 1.25), breadth * 0.85);
-  const [start, end] = [moved(from, right, offset), moved(to, right, offset)];
   const others = obstacles.filter((box) => box !== from && box !== to).map((box) => grown(box, 0.35));
-  const pathFor = (bend: number): Path => {
+  const pathFor = (bend: number, aside: number): Path => {
+    const [start, end] = [moved(from, right, aside), moved(to, right, aside)];
     const control = moved(between(start, end, 0.5), right, bend * distance(start, end));
     const [first, last] = (
       [
@@ -45,9 +45,15 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
       between(between(first, middle, i / POINTS), between(middle, last, i / POINTS), i / POINTS),
     );
   };
-  const hits = (path: Path): number =>
-    path.filter((point) => !contains(bounds, point) || others.some((box) => contains(box, point))).length;
-  const straight = pathFor(0);
-  if (hits(straight) === 0) return straight;
-  return cheapest(BENDS.map(pathFor), (path, i) => hits(path) + 3 * Math.abs(BENDS[i] ?? 0));
+  const hits = (bend: number): number =>
+    [offset, -offset]
+      .flatMap((aside) => pathFor(bend, aside))
+      .filter((point) => !contains(bounds, point) || others.some((box) => contains(box, point))).length;
+  if (hits(0) === 0) return pathFor(0, offset);
+  // Both directions make the same choice, so that their arrows run side by side.
+  const bends = BENDS.map((bend) => bend * Math.sign(to.x - from.x || to.y - from.y));
+  return pathFor(
+    cheapest(bends, (bend) => hits(bend) + 6 * Math.abs(bend)),
+    offset,
+  );
 }

@@ -86,7 +86,7 @@
   }
   .client {
     gap: 0.25em;
-    max-width: 9.6em;
+    max-width: 10.2em;
     padding: 0.15em 0.35em 0.2em;
     border-radius: 0.55em;
     background: var(--ground);

@@ -79,6 +79,8 @@ export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time
 }
 
 function goalOf(step: StoryStep, stop: number): number {
-  if (step.kind !== 'message' || step.fate === 'delivered' || step.fate === 'node-down') return 1;
+  if (step.kind !== 'message' || step.fate === 'delivered') return 1;
+  // Its mark must not cover the card.
+  if (step.fate === 'node-down') return 0.88;
   return step.fate === 'in-flight' ? Math.max(IN_FLIGHT_SHARE, step.isResumed ? stop : 0) : stop;
 }

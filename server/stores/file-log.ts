@@ -16,6 +16,8 @@ export interface LogFile {
    * StoreError.
    */
   verify?(): Promise<void>;
+  /** Like `verify`, but does nothing if the file's folder is known to be unchanged since the last check. */
+  verifyIfChanged?(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -28,6 +30,8 @@ export class FileLog implements RecordingLog {
   #synced: number;
   /** Whether a partial write may follow the last complete line. */
   #hasPartialWrite = false;
+  /** Whether the last write found that the file was not at its path. Nothing is written until it is back. */
+  #isMisplaced = false;
   #broken: string | null = null;
 
   /** `verify` throws StoreError if this process has lost the lock. */
@@ -45,7 +49,8 @@ export class FileLog implements RecordingLog {
   async append(lines: readonly string[]): Promise<void> {
     this.#throwIfBroken();
     await this.#verify();
-    await this.#file.verify?.();
+    if (this.#isMisplaced) await this.#file.verify?.();
+    this.#isMisplaced = false;
     if (this.#hasPartialWrite) await this.#rollBack();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     this.#hasPartialWrite = true;
@@ -57,9 +62,17 @@ export class FileLog implements RecordingLog {
       await this.#rollBack();
       throw new StoreError('unwritable', `the recording cannot be written: ${reasonOf(error)}`);
     }
-    // Check again: if the process froze and lost the lock, or the file was deleted, this line will never be read.
+    // If the process froze and lost the lock, or the file is no longer at its path, these lines will never be read.
     await this.#verify();
-    await this.#file.verify?.();
+    try {
+      await this.#file.verifyIfChanged?.();
+    } catch (error) {
+      // The lines are refused, so they must be gone when the file is put back.
+      this.#isMisplaced = true;
+      await this.#verify();
+      await this.#rollBack();
+      throw error;
+    }
     this.#length += bytes.length;
     this.#hasPartialWrite = false;
   }

@@ -5,6 +5,7 @@ import { realClock, type Clock } from '../clock.ts';
 import { appendLine } from './append-line.ts';
 import { FileLog, type LogFile } from './file-log.ts';
 import { lockFolder, type FolderLock } from './folder-lock.ts';
+import { FolderVersion } from './folder-version.ts';
 import { FolderWatch } from './folder-watch.ts';
 import { RecoverableFile, type Handle } from './recoverable-file.ts';
 import { SetAside } from './set-aside.ts';
@@ -56,6 +57,7 @@ class FileStore implements Store {
   readonly #lock: FolderLock;
   readonly #verify: () => Promise<void>;
   readonly #watch: FolderWatch;
+  readonly #version: FolderVersion;
   /** The files of classrooms that have an open recording, cached to restore them if the folder is deleted. */
   readonly #sides = new Map<string, CachedSideFile>();
 
@@ -65,6 +67,7 @@ class FileStore implements Store {
     this.#lock = lock;
     this.#verify = () => lock.verify();
     this.#watch = new FolderWatch(this.#verify, clock);
+    this.#version = new FolderVersion(folder, disk, clock);
     this.aside = new SetAside(folder, disk, this.#verify);
   }
 
@@ -228,7 +231,7 @@ class FileStore implements Store {
     const side = this.#sides.get(classroom) ?? { text, recordings: new Set() };
     this.#sides.set(classroom, side);
     side.recordings.add(id);
-    return new RecoverableFile(this.#disk, file, handle, ino, {
+    return new RecoverableFile(this.#disk, this.#version, file, handle, ino, {
       returned: async () => {
         if ((await this.readSide(id)) === undefined && side.text !== undefined)
           await this.writeSide(id, side.text);

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { Disk } from './disk.ts';
 import type { LogFile } from './file-log.ts';
+import type { FolderVersion } from './folder-version.ts';
 import { renameWithRetry } from './rename-with-retry.ts';
 import { reasonOf, StoreError } from './store.ts';
 
@@ -17,13 +18,24 @@ const CHUNK_SIZE = 1024 * 1024;
  */
 export class RecoverableFile implements LogFile {
   readonly #disk: Disk;
+  readonly #folder: FolderVersion;
   readonly #file: string;
   readonly #listener: FileListener;
   #handle: Handle;
   #inode: number;
+  /** The folder's version when the file was last found at its path. */
+  #verifiedAt: string | null = null;
 
-  constructor(disk: Disk, file: string, handle: Handle, inode: number, listener: FileListener) {
+  constructor(
+    disk: Disk,
+    folder: FolderVersion,
+    file: string,
+    handle: Handle,
+    inode: number,
+    listener: FileListener,
+  ) {
     this.#disk = disk;
+    this.#folder = folder;
     this.#file = file;
     this.#handle = handle;
     this.#inode = inode;
@@ -45,6 +57,13 @@ export class RecoverableFile implements LogFile {
   close(): Promise<void> {
     this.#listener.closed();
     return this.#handle.close();
+  }
+
+  async verifyIfChanged(): Promise<void> {
+    const version = await this.#folder.read();
+    if (version !== null && version === this.#verifiedAt) return;
+    await this.verify();
+    this.#verifiedAt = version;
   }
 
   /** Checks that the file is at its path, and restores it if it was deleted. Throws StoreError. */

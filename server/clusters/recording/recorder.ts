@@ -4,7 +4,7 @@ import type { Clock } from '../../clock.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 
 /** How long a non-durable write waits to share an fsync with later writes. */
-const SYNC_AFTER_MS = 50;
+const SYNC_AFTER_MS = { soon: 50, later: 1000 };
 /** This many unsynced lines trigger an fsync at once. */
 const SYNC_AFTER_LINES = 64;
 
@@ -31,7 +31,8 @@ export class Recorder {
   #written = 0;
   #synced = 0;
   #syncing: Promise<void> | null = null;
-  #cancelTimer: (() => void) | null = null;
+  /** The next fsync, for the lines that no fsync under way covers. */
+  #timer: { readonly at: number; readonly cancel: () => void } | null = null;
 
   constructor(
     log: RecordingLog,
@@ -54,9 +55,9 @@ export class Recorder {
 
   /**
    * Chains and appends lines. If it throws StoreError, none was appended, unless the kind is `unknown`. Calls must not
-   * overlap.
+   * overlap. `sync`: `later` suits lines that nobody is told about.
    */
-  async append(contents: readonly string[]): Promise<void> {
+  async append(contents: readonly string[], sync: keyof typeof SYNC_AFTER_MS = 'soon'): Promise<void> {
     const startedAt = this.#clock.now();
     let chain = this.#chain;
     const texts = contents.map((content) => {
@@ -68,8 +69,8 @@ export class Recorder {
     this.#chain = chain;
     this.#written += contents.length;
     this.#gauge.appended((this.#clock.now() - startedAt) / 1000, contents.length);
-    if (this.#written - this.#synced >= SYNC_AFTER_LINES) this.#syncSoon();
-    else this.#cancelTimer ??= this.#clock.after(SYNC_AFTER_MS, () => this.#syncSoon());
+    if (this.#written - this.#synced >= SYNC_AFTER_LINES && this.#syncing === null) this.#syncInBackground();
+    else this.#syncWithin(SYNC_AFTER_MS[sync]);
   }
 
   /** Resolves when everything appended so far is synced to disk. Throws StoreError. */
@@ -79,7 +80,7 @@ export class Recorder {
   }
 
   async close(): Promise<void> {
-    this.#cancelTimer?.();
+    this.#cancelTimer();
     try {
       await this.durable();
     } finally {
@@ -87,13 +88,29 @@ export class Recorder {
     }
   }
 
-  #syncSoon(): void {
-    if (this.#synced < this.#written && this.#syncing === null) this.#sync().catch(() => undefined);
+  #syncWithin(ms: number): void {
+    const at = this.#clock.now() + ms;
+    if (this.#timer !== null && this.#timer.at <= at) return;
+    this.#cancelTimer();
+    const cancel = this.#clock.after(ms, () => {
+      this.#timer = null;
+      this.#syncInBackground();
+    });
+    this.#timer = { at, cancel };
+  }
+
+  #cancelTimer(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+
+  #syncInBackground(): void {
+    if (this.#syncing !== null) this.#syncWithin(SYNC_AFTER_MS.soon);
+    else if (this.#synced < this.#written) this.#sync().catch(() => undefined);
   }
 
   #sync(): Promise<void> {
-    this.#cancelTimer?.();
-    this.#cancelTimer = null;
+    this.#cancelTimer();
     const startedAt = this.#clock.now();
     const written = this.#written;
     this.#syncing = this.#log
@@ -101,14 +118,11 @@ export class Recorder {
       .then(() => {
         this.#synced = written;
         this.#gauge.synced((this.#clock.now() - startedAt) / 1000);
-        if (this.#synced < this.#written) {
-          this.#cancelTimer ??= this.#clock.after(SYNC_AFTER_MS, () => this.#syncSoon());
-        }
       })
       .catch((error: unknown) => {
         const failure = error instanceof StoreError ? error : new StoreError('broken', String(error));
         if (failure.kind === 'broken') this.#onBroken(failure);
-        else this.#cancelTimer ??= this.#clock.after(SYNC_RETRY_MS, () => this.#syncSoon());
+        else this.#syncWithin(SYNC_RETRY_MS);
         throw failure;
       })
       .finally(() => {

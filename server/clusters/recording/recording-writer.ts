@@ -40,23 +40,23 @@ export class RecordingWriter {
   async write(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
     const isWanted = this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
     await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted);
-    await this.#append(
-      simulation,
-      entries.map((entry) => contentOf(entryLine(entry))),
-    );
+    await this.#append(simulation, entries);
   }
 
-  /** Appends serialized entries, preceded by the pending checkpoint. */
-  async #append(simulation: Simulation, contents: readonly string[]): Promise<void> {
+  /** Appends entries, preceded by the pending checkpoint. */
+  async #append(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
+    const contents = entries.map((entry) => contentOf(entryLine(entry)));
+    // A lecture that decides by hand writes 2,000 horizons a second. Syncing each would delay the decisions.
+    const sync = entries.every(({ command }) => command.kind === 'horizon') ? 'later' : 'soon';
     const { made } = this.#checkpoints;
-    if (made === null) return this.#recorder.append(contents);
+    if (made === null) return this.#recorder.append(contents, sync);
     try {
-      await this.#recorder.append([contentAfter(simulation.seq, made), ...contents]);
+      await this.#recorder.append([contentAfter(simulation.seq, made), ...contents], sync);
     } catch (error) {
       if (error instanceof StoreError) throw error;
       // Nothing was written: a line exceeded the maximum string length, which only a checkpoint can.
       this.#checkpoints.leaveOut(error);
-      return this.#recorder.append(contents);
+      return this.#recorder.append(contents, sync);
     }
     this.#checkpoints.written();
     this.#snapshotWriter.passed(made.place, made.state);

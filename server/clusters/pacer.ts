@@ -7,8 +7,8 @@ import type { Sequencer } from './recording/sequencer.ts';
 const CATCH_UP_MS = 500;
 /** CPU time per tick, after which incoming messages are handled. */
 const BUDGET_MS = 40;
-/** Virtual milliseconds between checks of the CPU budget. */
-const SLICE = 2;
+/** Virtual milliseconds between checks of the CPU budget. In a small cluster, a short slice costs less than its check. */
+const SLICE = { min: 2, max: 20, timesNodes: 100 };
 /** How far the horizon runs ahead, and how much is left when it is extended, in real milliseconds. */
 const HORIZON_MS = 1500;
 const RENEW_MS = 500;
@@ -25,6 +25,7 @@ export class Pacer {
   readonly #sequencer: Sequencer;
   readonly #clock: Clock;
   readonly #decisions: DecisionGate | null;
+  readonly #slice: number;
   #lastPassAt: number;
   /** Virtual time that is due, in microseconds. */
   #dueMicros = 0;
@@ -39,6 +40,8 @@ export class Pacer {
     this.#decisions = decisions;
     this.#sequencer = sequencer;
     this.#clock = clock;
+    const nodes = sequencer.simulation.header.nodes.length;
+    this.#slice = Math.min(SLICE.max, Math.max(SLICE.min, Math.floor(SLICE.timesNodes / nodes)));
     this.#lastPassAt = clock.now();
   }
 
@@ -122,7 +125,7 @@ export class Pacer {
     const startedAt = this.#clock.now();
     let now = startedAt;
     while (simulation.now < end && now < startedAt + BUDGET_MS) {
-      const next = Math.min(end, simulation.now + SLICE, this.#decisions?.stopAt ?? Infinity);
+      const next = Math.min(end, simulation.now + this.#slice, this.#decisions?.stopAt ?? Infinity);
       if (next <= simulation.now || !this.#tryAdvance(next)) break;
       now = this.#clock.now();
     }
